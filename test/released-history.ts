@@ -1,4 +1,4 @@
-/** What must hold for every history that a release wrote. */
+/** Checks that every history written by a release must pass. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
@@ -11,7 +11,7 @@ export function historyIn(text: string) {
   return read.ok ? read.file : expect.fail(read.error);
 }
 
-/** Plays a history in the web UI's console, and returns every frame that the page gets. */
+/** Plays a history in the web UI's monitor, and returns every frame that the web UI receives. */
 export function playInPage(text: string) {
   const recording = new Recording(historyIn(text));
   const frames = [];
@@ -21,7 +21,7 @@ export function playInPage(text: string) {
 
 const bugsIn = (verdicts) => verdicts.filter(({ verdict }) => verdict === 'bug');
 
-/** The history must be of a sound run. */
+/** Checks that replay, diff, export and the web UI all read the whole history. The history must come from a run without bugs. */
 export async function expectOpensWhole(path: string) {
   const text = readFileSync(path, 'utf8');
   const stored = text
@@ -52,7 +52,7 @@ export async function expectOpensWhole(path: string) {
   const { recording, frames } = playInPage(text);
   const nameOf = ({ trueUs, node, kind }) => `${trueUs - stored[0].trueUs} ${node} ${kind}`;
   const shown = new Set(recording.between(0, recording.uptoUs).map((event) => nameOf({ ...event, trueUs: event.trueUs + stored[0].trueUs })));
-  // The page's console notes silence by its own clock.
+  // The web UI's monitor detects silent nodes with its own clock.
   const fromNodes = stored.filter(({ kind }) => kind !== 'node.silent' && kind !== 'node.heard');
   expect(fromNodes.map(nameOf).filter((name) => !shown.has(name))).toEqual([]);
   expect(frames.flatMap((frame) => bugsIn(frame.state?.verdicts ?? []))).toEqual([]);

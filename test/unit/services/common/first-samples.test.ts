@@ -42,7 +42,7 @@ it('waits until every clock but that of the ledger has five samples, counted fro
   expect(Number(windowMs)).toBeLessThanOrEqual(performance.now() - before);
 });
 
-it('goes on waiting while samples arrive, however short its patience', async () => {
+it('keeps waiting while samples arrive, however short the timeout', async () => {
   const { url, queries } = await prometheus((i) => counts({ kmc: 5, mit: 5, mobile: i + 3 }));
   const { ended, warnings } = waitFor(url, 100);
   await ended();

@@ -12,7 +12,7 @@ describe('a text line', () => {
     [{ level: 'debug', event: { kind: 'a', by: 1 } }, '03:04:05.678 DEBUG kmc: stopped {"kind":"a","by":1}\n'],
     [{ level: 'fatal', err: { stack: 'Error: x\n at y' } }, '03:04:05.678 FATAL kmc: stopped\n    Error: x\n     at y\n'],
     [{ time: undefined, node: undefined }, 'INFO  stopped\n'],
-  ])('of %o', (fields, expected) => expect(text(fields)).toBe(expected));
+  ])('formats %o', (fields, expected) => expect(text(fields)).toBe(expected));
 
   it('cannot be split or coloured by its message', () => {
     expect(text({ msg: 'a\nb\u001b[31m' })).toBe('03:04:05.678 INFO  kmc: a?b?[31m\n');
@@ -23,18 +23,18 @@ it('writes durations in milliseconds, without a sign', () => {
   expect([310, -42_460, 980_400].map(formatMilliseconds)).toEqual(['0.31 ms', '42.5 ms', '980 ms']);
 });
 
-describe('foreign text in a log', () => {
-  it('does nothing to a terminal, and is short', () => {
+describe('untrusted text in a log', () => {
+  it('has no control characters, and is shortened', () => {
     expect(sanitise('a\u001b[31mb\u202ec\n')).toBe('a?[31mb?c?');
     expect(sanitise('x'.repeat(1_000))).toHaveLength(256);
   });
 });
 
-it('what strangers cause is said at once, and then once in a while, with how often it was', () => {
+it('a throttled message is logged at once, and then at intervals with its count', () => {
   let now = 0;
-  const said: unknown[] = [];
-  const sparing = createLogThrottle(() => now);
-  for (; now < 25_000; now += 10) sparing('replay', (since) => said.push(since));
-  sparing('timeout', (since) => said.push(since));
-  expect(said).toEqual([{}, { times: 1_000 }, { times: 1_000 }, {}]);
+  const logged: unknown[] = [];
+  const throttle = createLogThrottle(() => now);
+  for (; now < 25_000; now += 10) throttle('replay', (since) => logged.push(since));
+  throttle('timeout', (since) => logged.push(since));
+  expect(logged).toEqual([{}, { times: 1_000 }, { times: 1_000 }, {}]);
 });

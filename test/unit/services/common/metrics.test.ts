@@ -1,4 +1,4 @@
-/** The registry, and what events and scrapes make of it: every series from the start, and no label from the wire. */
+/** The metric registry, and the samples derived from events. Every series exists from the start, and no label value comes from the network. */
 import { describe, expect, it } from 'vitest';
 import { createMeters } from '../../../../services/common/metrics.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
@@ -11,18 +11,18 @@ const event = (fields: object): HistoryEvent =>
   ({ seq: 1, node: 1, incarnation: 1, trueUs: 0, clockUs: 0, lamport: 1, vector: {}, ...fields }) as unknown as HistoryEvent;
 const nameOf = (id: number): string => ['', 'kmc', 'mit'][id] ?? 'nobody';
 const running = { clock: 'berkeley', election: { algorithm: 'bully', mode: 'classic' }, mutex: 'maekawa' } as const;
-const own = { ...labelsOf('member', running), peers: ['kmc', 'mit'], members: ['kmc'], rules: ['clock.bound'] };
+const labels = { ...labelsOf('member', running), peers: ['kmc', 'mit'], members: ['kmc'], rules: ['clock.bound'] };
 const series = async (exporter: Exporter): Promise<readonly string[]> =>
-  (await createMeters(exporter, own).text()).split('\n').filter((l) => /^lockstep_/.test(l));
+  (await createMeters(exporter, labels).text()).split('\n').filter((l) => /^lockstep_/.test(l));
 
 describe('the registry', () => {
-  it.each(Object.entries(metrics))('%s is named and described by the rules', (name, { kind, help }) => {
+  it.each(Object.entries(metrics))('%s follows the Prometheus naming conventions and has a help text', (name, { kind, help }) => {
     expect(name).toMatch(/^lockstep_[a-z_]+$/);
     expect(name.endsWith('_total')).toBe(kind === 'counter');
     expect(help).toMatch(/^\S.*\.$/);
   });
 
-  it('says which kinds a node sends', () => {
+  it('lists the message kinds that each role sends', () => {
     expect(labelsOf('device', { clock: 'cristian' }).kinds).toEqual(['cristian.request']);
     expect(labelsOf('member', { clock: 'cristian' }).kinds).toEqual(['cristian.request', 'cristian.reply']);
     expect(labelsOf('member', { clock: 'berkeley' }).kinds).toEqual(['berkeley.poll', 'berkeley.report', 'berkeley.adjust', 'cristian.reply']);
@@ -32,7 +32,7 @@ describe('the registry', () => {
   });
 });
 
-describe('what is exported', () => {
+describe('the set of exported series', () => {
   it('exists from the start, with every combination of labels', async () => {
     const all = await series('member');
     for (const outcome of ['delivered', 'dropped', 'unanswered'])
@@ -42,7 +42,7 @@ describe('what is exported', () => {
     expect(all).toContain('lockstep_frames_rejected_total{reason="overflow"} 0');
   });
 
-  it('is what concerns the program that exports it', async () => {
+  it('depends on the role of the exporter', async () => {
     const exported = await Promise.all((['member', 'device', 'ledger', 'console'] as const).map(series));
     const has = (name: string) => exported.map((all) => all.some((line) => line.startsWith(name)));
     expect(has('lockstep_election_is_leader')).toEqual([true, false, false, false]);
@@ -55,49 +55,49 @@ describe('what is exported', () => {
   it.each(lockNames)('stays below 320 series for a member of ten, with two devices, a ledger, votes and %s', async (mutex) => {
     const members = Array.from({ length: 9 }, (_, i) => `p${i}`);
     const peers = [...members, 'mobile', 'laptop', 'ledger'];
-    const m = createMeters('member', {
+    const meters = createMeters('member', {
       peers,
       members,
       rules: [],
       ...labelsOf('member', { ...running, election: { algorithm: 'bully', mode: 'safe' }, mutex }),
     });
-    m.set('lockstep_build_info', { version: '1', wire: '1', node_version: '24' }, 1);
-    const exported = (await m.text()).split('\n').filter((l) => /^lockstep_/.test(l));
+    meters.set('lockstep_build_info', { version: '1', wire: '1', node_version: '24' }, 1);
+    const exported = (await meters.text()).split('\n').filter((l) => /^lockstep_/.test(l));
     expect(exported.length).toBeGreaterThan(200);
     expect(exported.length).toBeLessThan(320);
   });
 
-  it('does not grow by what a frame says', async () => {
+  it('does not grow with unknown label values', async () => {
     const before = (await series('member')).length;
-    const m = createMeters('member', own);
+    const meters = createMeters('member', labels);
     for (const label of ['p1', '', '__proto__', 'x'.repeat(1_000)]) {
-      m.add({ metric: 'lockstep_messages_total', labels: { kind: label, outcome: 'delivered' }, value: 1 });
-      m.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: label }, value: 1 });
-      m.set('lockstep_peer_up', { peer: label }, 1);
+      meters.add({ metric: 'lockstep_messages_total', labels: { kind: label, outcome: 'delivered' }, value: 1 });
+      meters.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: label }, value: 1 });
+      meters.set('lockstep_peer_up', { peer: label }, 1);
     }
-    expect((await m.text()).split('\n').filter((l) => /^lockstep_/.test(l))).toHaveLength(before);
+    expect((await meters.text()).split('\n').filter((l) => /^lockstep_/.test(l))).toHaveLength(before);
   });
 
-  it('follows what is switched on: the new kinds at nought, the old ones gone, and on from where they were when they come back', async () => {
-    const m = createMeters('member', own);
+  it('follows a switch: new series start at zero, and old ones are hidden but keep their values', async () => {
+    const meters = createMeters('member', labels);
     const entered = { metric: 'lockstep_mutex_entries_total', labels: { algorithm: 'maekawa' }, value: 2 } as const;
-    m.add(entered);
-    m.setLabels(labelsOf('member', { ...running, mutex: 'raymond' }));
-    const between = await m.text();
+    meters.add(entered);
+    meters.setLabels(labelsOf('member', { ...running, mutex: 'raymond' }));
+    const between = await meters.text();
     expect(between).toContain('lockstep_messages_total{kind="raymond.token",outcome="delivered"} 0\n');
     expect(between).toContain('lockstep_mutex_entries_total{algorithm="raymond"} 0\n');
     expect(between).not.toContain('maekawa');
-    m.add(entered);
-    m.setLabels(labelsOf('member', running));
-    expect(await m.text()).toContain('lockstep_mutex_entries_total{algorithm="maekawa"} 4\n');
+    meters.add(entered);
+    meters.setLabels(labelsOf('member', running));
+    expect(await meters.text()).toContain('lockstep_mutex_entries_total{algorithm="maekawa"} 4\n');
   });
 
   it('counts and observes samples, and sets gauges', async () => {
-    const m = createMeters('member', own);
-    m.add({ metric: 'lockstep_stalls_total', labels: {}, value: 2 });
-    m.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: 'kmc' }, value: 0.005 });
-    m.set('lockstep_clock_offset_bound_seconds', {}, Number.POSITIVE_INFINITY);
-    const text = await m.text();
+    const meters = createMeters('member', labels);
+    meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 2 });
+    meters.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: 'kmc' }, value: 0.005 });
+    meters.set('lockstep_clock_offset_bound_seconds', {}, Number.POSITIVE_INFINITY);
+    const text = await meters.text();
     expect(text).toContain('lockstep_stalls_total 2\n');
     expect(text).toContain('lockstep_link_delay_seconds_bucket{le="0.008",peer="kmc"} 1');
     expect(text).toContain('lockstep_link_delay_seconds_bucket{le="0.002",peer="kmc"} 0');
@@ -151,20 +151,20 @@ describe('an event', () => {
     [{ kind: 'ledger.refused' }, ['lockstep_ledger_writes_total/refused 1']],
     [{ kind: 'clock.line' }, []],
   ])('%o becomes %j', (fields, expected) => {
-    const told = metricSamplesOf(event(fields), nameOf).map(
+    const samples = metricSamplesOf(event(fields), nameOf).map(
       ({ metric, labels, value }) => `${[metric, ...Object.values(labels)].join('/')} ${value}`,
     );
-    expect(told).toEqual(expected);
+    expect(samples).toEqual(expected);
   });
 
-  it('names only labels that its metric has', async () => {
-    const m = createMeters('member', own);
+  it('uses only the labels of its metric', async () => {
+    const meters = createMeters('member', labels);
     const kinds = [
       { kind: 'cristian.read', of: 2, by: 1, how: 'slew' },
       { kind: 'berkeley.round-finished', round: 1, average: 0, agreeing: 1, heard: 2 },
       { kind: 'message.received', from: 1, delayUs: 4_000 },
     ];
-    for (const fields of kinds) for (const sample of metricSamplesOf(event(fields), nameOf)) m.add(sample);
-    expect(await m.text()).toContain('lockstep_sync_samples_discarded_total{reason="outlier"} 1');
+    for (const fields of kinds) for (const sample of metricSamplesOf(event(fields), nameOf)) meters.add(sample);
+    expect(await meters.text()).toContain('lockstep_sync_samples_discarded_total{reason="outlier"} 1');
   });
 });

@@ -1,4 +1,4 @@
-/** A small cluster for the tests of the control room, and how its nodes speak. */
+/** A small cluster of fake nodes that send frames to a monitor. */
 
 import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import type { NodeRecord } from '../../../../services/console/monitor/node-record.ts';
@@ -19,8 +19,8 @@ export const newRoom = (rho = 200): Monitor => new Monitor(cluster, 'processes',
 /** Numbers without their brands. */
 type Loose<T> = { readonly [K in keyof T]?: T[K] extends number | undefined ? number : T[K] extends number | null ? number | null : T[K] };
 
-/** A follower of node 5 that claims its offset to be 0 within a millisecond. */
-const line = (change: Loose<ClockSegment> = {}): Loose<ClockSegment> => ({
+/** The clock segment of a follower of node 5, with an offset of 0 and an error bound of 1 ms. */
+const segment = (change: Loose<ClockSegment> = {}): Loose<ClockSegment> => ({
   trueUs: 0,
   errorUs: 0,
   ratePpm: 0,
@@ -40,26 +40,26 @@ const line = (change: Loose<ClockSegment> = {}): Loose<ClockSegment> => ({
 
 export interface Speaker {
   readonly node: NodeRecord;
-  /** Says hello as this incarnation. */
+  /** Sends the hello frame of this incarnation. */
   hello(incarnation?: number, bootId?: string): void;
   event(kind: string, fields: Readonly<Record<string, unknown>>, seq?: number): void;
   bend(change: Loose<ClockSegment>): void;
   upto(trueUs: number, nowUs?: number, messages?: Readonly<Record<string, number>>, awaits?: readonly number[]): void;
 }
 
-/** Speaks for one node of the room. */
-export function speaker(room: Monitor, name: string): Speaker {
-  const node = room.nodes.find((n) => n.name === name);
+/** Returns a fake node that sends frames to the monitor under this name. */
+export function speaker(monitor: Monitor, name: string): Speaker {
+  const node = monitor.nodes.find((n) => n.name === name);
   if (node === undefined) throw new Error(`no node ${name}`);
   let seq = 0;
   let now = 0;
-  let is = 1;
+  let currentIncarnation = 1;
   const event: Speaker['event'] = (kind, fields, at = seq + 1) => {
     seq = at;
-    const said = {
+    const consoleEvent = {
       seq,
       node: node.id,
-      incarnation: is,
+      incarnation: currentIncarnation,
       trueUs: now,
       clockUs: now,
       lamport: seq,
@@ -68,33 +68,33 @@ export function speaker(room: Monitor, name: string): Speaker {
       ...fields,
       kind,
     };
-    room.handleFrame(node, { type: 'events', events: [said as ConsoleEvent] }, now);
+    monitor.handleFrame(node, { type: 'events', events: [consoleEvent as ConsoleEvent] }, now);
   };
   return {
     node,
     hello(incarnation = 1, bootId = 'boot') {
-      is = incarnation;
+      currentIncarnation = incarnation;
       seq = 0;
-      room.handleFrame(node, { type: 'hello', bootId, name, role: node.role, incarnation, trueUs: now }, now);
+      monitor.handleFrame(node, { type: 'hello', bootId, name, role: node.role, incarnation, trueUs: now }, now);
     },
     event,
-    bend: (change) => event('clock.line', line(change)),
+    bend: (change) => event('clock.line', segment(change)),
     upto(trueUs, nowUs = trueUs, messages = {}, awaits = []) {
       now = trueUs;
       const counts = Object.entries(messages).map(([kind, n]) => [kind, { attempted: n, delivered: n, dropped: 0, unanswered: 0 }]);
-      room.handleFrame(node, { type: 'upto', trueUs, messages: Object.fromEntries(counts), awaits }, nowUs);
+      monitor.handleFrame(node, { type: 'upto', trueUs, messages: Object.fromEntries(counts), awaits }, nowUs);
     },
   };
 }
 
-/** Every node up but those that come later, master leading with a perfect clock, the others with the errors given. */
-export function steady(room: Monitor, errors: Readonly<Record<string, number>>, ...later: readonly string[]): Readonly<Record<string, Speaker>> {
-  const speakers = Object.fromEntries(cluster.map(({ name }) => [name, speaker(room, name)]));
-  for (const [name, s] of Object.entries(speakers)) {
+/** Starts all nodes except those in `later`. master leads with a perfect clock, and the others have the given errors. */
+export function steady(monitor: Monitor, errors: Readonly<Record<string, number>>, ...later: readonly string[]): Readonly<Record<string, Speaker>> {
+  const nodes = Object.fromEntries(cluster.map(({ name }) => [name, speaker(monitor, name)]));
+  for (const [name, node] of Object.entries(nodes)) {
     if (later.includes(name)) continue;
-    s.hello();
-    s.bend({ errorUs: errors[name] ?? 0, offsetUs: -(errors[name] ?? 0), ...(name === 'master' ? { boundUs: 0, offsetUs: 0 } : {}) });
-    s.upto(100_000);
+    node.hello();
+    node.bend({ errorUs: errors[name] ?? 0, offsetUs: -(errors[name] ?? 0), ...(name === 'master' ? { boundUs: 0, offsetUs: 0 } : {}) });
+    node.upto(100_000);
   }
-  return speakers;
+  return nodes;
 }

@@ -1,4 +1,4 @@
-/** The console's environment: defaults, and everything that is wrong said at once. */
+/** The environment variables of the console: defaults, and all errors reported together. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,14 +15,14 @@ const KEY_FILE = join(folder, 'key');
 writeFileSync(KEY_FILE, Buffer.alloc(32));
 const CLUSTER = '1=kmc@kmc:4100,101=mobile:device@mobile:4100';
 
-it('has defaults for everything but who is who', () => {
+it('has defaults for everything except the cluster and its key', () => {
   const read = readConfig({ CLUSTER, KEY_FILE, OPERATOR_TOKEN: '' });
   if (!read.ok) expect.fail(read.errors.join());
   expect(read.config).toMatchObject({
     listenHost: '0.0.0.0',
     consolePort: 8080,
     metricsPort: 4100,
-    world: 'docker',
+    runtime: 'docker',
     clocks: { rho: 200 },
     publicUrl: 'http://127.0.0.1:8080',
   });
@@ -30,7 +30,7 @@ it('has defaults for everything but who is who', () => {
   expect([...read.config.access.hosts]).toEqual(['localhost', '127.0.0.1', '[::1]']);
 });
 
-it('judges clocks by how often they are read', () =>
+it('passes the clock period to the checkers', () =>
   expect(readConfig({ CLUSTER, KEY_FILE, CLOCK_PERIOD_MS: '60000' })).toMatchObject({ ok: true, config: { clocks: { period: 60_000_000 } } }));
 
 it('makes a new token for each start', () => {
@@ -38,7 +38,7 @@ it('makes a new token for each start', () => {
   expect(tokens[0]).not.toBe(tokens[1]);
 });
 
-it('answers to the names it is given', () => {
+it('allows the configured host names', () => {
   const read = readConfig({ CLUSTER, KEY_FILE, ALLOWED_HOSTS: 'Lab-PC.local,10.0.0.7', PUBLIC_URL: 'http://classroom:9000' });
   if (!read.ok) expect.fail(read.errors.join());
   expect([...read.config.access.hosts].slice(3)).toEqual(['classroom', 'lab-pc.local', '10.0.0.7']);
@@ -52,7 +52,7 @@ it.each([
   expect(readConfig({ CLUSTER, KEY_FILE, PUBLIC_URL })).toMatchObject({ ok: true, config: { access: { basePath } } }),
 );
 
-it('says at once all that is wrong, and no secret', () => {
+it('reports all errors together, and hides tokens', () => {
   const read = readConfig({
     CLUSTER: '1=kmc',
     KEY_FILE: join(folder, 'none'),
@@ -61,19 +61,19 @@ it('says at once all that is wrong, and no secret', () => {
     RHO_PPM: '-1',
     OPERATOR_TOKEN: 'too short',
   });
-  if (read.ok) expect.fail('was taken');
+  if (read.ok) expect.fail('was accepted');
   expect(read.errors).toHaveLength(6);
-  const said = read.errors.join('\n');
+  const message = read.errors.join('\n');
   for (const part of [
-    'CONSOLE_PORT=99999 is refused: allowed is a port, 1 to 65535',
+    'CONSOLE_PORT=99999 is invalid: expected a port, 1 to 65535',
     'WORLD=mars',
     'RHO_PPM=-1',
     'OPERATOR_TOKEN=...',
     'CLUSTER entry "1=kmc"',
     'KEY_FILE=',
   ])
-    expect(said).toContain(part);
-  expect(said).not.toContain('too short');
+    expect(message).toContain(part);
+  expect(message).not.toContain('too short');
 });
 
 function configWith(env) {
@@ -108,5 +108,5 @@ it('records LINKS for replay', () =>
   expect(replayed(configWith({ LINKS: 'lose kmc:mit 1' })).links).toMatchObject([{ verb: 'lose', links: { from: ['kmc'], to: ['mit'] } }]));
 
 it.each([{ RUNTIME: 'processes' }, { WORLD: 'processes' }, { RUNTIME: 'processes', WORLD: 'docker' }])('reads the runtime from %o', (env) =>
-  expect(readConfig({ CLUSTER, KEY_FILE, ...env })).toMatchObject({ ok: true, config: { world: 'processes' } }),
+  expect(readConfig({ CLUSTER, KEY_FILE, ...env })).toMatchObject({ ok: true, config: { runtime: 'processes' } }),
 );

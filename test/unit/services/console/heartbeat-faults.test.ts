@@ -4,8 +4,8 @@ import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import { newRoom, speaker } from './cast.ts';
 
 /** kmc and master suspect mit from 5 s on. `disturb` runs at 4 s. */
-function verdictAfter(disturb: (mit: ReturnType<typeof speaker>, room: Monitor) => unknown, isPaused = false, room = newRoom()) {
-  const [kmc, mit, master] = [speaker(room, 'kmc'), speaker(room, 'mit'), speaker(room, 'master')];
+function verdictAfter(disturb: (mit: ReturnType<typeof speaker>, monitor: Monitor) => unknown, isPaused = false, monitor = newRoom()) {
+  const [kmc, mit, master] = [speaker(monitor, 'kmc'), speaker(monitor, 'mit'), speaker(monitor, 'master')];
   for (const member of [kmc, mit, master]) {
     member.hello();
     member.event('node.started', { trueUs: 10_000, name: member.node.name, role: 'member' });
@@ -14,9 +14,9 @@ function verdictAfter(disturb: (mit: ReturnType<typeof speaker>, room: Monitor) 
   const verdicts = new Set<string>();
   for (let at = 500_000; at <= 200e6; at += 500_000) {
     for (const member of isPaused && at > 4e6 ? [kmc, master] : [kmc, mit, master]) member.upto(at);
-    if (at === 4e6) disturb(mit, room);
+    if (at === 4e6) disturb(mit, monitor);
     if (at === 5e6) for (const member of [kmc, master]) member.event('heartbeat.suspected', { peer: 2, silent: 1e6, why: 'silent' });
-    verdicts.add(room.tick(at).state.verdicts.find(({ rule }) => rule === 'detector.suspicions')?.verdict ?? 'none');
+    verdicts.add(monitor.tick(at).state.verdicts.find(({ rule }) => rule === 'detector.suspicions')?.verdict ?? 'none');
   }
   return verdicts.has('bug') ? 'bug' : 'no bug';
 }
@@ -25,8 +25,8 @@ it('is a bug without a fault', () => expect(verdictAfter(() => undefined)).toBe(
 
 it.each([
   ['stays open', () => undefined],
-  ['times out', (mit, room) => room.handleDisconnect(mit.node, false)],
-  ['is refused', (mit, room) => room.handleDisconnect(mit.node)],
+  ['times out', (mit, monitor) => monitor.handleDisconnect(mit.node, false)],
+  ['is refused', (mit, monitor) => monitor.handleDisconnect(mit.node)],
 ] satisfies [string, Parameters<typeof verdictAfter>[0]][])('is no bug during an endless pause, if the connection %s', (_, disturb) =>
   expect(verdictAfter(disturb, true)).toBe('no bug'),
 );

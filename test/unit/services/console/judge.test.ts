@@ -1,145 +1,154 @@
-/** What the live judge finds, and when it says that it cannot know. */
+/** The live clock verdicts, and the cases in which they are inconclusive. */
 import { describe, expect, it } from 'vitest';
 import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import type { VerdictView } from '../../../../services/console/protocol/live-frames.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { newRoom, type Speaker, steady } from './cast.ts';
 
-const verdict = (room: Monitor, rule: string): VerdictView | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule);
+const verdict = (monitor: Monitor, rule: string): VerdictView | undefined => monitor.snapshot.state.verdicts.find((v) => v.rule === rule);
 
-function all(speakers: Readonly<Record<string, Speaker>>, room: Monitor, at: number): void {
-  for (const { node, upto } of Object.values(speakers)) if (node.connected) upto(at);
-  room.tick(at);
+function advance(nodes: Readonly<Record<string, Speaker>>, monitor: Monitor, at: number): void {
+  for (const { node, upto } of Object.values(nodes)) if (node.connected) upto(at);
+  monitor.tick(at);
 }
 
 describe('clock.bound', () => {
-  it('holds while every claim does, and counts the readings', () => {
-    const room = newRoom();
-    const cast = steady(room, { kmc: 700 });
-    all(cast, room, 100_000);
-    all(cast, room, 200_000);
-    expect(verdict(room, 'clock.bound')).toMatchObject({ verdict: 'holds', detail: expect.stringMatching(/^(\d+) of \1 readings contained$/) });
-  });
-
-  it('is a bug where a claim is false at one end of a line only, and stays one', () => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    all(cast, room, 100_000);
-    // Drifts out of its bound, and claims something true again before the next picture.
-    cast.kmc?.bend({ trueUs: 110_000, errorUs: 0, ratePpm: 150, offsetUs: 0, offsetPpm: 0, boundUs: 5 });
-    cast.kmc?.bend({ trueUs: 210_000, errorUs: 15, offsetUs: -15, boundUs: 5 });
-    all(cast, room, 300_000);
-    all(cast, room, 400_000);
-    expect(verdict(room, 'clock.bound')).toMatchObject({
-      verdict: 'bug',
-      detail: expect.stringContaining('kmc claims +0.000ms ±0.005ms, truly -0.015ms'),
+  it('holds while every error bound is correct, and counts the readings', () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, { kmc: 700 });
+    advance(nodes, monitor, 100_000);
+    advance(nodes, monitor, 200_000);
+    expect(verdict(monitor, 'clock.bound')).toMatchObject({
+      verdict: 'holds',
+      detail: expect.stringMatching(/^(\d+) of \1 readings were within their error bound$/),
     });
-    expect(room.violations('clock.bound', 'bug')).toBe(1);
   });
 
-  it('sees that the leader ran away from a claim', () => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    all(cast, room, 100_000);
-    cast.master?.bend({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
-    all(cast, room, 200_000);
-    expect(verdict(room, 'clock.bound')?.verdict).toBe('bug');
+  it('is a bug if a bound is wrong at only one end of a segment, and remains a bug', () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    advance(nodes, monitor, 100_000);
+    // The clock drifts out of its bound, and has a correct bound again before the next snapshot.
+    nodes.kmc?.bend({ trueUs: 110_000, errorUs: 0, ratePpm: 150, offsetUs: 0, offsetPpm: 0, boundUs: 5 });
+    nodes.kmc?.bend({ trueUs: 210_000, errorUs: 15, offsetUs: -15, boundUs: 5 });
+    advance(nodes, monitor, 300_000);
+    advance(nodes, monitor, 400_000);
+    expect(verdict(monitor, 'clock.bound')).toMatchObject({
+      verdict: 'bug',
+      detail: expect.stringContaining('kmc reports an offset of +0.000ms ±0.005ms, but the true offset is -0.015ms'),
+    });
+    expect(monitor.violations('clock.bound', 'bug')).toBe(1);
   });
 
-  it('is at risk, and then an expected violation, where a clock drifts by more than was assumed', () => {
-    const room = newRoom(100);
-    const cast = steady(room, {});
-    all(cast, room, 100_000);
-    cast.kmc?.bend({ trueUs: 110_000, driftPpm: 400, ratePpm: 400, boundUs: 50, boundPpm: 200 });
-    all(cast, room, 200_000);
-    expect(verdict(room, 'clock.bound')).toMatchObject({ verdict: 'at-risk', detail: expect.stringContaining('400 ppm') });
-    all(cast, room, 900_000);
-    expect(verdict(room, 'clock.bound')).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('400 ppm') });
+  it("is a bug if the leader's clock moves out of a follower's bound", () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    advance(nodes, monitor, 100_000);
+    nodes.master?.bend({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
+    advance(nodes, monitor, 200_000);
+    expect(verdict(monitor, 'clock.bound')?.verdict).toBe('bug');
   });
 
-  it('judges lines in the order of true time, however they arrive', () => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    all(cast, room, 100_000);
-    // The leader steps; its followers withdraw their claims before, and kmc claims again after. kmc is heard first.
-    for (const name of ['kmc', 'mit', 'mobile']) cast[name]?.bend({ trueUs: 140_000, offsetUs: null, boundUs: null });
-    cast.kmc?.bend({ trueUs: 160_000, offsetUs: 2_000 });
-    cast.master?.bend({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
-    all(cast, room, 200_000);
-    expect(verdict(room, 'clock.bound')?.verdict).toBe('holds');
+  it('is at risk, and then an expected violation, if a clock drifts more than assumed', () => {
+    const monitor = newRoom(100);
+    const nodes = steady(monitor, {});
+    advance(nodes, monitor, 100_000);
+    nodes.kmc?.bend({ trueUs: 110_000, driftPpm: 400, ratePpm: 400, boundUs: 50, boundPpm: 200 });
+    advance(nodes, monitor, 200_000);
+    expect(verdict(monitor, 'clock.bound')).toMatchObject({ verdict: 'at-risk', detail: expect.stringContaining('400 ppm') });
+    advance(nodes, monitor, 900_000);
+    expect(verdict(monitor, 'clock.bound')).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('400 ppm') });
   });
 
-  it('does not hold a node to what it claimed of a leader that is gone', () => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    all(cast, room, 100_000);
-    cast.master?.hello(8);
-    cast.master?.bend({ trueUs: 150_000, errorUs: 90_000, term: '1.5.8' });
-    all(cast, room, 300_000);
-    expect(verdict(room, 'clock.bound')?.verdict).toBe('holds');
+  it('checks segments in true-time order, whatever their order of arrival', () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    advance(nodes, monitor, 100_000);
+    // The leader steps. Its followers withdraw their bounds before that, and kmc has a new one afterwards. The events of kmc arrive first.
+    for (const name of ['kmc', 'mit', 'mobile']) nodes[name]?.bend({ trueUs: 140_000, offsetUs: null, boundUs: null });
+    nodes.kmc?.bend({ trueUs: 160_000, offsetUs: 2_000 });
+    nodes.master?.bend({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
+    advance(nodes, monitor, 200_000);
+    expect(verdict(monitor, 'clock.bound')?.verdict).toBe('holds');
+  });
+
+  it('ignores a bound that refers to a former leader', () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    advance(nodes, monitor, 100_000);
+    nodes.master?.hello(8);
+    nodes.master?.bend({ trueUs: 150_000, errorUs: 90_000, term: '1.5.8' });
+    advance(nodes, monitor, 300_000);
+    expect(verdict(monitor, 'clock.bound')?.verdict).toBe('holds');
   });
 });
 
-describe('clock.bound of a node that told nothing for a while', () => {
-  /** Everyone but `silent` tells each second up to five, while the leader slews back for four seconds, and then forth. */
-  function silence(room: Monitor, cast: Readonly<Record<string, Speaker>>, silent: Speaker | undefined): void {
+describe('clock.bound of a node that was silent for a while', () => {
+  /** All nodes except `silent` report for 5.5 s, while the leader slews backwards for four seconds and then forwards. */
+  function silence(monitor: Monitor, nodes: Readonly<Record<string, Speaker>>, silent: Speaker | undefined): void {
     for (let at = 1_000_000; at <= 5_500_000; at += 500_000) {
-      if (at === 1_000_000) cast.master?.bend({ trueUs: at, ratePpm: -500, boundUs: 0 });
-      if (at === 5_000_000) cast.master?.bend({ trueUs: at, ratePpm: 500, errorUs: -2_000, boundUs: 0 });
-      for (const speaker of Object.values(cast)) if (speaker !== silent) speaker.upto(at);
-      room.tick(at);
+      if (at === 1_000_000) nodes.master?.bend({ trueUs: at, ratePpm: -500, boundUs: 0 });
+      if (at === 5_000_000) nodes.master?.bend({ trueUs: at, ratePpm: 500, errorUs: -2_000, boundUs: 0 });
+      for (const node of Object.values(nodes)) if (node !== silent) node.upto(at);
+      monitor.tick(at);
     }
-    expect(silent && room.snapshot.up.has(silent.node.id)).toBe(false);
+    expect(silent && monitor.snapshot.up.has(silent.node.id)).toBe(false);
   }
 
-  /** kmc follows one line from the start: it claims that it shows the leader's time, and knows how fast that may change. */
+  /** kmc keeps one segment throughout: its offset is zero, and its error bound grows by `boundPpm`. */
   function paused(boundPpm: number, rule = 'clock.bound'): VerdictView | undefined {
-    const room = newRoom();
-    const cast = steady(room, {});
-    for (const name of ['mit', 'mobile']) cast[name]?.bend({ trueUs: 50_000, offsetUs: null, boundUs: null });
-    cast.kmc?.bend({ trueUs: 50_000, boundPpm, steadyUs: 1_000, steadyPpm: boundPpm });
-    all(cast, room, 100_000);
-    silence(room, cast, cast.kmc);
-    all(cast, room, 5_600_000);
-    expect(room.snapshot.up.has(cast.kmc?.node.id ?? nodeId(0))).toBe(true);
-    return verdict(room, rule);
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    for (const name of ['mit', 'mobile']) nodes[name]?.bend({ trueUs: 50_000, offsetUs: null, boundUs: null });
+    nodes.kmc?.bend({ trueUs: 50_000, boundPpm, steadyUs: 1_000, steadyPpm: boundPpm });
+    advance(nodes, monitor, 100_000);
+    silence(monitor, nodes, nodes.kmc);
+    advance(nodes, monitor, 5_600_000);
+    expect(monitor.snapshot.up.has(nodes.kmc?.node.id ?? nodeId(0))).toBe(true);
+    return verdict(monitor, rule);
   }
 
-  it('does not hold what it claimed when its line began against the line that its leader follows now', () => {
+  it("does not compare the start of its old segment with the leader's current segment", () => {
     for (const rule of ['clock.bound', 'clock.steady'])
-      expect(paused(900, rule)).toMatchObject({ verdict: 'holds', detail: expect.stringMatching(/^(\d+) of \1 readings contained$/) });
+      expect(paused(900, rule)).toMatchObject({
+        verdict: 'holds',
+        detail: expect.stringMatching(/^(\d+) of \1 readings were within their error bound$/),
+      });
   });
 
-  it('is a bug where what it still claims is false by then', () => {
-    expect(paused(0)).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('kmc claims +0.000ms ±1.000ms, truly -1.700ms') });
+  it('is a bug if its bound has become wrong', () => {
+    expect(paused(0)).toMatchObject({
+      verdict: 'bug',
+      detail: expect.stringContaining('kmc reports an offset of +0.000ms ±1.000ms, but the true offset is -1.700ms'),
+    });
   });
 });
 
 describe('clock.monotonic', () => {
-  it('is a bug where a clock goes back without a step', () => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    cast.kmc?.bend({ trueUs: 50_000, errorUs: -500 });
-    room.tick(100_000);
-    expect(verdict(room, 'clock.monotonic')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('kmc went back by 0.5 ms') });
+  it('is a bug if a clock goes back without a step', () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    nodes.kmc?.bend({ trueUs: 50_000, errorUs: -500 });
+    monitor.tick(100_000);
+    expect(verdict(monitor, 'clock.monotonic')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('kmc went back by 0.5 ms') });
   });
 
   it('allows a step that is recorded, and a new clock of a new incarnation', () => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    cast.kmc?.event('berkeley.adjusted', { how: 'step', by: -500 });
-    cast.kmc?.bend({ trueUs: 150_000, errorUs: -500 });
-    cast.mit?.hello(2);
-    cast.mit?.bend({ trueUs: 150_000, errorUs: -9_000 });
-    all(cast, room, 200_000);
-    expect(verdict(room, 'clock.monotonic')?.verdict).toBe('holds');
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    nodes.kmc?.event('berkeley.adjusted', { how: 'step', by: -500 });
+    nodes.kmc?.bend({ trueUs: 150_000, errorUs: -500 });
+    nodes.mit?.hello(2);
+    nodes.mit?.bend({ trueUs: 150_000, errorUs: -9_000 });
+    advance(nodes, monitor, 200_000);
+    expect(verdict(monitor, 'clock.monotonic')?.verdict).toBe('holds');
   });
 });
 
-it('takes the clock of a device that starts late as it is by then', () => {
-  const room = newRoom();
-  const { mobile, ...cast } = steady(room, {}, 'mobile');
-  for (const at of [200_000, 400_000, 600_000]) all(cast, room, at);
+it('checks a device that starts late from its current segment onwards', () => {
+  const monitor = newRoom();
+  const { mobile, ...nodes } = steady(monitor, {}, 'mobile');
+  for (const at of [200_000, 400_000, 600_000]) advance(nodes, monitor, at);
   mobile?.hello();
   mobile?.event('node.started', { trueUs: 250_000, name: 'mobile', role: 'device' });
   mobile?.bend({ trueUs: 260_000, errorUs: 10_000, ratePpm: -50_000, offsetUs: null, boundUs: null });
@@ -147,71 +156,71 @@ it('takes the clock of a device that starts late as it is by then', () => {
   mobile?.bend({ trueUs: 460_000 });
   for (const at of [700_000, 800_000]) {
     mobile?.upto(at);
-    all(cast, room, at);
+    advance(nodes, monitor, at);
   }
-  expect(room.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
+  expect(monitor.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
   mobile?.bend({ trueUs: 810_000, errorUs: -500 });
   mobile?.upto(900_000);
-  all(cast, room, 900_000);
-  expect(verdict(room, 'clock.monotonic')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('mobile went back by 0.5 ms') });
+  advance(nodes, monitor, 900_000);
+  expect(verdict(monitor, 'clock.monotonic')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('mobile went back by 0.5 ms') });
 });
 
-it('is not in doubt about what a device did before anything was judged, and tells once the members have', () => {
-  const room = newRoom();
-  const { mobile, ...cast } = steady(room, {}, 'mobile');
-  for (const at of [200_000, 400_000]) all(cast, room, at);
+it('stays conclusive if a device reports early events after the members have reported', () => {
+  const monitor = newRoom();
+  const { mobile, ...nodes } = steady(monitor, {}, 'mobile');
+  for (const at of [200_000, 400_000]) advance(nodes, monitor, at);
   mobile?.hello();
   mobile?.event('election.elected', { trueUs: 50_000, leader: 5, term: { number: 1, node: 5, incarnation: 7 } });
   mobile?.bend({ trueUs: 60_000 });
   mobile?.upto(500_000);
-  all(cast, room, 500_000);
-  all({ ...cast, ...(mobile && { mobile }) }, room, 600_000);
-  expect(room.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
+  advance(nodes, monitor, 500_000);
+  advance({ ...nodes, ...(mobile && { mobile }) }, monitor, 600_000);
+  expect(monitor.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
 });
 
-it('names a device whose start it never heard of', () => {
-  const room = newRoom();
-  const cast = steady(room, {});
-  all(cast, room, 100_000);
-  cast.mobile?.bend({ trueUs: 110_000, errorUs: 5_000 });
-  all(cast, room, 200_000);
-  all(cast, room, 300_000);
-  expect(verdict(room, 'clock.bound')?.detail).toContain('mobile claims +0.000ms ±1.000ms, truly -5.000ms');
+it('names a device whose start event is missing', () => {
+  const monitor = newRoom();
+  const nodes = steady(monitor, {});
+  advance(nodes, monitor, 100_000);
+  nodes.mobile?.bend({ trueUs: 110_000, errorUs: 5_000 });
+  advance(nodes, monitor, 200_000);
+  advance(nodes, monitor, 300_000);
+  expect(verdict(monitor, 'clock.bound')?.detail).toContain('mobile reports an offset of +0.000ms ±1.000ms, but the true offset is -5.000ms');
 });
 
-describe('doubt', () => {
+describe('a verdict is inconclusive', () => {
   it.each([
-    [3, 'one event of kmc was never heard'],
-    [12, '10 events of kmc were never heard'],
-  ])('is said where events were never heard before number %i', (seq, says) => {
-    const room = newRoom();
-    const cast = steady(room, {});
-    cast.kmc?.event('clock.status', {}, seq);
-    all(cast, room, 200_000);
-    expect(verdict(room, 'clock.bound')).toMatchObject({
+    [3, 'one event of kmc was never received'],
+    [12, '10 events of kmc were never received'],
+  ])('if events are missing before number %i', (seq, expected) => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {});
+    nodes.kmc?.event('clock.status', {}, seq);
+    advance(nodes, monitor, 200_000);
+    expect(verdict(monitor, 'clock.bound')).toMatchObject({
       verdict: 'inconclusive',
-      detail: expect.stringContaining(says),
+      detail: expect.stringContaining(expected),
     });
   });
 
-  it('is said where nodes run on several hosts', () => {
-    const room = newRoom();
-    const cast = steady(room, {}, 'kmc');
-    cast.kmc?.hello(1, 'elsewhere');
-    cast.kmc?.bend({ offsetUs: null, boundUs: null });
-    all(cast, room, 200_000);
-    // What those who share a host claim of each other is as sure as ever, and whether a clock runs back its own host knows.
-    const sure = room.snapshot.state.verdicts.filter((v) => v.verdict !== 'inconclusive').map((v) => `${v.rule} ${v.verdict}`);
-    expect(sure).toEqual(['clock.bound holds', 'clock.monotonic holds']);
+  it('if it compares clocks on different hosts', () => {
+    const monitor = newRoom();
+    const nodes = steady(monitor, {}, 'kmc');
+    nodes.kmc?.hello(1, 'elsewhere');
+    nodes.kmc?.bend({ offsetUs: null, boundUs: null });
+    advance(nodes, monitor, 200_000);
+    // Bounds between nodes on one host can still be checked, and monotonicity needs only the node's own host.
+    const conclusive = monitor.snapshot.state.verdicts.filter((v) => v.verdict !== 'inconclusive').map((v) => `${v.rule} ${v.verdict}`);
+    expect(conclusive).toEqual(['clock.bound holds', 'clock.monotonic holds']);
   });
 });
 
-it('takes an event once, however often it is told', () => {
-  const room = newRoom();
-  const { kmc } = steady(room, {});
-  const before = room.history.newest;
+it('records a repeated event once', () => {
+  const monitor = newRoom();
+  const { kmc } = steady(monitor, {});
+  const before = monitor.history.newest;
   kmc?.event('clock.status', {}, 1);
   kmc?.event('clock.status', {}, 2);
   kmc?.event('clock.status', {}, 2);
-  expect(room.history.newest).toBe(before + 1);
+  expect(monitor.history.newest).toBe(before + 1);
 });

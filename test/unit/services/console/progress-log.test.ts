@@ -1,4 +1,4 @@
-/** What the console logs about the whole cluster. */
+/** The console's log lines about the whole cluster. */
 import pino from 'pino';
 import { expect, it } from 'vitest';
 import { progressLogger } from '../../../../services/console/progress-log.ts';
@@ -7,20 +7,20 @@ import { nodeView, stateView } from '../web/frames.ts';
 const url = 'http://127.0.0.1:8080/#token=secret';
 const up = (name) => nodeView(name, { errorUs: 0 });
 const down = (name) => nodeView(name, { errorUs: null }, { up: false });
-const calm = stateView({ leader: 'mit', spreadUs: 310, nodes: [up('kmc'), up('mit')] });
+const healthy = stateView({ leader: 'mit', spreadUs: 310, nodes: [up('kmc'), up('mit')] });
 const status = 'the leader is mit; the clocks are 0.31 ms apart (spread)';
 const afterElection = (beganUs, leader) => ({
-  ...calm,
+  ...healthy,
   elections: {
     last: { algorithm: 'bully', leader, term: '2.2.7', beganUs, durationUs: 112_000, messages: { a: { attempted: 3 }, b: { attempted: 2 } } },
   },
 });
 
-/** Returns a function that hands over a state at an instant, and returns the messages logged for it. */
-function start(address) {
+/** Returns a function that passes a state to the logger at an instant, and returns the logged messages. */
+function start(webUrl) {
   let now = 0;
   const lines: string[] = [];
-  const logProgress = progressLogger(pino({}, { write: (line) => lines.push(JSON.parse(line).msg) }), address, () => now);
+  const logProgress = progressLogger(pino({}, { write: (line) => lines.push(JSON.parse(line).msg) }), webUrl, () => now);
   return (ms, state) => {
     now = ms;
     logProgress(state);
@@ -30,27 +30,27 @@ function start(address) {
 
 it('logs the status as soon as every member is seen, and then every ten seconds', () => {
   const at = start(url);
-  expect(at(100, { ...calm, nodes: [up('kmc'), down('mit')] })).toEqual([]);
-  expect(at(200, { ...calm, leader: null, spreadUs: 980_000 })).toEqual(['there is no leader; the clocks are 980 ms apart (spread)']);
-  expect(at(10_100, calm)).toEqual([]);
-  expect(at(10_200, calm)).toEqual([status]);
+  expect(at(100, { ...healthy, nodes: [up('kmc'), down('mit')] })).toEqual([]);
+  expect(at(200, { ...healthy, leader: null, spreadUs: 980_000 })).toEqual(['there is no leader; the clocks are 980 ms apart (spread)']);
+  expect(at(10_100, healthy)).toEqual([]);
+  expect(at(10_200, healthy)).toEqual([status]);
 });
 
 it('logs the status also if a member never starts', () => {
-  const state = { ...calm, leader: 'kmc', spreadUs: null, nodes: [up('kmc'), down('mit')] };
+  const state = { ...healthy, leader: 'kmc', spreadUs: null, nodes: [up('kmc'), down('mit')] };
   expect(start(url)(10_000, state)).toEqual(['the leader is kmc; down: mit']);
 });
 
 it('logs once that a node is down, and that it is up again', () => {
   const at = start(url);
-  const without = { ...calm, nodes: [down('kmc'), up('mit')] };
-  at(0, calm);
-  expect([at(1, without), at(2, without), at(3, calm)]).toEqual([['kmc is down'], [], ['kmc is up again']]);
+  const without = { ...healthy, nodes: [down('kmc'), up('mit')] };
+  at(0, healthy);
+  expect([at(1, without), at(2, without), at(3, healthy)]).toEqual([['kmc is down'], [], ['kmc is up again']]);
 });
 
 it('logs each election once, and the URL after all but the first', () => {
   const at = start(url);
-  at(0, calm);
+  at(0, healthy);
   expect(at(1, afterElection(5, 'mit'))).toEqual(['mit won the bully election (term 2); it took 112 ms and 5 messages']);
   expect(at(2, afterElection(5, 'mit'))).toEqual([]);
   expect(at(3, afterElection(9, null))).toEqual(['the bully election had no winner; it took 112 ms and 5 messages', `open the web UI at ${url}`]);
@@ -58,6 +58,6 @@ it('logs each election once, and the URL after all but the first', () => {
 
 it('repeats the URL every minute, unless a launcher shows it', () => {
   const at = start(url);
-  expect([at(60_000, calm), at(110_000, calm)]).toEqual([[status, `open the web UI at ${url}`], [status]]);
-  expect(start(undefined)(60_000, calm)).toEqual([status]);
+  expect([at(60_000, healthy), at(110_000, healthy)]).toEqual([[status, `open the web UI at ${url}`], [status]]);
+  expect(start(undefined)(60_000, healthy)).toEqual([status]);
 });

@@ -1,4 +1,4 @@
-/** What the control room prints once, in containers: whoever wants to command needs the token in it. */
+/** The report that the console prints once in a container. It contains the token that commands need. */
 import { beforeEach, expect, it } from 'vitest';
 import type { Config } from '../../../../services/console/config.ts';
 import { startReport } from '../../../../services/console/start-report.ts';
@@ -11,8 +11,8 @@ const config = {
   access: { operatorToken: 'secret' },
 } as unknown as Config;
 const kmc = nodeView('kmc', { status: 'synchronized' });
-const whole = stateView({ nodes: [kmc] });
-const missing = stateView({ nodes: [kmc, nodeView('mit', {}, { up: false })] });
+const allUp = stateView({ nodes: [kmc] });
+const oneDown = stateView({ nodes: [kmc, nodeView('mit', {}, { up: false })] });
 
 let lines: string[];
 let nowMs: number;
@@ -28,28 +28,28 @@ beforeEach(() => {
 });
 const links = (): number => lines.filter((line) => line.includes('#token=secret')).length;
 
-it('is printed once, when all are ready', () => {
-  report(whole);
-  report(whole);
+it('is printed once, when all nodes are ready', () => {
+  report(allUp);
+  report(allUp);
   expect(links()).toBe(1);
   expect(lines[1]).toContain('Ready in');
 });
 
-it('says where to look also while a node is down', () => {
-  report(missing);
+it('prints the URL even while a node is down', () => {
+  report(oneDown);
   expect(lines).toEqual([]);
   nowMs = 5_000;
-  report(missing);
-  report(missing);
+  report(oneDown);
+  report(oneDown);
   expect(links()).toBe(1);
   expect(lines[1]).toBe('  Not ready yet: mit');
-  report(whole);
+  report(allUp);
   expect(lines.at(-3)).toContain('#token=secret');
 });
 
 it('does not name nodes that are up and only wait for their first correction', () => {
   nowMs = 5_000;
   report(stateView({ nodes: [kmc, nodeView('mit', { status: 'unknown' })] }));
-  expect(lines[1]).toBe('  All nodes are up. Waiting for their clocks to be synchronized.');
+  expect(lines[1]).toBe('  All nodes are up. Waiting for their clocks to synchronise.');
   expect(links()).toBe(1);
 });

@@ -1,36 +1,37 @@
-/** The control room watches a cluster whose lock is switched: what it knew of the cluster it still knows of the next lock. */
+/** The monitor keeps its knowledge of the cluster when the lock is switched. */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../../../shared/locks/index.ts';
 import { Watched } from './at-work.ts';
 
-const judged = (watched: Watched): number => Number(/over (\d+) entries/.exec(watched.verdict('mutex.counts')?.detail ?? '')?.[1] ?? 0);
+const checkedEntries = (cluster: Watched): number =>
+  Number(/per entry \(entries: (\d+),/.exec(cluster.verdict('mutex.counts')?.detail ?? '')?.[1] ?? 0);
 
 describe('after a switch', () => {
-  it.each(lockNames)('to %s, entries are counted, and nobody is found guilty', (algorithm) => {
-    const watched = new Watched(algorithm === 'lamport' ? 'central' : 'lamport').run(5).switch(algorithm).run(8);
-    expect(watched.room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-    expect(watched.verdict('mutex.exclusion')?.verdict).toBe('holds');
-    expect(watched.verdict('mutex.counts')?.verdict).toBe('holds');
-    expect(judged(watched)).toBeGreaterThan(30);
-    expect(watched.verdict('mutex.bypass')?.detail).toMatch(/passed by at most [1-9]/);
+  it.each(lockNames)('to %s, entries are counted and no verdict is a bug', (algorithm) => {
+    const cluster = new Watched(algorithm === 'lamport' ? 'central' : 'lamport').run(5).switch(algorithm).run(8);
+    expect(cluster.room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect(cluster.verdict('mutex.exclusion')?.verdict).toBe('holds');
+    expect(cluster.verdict('mutex.counts')?.verdict).toBe('holds');
+    expect(checkedEntries(cluster)).toBeGreaterThan(30);
+    expect(cluster.verdict('mutex.bypass')?.detail).toMatch(/most entries by other nodes during one wait: [1-9]/);
   });
 
-  it('and a restart of all, what was configured is judged again', () => {
-    const watched = new Watched('lamport').run(5).switch('ricart-agrawala').run(5);
-    for (const { name } of watched.room.nodes) watched.kill(name);
-    watched.run(3);
-    for (const { name } of watched.room.nodes) watched.restart(name);
-    const before = judged(watched);
-    expect(judged(watched.run(10))).toBeGreaterThan(before + 30);
-    expect(watched.bugs()).toEqual([]);
+  it('and a restart of all nodes, the configured lock is checked again', () => {
+    const cluster = new Watched('lamport').run(5).switch('ricart-agrawala').run(5);
+    for (const { name } of cluster.room.nodes) cluster.kill(name);
+    cluster.run(3);
+    for (const { name } of cluster.room.nodes) cluster.restart(name);
+    const before = checkedEntries(cluster);
+    expect(checkedEntries(cluster.run(10))).toBeGreaterThan(before + 30);
+    expect(cluster.bugs()).toEqual([]);
   });
 
-  it('one that was killed before is named where it is waited for', () => {
-    const watched = new Watched('central-lease').run(5).kill('mit').run(3).switch('maekawa').run(20);
-    expect(watched.verdict('mutex.progress')).toMatchObject({
+  it('a node that was killed earlier is named if the new lock waits for it', () => {
+    const cluster = new Watched('central-lease').run(5).kill('mit').run(3).switch('maekawa').run(20);
+    expect(cluster.verdict('mutex.progress')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('waits for mit'),
+      detail: expect.stringContaining('is waiting for mit'),
     });
-    expect(watched.room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect(cluster.room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
 });

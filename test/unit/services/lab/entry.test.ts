@@ -1,4 +1,4 @@
-/** The command itself, which any Node must be able to run, if only to hear what is missing. */
+/** The entry script. Any version of Node must be able to run it, at least to report what is missing. */
 import { spawn, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(checkout, { recursive: true }));
 
-/** How the command is run as another Node would, with these packages installed. */
+/** Installs these package files, and returns the arguments that run the script as if on this version of Node. */
 function commandOn(node: string, ...installed: readonly string[]): readonly string[] {
   for (const path of installed) {
     mkdirSync(dirname(join(checkout, 'node_modules', path)), { recursive: true });
@@ -28,41 +28,41 @@ function commandOn(node: string, ...installed: readonly string[]): readonly stri
   return ['--require', other, join(checkout, 'services/lab/lockstep.cjs')];
 }
 
-function start(...on: Parameters<typeof commandOn>): { readonly status: number | null; readonly said: string } {
+function start(...on: Parameters<typeof commandOn>): { readonly status: number | null; readonly output: string } {
   const { status, stdout, stderr } = spawnSync(process.execPath, commandOn(...on), { encoding: 'utf8' });
-  return { status, said: stdout + stderr };
+  return { status, output: stdout + stderr };
 }
 
 it.each<[string, string, string[], string]>([
-  ['no tools of development', '20.20.2', ['commander/x'], 'run npm ci without --omit=dev'],
+  ['no development dependencies', '20.20.2', ['commander/x'], 'run npm ci without --omit=dev'],
   ['no install scripts', '8.17.0', ['commander/x', 'node/package.json'], 'run npm ci without --ignore-scripts'],
-])('says in one sentence what an old Node lacks, where %s is installed', (_, node, installed, advice) => {
-  const { status, said } = start(node, ...installed);
-  expect([status, said.trim().split('\n')]).toEqual([78, [expect.stringContaining(advice)]]);
-  expect(said).toContain(`Lockstep runs on Node 24 or newer, not on ${node}, which was left out`);
+])('on an old Node, explains in one line what is missing after an install with %s', (_, node, installed, advice) => {
+  const { status, output } = start(node, ...installed);
+  expect([status, output.trim().split('\n')]).toEqual([78, [expect.stringContaining(advice)]]);
+  expect(output).toContain(`Lockstep runs on Node 24 or newer, not on ${node}, and the newer Node`);
 });
 
-it('hands over to the Node that the project brings along', () => {
+it('hands over to the Node in node_modules', () => {
   mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
   symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
-  expect(start('8.17.0', 'commander/x')).toEqual({ status: 0, said: 'runs' });
+  expect(start('8.17.0', 'commander/x')).toEqual({ status: 0, output: 'runs' });
 });
 
-it('ends with the exit code of an interruption where the Node that it brings along was interrupted', () => {
+it('exits with code 130 if the Node in node_modules is interrupted', () => {
   mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
   symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.kill(process.pid, "SIGINT");');
-  expect(start('8.17.0', 'commander/x')).toEqual({ status: 130, said: '' });
+  expect(start('8.17.0', 'commander/x')).toEqual({ status: 130, output: '' });
 });
 
-it.each(['8.17.0', '24.0.0'])('says so where packages are missing, on %s', (node) => {
-  expect(start(node)).toEqual({ status: 78, said: expect.stringMatching(/^The packages .* are not installed: run npm ci in .*\n$/) });
-  expect(start(node).said).toContain('With Docker alone: docker compose run --rm lockstep help');
+it.each(['8.17.0', '24.0.0'])('reports missing packages on %s', (node) => {
+  expect(start(node)).toEqual({ status: 78, output: expect.stringMatching(/^The dependencies .* are not installed: run npm ci in .*\n$/) });
+  expect(start(node).output).toContain('With Docker alone: docker compose run --rm lockstep help');
 });
 
-it('says so if the package was installed without being built', () => {
+it('reports a package that was installed without being built', () => {
   rmSync(join(checkout, 'services/lab/main.ts'));
-  expect(start('24.0.0')).toEqual({ status: 78, said: expect.stringContaining('install it again without --ignore-scripts') });
+  expect(start('24.0.0')).toEqual({ status: 78, output: expect.stringContaining('install it again without --ignore-scripts') });
 });
 
 it('announces the download of Node once, and asks npm again only if the record of its answer is lost', () => {
@@ -88,23 +88,23 @@ it('announces the download of Node once, and asks npm again only if the record o
   expect(readFileSync(calls, 'utf8')).toBe('offline online offline ');
 });
 
-it.each(['8.17.0', '24.0.0'])('ends with the shell in which npm ran it, on %s', async (node) => {
+it.each(['8.17.0', '24.0.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
   mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
   symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
-  const told = join(checkout, 'told');
+  const trace = join(checkout, 'trace');
   const main = [
-    `const tell = (what) => require('node:fs').appendFileSync(${JSON.stringify(told)}, what);`,
-    `process.on('SIGTERM', () => { tell('ends'); process.exit(); });`,
+    `const record = (what) => require('node:fs').appendFileSync(${JSON.stringify(trace)}, what);`,
+    `process.on('SIGTERM', () => { record('ends'); process.exit(); });`,
     `setInterval(() => undefined, 1_000);`,
-    `tell('runs ');`,
+    `record('runs ');`,
   ];
   writeFileSync(join(checkout, 'services/lab/main.ts'), main.join('\n'));
   const env = { ...process.env, npm_lifecycle_event: 'start' };
   const shell = spawn('/bin/sh', ['-c', '"$@" & wait', 'sh', process.execPath, ...commandOn(node, 'commander/x')], { env, stdio: 'ignore' });
-  const hears = (what: string) => vi.waitFor(() => expect(readFileSync(told, 'utf8')).toBe(what), { timeout: 15_000 });
-  await hears('runs ');
+  const expectTrace = (what: string) => vi.waitFor(() => expect(readFileSync(trace, 'utf8')).toBe(what), { timeout: 15_000 });
+  await expectTrace('runs ');
   shell.kill();
-  await hears('runs ends');
+  await expectTrace('runs ends');
 });
 
-it('runs where all is there', () => expect(start('24.0.0', 'commander/x')).toEqual({ status: 0, said: 'runs' }));
+it('runs if everything is installed', () => expect(start('24.0.0', 'commander/x')).toEqual({ status: 0, output: 'runs' }));

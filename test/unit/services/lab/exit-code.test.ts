@@ -1,4 +1,4 @@
-/** The exit code of what is judged: nought where it held, and 1 for a bug. Scripts and lecturers' marks rely on it. */
+/** The exit code of a checked run is 0 if the invariants held, and 1 for a bug. Scripts and automatic grading rely on it. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,9 +21,9 @@ it.each([
   [['run', 'berkeley-four'], 0],
   [['simulate', '--clock', 'cristian'], 0],
   [['simulate', '--election', 'bully'], 0],
-])('%j ends with %i', async (argv, code) => expect(await exitCode(...argv)).toBe(code));
+])('%j exits with %i', async (argv, code) => expect(await exitCode(...argv)).toBe(code));
 
-it('of a recorded run that shows what was to be expected is nought, as that of the run itself', async () => {
+it('the replay of a run with an expected violation exits with 0, like the run itself', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const recorded = join(folder, 'run.jsonl');
@@ -41,4 +41,4 @@ it.each([
   ['expected-violation', 0],
   ['inconclusive', 1],
   ['bug', 1],
-] as const)('of verdicts among which one is %s is %i', (verdict, code) => expect(exitCodeOf([{ verdict: 'holds' }, { verdict }])).toBe(code));
+] as const)('verdicts that include %s give the exit code %i', (verdict, code) => expect(exitCodeOf([{ verdict: 'holds' }, { verdict }])).toBe(code));

@@ -1,4 +1,4 @@
-/** `lab export` of a history that was written before: what it takes, what it writes, and what it refuses. */
+/** `lockstep export` of a history file: accepted input, output formats and errors. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,17 +22,17 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 async function exported(form: string, from = 'history.jsonl', ...flags: string[]) {
-  const said: string[] = [];
+  const errors: string[] = [];
   const to = join(folder, 'to');
   const code = await runLab(['export', join(folder, from), form, ...flags, '--to', to], {
     out: () => undefined,
-    err: (text) => void said.push(text),
+    err: (text) => void errors.push(text),
   });
-  return { code, err: said.join(''), text: () => readFileSync(to, 'utf8') };
+  return { code, err: errors.join(''), text: () => readFileSync(to, 'utf8') };
 }
 
 describe('a history in a file', () => {
-  it('becomes a log for ShiViz, with the names that it tells itself', async () => {
+  it('becomes a ShiViz log with the node names from the history', async () => {
     const { code, text } = await exported('--shiviz');
     expect([code, text()]).toEqual([undefined, `${formatShivizLog(history, namesOf(scenario)).join('\n')}\n`]);
   });
@@ -62,13 +62,13 @@ describe('a history in a file', () => {
     expect(text).toThrow('ENOENT');
   });
 
-  it('is written again as it is', async () => {
+  it('is unchanged as --jsonl', async () => {
     const { code, text } = await exported('--jsonl');
     expect([code, text()]).toEqual([undefined, written]);
   });
 
   it.each<[string, Buffer]>([
-    ['UTF-16, as the > of PowerShell writes', Buffer.from(`\ufeff${written.replaceAll('\n', '\r\n')}`, 'utf16le')],
+    ['UTF-16, as PowerShell redirection writes it', Buffer.from(`\ufeff${written.replaceAll('\n', '\r\n')}`, 'utf16le')],
     ['UTF-16 of the other byte order', Buffer.from(`\ufeff${written}`, 'utf16le').swap16()],
     ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${written}`)],
   ])('is read in %s', async (_, bytes) => {
@@ -77,29 +77,29 @@ describe('a history in a file', () => {
     expect([code, text()]).toEqual([undefined, written]);
   });
 
-  it('that cannot be read is named', async () => {
+  it('that cannot be read is named in the error', async () => {
     const { code, err } = await exported('--shiviz', 'elsewhere.jsonl');
     expect([code, err]).toEqual([2, expect.stringContaining('elsewhere.jsonl')]);
     expect(err).not.toMatch(/^\s+at /m);
   });
 });
 
-describe('a line that is no event', () => {
+describe('a line that is not an event', () => {
   const [first, second] = written.split('\n').map((line) => JSON.parse(line || '{}'));
   it.each<[string, unknown]>([
     ['a number', 1],
     ['no header', { kind: 'node.stopped' }],
     ['no hybrid time', { ...second, hybrid: undefined }],
     ['a vector with names', { ...second, vector: { kmc: 1 } }],
-    ['a message that is none', { ...second, kind: 'message.sent', to: 1, message: 'hello' }],
-    ['a receipt that does not say of what', { ...second, kind: 'message.received', from: 1, message: { kind: 'x' }, delayUs: 1 }],
+    ['an invalid message', { ...second, kind: 'message.sent', to: 1, message: 'hello' }],
+    ['an incomplete receive event', { ...second, kind: 'message.received', from: 1, message: { kind: 'x' }, delayUs: 1 }],
     ['a start without a name', { ...first, name: undefined }],
-  ])('is refused with its number: %s', (_, line) => {
+  ])('is rejected with its line number: %s', (_, line) => {
     const text = `${JSON.stringify(first)}\n\n${JSON.stringify(line)}\n`;
-    expect(readHistory(text, 'a file').error).toContain('a file, line 3: this is no event of a history, such as run --history writes');
+    expect(readHistory(text, 'a file').error).toContain('a file, line 3: this is not a history event as written by run --history');
   });
 
-  it('is one that is cut off', () => expect(readHistory(written.slice(0, -10), 'f').error).toContain('this is no event of a history'));
+  it('is rejected if it is truncated', () => expect(readHistory(written.slice(0, -10), 'f').error).toContain('this is not a history event'));
 
-  it('is no line at all that is empty', () => expect(readHistory(`\n\n${written}\n`, 'f').file.events).toHaveLength(history.length));
+  it('is ignored if it is empty', () => expect(readHistory(`\n\n${written}\n`, 'f').file.events).toHaveLength(history.length));
 });

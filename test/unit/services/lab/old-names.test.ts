@@ -30,7 +30,7 @@ it('lists only the new names in help', async () => {
 
 it.each(['--mutant', '--planted'])('search %s finds the deadlock of the mutant', async (flag) => {
   expect(await lockstep(`search maekawa --quorums 1,2,3/2,3/3 ${flag} leaves-out-the-displaced`)).toMatch(/after 8 steps/);
-  expect(await lockstep(`search maekawa ${flag} unknown`)).toMatch(/^--mutant: maekawa has /);
+  expect(await lockstep(`search maekawa ${flag} unknown`)).toMatch(/^--mutant: the mutants of maekawa are /);
 });
 
 it.each([

@@ -1,4 +1,4 @@
-/** What a search writes as a scenario breaks the very rule that it names, as a run of it is judged. */
+/** A scenario that `lockstep search` writes violates the same invariant when it is run. */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,27 +17,27 @@ afterEach(() => {
   process.exitCode = undefined;
 });
 
-async function lab(...argv: readonly string[]) {
+async function lockstep(...argv: readonly string[]) {
   const log = vi.spyOn(console, 'log').mockReturnValue().mockClear();
   const error = vi.spyOn(console, 'error').mockReturnValue().mockClear();
   const code = (await runLab(argv, { out: () => undefined, err: (text) => error(text) }, {})) ?? process.exitCode;
-  return { code, said: log.mock.calls.flat().join('\n'), errors: error.mock.calls.flat().join('\n') };
+  return { code, output: log.mock.calls.flat().join('\n'), errors: error.mock.calls.flat().join('\n') };
 }
 
 async function searchInto(options: string) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'found.yaml');
-  return { file, ...(await lab('search', ...options.split(' '), '--scenario', file)) };
+  return { file, ...(await lockstep('search', ...options.split(' '), '--scenario', file)) };
 }
 
-async function expectReproduced({ file, code, said }: Awaited<ReturnType<typeof searchInto>>) {
+async function expectReproduced({ file, code, output }: Awaited<ReturnType<typeof searchInto>>) {
   expect(code).toBe(1);
-  const [rule = ''] = said.split(' ');
+  const [rule = ''] = output.split(' ');
   const { verdicts } = parse(readFileSync(file, 'utf8')).expect;
   expect(verdicts).toMatchObject({ [rule]: 'expected-violation' });
   expect(Object.values(verdicts)).not.toContain('bug');
-  expect(await lab('run', file)).toMatchObject({ code: 0, said: expect.stringContaining(`expected-violation ${rule}`) });
+  expect(await lockstep('run', file)).toMatchObject({ code: 0, output: expect.stringContaining(`expected-violation ${rule}`) });
 }
 
 it.each([
@@ -56,8 +56,8 @@ it.each([
 ])('search %s writes a scenario that reproduces the violation', async (options) => expectReproduced(await searchInto(options)));
 
 it.each([
-  ['central-lease --timers 1', /timers .* cannot expire in this one/],
-  ['central --crashes 1', /whole nodes.* did not violate mutex.exclusion/],
+  ['central-lease --timers 1', /timers .* cannot expire in this order/],
+  ['central --crashes 1', /Whole nodes.* did not violate mutex.exclusion/],
   ['register --unfenced', /this search has no lock/],
   ['ricart-agrawala --nodes 2', /no violation was found/],
 ])('search %s writes nothing, and says why', async (options, reason) => {
@@ -73,15 +73,15 @@ const subjects = [
     .flatMap((name) => ['--timers 1', '--losses 1', '--crashes 1', '--reorder', '--entries 2'].map((fault) => `${name} --nodes 2 ${fault}`)),
 ];
 
-it.each(subjects)('search %s never writes a scenario that plays another run', async (options) => {
+it.each(subjects)('search %s never writes a scenario that does not reproduce the violation', async (options) => {
   const found = await searchInto(`${options} --states 1000`);
   if (existsSync(found.file)) await expectReproduced(found);
   else expect(found.errors).toMatch(/was not written/);
 });
 
-it.each(['bully', 'timed', 'maekawa'] as const)('and so does what the page offers to play of %s', (name) => {
+it.each(['bully', 'timed', 'maekawa'] as const)('the run that the web UI offers for %s reproduces the violation', (name) => {
   const { violation, run } = search({ name, mode: 'classic', nodes: 3, timers: 1, yields: false });
-  const found = prepareExperiment(run ?? expect.fail('there is nothing to play'), []);
+  const found = prepareExperiment(run ?? expect.fail('the search returned no run'), []);
   const cluster = new SimulatedCluster(found.ok ? found : expect.fail(found.errors.join()));
   while (!cluster.isOver) cluster.tick();
   expect(checkRun(cluster.run).verdicts.find(({ rule }) => rule === violation?.rule)?.verdict).toBe('expected-violation');

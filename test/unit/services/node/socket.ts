@@ -1,4 +1,4 @@
-/** A socket for tests that keeps what it is sent, and drains only when it is told to. */
+/** A fake WebSocket that records what is sent. While `reads` is false, the data stays in its buffer. */
 import { EventEmitter } from 'node:events';
 import type { WebSocket } from 'ws';
 
@@ -30,7 +30,7 @@ export class FakeSocket extends EventEmitter {
     this.close(1006);
   }
 
-  says(frame: unknown): void {
+  receive(frame: unknown): void {
     this.emit('message', Buffer.from(JSON.stringify(frame)), false);
   }
 

@@ -1,4 +1,4 @@
-/** What a node finds of its own past: an incarnation that only rises, and the oscillator it left running. */
+/** The state that a node restores at start: an increasing incarnation, its oscillator, its term and the ledger's register. */
 import fs, { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -11,11 +11,11 @@ import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../../sha
 let folder: string;
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'lockstep-state-'));
-  // A disk may take less than it is given at once, and `writeSync` leaves it to its caller to look.
+  // `writeSync` may write only part of the data, and the caller must check that.
   const { writeSync } = fs;
-  const partly = (file: number, data: string | Buffer, at = 0, length = data.length): number =>
+  const writePartly = (file: number, data: string | Buffer, at = 0, length = data.length): number =>
     typeof data === 'string' ? writeSync(file, data.slice(0, 100)) : writeSync(file, data, at, Math.min(length, 100));
-  vi.spyOn(fs, 'writeSync').mockImplementation(partly as never);
+  vi.spyOn(fs, 'writeSync').mockImplementation(writePartly as never);
   syncBuiltinESMExports();
 });
 afterEach(() => {
@@ -37,20 +37,20 @@ const raw = ({ clock }: RestoredState, at: number): number => {
 };
 
 describe('a node that starts', () => {
-  it('for the first time finds nothing, and has the oscillator that it was told to have', () => {
+  it('for the first time has no state, and uses the configured oscillator', () => {
     const first = restoreState(folder, { ...start, oscillator: { ...start.oscillator, wander: ppm(0) } });
     expect(first).toMatchObject({ found: 'nothing', incarnation: 5_000 });
     expect(raw(first, 1_000_000)).toBe(1_000_700);
     expect(raw(first, 2_000_000)).toBe(2_000_800);
   });
 
-  it('again is a later incarnation, whatever the wall clock says', () => {
+  it('again has a higher incarnation, whatever the wall clock shows', () => {
     restoreState(folder, start);
     expect(restoreState(folder, { ...start, wallUs: 9_000 }).incarnation).toBe(9_000);
     expect(restoreState(folder, { ...start, wallUs: 10 }).incarnation).toBe(9_001);
   });
 
-  it('again finds its oscillator, which has wandered on meanwhile', () => {
+  it('again restores its oscillator, which has kept wandering', () => {
     const first = restoreState(folder, start);
     const later = 60_000_000;
     const again = restoreState(folder, { ...start, now: later as TrueTime, seed: 99 });
@@ -59,8 +59,8 @@ describe('a node that starts', () => {
     expect(raw(again, 2 * later)).toBe(raw(first, 2 * later));
   });
 
-  it('again knows what makes up for the rate of its oscillator, unless it has another one', () => {
-    const frequency = (found: RestoredState): number => found.clock.reading(start.now, 0 as MonoTime, 0).frequency;
+  it('again restores its frequency correction, unless its oscillator is new', () => {
+    const frequency = (restored: RestoredState): number => restored.clock.reading(start.now, 0 as MonoTime, 0).frequency;
     const first = restoreState(folder, start);
     expect(frequency(first)).toBe(0);
     first.persistFrequency(ppm(-98.5));
@@ -70,15 +70,15 @@ describe('a node that starts', () => {
   });
 
   it.each([
-    ['on another start of the host', { bootId: 'b' }],
+    ['after a reboot of the host', { bootId: 'b' }],
     ['with another drift', { oscillator: { ...start.oscillator, drift: ppm(50) } }],
     ['before its oscillator began', { now: 10 as TrueTime }],
-  ])('%s has another one', (_, change) => {
+  ])('%s gets a new oscillator', (_, change) => {
     restoreState(folder, start);
     expect(restoreState(folder, { ...start, ...change }).found).toBe('another oscillator');
   });
 
-  it.each(['', 'nonsense', '{"incarnation":-1}', '[]'])('beside an unreadable file says so and starts afresh: %j', (text) => {
+  it.each(['', 'nonsense', '{"incarnation":-1}', '[]'])('with an unreadable file reports it and starts without state: %j', (text) => {
     writeFileSync(join(folder, 'node.json'), text);
     const unreadable = join(folder, 'node.json.unreadable');
     expect(restoreState(folder, start)).toMatchObject({ found: 'an unreadable file', incarnation: 5_000, unreadable });
@@ -86,27 +86,27 @@ describe('a node that starts', () => {
     expect(JSON.parse(readFileSync(join(folder, 'node.json'), 'utf8')).incarnation).toBe(5_000);
   });
 
-  // Where a file that is full takes the place of a disk that is.
-  it.skipIf(process.platform !== 'linux')('on a disk that becomes full keeps what it had, and says what to do', () => {
+  // /dev/full stands in for a full disk.
+  it.skipIf(process.platform !== 'linux')('on a full disk keeps its old state, and gives advice', () => {
     const first = restoreState(folder, start);
     const before = readFileSync(join(folder, 'node.json'), 'utf8');
     symlinkSync('/dev/full', join(folder, 'node.json.new'));
-    const full = `STATE_DIR=${folder} has no space left; set STATE_DIR to a directory that has room`;
+    const full = `STATE_DIR=${folder} has no space left; set STATE_DIR to a writable directory with free space`;
     expect(() => first.persist({ term: null })).toThrow(full);
     expect(() => restoreState(folder, start)).toThrow(full);
     expect(readFileSync(join(folder, 'node.json'), 'utf8')).toBe(before);
   });
 
-  it('again finds the newest term that it kept, and its oscillator beside it', () => {
+  it('again restores the last persisted term and its oscillator', () => {
     const first = restoreState(folder, start);
     expect(first.stored).toBeUndefined();
     for (const number of [3, 4]) first.persist({ term: { number, node: nodeId(5), incarnation: incarnation(8_000) } });
     expect(restoreState(folder, start)).toMatchObject({ found: 'the same oscillator', stored: { term: { number: 4, node: 5, incarnation: 8_000 } } });
-    // A start that agreed to nothing forgets nothing.
+    // A run that accepts no term keeps the stored one.
     expect(restoreState(folder, start).stored?.term?.number).toBe(4);
   });
 
-  it('keeps what it knows where its folder was taken away meanwhile', () => {
+  it('persists its state even if its folder was removed', () => {
     const term = { number: 3, node: nodeId(2), incarnation: incarnation(5) };
     const first = restoreState(folder, start);
     rmSync(folder, { recursive: true });
@@ -114,13 +114,13 @@ describe('a node that starts', () => {
     expect(restoreState(folder, start)).toMatchObject({ found: 'the same oscillator', stored: { term } });
   });
 
-  it('again finds the register that it kept last, and the highest token beside it', () => {
+  it('again restores the last persisted register and its highest token', () => {
     const term = { number: 3, node: nodeId(5), incarnation: incarnation(8_000) };
     const first = restoreState(folder, start);
     for (const value of [6, 7]) first.persist({ term: null, register: { value, generation: 1, highest: { term, count: value } } });
     const register = { value: 7, generation: 1, highest: { term, count: 7 } };
     expect(restoreState(folder, start).stored).toEqual({ term: null, register });
-    // A start that wrote nothing forgets nothing.
+    // A run without a write keeps the stored register.
     const third = restoreState(folder, start);
     expect(third.stored).toEqual({ term: null, register });
     third.persist({ term: null, register: { value: 0, generation: 2, highest: null } });
@@ -128,7 +128,7 @@ describe('a node that starts', () => {
   });
 
   it.each(['{"value":-1,"generation":0,"highest":null}', '{"value":1}', '{"value":1,"generation":0,"highest":{"count":1}}'])(
-    'beside a register that makes no sense starts afresh: %s',
+    'with an invalid register starts without state: %s',
     (register) => {
       restoreState(folder, start).persist({ term: null, register: { value: 7, generation: 0, highest: null } });
       const file = join(folder, 'node.json');
@@ -137,7 +137,7 @@ describe('a node that starts', () => {
     },
   );
 
-  it('does not go on from a number without room above it', () => {
+  it('rejects a stored counter that cannot be incremented', () => {
     const last = Number.MAX_SAFE_INTEGER;
     restoreState(folder, start).persist({ term: { number: last, node: nodeId(1), incarnation: incarnation(1) } });
     expect(restoreState(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
@@ -145,7 +145,7 @@ describe('a node that starts', () => {
     expect(restoreState(folder, start)).toMatchObject({ found: 'an unreadable file', stored: undefined });
   });
 
-  it('remembers that it never agreed to anything, which is another thing than not to remember', () => {
+  it('distinguishes a stored state without a term from a lost state', () => {
     restoreState(folder, start);
     expect(restoreState(folder, start).stored).toEqual({ term: null });
     writeFileSync(join(folder, 'node.json'), 'nonsense');

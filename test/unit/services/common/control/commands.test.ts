@@ -1,39 +1,39 @@
-/** What operators may order of a node's protocol, and what is refused, in words that say what would do. */
+/** Parsing of the commands that a node accepts. An error says what would be valid. */
 import { describe, expect, it } from 'vitest';
 import { parseCluster } from '../../../../../services/common/cluster.ts';
 import { parseNodeCommand } from '../../../../../services/common/control/commands.ts';
 
 const parsed = parseCluster('1=kmc@kmc:4100,2=mit@mit:4100');
-const order = (verb: string, ...args: readonly string[]) =>
-  parseNodeCommand(verb, args, parsed.ok ? parsed.cluster : expect.fail(parsed.errors.join()));
-const commanded = (command: object) => ({ ok: true, order: { kind: 'command', command } });
+const parse = (name: string, ...args: readonly string[]) =>
+  parseNodeCommand(name, args, parsed.ok ? parsed.cluster : expect.fail(parsed.errors.join()));
+const accepted = (command: object) => ({ ok: true, request: { kind: 'command', command } });
 
-it('enter is given to the lock', () => {
-  expect(order('enter')).toEqual(commanded({ kind: 'mutex.enter' }));
+it('enter is a command for the lock', () => {
+  expect(parse('enter')).toEqual(accepted({ kind: 'mutex.enter' }));
 });
 
 it.each([
-  ['enter', 'now'],
-  ['thaw', '5'],
-  ['step', '5ms', '2s'],
-])('%s is not done where more is said than it can mean: %s', (verb, ...args) => {
-  expect(order(verb, ...args)).toEqual({ ok: false, error: expect.stringContaining(`${verb} does not know what to do with "${args.at(-1)}"`) });
+  ['enter', ['now'], 'enter takes no arguments, but got "now"'],
+  ['thaw', ['5'], 'thaw has an unexpected argument "5"'],
+  ['step', ['5ms', '2s'], 'step has an unexpected argument "2s"'],
+])('%s rejects the last of the arguments %j', (name, args, error) => {
+  expect(parse(name, ...args)).toEqual({ ok: false, error: expect.stringContaining(error) });
 });
 
-it.each(['constructor', '__proto__', 'hasOwnProperty'])('%s is no verb, although every object has it', (verb) => {
-  expect(order(verb)).toEqual({ ok: false, error: expect.stringMatching(`^a node knows no verb "${verb}"`) });
+it.each(['constructor', '__proto__', 'hasOwnProperty'])('%s is not a command, although every object has that property', (name) => {
+  expect(parse(name)).toEqual({ ok: false, error: expect.stringMatching(`^a node has no command "${name}"`) });
 });
 
 describe('switch', () => {
-  it('leaves what is not named as it is', () => {
-    expect(order('switch', 'election=ring')).toEqual(commanded({ kind: 'node.switch', election: 'ring' }));
-    expect(order('switch', 'clock=cristian', 'mutex=raymond', 'mode=safe')).toEqual(
-      commanded({ kind: 'node.switch', clock: 'cristian', mutex: 'raymond', mode: 'safe' }),
+  it('changes only the named algorithms', () => {
+    expect(parse('switch', 'election=ring')).toEqual(accepted({ kind: 'node.switch', election: 'ring' }));
+    expect(parse('switch', 'clock=cristian', 'mutex=raymond', 'mode=safe')).toEqual(
+      accepted({ kind: 'node.switch', clock: 'cristian', mutex: 'raymond', mode: 'safe' }),
     );
   });
 
-  it('takes a lock away', () => {
-    expect(order('switch', 'mutex=off')).toEqual(commanded({ kind: 'node.switch', mutex: null }));
+  it('turns the lock off', () => {
+    expect(parse('switch', 'mutex=off')).toEqual(accepted({ kind: 'node.switch', mutex: null }));
   });
 
   it.each([
@@ -47,10 +47,10 @@ describe('switch', () => {
     [['mutex=central=x']],
     [['constructor=name']],
     [['election=ring', 'election=bully']],
-  ])('refuses %j, and says what there is', (args) =>
-    expect(order('switch', ...args)).toEqual({
+  ])('rejects %j, and lists the choices', (args) =>
+    expect(parse('switch', ...args)).toEqual({
       ok: false,
-      error: expect.stringMatching(/^switch needs what to run instead: .*election=bully\|ring\|.*mutex=.*raymond.*\|off/),
+      error: expect.stringMatching(/^switch needs one or more of these, each at most once: .*election=bully\|ring\|.*mutex=.*raymond.*\|off/),
     }),
   );
 });

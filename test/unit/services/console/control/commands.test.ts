@@ -1,4 +1,4 @@
-/** What an operator may ask for, who does it, and what is answered where nobody can. */
+/** The operator's commands: validation, who executes each one, and the answer if none can. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createCommandRouter as operate, parseCommand } from '../../../../../services/console/control/commands.ts';
 import { createProcessControl, type RunProcessCommand, type SendCommand } from '../../../../../services/console/control/process-control.ts';
@@ -7,28 +7,28 @@ import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { ppm } from '../../../../../shared/time.ts';
 import { cluster, newRoom, steady } from '../cast.ts';
 
-const nobody: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });
-const operator = (room: Monitor, act: RunProcessCommand | undefined, tell: SendCommand) =>
+const sendFails: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });
+const operator = (monitor: Monitor, runProcessCommand: RunProcessCommand | undefined, send: SendCommand) =>
   operate(
-    room,
+    monitor,
     createProcessControl(
-      room,
+      monitor,
       () => 0,
-      tell,
-      act,
+      send,
+      runProcessCommand,
       () => undefined,
     ),
-    tell,
+    send,
     (verb) => Promise.resolve({ ok: true, understood: verb === 'heal' }),
     () => 0,
   );
-let asked = 0;
+let lastId = 0;
 const command = (verb: string, ...args: (string | number)[]) => {
-  asked += 1;
-  return { id: `c${asked}`, verb, args };
+  lastId += 1;
+  return { id: `c${lastId}`, verb, args };
 };
 
-describe('what is asked', () => {
+describe('a command request', () => {
   it.each([
     [{}, 'id'],
     [{ id: 'a b', verb: 'kill' }, 'id'],
@@ -37,219 +37,219 @@ describe('what is asked', () => {
     [{ id: 'a', verb: 'kill', args: Array.from({ length: 9 }, () => 'x') }, 'args'],
     [{ id: 'a', verb: 'kill', extra: 1 }, 'extra'],
     ['kill', 'body'],
-  ])('%o is refused, and %s is named', (body, named) => {
+  ])('%o is rejected, and the error names %s', (body, named) => {
     const parsed = parseCommand(body);
     expect(parsed).toMatchObject({ ok: false, error: expect.stringContaining(named) });
   });
 
-  it('may leave its arguments out', () =>
+  it('may omit its arguments', () =>
     expect(parseCommand({ id: 'a', verb: 'kill' })).toEqual({ ok: true, command: { id: 'a', verb: 'kill', args: [] } }));
 });
 
-describe('an outside verb', () => {
+describe('a process command', () => {
   it.each([
     ['name', 'master'],
     ['id', '5'],
     ['number', 5],
-  ])('reaches the launcher with a node by %s', async (_, node) => {
-    const acts: unknown[] = [];
-    const act: RunProcessCommand = (...args) => {
-      acts.push(args);
+  ])('reaches the launcher with the node given by %s', async (_, node) => {
+    const calls: unknown[] = [];
+    const runProcessCommand: RunProcessCommand = (...args) => {
+      calls.push(args);
       return Promise.resolve({ ok: true });
     };
-    expect(await operator(newRoom(), act, nobody).execute(command('pause', node))).toEqual({ ok: true, understood: true });
-    // Nobody forgets a paused node for ever.
-    expect(acts).toEqual([['pause', 'master', 600_000_000]]);
+    expect(await operator(newRoom(), runProcessCommand, sendFails).execute(command('pause', node))).toEqual({ ok: true, understood: true });
+    // A pause without a duration gets the maximum one.
+    expect(calls).toEqual([['pause', 'master', 600_000_000]]);
   });
 
-  it('is done by a container to itself, as far as it can, and is a line to type beyond that', async () => {
-    const told: unknown[] = [];
-    const tell: SendCommand = (node, verb, args) => {
-      told.push([node.name, verb, ...args]);
+  it('is executed by the container itself if possible, and otherwise returns a shell command', async () => {
+    const sent: unknown[] = [];
+    const send: SendCommand = (node, verb, args) => {
+      sent.push([node.name, verb, ...args]);
       return Promise.resolve({ ok: node.name !== 'mit', error: 'mit is down' });
     };
-    const { execute: perform, executors: ways } = operator(new Monitor(cluster, 'docker', { rho: ppm(200) }), undefined, tell);
-    expect(ways()).toMatchObject({ kill: 'inside', restart: 'inside', pause: 'inside', resume: 'line', elect: 'inside', heal: 'inside' });
-    expect(await perform(command('resume', 'kmc'))).toMatchObject({ ok: false, error: 'run: docker compose unpause kmc' });
-    expect(await perform(command('restart', 'mit'))).toMatchObject({ ok: false, error: 'run: docker compose restart mit' });
-    expect(await perform(command('pause', 'kmc', '5s'))).toMatchObject({ ok: true });
+    const { execute, executors } = operator(new Monitor(cluster, 'docker', { rho: ppm(200) }), undefined, send);
+    expect(executors()).toMatchObject({ kill: 'inside', restart: 'inside', pause: 'inside', resume: 'line', elect: 'inside', heal: 'inside' });
+    expect(await execute(command('resume', 'kmc'))).toMatchObject({ ok: false, error: 'run: docker compose unpause kmc' });
+    expect(await execute(command('restart', 'mit'))).toMatchObject({ ok: false, error: 'run: docker compose restart mit' });
+    expect(await execute(command('pause', 'kmc', '5s'))).toMatchObject({ ok: true });
     const line = "run: docker compose exec kmc sh -c 'kill $(cat /tmp/paused)'";
-    expect(await perform(command('resume', 'kmc'))).toMatchObject({ ok: false, error: line });
-    expect(await perform(command('kill', 'kmc'))).toMatchObject({
+    expect(await execute(command('resume', 'kmc'))).toMatchObject({ ok: false, error: line });
+    expect(await execute(command('kill', 'kmc'))).toMatchObject({
       ok: false,
-      error: `kmc stands still, and hears nothing. To let it go on, ${line}`,
+      error: `kmc is paused and cannot receive commands. To resume it, ${line}`,
     });
-    expect(told).toEqual([
+    expect(sent).toEqual([
       ['mit', 'restart'],
       ['kmc', 'pause', '5000000us'],
     ]);
   });
 
-  it('is in force until it is undone, its time is over, or the node is heard again', async () => {
-    const room = newRoom();
-    const { kmc, mit } = steady(room, {});
-    const faults = (nowUs: number) => room.tick(nowUs).state.faults.map(({ verb, args, untilUs }) => [verb, ...args, untilUs]);
-    const { execute: perform } = operator(room, () => Promise.resolve({ ok: true }), nobody);
-    await perform(command('pause', 'kmc', '5s'));
-    await perform(command('kill', 'mit', '30s'));
-    await perform(command('pause', 'master'));
+  it('is an active fault until it is undone, it expires, or the node reports again', async () => {
+    const monitor = newRoom();
+    const { kmc, mit } = steady(monitor, {});
+    const faults = (nowUs: number) => monitor.tick(nowUs).state.faults.map(({ verb, args, untilUs }) => [verb, ...args, untilUs]);
+    const { execute } = operator(monitor, () => Promise.resolve({ ok: true }), sendFails);
+    await execute(command('pause', 'kmc', '5s'));
+    await execute(command('kill', 'mit', '30s'));
+    await execute(command('pause', 'master'));
     expect(faults(100_000)).toEqual([
       ['pause', 'kmc', 5e6],
       ['kill', 'mit', 30e6],
       ['pause', 'master', 600e6],
     ]);
-    await perform(command('resume', 'master'));
+    await execute(command('resume', 'master'));
     kmc?.upto(2_000_000);
     expect(faults(2_000_000)).toEqual([['kill', 'mit', 30e6]]);
     mit?.hello(2);
     expect(faults(2_000_000)).toEqual([]);
-    await perform(command('pause', 'kmc', '5s'));
+    await execute(command('pause', 'kmc', '5s'));
     expect([faults(4_000_000), faults(5_000_000)]).toEqual([[['pause', 'kmc', 5e6]], []]);
   });
 
-  it('leaves a mark in the history', async () => {
-    const room = newRoom();
-    await operator(room, () => Promise.resolve({ ok: true }), nobody).execute(command('kill', 'kmc'));
-    expect(room.history.after(0, 10).events).toMatchObject([{ kind: 'command.result', node: 1, verb: 'kill', ok: true }]);
+  it('is recorded in the history', async () => {
+    const monitor = newRoom();
+    await operator(monitor, () => Promise.resolve({ ok: true }), sendFails).execute(command('kill', 'kmc'));
+    expect(monitor.history.after(0, 10).events).toMatchObject([{ kind: 'command.result', node: 1, verb: 'kill', ok: true }]);
   });
 });
 
-it('what lasts inside a node is in force until it is undone, each with the command for that', async () => {
-  const room = newRoom();
-  const { execute: perform } = operator(room, undefined, () => Promise.resolve({ ok: true }));
+it('a lasting node fault is active until its undo command is executed', async () => {
+  const monitor = newRoom();
+  const { execute } = operator(monitor, undefined, () => Promise.resolve({ ok: true }));
   const faults = () =>
-    room.activeFaults.at(0).map(({ verb, args, untilUs, undo }) => [verb, ...args, untilUs, '/', undo.verb, ...undo.args].join(' '));
-  for (const asked of [
+    monitor.activeFaults.at(0).map(({ verb, args, untilUs, undo }) => [verb, ...args, untilUs, '/', undo.verb, ...undo.args].join(' '));
+  for (const request of [
     command('freeze', 'kmc'),
     command('lie', 'mit', '500ms', 'kmc'),
     command('strobe', 'kmc', '50ms', '30s'),
     command('step', 'kmc', '5ms'),
   ])
-    await perform(asked);
+    await execute(request);
   expect(faults()).toEqual([
     'freeze kmc 600000000 / thaw kmc',
     'lie mit 500000us kmc 600000000 / lie mit 0us',
     'strobe kmc 50000us 30000000 / steady kmc',
   ]);
-  for (const { undo } of room.activeFaults.at(0)) await perform(command(undo.verb, ...undo.args));
+  for (const { undo } of monitor.activeFaults.at(0)) await execute(command(undo.verb, ...undo.args));
   expect(faults()).toEqual([]);
 });
 
-it('a command for another term than the one that lasts is not carried out', async () => {
-  const room = newRoom();
-  steady(room, {});
-  room.tick(100_000);
-  const acts: string[] = [];
-  const { execute: perform } = operator(room, (verb) => Promise.resolve({ ok: acts.push(verb) > 0 }), nobody);
-  const refused = { ok: false, understood: true, outdated: true };
-  expect(await perform({ ...command('kill', 'master'), when: { term: '1.2.7' } })).toEqual({
-    ...refused,
-    error: 'master leads now, in another term: look again, and ask again',
+it('a command for an outdated term is not executed', async () => {
+  const monitor = newRoom();
+  steady(monitor, {});
+  monitor.tick(100_000);
+  const calls: string[] = [];
+  const { execute } = operator(monitor, (verb) => Promise.resolve({ ok: calls.push(verb) > 0 }), sendFails);
+  const rejected = { ok: false, understood: true, outdated: true };
+  expect(await execute({ ...command('kill', 'master'), when: { term: '1.2.7' } })).toEqual({
+    ...rejected,
+    error: 'master is now the leader, in a new term: check the cluster, then repeat the command',
   });
-  expect(acts).toEqual([]);
-  expect(await perform({ ...command('kill', 'master'), when: { term: '1.5.7' } })).toEqual({ ok: true, understood: true });
-  expect(acts).toEqual(['kill']);
+  expect(calls).toEqual([]);
+  expect(await execute({ ...command('kill', 'master'), when: { term: '1.5.7' } })).toEqual({ ok: true, understood: true });
+  expect(calls).toEqual(['kill']);
 });
 
-it('an inside verb is told to the node, without its name', async () => {
-  const told: unknown[] = [];
-  const tell: SendCommand = (node, verb, args) => {
-    told.push([node.name, verb, args]);
+it('a node command is sent to the node without the node name', async () => {
+  const sent: unknown[] = [];
+  const send: SendCommand = (node, verb, args) => {
+    sent.push([node.name, verb, args]);
     return Promise.resolve({ ok: true });
   };
-  await operator(newRoom(), undefined, tell).execute(command('drift', 'kmc', '200ppm'));
-  expect(told).toEqual([['kmc', 'drift', ['200ppm']]]);
+  await operator(newRoom(), undefined, send).execute(command('drift', 'kmc', '200ppm'));
+  expect(sent).toEqual([['kmc', 'drift', ['200ppm']]]);
 });
 
-it('what is done to links needs no node', async () => {
-  expect(await operator(newRoom(), undefined, nobody).execute(command('heal'))).toEqual({ ok: true, understood: true });
+it('a link command needs no node', async () => {
+  expect(await operator(newRoom(), undefined, sendFails).execute(command('heal'))).toEqual({ ok: true, understood: true });
 });
 
 it.each([
-  [command('explode', 'kmc'), 'there is no verb explode: use one of kill'],
+  [command('explode', 'kmc'), 'unknown command explode: use one of kill'],
   [command('kill', 'nobody'), 'there is no node nobody: use one of kmc, mit, master, mobile'],
   [command('kill'), 'kill needs a node'],
-  [command('restart', 'kmc', 'mit'), 'restart does not know what to do with "mit"'],
-  [command('kill', 'kmc', '30s', 'mit'), 'kill does not know what to do with "mit"'],
-  [command('kill', 'kmc', 'mit'), 'mit is no time that kill may last: up to 10min, such as 30s'],
-  [command('pause', 'kmc', '11min'), '11min is no time that pause may last'],
+  [command('restart', 'kmc', 'mit'), 'restart has an unexpected argument "mit"'],
+  [command('kill', 'kmc', '30s', 'mit'), 'kill has an unexpected argument "mit"'],
+  [command('kill', 'kmc', 'mit'), 'mit is not a valid duration for kill: use up to 10min, such as 30s'],
+  [command('pause', 'kmc', '11min'), '11min is not a valid duration for pause'],
   [command('drift', 'kmc', 'fast'), 'drift needs a rate'],
   [command('elect', 'mobile'), 'mobile is a device: elect is for members'],
   [command('switch', 'kmc', 'election=ring', 'mode=safe'), 'there is no safe variant of ring'],
-])('%o is not understood', async (asked, error) => {
-  const result = await operator(newRoom(), () => expect.fail('was tried'), nobody).execute(asked);
+])('%o is invalid', async (request, error) => {
+  const result = await operator(newRoom(), () => expect.fail('was tried'), sendFails).execute(request);
   expect(result).toMatchObject({ ok: false, understood: false, error: expect.stringContaining(error) });
 });
 
-it('does once what is asked twice under one id', async () => {
+it('executes a repeated command with the same id once', async () => {
   const answers = [{ ok: true }];
-  const { execute: perform } = operator(newRoom(), () => Promise.resolve(answers.pop() ?? { ok: false }), nobody);
+  const { execute } = operator(newRoom(), () => Promise.resolve(answers.pop() ?? { ok: false }), sendFails);
   const twice = command('kill', 'kmc');
-  expect(await Promise.all([perform(twice), perform(twice)])).toEqual([
+  expect(await Promise.all([execute(twice), execute(twice)])).toEqual([
     { ok: true, understood: true },
     { ok: true, understood: true },
   ]);
-  expect(await perform(command('kill', 'kmc'))).toMatchObject({ ok: false });
+  expect(await execute(command('kill', 'kmc'))).toMatchObject({ ok: false });
 });
 
-it('does nothing for another command under an id that was used, and says so', async () => {
-  const acts: string[] = [];
-  const { execute: perform } = operator(newRoom(), (verb) => Promise.resolve({ ok: acts.push(verb) > 0 }), nobody);
+it('rejects a different command with an id that was already used', async () => {
+  const calls: string[] = [];
+  const { execute } = operator(newRoom(), (verb) => Promise.resolve({ ok: calls.push(verb) > 0 }), sendFails);
   const first = command('pause', 'kmc');
-  await perform(first);
+  await execute(first);
   for (const other of [command('resume', 'kmc'), command('pause', 'mit')])
-    expect(await perform({ ...other, id: first.id })).toMatchObject({ ok: false, understood: false, error: expect.stringContaining(first.id) });
-  expect(acts).toEqual(['pause']);
+    expect(await execute({ ...other, id: first.id })).toMatchObject({ ok: false, understood: false, error: expect.stringContaining(first.id) });
+  expect(calls).toEqual(['pause']);
 });
 
 describe('a timeline', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  function begin() {
-    const room = newRoom();
-    const told: string[] = [];
-    const tell: SendCommand = (node, verb, args) => {
-      told.push([verb, node.name, ...args].join(' '));
+  function setUp() {
+    const monitor = newRoom();
+    const sent: string[] = [];
+    const send: SendCommand = (node, verb, args) => {
+      sent.push([verb, node.name, ...args].join(' '));
       return Promise.resolve({ ok: true });
     };
-    return { room, told, ...operator(room, (verb, node) => tell({ name: node } as never, verb, []), tell) };
+    return { monitor, sent, ...operator(monitor, (verb, node) => send({ name: node } as never, verb, []), send) };
   }
 
-  it('of misfortunes is the same for the same seed, and all is undone when its time is over', async () => {
-    const runs = [begin(), begin()];
-    for (const { execute: perform } of runs) expect(await perform(command('nemesis', 7, '60s'))).toEqual({ ok: true, understood: true });
-    const [{ room, told }, other] = runs as [(typeof runs)[0], (typeof runs)[0]];
-    expect(room.activeFaults.at(0)).toMatchObject([{ verb: 'nemesis', args: ['7'], untilUs: 60e6, undo: { verb: 'calm' } }]);
+  it('of the nemesis is the same for the same seed, and ends with all faults undone', async () => {
+    const runs = [setUp(), setUp()];
+    for (const { execute } of runs) expect(await execute(command('nemesis', 7, '60s'))).toEqual({ ok: true, understood: true });
+    const [{ monitor, sent }, other] = runs as [(typeof runs)[0], (typeof runs)[0]];
+    expect(monitor.activeFaults.at(0)).toMatchObject([{ verb: 'nemesis', args: ['7'], untilUs: 60e6, undo: { verb: 'calm' } }]);
     await vi.advanceTimersByTimeAsync(59_000);
-    expect(told.length).toBeGreaterThan(5);
+    expect(sent.length).toBeGreaterThan(5);
     await vi.advanceTimersByTimeAsync(1_000);
-    expect(room.activeFaults.at(0)).toEqual([]);
-    const before = told.length;
+    expect(monitor.activeFaults.at(0)).toEqual([]);
+    const before = sent.length;
     await vi.advanceTimersByTimeAsync(60_000);
-    expect([told.length, told]).toEqual([before, other.told]);
+    expect([sent.length, sent]).toEqual([before, other.sent]);
   });
 
-  it('ends at once where somebody calms it, and only one runs at a time', async () => {
-    const { room, told, execute: perform } = begin();
-    await perform(command('nemesis', 7, '60s'));
-    await perform(command('nemesis', 8, '10s'));
-    expect(room.activeFaults.at(0)).toMatchObject([{ args: ['8'] }]);
-    await perform(command('calm'));
+  it('is stopped by calm, and replaced by a new timeline', async () => {
+    const { monitor, sent, execute } = setUp();
+    await execute(command('nemesis', 7, '60s'));
+    await execute(command('nemesis', 8, '10s'));
+    expect(monitor.activeFaults.at(0)).toMatchObject([{ args: ['8'] }]);
+    await execute(command('calm'));
     await vi.advanceTimersByTimeAsync(60_000);
-    expect([told, room.activeFaults.at(0)]).toEqual([[], []]);
+    expect([sent, monitor.activeFaults.at(0)]).toEqual([[], []]);
   });
 
   it.each([
     [['x'], 'nemesis needs a seed'],
-    [[7, '11min'], '11min is no time that nemesis may last'],
-  ])('of nemesis %j is refused', async (args, error) =>
-    expect(await begin().execute(command('nemesis', ...args))).toMatchObject({ ok: false, error: expect.stringContaining(error) }),
+    [[7, '11min'], '11min is not a valid duration for nemesis'],
+  ])('of nemesis %j is rejected', async (args, error) =>
+    expect(await setUp().execute(command('nemesis', ...args))).toMatchObject({ ok: false, error: expect.stringContaining(error) }),
   );
-  it('of a scenario is there where its nodes are', async () => {
-    expect(await begin().execute(command('scenario', 'split-classic'))).toMatchObject({
+  it('of a scenario is available only if the cluster has its nodes', async () => {
+    expect(await setUp().execute(command('scenario', 'split-classic'))).toMatchObject({
       ok: false,
-      error: expect.stringContaining('whose nodes are here'),
+      error: expect.stringContaining('whose nodes are all in this cluster'),
     });
     const lab = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => ({ name }));
     expect(runnableScenarios(lab).map(({ name }) => name)).toContain('coordinator-killed');
@@ -257,54 +257,54 @@ describe('a timeline', () => {
 });
 
 describe('scramble', () => {
-  function begin(choice = {}, failing = '') {
-    const room = newRoom();
-    const speakers = Object.values(steady(room, {}));
+  function setUp(choice = {}, failing = '') {
+    const monitor = newRoom();
+    const nodes = Object.values(steady(monitor, {}));
     const setup = { number: 1, generation: 1, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: null, ...choice };
-    for (const node of speakers) {
+    for (const node of nodes) {
       node.event('node.switched', setup);
       node.upto(200_000);
     }
-    room.tick(200_000);
-    const tell = vi.fn<SendCommand>(({ name }) => Promise.resolve(name === failing ? { ok: false, error: `${name} does not answer` } : { ok: true }));
+    monitor.tick(200_000);
+    const send = vi.fn<SendCommand>(({ name }) => Promise.resolve(name === failing ? { ok: false, error: `${name} does not answer` } : { ok: true }));
     return {
-      perform: operator(room, undefined, tell).execute,
-      told: () => tell.mock.calls.map(([{ name }, verb, args]) => [verb, name, ...args].join(' ')),
+      execute: operator(monitor, undefined, send).execute,
+      sent: () => send.mock.calls.map(([{ name }, verb, args]) => [verb, name, ...args].join(' ')),
     };
   }
 
   it('steps every node but the leader, and lists the steps', async () => {
-    const { perform, told } = begin();
+    const { execute, sent } = setUp();
     const steps = [
       { node: 'kmc', byUs: 480_000 },
       { node: 'mit', byUs: -480_000 },
       { node: 'mobile', byUs: 240_000 },
     ];
-    expect(await perform(command('scramble'))).toEqual({ ok: true, understood: true, steps });
-    expect(told()).toEqual(['step kmc 480ms', 'step mit -480ms', 'step mobile 240ms']);
+    expect(await execute(command('scramble'))).toEqual({ ok: true, understood: true, steps });
+    expect(sent()).toEqual(['step kmc 480ms', 'step mit -480ms', 'step mobile 240ms']);
   });
 
   it('steps a minority of the members under Berkeley with the discipline offset', async () => {
-    const { perform, told } = begin({ discipline: 'offset' });
-    await perform(command('scramble'));
-    expect(told()).toEqual(['step kmc 480ms', 'step mobile -480ms']);
+    const { execute, sent } = setUp({ discipline: 'offset' });
+    await execute(command('scramble'));
+    expect(sent()).toEqual(['step kmc 480ms', 'step mobile -480ms']);
   });
 
   it('names a node that was not stepped', async () =>
-    expect(await begin({}, 'mit').perform(command('scramble'))).toMatchObject({
+    expect(await setUp({}, 'mit').execute(command('scramble'))).toMatchObject({
       ok: false,
       error: 'mit was not stepped: mit does not answer',
       steps: [{ node: 'kmc' }, { node: 'mobile' }],
     }));
 
-  it('is refused without a leader', async () =>
-    expect(await operator(newRoom(), undefined, nobody).execute(command('scramble'))).toMatchObject({
+  it('is rejected without a leader', async () =>
+    expect(await operator(newRoom(), undefined, sendFails).execute(command('scramble'))).toMatchObject({
       ok: false,
       error: expect.stringContaining('there is no leader'),
     }));
 
   it('takes no arguments', async () =>
-    expect(await begin().perform(command('scramble', 'kmc'))).toEqual({
+    expect(await setUp().execute(command('scramble', 'kmc'))).toEqual({
       ok: false,
       understood: false,
       error: 'scramble takes no arguments, found kmc',
@@ -317,7 +317,7 @@ it.each([
   [['elect', '--from', 'MIT'], 'mit elect'],
   [['switch', 'master', '--mutex', 'Ricart_Agrawala'], 'master switch mutex=ricart-agrawala'],
 ])('the API reads %j as a timeline does', async ([verb = '', ...args], expected) => {
-  const tell = vi.fn<SendCommand>(() => Promise.resolve({ ok: true }));
-  expect(await operator(newRoom(), undefined, tell).execute(command(verb, ...args))).toEqual({ ok: true, understood: true });
-  expect(tell.mock.calls.map(([{ name }, told, values]) => [name, told, ...values].join(' '))).toEqual([expected]);
+  const send = vi.fn<SendCommand>(() => Promise.resolve({ ok: true }));
+  expect(await operator(newRoom(), undefined, send).execute(command(verb, ...args))).toEqual({ ok: true, understood: true });
+  expect(send.mock.calls.map(([{ name }, verb, values]) => [name, verb, ...values].join(' '))).toEqual([expected]);
 });

@@ -10,9 +10,9 @@ describe('a node that was paused', () => {
   };
 
   it.each([
-    ['what it told just before, and arrives now', 'kmc', 10_900_000, true],
-    ['another node', 'mit', 20_000_000, true],
-    ['an instant a second later', 'kmc', 11_000_000, false],
+    ['a late watermark from before the pause', 'kmc', 10_900_000, true],
+    ['a watermark of another node', 'mit', 20_000_000, true],
+    ['a watermark one second later', 'kmc', 11_000_000, false],
   ])('after %s: %s up to %i us, is paused: %s', (_, node, uptoUs, isPaused) => {
     const faults = paused();
     faults.handleWatermark(node, uptoUs);

@@ -1,6 +1,5 @@
 /**
- * A control room that comes to a cluster at work: it hears what each node keeps of its history, one node after the other,
- * and finds nobody guilty of having been heard late.
+ * A monitor that connects to a running cluster receives the retained history of one node after the other. Late events must not cause a bug verdict.
  */
 import { describe, expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
@@ -18,19 +17,19 @@ import { milliseconds, ppm, seconds } from '../../../../../shared/time.ts';
 import { mutexConfigOf } from '../../../../../shared/tuning.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
-const right = { offset: milliseconds(0), drift: ppm(0) };
+const perfectClock = { offset: milliseconds(0), drift: ppm(0) };
 const cluster = [
-  ...names.map((name, i) => ({ ...right, id: nodeId(i + 1), name, role: 'member' as const })),
-  { ...right, id: nodeId(103), name: 'ledger', role: 'ledger' as const },
+  ...names.map((name, i) => ({ ...perfectClock, id: nodeId(i + 1), name, role: 'member' as const })),
+  { ...perfectClock, id: nodeId(103), name: 'ledger', role: 'ledger' as const },
 ];
 const lockOf = (algorithm: MutexAlgorithm) =>
   mutexConfigOf({ algorithm, ledger: nodeId(103), workload: { think: milliseconds(60), shortest: milliseconds(1), longest: milliseconds(5) } });
 
-/** What each node tells of its newest start, all of it or the last events only, as a real node keeps it. */
-function kept(algorithm: MutexAlgorithm, timeline: readonly TimelineEntry[], most: (name: string) => number) {
+/** Returns the events that each node retains of its latest incarnation: at most `maxEvents` of the newest. */
+function retainedEvents(algorithm: MutexAlgorithm, timeline: readonly TimelineEntry[], maxEvents: (name: string) => number) {
   const { history: all } = runScenario({
     name: 'at-work',
-    title: 'All want to enter, again and again.',
+    title: 'All members request the lock repeatedly.',
     seed: 7,
     nodes: cluster,
     clock: 'berkeley',
@@ -42,113 +41,124 @@ function kept(algorithm: MutexAlgorithm, timeline: readonly TimelineEntry[], mos
     timeline,
     expectations: [],
   });
-  const history = all.slice(0, calmAt(all) + 1);
+  const history = all.slice(0, lastIdleIndex(all) + 1);
   const newest = new Map(history.map(({ node, incarnation }) => [node, incarnation]));
-  const told = new Map(
+  const retained = new Map(
     cluster.map(({ id, name }) => {
       const own = history.filter((event) => event.node === id && event.incarnation === newest.get(id));
-      return [name, own.map((event, i) => ({ ...event, seq: i + 1 })).slice(-most(name))] as const;
+      return [name, own.map((event, i) => ({ ...event, seq: i + 1 })).slice(-maxEvents(name))] as const;
     }),
   );
-  return { told, end: history.at(-1)?.trueUs ?? 0 };
+  return { retained, endUs: history.at(-1)?.trueUs ?? 0 };
 }
 
-/** The last event after which nobody waits: whoever waits when the play ends would wait for ever. */
-function calmAt(history: readonly HistoryEvent[]): number {
+/** Returns the index of the last event after which no node waits. A node that waits at the end of the run would appear to starve. */
+function lastIdleIndex(history: readonly HistoryEvent[]): number {
   const waiting = new Set<number>();
-  let calm = 0;
+  let lastIdle = 0;
   history.forEach(({ kind, node }, i) => {
     if (kind === 'mutex.requested') waiting.add(node);
     if (kind === 'mutex.exited' || kind === 'node.stopped') waiting.delete(node);
-    if (waiting.size === 0) calm = i;
+    if (waiting.size === 0) lastIdle = i;
   });
-  return calm;
+  return lastIdle;
 }
 
-const fresh = (algorithm: MutexAlgorithm): Monitor => new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, lockOf(algorithm));
+const newMonitor = (algorithm: MutexAlgorithm): Monitor => new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, lockOf(algorithm));
 
-function speaking(room: Monitor, name: string): { tell(events: readonly HistoryEvent[]): void; upto(at: number): void; readonly node: NodeRecord } {
-  const node = room.nodes.find((n) => n.name === name) ?? expect.fail(name);
+function reporterOf(
+  monitor: Monitor,
+  name: string,
+): { report(events: readonly HistoryEvent[]): void; upto(at: number): void; readonly node: NodeRecord } {
+  const node = monitor.nodes.find((n) => n.name === name) ?? expect.fail(name);
   return {
     node,
-    tell(events) {
+    report(events) {
       const incarnation = events[0]?.incarnation ?? 0;
-      if (node.incarnation !== incarnation) room.handleFrame(node, { type: 'hello', bootId: 'b', name, role: node.role, incarnation, trueUs: 0 }, 0);
-      room.handleFrame(node, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, 0);
+      if (node.incarnation !== incarnation)
+        monitor.handleFrame(node, { type: 'hello', bootId: 'b', name, role: node.role, incarnation, trueUs: 0 }, 0);
+      monitor.handleFrame(node, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, 0);
     },
-    upto: (at) => room.handleFrame(node, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at),
+    upto: (at) => monitor.handleFrame(node, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at),
   };
 }
 
-/** One node after the other tells what it keeps, and a picture is drawn after each. */
-function hear(algorithm: MutexAlgorithm, told: ReadonlyMap<string, readonly HistoryEvent[]>, end: number, order = [...told.keys()]): Monitor {
-  const room = fresh(algorithm);
-  const cast = order.map((name) => ({ name, ...speaking(room, name) }));
-  cast.forEach(({ name, tell }, i) => {
-    tell(told.get(name) ?? []);
-    const at = end + 100_000 * (i + 1);
-    for (const { upto } of cast.slice(0, i + 1)) upto(at);
-    room.tick(at);
+/** Sends the retained events of one node after the other, with a snapshot after each. */
+function connectMonitor(
+  algorithm: MutexAlgorithm,
+  retained: ReadonlyMap<string, readonly HistoryEvent[]>,
+  endUs: number,
+  order = [...retained.keys()],
+): Monitor {
+  const monitor = newMonitor(algorithm);
+  const reporters = order.map((name) => ({ name, ...reporterOf(monitor, name) }));
+  reporters.forEach(({ name, report }, i) => {
+    report(retained.get(name) ?? []);
+    const at = endUs + 100_000 * (i + 1);
+    for (const { upto } of reporters.slice(0, i + 1)) upto(at);
+    monitor.tick(at);
   });
   for (const at of [2_000_000, 6_000_000]) {
-    for (const { upto } of cast) upto(end + at);
-    room.tick(end + at);
+    for (const { upto } of reporters) upto(endUs + at);
+    monitor.tick(endUs + at);
   }
-  return room;
+  return monitor;
 }
 
-const guilty = (room: Monitor) => room.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug');
-const found = (room: Monitor, rule: string): string | undefined => room.snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
+const bugsOf = (monitor: Monitor) => monitor.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug');
+const verdictOf = (monitor: Monitor, rule: string): string | undefined => monitor.snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
 
-const returns: readonly TimelineEntry[] = [
+const leaderRestart: readonly TimelineEntry[] = [
   { at: seconds(3), verb: 'kill', node: 'master' },
   { at: seconds(5), verb: 'restart', node: 'master' },
 ];
 
-describe.each(lockNames)('a cluster at work under %s', (algorithm) => {
-  it('is judged from its start on where everything is kept', () => {
-    const { told, end } = kept(algorithm, [], () => Number.POSITIVE_INFINITY);
-    for (const order of [[...told.keys()], [...told.keys()].reverse()]) {
-      const room = hear(algorithm, told, end, order);
-      expect(guilty(room)).toEqual([]);
-      expect(found(room, 'mutex.exclusion')).toBe('holds');
-      expect(found(room, 'mutex.counts')).toBe('holds');
-      expect(found(room, 'election.agreement')).toBe('holds');
-      const entries = [...told.values()].flat().filter(({ kind }) => kind === 'mutex.entered').length;
-      expect(room.snapshot.state.verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail).toContain(`entries: ${entries}, no overlap`);
+describe.each(lockNames)('a running cluster with the lock %s', (algorithm) => {
+  it('is checked from its start if all events are retained', () => {
+    const { retained, endUs } = retainedEvents(algorithm, [], () => Number.POSITIVE_INFINITY);
+    for (const order of [[...retained.keys()], [...retained.keys()].reverse()]) {
+      const monitor = connectMonitor(algorithm, retained, endUs, order);
+      expect(bugsOf(monitor)).toEqual([]);
+      expect(verdictOf(monitor, 'mutex.exclusion')).toBe('holds');
+      expect(verdictOf(monitor, 'mutex.counts')).toBe('holds');
+      expect(verdictOf(monitor, 'election.agreement')).toBe('holds');
+      const entries = [...retained.values()].flat().filter(({ kind }) => kind === 'mutex.entered').length;
+      expect(monitor.snapshot.state.verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail).toContain(
+        `mutual exclusion held (entries: ${entries}, overlaps: 0)`,
+      );
     }
   });
 
-  it('is judged from where all of them remember on where they do not', () => {
-    const { told, end } = kept(algorithm, [], (name) => ({ mit: 1_500, ledger: 150 })[name] ?? 2_500);
-    const room = hear(algorithm, told, end);
-    expect(guilty(room)).toEqual([]);
-    expect(found(room, 'mutex.exclusion')).toBe('holds');
-    expect(found(room, 'election.agreement')).toBe('holds');
+  it('is otherwise checked from the first instant that all nodes retain', () => {
+    const { retained, endUs } = retainedEvents(algorithm, [], (name) => ({ mit: 1_500, ledger: 150 })[name] ?? 2_500);
+    const monitor = connectMonitor(algorithm, retained, endUs);
+    expect(bugsOf(monitor)).toEqual([]);
+    expect(verdictOf(monitor, 'mutex.exclusion')).toBe('holds');
+    expect(verdictOf(monitor, 'election.agreement')).toBe('holds');
   });
 
-  it('is none of which a member that was gone meanwhile had to remember', () => {
-    const { told, end } = kept(algorithm, returns, () => Number.POSITIVE_INFINITY);
-    const room = hear(algorithm, told, end);
-    expect(guilty(room)).toEqual([]);
-    expect(found(room, 'mutex.exclusion')).toMatch(/^(?:holds|at-risk)$/);
+  it('has no bug if a restarted member has lost its earlier events', () => {
+    const { retained, endUs } = retainedEvents(algorithm, leaderRestart, () => Number.POSITIVE_INFINITY);
+    const monitor = connectMonitor(algorithm, retained, endUs);
+    expect(bugsOf(monitor)).toEqual([]);
+    expect(verdictOf(monitor, 'mutex.exclusion')).toMatch(/^(?:holds|at-risk)$/);
   });
 
-  it('is not blamed for one that is heard only after all the others', () => {
-    const { told, end } = kept(algorithm, [], () => Number.POSITIVE_INFINITY);
-    const room = fresh(algorithm);
-    const cast = [...told.keys()].map((name) => ({ name, ...speaking(room, name) }));
-    for (const { name, tell } of cast) if (name !== 'mit') tell(told.get(name) ?? []);
-    for (let at = end; at <= end + 7_000_000; at += 500_000) {
-      for (const { name, upto } of cast) if (name !== 'mit') upto(at);
-      room.tick(at);
+  it('has no bug if one node reports much later than the others', () => {
+    const { retained, endUs } = retainedEvents(algorithm, [], () => Number.POSITIVE_INFINITY);
+    const monitor = newMonitor(algorithm);
+    const reporters = [...retained.keys()].map((name) => ({ name, ...reporterOf(monitor, name) }));
+    for (const { name, report } of reporters) if (name !== 'mit') report(retained.get(name) ?? []);
+    for (let at = endUs; at <= endUs + 7_000_000; at += 500_000) {
+      for (const { name, upto } of reporters) if (name !== 'mit') upto(at);
+      monitor.tick(at);
     }
-    cast.find(({ name }) => name === 'mit')?.tell(told.get('mit') ?? []);
-    for (let at = end + 7_500_000; at <= end + 12_000_000; at += 500_000) {
-      for (const { upto } of cast) upto(at);
-      room.tick(at);
+    reporters.find(({ name }) => name === 'mit')?.report(retained.get('mit') ?? []);
+    for (let at = endUs + 7_500_000; at <= endUs + 12_000_000; at += 500_000) {
+      for (const { upto } of reporters) upto(at);
+      monitor.tick(at);
     }
-    expect(guilty(room)).toEqual([]);
-    expect(found(room, 'election.agreement')).toMatch(/^(?:holds|at-risk)$/);
+    expect(bugsOf(monitor)).toEqual([]);
+    expect(verdictOf(monitor, 'election.agreement')).toMatch(/^(?:holds|at-risk)$/);
   });
 });

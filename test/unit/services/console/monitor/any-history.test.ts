@@ -1,4 +1,4 @@
-/** Nodes that tell anything that an event may say, in any order: whatever the rules make of it, the control room goes on. */
+/** The monitor does not throw for any sequence of well-formed events, whatever the verdicts are. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
@@ -15,7 +15,7 @@ const cluster = [...others, { id: nodeId(103), name: 'ledger', role: 'ledger' as
 const roles = new Map(cluster.map(({ id, role }) => [id as number, role]));
 const wallUs = Date.UTC(2026, 0) * 1_000;
 
-const said = fc.record({
+const randomEvent = fc.record({
   by: fc.constantFrom(...cluster.map(({ id }) => id as number)),
   after: fc.nat(200_000),
   start: fc.boolean(),
@@ -24,13 +24,13 @@ const said = fc.record({
   ) as fc.Arbitrary<object>,
 });
 
-it('is survived', () => {
+it('the monitor survives random events in random order', () => {
   fc.assert(
     fc.property(
-      fc.array(said, { minLength: 50, maxLength: 300 }),
+      fc.array(randomEvent, { minLength: 50, maxLength: 300 }),
       fc.constantFrom('central-lease', 'maekawa', 'raymond', 'lamport'),
-      (course, algorithm) => {
-        const room = new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
+      (history, algorithm) => {
+        const monitor = new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
           ...mutexDefaults,
           algorithm,
           fencing: true,
@@ -40,12 +40,12 @@ it('is survived', () => {
         const seqs = new Map<number, number>();
         let now = 0;
         const hello = (id: number): void => {
-          const node = room.nodes.find((n) => n.id === id) ?? expect.fail();
+          const node = monitor.nodes.find((n) => n.id === id) ?? expect.fail();
           const { name, role } = node;
-          room.handleFrame(node, { type: 'hello', bootId: 'b', name, role, incarnation: incarnations.get(id) ?? 1, trueUs: now }, now);
+          monitor.handleFrame(node, { type: 'hello', bootId: 'b', name, role, incarnation: incarnations.get(id) ?? 1, trueUs: now }, now);
         };
         for (const id of roles.keys()) hello(id);
-        for (const { by, after, start, event } of course) {
+        for (const { by, after, start, event } of history) {
           now += after;
           if (start && after % 10 === 0) {
             incarnations.set(by, (incarnations.get(by) ?? 1) + 1);
@@ -73,11 +73,11 @@ it('is survived', () => {
             isNewer: false,
           });
           if (frame?.type !== 'events') throw new Error('no events');
-          for (const node of room.nodes) {
-            if (node.id === by) room.handleFrame(node, frame, now);
-            room.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+          for (const node of monitor.nodes) {
+            if (node.id === by) monitor.handleFrame(node, frame, now);
+            monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
           }
-          room.tick(now);
+          monitor.tick(now);
         }
       },
     ),

@@ -1,4 +1,4 @@
-/** The ring of the newest events: numbered without gaps, read in pages. */
+/** The ring buffer of recent events, which are numbered without gaps and read in pages. */
 import { expect, it } from 'vitest';
 import { HistoryRing } from '../../../../../services/console/monitor/history-ring.ts';
 import type { ConsoleEvent } from '../../../../../services/console/protocol/live-frames.ts';
@@ -30,14 +30,14 @@ it('is read in pages that join without a gap', () => {
   expect(seen).toEqual(Array.from({ length: 25 }, (_, i) => i + 1));
 });
 
-it('says where to go on when there is nothing new, and brings back who is ahead of it', () => {
+it('returns the newest number if nothing is new, also to a reader that is ahead', () => {
   expect(filled(5).after(5, 10)).toEqual({ events: [], next: 5 });
   expect(filled(5).after(900, 10)).toEqual({ events: [], next: 5 });
 });
 
-it('forgets the oldest, and then begins with the oldest it has', () => {
-  const each = JSON.stringify(event).length + 32;
-  const ring = filled(1_000, 100 * each);
+it('evicts the oldest events, and starts a page at the oldest one left', () => {
+  const eventSize = JSON.stringify(event).length + 32;
+  const ring = filled(1_000, 100 * eventSize);
   const { events } = ring.after(0, 1_000);
   expect(events.length).toBeGreaterThanOrEqual(95);
   expect(events.length).toBeLessThan(112);
@@ -46,21 +46,21 @@ it('forgets the oldest, and then begins with the oldest it has', () => {
   expect(ring.after(995, 3).events.map(({ seq }) => seq)).toEqual([996, 997, 998]);
 });
 
-it('weighs what it keeps, so that a few large events take no more room than many small ones', () => {
+it('limits the total size of the events, not their number', () => {
   const ring = new HistoryRing(1_000_000);
   for (let i = 0; i < 150; i += 1) ring.append({ ...event, padding: (i % 2 === 0 ? 'x' : 'ж').repeat(90_000) });
-  const kept: ConsoleEvent[] = [];
+  const retained: ConsoleEvent[] = [];
   for (let next = 0; next < ring.newest; ) {
     const page = ring.after(next, 1_000);
-    kept.push(...page.events);
+    retained.push(...page.events);
     next = page.next;
   }
   // Characters outside Latin-1 take two bytes each.
-  expect(kept.length).toBeGreaterThanOrEqual(6);
-  expect(kept.length).toBeLessThanOrEqual(8);
+  expect(retained.length).toBeGreaterThanOrEqual(6);
+  expect(retained.length).toBeLessThanOrEqual(8);
 });
 
-it('ends a page before it is too large to send, but not before its first event', () => {
+it('limits the size of a page, but returns at least one event', () => {
   const ring = new HistoryRing();
   for (let i = 0; i < 4; i += 1) ring.append({ ...event, padding: 'x'.repeat(i === 1 ? 900_000 : 200_000) });
   expect(ring.after(0, 10).events).toHaveLength(1);
@@ -68,7 +68,7 @@ it('ends a page before it is too large to send, but not before its first event',
   expect(ring.after(2, 10).events).toHaveLength(2);
 });
 
-it('finds what happened in a span of true time, although nodes tell at different times', () => {
+it('finds the events in a span of true time, although they arrive out of order', () => {
   const ring = new HistoryRing();
   for (const trueUs of [500, 1_000, 200, 2_000, 1_500, 3_000]) ring.append({ ...event, trueUs });
   expect(ring.between(1_000, 2_000, 0, 10).events.map(({ trueUs }) => trueUs)).toEqual([1_000, 2_000, 1_500]);

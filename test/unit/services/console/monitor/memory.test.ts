@@ -1,4 +1,4 @@
-/** What the control room keeps of a cluster that goes on for ever: a full ring, and nothing that grows behind it. */
+/** The monitor's memory stops growing once its history ring is full. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
@@ -18,18 +18,18 @@ const heapMiB = (): number => {
   collectGarbage();
   return process.memoryUsage().heapUsed / 2 ** 20;
 };
-const eachSecond = 50;
+const eventsPerSecond = 50;
 
-/** As the real one, with less room, so that it is full sooner. */
-class SmallRoom extends Monitor {
+/** A monitor with a small history ring, which fills sooner. */
+class SmallMonitor extends Monitor {
   override readonly history = new HistoryRing(2 * 1024 * 1024);
 }
 
-/** Members that say as much as real ones do, each event with the vector of all. */
-function talking(members: number) {
+/** Members that report as many events as real ones, each with a full vector clock. */
+function createCluster(members: number) {
   const cluster = Array.from({ length: members }, (_, i) => ({ id: nodeId(i + 1), name: `p${i + 1}`, role: 'member' as const }));
   const roles = new Map(cluster.map(({ id, role }) => [id as number, role]));
-  const room = new SmallRoom(cluster, 'processes', { rho: ppm(200) }, electionDefaults, { ...mutexDefaults, fencing: true });
+  const monitor = new SmallMonitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, { ...mutexDefaults, fencing: true });
   const wallUs = Date.UTC(2026, 0) * 1_000;
   let [now, seq] = [0, 0];
 
@@ -43,7 +43,7 @@ function talking(members: number) {
     vector: Object.fromEntries(cluster.map(({ id }) => [id, seq])),
     hybrid: { l: trueUs, c: 0 },
   });
-  const line = {
+  const segment = {
     errorUs: 0,
     ratePpm: 0,
     driftPpm: 0,
@@ -55,11 +55,11 @@ function talking(members: number) {
     boundUs: 900,
     boundPpm: 0,
   };
-  const happening = (i: number): object => {
+  const eventAt = (i: number): object => {
     const request = Math.floor(i / 5);
     const message = { kind: 'cristian.request', attempt: i, incarnation: 1 };
     return [
-      { kind: 'clock.line', ...line, status: 'synchronized', leader: members, term: `1.${members}.1` },
+      { kind: 'clock.line', ...segment, status: 'synchronized', leader: members, term: `1.${members}.1` },
       { kind: 'message.sent', to: members, message },
       { kind: 'message.received', from: members, message, delayUs: 2_000, sentLamport: i },
       { kind: 'cristian.sampled', of: members, server: i, roundTrip: 4_000 },
@@ -67,20 +67,20 @@ function talking(members: number) {
     ][i % 5] as object;
   };
 
-  for (const node of room.nodes)
-    room.handleFrame(node, { type: 'hello', bootId: 'boot', name: node.name, role: 'member', incarnation: 1, trueUs: 0 }, 0);
+  for (const node of monitor.nodes)
+    monitor.handleFrame(node, { type: 'hello', bootId: 'boot', name: node.name, role: 'member', incarnation: 1, trueUs: 0 }, 0);
   return {
-    room,
-    /** So many events of each member, at the pace of a cluster at work. */
-    say(events: number): void {
+    monitor,
+    /** Reports this many events for each member, at the rate of a real cluster. */
+    report(events: number): void {
       for (const end = seq + events; seq < end; ) {
-        const batch = room.nodes.map(() => [] as object[]);
-        for (let i = 0; i < eachSecond / 10; i += 1) {
+        const batch = monitor.nodes.map(() => [] as object[]);
+        for (let i = 0; i < eventsPerSecond / 10; i += 1) {
           seq += 1;
-          for (const [n, { id }] of room.nodes.entries()) batch[n]?.push({ ...header(id, now + i), ...happening(seq) });
+          for (const [n, { id }] of monitor.nodes.entries()) batch[n]?.push({ ...header(id, now + i), ...eventAt(seq) });
         }
         now += 100_000;
-        for (const [n, node] of room.nodes.entries()) {
+        for (const [n, node] of monitor.nodes.entries()) {
           const frame = decodeNodeFrame(JSON.stringify({ type: 'events', events: batch[n] }), {
             node: node.id,
             cluster: roles,
@@ -90,31 +90,31 @@ function talking(members: number) {
             isNewer: false,
           });
           if (frame?.type !== 'events') throw new Error('no events');
-          room.handleFrame(node, frame, now);
-          room.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+          monitor.handleFrame(node, frame, now);
+          monitor.handleFrame(node, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
         }
-        room.tick(now);
+        monitor.tick(now);
       }
     },
   };
 }
 
-it.each([5, 10, 20])('is full with the events of %i members, and grows no more', (members) => {
-  const { room, say } = talking(members);
+it.each([5, 10, 20])('memory stops growing when the ring is full of the events of %i members', (members) => {
+  const { monitor, report } = createCluster(members);
   const before = heapMiB();
-  // Until the ring has begun to forget.
-  while (room.history.after(0, 1).events[0]?.seq === 1 || room.history.newest === 0) say(100);
+  // Fill the ring until it evicts its first event.
+  while (monitor.history.after(0, 1).events[0]?.seq === 1 || monitor.history.newest === 0) report(100);
   const full = heapMiB();
-  say(Math.ceil(5_000 / members));
+  report(Math.ceil(5_000 / members));
   const later = heapMiB();
-  expect(room.nodes.map(({ unreadable }) => unreadable)).toEqual(room.nodes.map(() => 0));
+  expect(monitor.nodes.map(({ unreadable }) => unreadable)).toEqual(monitor.nodes.map(() => 0));
   expect(full - before).toBeLessThan(8);
   expect(later - full).toBeLessThan(1);
 });
 
-it('keeps little of a node that never says how far it has told', () => {
-  const room = newRoom();
-  const kmc = speaker(room, 'kmc');
+it('retains little of a node that never sends a watermark', () => {
+  const monitor = newRoom();
+  const kmc = speaker(monitor, 'kmc');
   kmc.hello();
   for (let i = 0; i < 6_000; i += 1) {
     kmc.bend({ trueUs: i });

@@ -1,4 +1,4 @@
-/** A suspicion is judged by the signs of life from around its instant. All instants are in milliseconds. */
+/** A suspicion is classified by the signs of life around its instant. All instants are in milliseconds. */
 import { describe, expect, it } from 'vitest';
 import { Suspicions } from '../../../../../services/console/monitor/suspicions.ts';
 import { nodeId } from '../../../../../shared/protocol.ts';
@@ -6,65 +6,65 @@ import { nodeId } from '../../../../../shared/protocol.ts';
 const MASTER = nodeId(5);
 const ms = 1_000;
 
-/** A node that vouches for itself ten times a second from `from` to `to`. */
-function runs(suspicions: Suspicions, from: number, to: number): void {
+/** Records a sign of life every 100 ms from `from` to `to`. */
+function recordUptime(suspicions: Suspicions, from: number, to: number): void {
   for (let at = from; at <= to; at += 100) suspicions.recordSignOfLife(MASTER, at * ms);
 }
 
-const found = (suspicions: Suspicions) => {
+const classify = (suspicions: Suspicions) => {
   suspicions.classifyDue(60_000 * ms);
-  return { after: suspicions.takeDetectionTimes().map((us) => us / ms), wrong: suspicions.falseCount };
+  return { detectionMs: suspicions.takeDetectionTimes().map((us) => us / ms), falseCount: suspicions.falseCount };
 };
 
 describe('a suspicion', () => {
-  it('of a node that was killed is right, and only the first counts', () => {
+  it('of a killed node is correct, and only the first one counts', () => {
     const suspicions = new Suspicions();
-    runs(suspicions, 0, 5_000);
+    recordUptime(suspicions, 0, 5_000);
     for (const at of [5_900, 5_950, 6_100]) suspicions.recordSuspicion(MASTER, at * ms);
-    expect(found(suspicions)).toEqual({ after: [900], wrong: 0 });
+    expect(classify(suspicions)).toEqual({ detectionMs: [900], falseCount: 0 });
   });
 
-  it('of a node that was paused is right, also when it goes on before that is judged', () => {
+  it('of a paused node is correct, even if the node resumes before the classification', () => {
     const suspicions = new Suspicions();
-    runs(suspicions, 0, 5_000);
+    recordUptime(suspicions, 0, 5_000);
     suspicions.recordSuspicion(MASTER, 5_900 * ms);
-    runs(suspicions, 6_200, 9_000);
-    expect(found(suspicions)).toEqual({ after: [900], wrong: 0 });
+    recordUptime(suspicions, 6_200, 9_000);
+    expect(classify(suspicions)).toEqual({ detectionMs: [900], falseCount: 0 });
   });
 
-  it('of a node that was killed and came back at once is right', () => {
+  it('of a node that was killed and restarted at once is correct', () => {
     const suspicions = new Suspicions();
-    runs(suspicions, 0, 5_000);
+    recordUptime(suspicions, 0, 5_000);
     suspicions.recordSuspicion(MASTER, 5_200 * ms);
     suspicions.recordRestart(MASTER, 5_300 * ms);
-    runs(suspicions, 5_400, 9_000);
-    expect(found(suspicions)).toEqual({ after: [200], wrong: 0 });
+    recordUptime(suspicions, 5_400, 9_000);
+    expect(classify(suspicions)).toEqual({ detectionMs: [200], falseCount: 0 });
   });
 
-  it('of a node that ran is wrong, whenever its signs of life arrive', () => {
+  it('of a running node is false, however late its signs of life arrive', () => {
     const suspicions = new Suspicions();
-    runs(suspicions, 0, 5_000);
+    recordUptime(suspicions, 0, 5_000);
     suspicions.recordSuspicion(MASTER, 5_050 * ms);
     suspicions.classifyDue(5_100 * ms);
     expect(suspicions.falseCount).toBe(0);
-    runs(suspicions, 5_100, 6_100);
-    expect(found(suspicions)).toEqual({ after: [], wrong: 1 });
+    recordUptime(suspicions, 5_100, 6_100);
+    expect(classify(suspicions)).toEqual({ detectionMs: [], falseCount: 1 });
   });
 
-  it('of a node that was never there is neither', () => {
+  it('of a node that never started is neither correct nor false', () => {
     const suspicions = new Suspicions();
     suspicions.recordSuspicion(MASTER, 900 * ms);
     suspicions.recordSignOfLife(MASTER, 2_000 * ms);
-    expect(found(suspicions)).toEqual({ after: [], wrong: 0 });
+    expect(classify(suspicions)).toEqual({ detectionMs: [], falseCount: 0 });
   });
 
-  it('is right again each time that it stops', () => {
+  it('is correct again each time the node stops', () => {
     const suspicions = new Suspicions();
     for (const from of [0, 10_000, 20_000]) {
-      runs(suspicions, from, from + 5_000);
+      recordUptime(suspicions, from, from + 5_000);
       suspicions.recordSuspicion(MASTER, (from + 5_875) * ms);
     }
-    expect(found(suspicions)).toEqual({ after: [875, 875, 875], wrong: 0 });
+    expect(classify(suspicions)).toEqual({ detectionMs: [875, 875, 875], falseCount: 0 });
     expect(suspicions.takeDetectionTimes()).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { cluster, speaker } from '../cast.ts';
 const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' };
 
 function consoleThatStartsAfter(number) {
-  const room = new Monitor(cluster, 'processes', { rho: 200 }, undefined, undefined, { origin: { release: '0.2.0', config: {} } });
+  const monitor = new Monitor(cluster, 'processes', { rho: 200 }, undefined, undefined, { origin: { release: '0.2.0', config: {} } });
   const hello = {
     type: 'hello',
     bootId: 'a',
@@ -17,8 +17,8 @@ function consoleThatStartsAfter(number) {
     setup: { number, ...choice },
     generation: 1,
   };
-  room.handleFrame(room.nodes[0], hello, 9_000);
-  return room;
+  monitor.handleFrame(monitor.nodes[0], hello, 9_000);
+  return monitor;
 }
 
 it('has none for a cluster that was never switched', () => expect(consoleThatStartsAfter(0).runInfo.switches).toEqual([]));
@@ -27,11 +27,11 @@ it('has the switch that a node announces, if its event is gone', () =>
   expect(consoleThatStartsAfter(2).runInfo.switches).toEqual([{ trueUs: 0, number: 2, generation: 1, ...choice }]));
 
 it('has each switch once, with its time if a node still had the event', () => {
-  const room = consoleThatStartsAfter(2);
+  const monitor = consoleThatStartsAfter(2);
   for (const name of ['kmc', 'mit']) {
-    const node = speaker(room, name);
+    const node = speaker(monitor, name);
     node.hello();
     node.event('node.switched', { trueUs: 5_000, number: 2, generation: 1, ...choice });
   }
-  expect(room.runInfo.switches).toEqual([{ trueUs: 5_000, number: 2, generation: 1, ...choice }]);
+  expect(monitor.runInfo.switches).toEqual([{ trueUs: 5_000, number: 2, generation: 1, ...choice }]);
 });

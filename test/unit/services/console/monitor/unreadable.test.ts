@@ -1,6 +1,6 @@
 /**
- * Events and watermarks that a node with a bug, or of another version, may send: every field of every kind is left out, and put in
- * another type. None may end the control room, and none that is not whole may reach a checker.
+ * Malformed events and watermarks, as a faulty node or another version may send: each field of each kind is omitted or given another type. The
+ * monitor must not throw, and no malformed event may reach a checker.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -23,9 +23,9 @@ const kmc: FrameSender = {
   aheadUs: 0,
   isNewer: false,
 };
-const others: readonly unknown[] = [undefined, null, 'x', -1.5, {}, [], true, Number.MAX_SAFE_INTEGER];
+const replacements: readonly unknown[] = [undefined, null, 'x', -1.5, {}, [], true, Number.MAX_SAFE_INTEGER];
 
-const room = () =>
+const newMonitor = () =>
   new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults, {
     ...mutexDefaults,
     algorithm: 'central',
@@ -36,64 +36,64 @@ const room = () =>
 type Kind = keyof typeof events;
 const kinds = Object.keys(events) as readonly Kind[];
 
-/** An event of this kind, with as much in it as it may have. */
-function whole(kind: Kind): Readonly<Record<string, unknown>> {
+/** Returns a valid event of this kind with as many fields as possible. */
+function validEvent(kind: Kind): Readonly<Record<string, unknown>> {
   const samples = fc.sample(arbitrary(events[kind], { cluster: kmc.cluster, from: { id: 1, incarnation: 1 } }), { numRuns: 15, seed: 1 });
   const richest = samples.toSorted((a, b) => JSON.stringify(b).length - JSON.stringify(a).length)[0] as object;
   return { ...richest, node: 1, incarnation: 1, trueUs: 150_000, clockUs: 150_000, lamport: 3, vector: { 1: 3 }, hybrid: { l: 150_000, c: 0 } };
 }
 
 describe.each(kinds)('%s', (kind) => {
-  it('is survived with any field missing or of another type, and then judged by nobody', () => {
-    const event = whole(kind);
-    const known = room();
-    const speakers = Object.values(steady(known, {}));
-    const node = known.nodes.find(({ id }) => id === 1) ?? expect.fail();
-    let [seq, now, left] = [1, 100_000, 0];
+  it('with a missing or mistyped field is counted as unreadable and not checked', () => {
+    const event = validEvent(kind);
+    const monitor = newMonitor();
+    const nodes = Object.values(steady(monitor, {}));
+    const node = monitor.nodes.find(({ id }) => id === 1) ?? expect.fail();
+    let [seq, now, unreadable] = [1, 100_000, 0];
     for (const { path } of places(events[kind], event).filter((place) => place.path.length > 0)) {
-      for (const other of others) {
+      for (const replacement of replacements) {
         seq += 1;
         now += 100;
-        const altered = put({ ...event, seq, trueUs: now, clockUs: now }, path, other);
+        const altered = put({ ...event, seq, trueUs: now, clockUs: now }, path, replacement);
         const frame = decodeNodeFrame(JSON.stringify({ type: 'events', events: [altered] }), kmc);
-        if (frame?.type !== 'events') throw new Error('events are a frame, whatever is wrong with them');
-        left += frame.unreadable?.length ?? 0;
-        known.handleFrame(node, frame, now);
+        if (frame?.type !== 'events') throw new Error('a frame with malformed events must still be decoded');
+        unreadable += frame.unreadable?.length ?? 0;
+        monitor.handleFrame(node, frame, now);
       }
     }
-    // The checkers take what lies before the instant that all nodes have reached.
+    // The checkers see only events before the lowest watermark.
     for (let i = 1; i <= 3; i += 1) {
-      for (const { upto } of speakers) upto(now + i * 1_000);
-      known.tick(now + i * 1_000);
+      for (const { upto } of nodes) upto(now + i * 1_000);
+      monitor.tick(now + i * 1_000);
     }
-    expect(left).toBeGreaterThan(0);
-    expect(node.unreadable).toBe(left);
-    expect(known.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect(unreadable).toBeGreaterThan(0);
+    expect(node.unreadable).toBe(unreadable);
+    expect(monitor.snapshot.state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
 });
 
-it('is no matter of who speaks: a node tells what others said to it', () => {
-  const told = { ...whole('message.received'), seq: 1, from: 5, delayUs: 5, sentLamport: 1 };
+it('accepts an event that contains a message from another node', () => {
+  const received = { ...validEvent('message.received'), seq: 1, from: 5, delayUs: 5, sentLamport: 1 };
   const [request, poll] = [
     { kind: 'cristian.request', attempt: 1, incarnation: 9 },
     { kind: 'berkeley.poll', term: { number: 1, node: 5, incarnation: 7 }, round: 1, probe: 1 },
-  ].map((message) => decodeNodeFrame(JSON.stringify({ type: 'events', events: [{ ...told, message }] }), kmc));
+  ].map((message) => decodeNodeFrame(JSON.stringify({ type: 'events', events: [{ ...received, message }] }), kmc));
   expect([request, poll]).toMatchObject([{ unreadable: [] }, { unreadable: [] }]);
 });
 
-describe('true time', () => {
-  const event = { ...whole('node.stopped'), seq: 1, trueUs: 5_000_000 };
-  const events = (speaker: Partial<FrameSender>) => decodeNodeFrame(JSON.stringify({ type: 'events', events: [event] }), { ...kmc, ...speaker });
-  const upto = (speaker: Partial<FrameSender>) =>
-    decodeNodeFrame(JSON.stringify({ type: 'upto', trueUs: 5_000_000, messages: {} }), { ...kmc, ...speaker });
+describe('a true time', () => {
+  const event = { ...validEvent('node.stopped'), seq: 1, trueUs: 5_000_000 };
+  const events = (sender: Partial<FrameSender>) => decodeNodeFrame(JSON.stringify({ type: 'events', events: [event] }), { ...kmc, ...sender });
+  const upto = (sender: Partial<FrameSender>) =>
+    decodeNodeFrame(JSON.stringify({ type: 'upto', trueUs: 5_000_000, messages: {} }), { ...kmc, ...sender });
 
-  it('of another host is told as the own clock shows it', () => {
+  it("from another host is converted to the console's clock", () => {
     expect(events({ nowUs: 1_000_000, aheadUs: 4_000_000 })).toMatchObject({ events: [{ trueUs: 1_000_000 }] });
     expect(upto({ nowUs: 1_000_000, aheadUs: 4_000_000 })).toMatchObject({ trueUs: 1_000_000 });
   });
 
-  it("that is yet to come is nobody's to tell: it would hold up every later picture", () => {
-    expect(events({ nowUs: 1_000_000 })).toMatchObject({ events: [], unreadable: [{ why: 'is yet to come' }] });
+  it('in the future is rejected, because it would block later snapshots', () => {
+    expect(events({ nowUs: 1_000_000 })).toMatchObject({ events: [], unreadable: [{ why: 'its time is in the future' }] });
     expect(upto({ nowUs: 1_000_000 })).toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-/** What is said above everything else: on which truth the numbers stand, and that versions are mixed. */
+/** The caveats shown above all results: the accuracy of true time, and mixed versions. */
 import { describe, expect, it } from 'vitest';
 import { caveatsOf, maxHostSkewUs } from '../../../../../services/console/protocol/caveats.ts';
 import type { HostView } from '../../../../../services/console/protocol/live-frames.ts';
@@ -10,23 +10,23 @@ const host = (maximumUs: number | null, source: HostView['source'] = 'chronyd'):
   maximumUs,
 });
 
-describe('what is said of the truth', () => {
-  it('is nothing on one host', () => {
+describe('the caveats', () => {
+  it('are empty on one host', () => {
     expect(maxHostSkewUs([host(null, 'counter')])).toBe(0);
     expect(caveatsOf({ hosts: [host(null, 'counter')], builds: [] })).toEqual([]);
   });
 
-  it.each<[what: string, hosts: readonly HostView[], apart: number, says: string]>([
-    ['two that know their errors', [host(1_000), host(2_500)], 3_500, 'may be 3.5 ms apart'],
-    ['more, of which the two worst count', [host(1_000), host(4_000), host(3_000)], 7_000, 'may be 7.0 ms apart'],
-    ['one that nobody keeps', [host(1_000), host(null, 'unknown')], Number.POSITIVE_INFINITY, 'true time is unknown'],
-    ['counters that mean nothing elsewhere', [host(null, 'counter'), host(null, 'counter')], Number.POSITIVE_INFINITY, 'set TRUE_TIME=hosts'],
-  ])('of %s', (_, hosts, apart, says) => {
-    expect(maxHostSkewUs(hosts)).toBe(apart);
-    expect(caveatsOf({ hosts, builds: [] })).toEqual([expect.stringContaining(says)]);
+  it.each<[what: string, hosts: readonly HostView[], skewUs: number, expected: string]>([
+    ['two hosts with known errors', [host(1_000), host(2_500)], 3_500, 'may be 3.5 ms apart'],
+    ['three hosts, of which the two worst count', [host(1_000), host(4_000), host(3_000)], 7_000, 'may be 7.0 ms apart'],
+    ['a host whose clock is not synchronised', [host(1_000), host(null, 'unknown')], Number.POSITIVE_INFINITY, 'true time is unknown'],
+    ['hosts that use their own counters', [host(null, 'counter'), host(null, 'counter')], Number.POSITIVE_INFINITY, 'set TRUE_TIME=hosts'],
+  ])('describe true time for %s', (_, hosts, skewUs, expected) => {
+    expect(maxHostSkewUs(hosts)).toBe(skewUs);
+    expect(caveatsOf({ hosts, builds: [] })).toEqual([expect.stringContaining(expected)]);
   });
 
-  it('names who runs what while versions are mixed', () => {
+  it('list the nodes of each version if versions are mixed', () => {
     const builds = [
       { version: '1.0.0', wire: 1, nodes: ['kmc', 'mit'] },
       { version: '1.1.0', wire: 2, nodes: ['sols'] },

@@ -1,4 +1,4 @@
-/** Who is let in, by name, by origin and by token. */
+/** Access control by host name, origin and token. */
 import { describe, expect, it } from 'vitest';
 import {
   type Access,
@@ -20,8 +20,8 @@ const access: Access = {
   viewerToken: undefined,
 };
 
-describe('the name asked for', () => {
-  it.each(['localhost', 'localhost:8080', 'LOCALHOST:8080', '127.0.0.1:9', '[::1]:8080', '[::1]', 'lab.example'])('%s is ours', (host) =>
+describe('the Host header', () => {
+  it.each(['localhost', 'localhost:8080', 'LOCALHOST:8080', '127.0.0.1:9', '[::1]:8080', '[::1]', 'lab.example'])('%s is allowed', (host) =>
     expect(isAllowedHost(access, { host })).toBe(true),
   );
   it.each([
@@ -34,13 +34,13 @@ describe('the name asked for', () => {
     'localhost@evil.example',
     '127.0.0.2',
     '::1',
-  ])('%s is not', (host) => expect(isAllowedHost(access, { host })).toBe(false));
+  ])('%s is rejected', (host) => expect(isAllowedHost(access, { host })).toBe(false));
 });
 
 describe('the origin of a command', () => {
   const host = 'localhost:8080';
   it.each<Record<string, string>>([{}, { origin: 'http://localhost:8080' }, { origin: 'http://localhost:8080', 'sec-fetch-site': 'same-origin' }])(
-    '%o is our own page or none',
+    '%o is allowed: same origin, or not a browser',
     (headers) => expect(isSameOriginOrNoBrowser(access, { host, ...headers })).toBe(true),
   );
   it.each<Record<string, string>>([
@@ -52,8 +52,8 @@ describe('the origin of a command', () => {
     { 'sec-fetch-site': 'cross-site' },
     { 'sec-fetch-site': 'none' },
     { origin: 'http://localhost:8080', 'sec-fetch-site': 'cross-site' },
-  ])('%o is not', (headers) => expect(isSameOriginOrNoBrowser(access, { host, ...headers })).toBe(false));
-  it('must be there for a socket', () => {
+  ])('%o is rejected', (headers) => expect(isSameOriginOrNoBrowser(access, { host, ...headers })).toBe(false));
+  it('is required for a WebSocket', () => {
     expect(hasAllowedOrigin(access, { host })).toBe(false);
     expect(hasAllowedOrigin(access, { host, origin: 'http://localhost:8080' })).toBe(true);
     expect(hasAllowedOrigin(access, { origin: 'http://' })).toBe(false);
@@ -61,7 +61,7 @@ describe('the origin of a command', () => {
   it.each([
     ['lab.example:443', 'https://lab.example', 'a proxy names the default port, which browsers leave out'],
     ['lab.example:80', 'http://lab.example', 'the same without TLS'],
-    ['127.0.0.1:8080', 'https://lab.example', 'a proxy asks us by our address'],
+    ['127.0.0.1:8080', 'https://lab.example', 'a proxy connects by IP address'],
   ])('of %s may be %s: %s', (host, origin) => expect(hasAllowedOrigin(access, { host, origin })).toBe(true));
   it.each([
     ['lab.example:8080', 'http://lab.example'],
@@ -74,7 +74,7 @@ describe('the origin of a command', () => {
   ])('of %s may not be %s', (host, origin) => expect(hasAllowedOrigin(access, { host, origin })).toBe(false));
 });
 
-it('a path is the same whether or not a proxy takes the first part of it away', () => {
+it('a path is the same whether or not a proxy removes the base path', () => {
   expect(['/lab/api/state', '/api/state', '/lab/', '/', '/laboratory', '/lab?x'].map((url) => pathOf(access, url))).toEqual([
     '/api/state',
     '/api/state',
@@ -91,7 +91,7 @@ describe('tokens', () => {
     expect(mayCommand(access, 'operator-operator')).toBe(true);
     for (const wrong of [undefined, '', 'operator', 'operator-operator-', 'Operator-operator']) expect(mayCommand(access, wrong)).toBe(false);
   });
-  it('are asked of viewers only where there is one for them', () => {
+  it('are required from viewers only if a viewer token is set', () => {
     expect(mayView(access, undefined)).toBe(true);
     const closed = { ...access, viewerToken: 'viewer-viewer-viewer' };
     expect([undefined, 'x', 'viewer-viewer-viewer', 'operator-operator'].map((token) => mayView(closed, token))).toEqual([false, false, true, true]);

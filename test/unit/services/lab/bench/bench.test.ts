@@ -1,4 +1,4 @@
-/** What `lab bench` makes of what it saw: when all follow a new leader, and the figures of all trials. */
+/** The calculations of `lockstep bench`: when all members follow a new leader, and the summary of the trials. */
 
 import { describe, expect, it } from 'vitest';
 import { agreementChanges, findSuccessor } from '../../../../../services/lab/bench/agreement.ts';
@@ -12,37 +12,37 @@ const term = (number: number, node: number): Term => ({ number, node: node as No
 const members = (...ids: number[]): ReadonlySet<NodeId> => new Set(ids as NodeId[]);
 const elected = (at: number, node: number, of: Term): HistoryEvent =>
   ({ kind: 'election.elected', trueUs: at, node, leader: of.node, term: of }) as unknown as HistoryEvent;
-const stepped = (at: number, node: number, of: Term): HistoryEvent =>
+const steppedDown = (at: number, node: number, of: Term): HistoryEvent =>
   ({ kind: 'election.stepped-down', trueUs: at, node, term: of, why: 'so' }) as unknown as HistoryEvent;
 
-describe('a cluster is of one mind', () => {
+describe('a cluster agrees on a leader', () => {
   const first = term(1, 3);
   const second = term(2, 2);
   const start = [elected(10, 3, first), elected(12, 1, first), elected(11, 2, first)];
 
-  it('from the moment at which the last of them follows, whatever the order in which that was heard', () => {
+  it('when the last member follows it, whatever the order of the events', () => {
     expect(agreementChanges(start, members(1, 2, 3))).toEqual([{ at: 12, term: first }]);
   });
 
-  it('until one follows another, or leads no more', () => {
+  it('until a member follows another leader, or the leader steps down', () => {
     const ends = (event: HistoryEvent) => agreementChanges([...start, event], members(1, 2, 3)).at(-1);
     expect(ends(elected(20, 2, second))).toEqual({ at: 20, term: undefined });
-    expect(ends(stepped(20, 3, first))).toEqual({ at: 20, term: undefined });
+    expect(ends(steppedDown(20, 3, first))).toEqual({ at: 20, term: undefined });
   });
 
-  it('without those who are not asked', () => {
+  it('regardless of members outside the given set', () => {
     const events = [...start, elected(20, 2, second), elected(25, 1, second)];
     expect(agreementChanges(events, members(1, 2, 3)).at(-1)?.term).toBeUndefined();
     expect(findSuccessor(events, members(1, 2), first)).toEqual({ at: 25, term: second });
   });
 
-  it('about a successor only in a later term, and only about one of them', () => {
+  it('as a successor only in a later term, and only if it is one of the given members', () => {
     expect(findSuccessor(start, members(1, 2, 3), first)).toBeUndefined();
     const again = term(2, 3);
     expect(findSuccessor([...start, elected(20, 1, again), elected(21, 2, again)], members(1, 2), first)).toBeUndefined();
   });
 
-  it('about the first successor, though others may follow', () => {
+  it('at the first successor, even if others follow', () => {
     const third = term(3, 3);
     const events = [...start, elected(20, 2, second), elected(25, 1, second), elected(30, 1, third), elected(31, 2, third), elected(32, 3, third)];
     expect(findSuccessor(events, members(1, 2), first)?.at).toBe(25);
@@ -51,25 +51,25 @@ describe('a cluster is of one mind', () => {
 });
 
 describe('a member of etcd', () => {
-  it('changed its mind between the last time it was asked before and the answer', () => {
+  it('changed its leader between the previous poll and the new answer', () => {
     const seen = [
-      { leader: 'a', asked: 0, heard: 1 },
-      { leader: 'a', asked: 5, heard: 6 },
-      { leader: undefined, asked: 10, heard: 12 },
-      { leader: 'b', asked: 15, heard: 19 },
-      { leader: 'b', asked: 20, heard: 21 },
+      { leader: 'a', polledAt: 0, receivedAt: 1 },
+      { leader: 'a', polledAt: 5, receivedAt: 6 },
+      { leader: undefined, polledAt: 10, receivedAt: 12 },
+      { leader: 'b', polledAt: 15, receivedAt: 19 },
+      { leader: 'b', polledAt: 20, receivedAt: 21 },
     ].reduce(updateLeaderReport, undefined as ReturnType<typeof updateLeaderReport> | undefined);
-    expect(seen).toEqual({ leader: 'b', after: 10, heard: 19, asked: 20 });
+    expect(seen).toEqual({ leader: 'b', after: 10, receivedAt: 19, polledAt: 20 });
   });
 
-  it('names nobody where it leaves the leader out, or says zero', () => {
+  it('has no leader if the field is missing or zero', () => {
     const status = { header: { member_id: '7' }, raftIndex: '9', raftTerm: '2' };
     expect(parseStatus(JSON.stringify({ ...status, leader: '8' }))).toEqual({ self: '7', leader: '8', raftIndex: '9', raftTerm: '2' });
     expect(parseStatus(JSON.stringify(status))?.leader).toBeUndefined();
     expect(parseStatus(JSON.stringify({ ...status, leader: '0' }))?.leader).toBeUndefined();
   });
 
-  it.each(['', 'not found', '{}', 'null'])('that answers "%s" says nothing', (text) => expect(parseStatus(text)).toBeUndefined());
+  it.each(['', 'not found', '{}', 'null'])('that answers "%s" has no status', (text) => expect(parseStatus(text)).toBeUndefined());
 });
 
 describe('figures', () => {
@@ -77,7 +77,7 @@ describe('figures', () => {
   const ours = { system: 'lockstep', mode: 'safe', settings: 'default' } as const;
   const other = { system: 'etcd', mode: null, settings: 'default' } as const;
 
-  it('are the least, the middle and the most', () => {
+  it('are the minimum, median and maximum', () => {
     expect(summariseTimes([30, 10, 20])).toEqual({ minMs: 10, medianMs: 20, maxMs: 30 });
     expect(summariseTimes([9, 100, 20, 10])).toEqual({ minMs: 9, medianMs: 15, maxMs: 100 });
     expect(summariseTimes([7])).toEqual({ minMs: 7, medianMs: 7, maxMs: 7 });
@@ -94,13 +94,13 @@ describe('figures', () => {
     expect(compareWithEtcd(cases.slice(0, 2)).map(({ ofEtcd }) => ofEtcd)).toEqual([null, null]);
   });
 
-  it('stand in one table, numbers under each other', () => {
+  it('are formatted as a table with aligned numbers', () => {
     const cases = compareWithEtcd([
       { ...ours, fault: 'kill', trials: trials(98.6) },
       { ...other, fault: 'kill', trials: trials(1_232) },
     ]);
     expect(formatFailoverTable(cases)).toEqual([
-      '  system    mode  settings  leader is      min   median      max  of etcd',
+      '  system    mode  settings  leader is      min   median      max  vs etcd',
       '  lockstep  safe  default   killed       99 ms    99 ms    99 ms     0.08',
       '  etcd      -     default   killed     1232 ms  1232 ms  1232 ms        -',
     ]);
@@ -108,12 +108,12 @@ describe('figures', () => {
 });
 
 describe('critical sections', () => {
-  const stay = (by: string, from: number, until: number) => ({ by, from, until });
+  const section = (by: string, from: number, until: number) => ({ by, from, until });
 
-  it('are counted without the first tenth, and a handover is from one to another', () => {
-    // Ten sections, 10 ms apart, each 4 ms long; the last two are of one member.
-    const stays = Array.from({ length: 10 }, (_, i) => stay(i === 9 ? 'b' : i % 2 === 0 ? 'b' : 'a', i * 10_000, i * 10_000 + 4_000));
-    const { entries, perSecond, handover } = summariseSections('central', [...stays].reverse());
+  it('are counted without the first tenth, and a handover needs two different members', () => {
+    // Ten sections, 10 ms apart and 4 ms long. The last two belong to the same member.
+    const sections = Array.from({ length: 10 }, (_, i) => section(i === 9 ? 'b' : i % 2 === 0 ? 'b' : 'a', i * 10_000, i * 10_000 + 4_000));
+    const { entries, perSecond, handover } = summariseSections('central', [...sections].reverse());
     expect(entries).toBe(9);
     expect(perSecond).toBeCloseTo(100);
     expect(handover).toEqual({ medianMs: 6, p99Ms: 6 });

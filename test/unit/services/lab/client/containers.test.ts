@@ -1,4 +1,4 @@
-/** What is said of a container that cannot be acted on. */
+/** Resuming a container, and the error if it is not paused. */
 import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
@@ -11,8 +11,8 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-/** An engine that answers each command as this script does. */
-function engine(script: string): void {
+/** Puts a fake `docker` that runs this script on the PATH. */
+function fakeDocker(script: string): void {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'docker'), `#!/bin/sh\n${script}\n`);
@@ -20,14 +20,14 @@ function engine(script: string): void {
   vi.stubEnv('PATH', `${folder}${delimiter}${process.env.PATH}`);
 }
 
-it.skipIf(process.platform === 'win32')('resumes one that the engine has paused, or that its control room has', async () => {
-  engine('test "$1" = unpause');
+it.skipIf(process.platform === 'win32')('resumes a container that Docker or the console has paused', async () => {
+  fakeDocker('test "$1" = unpause');
   expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
-  engine('test "$1" = exec');
+  fakeDocker('test "$1" = exec');
   expect(await controlContainer(kmc, 'resume')).toEqual({ ok: true });
 });
 
-it.skipIf(process.platform === 'win32')('says that one is not paused, rather than how `kill` is to be used', async () => {
-  engine('if [ "$1" = unpause ]; then echo "Container $2 is not paused"; else echo "kill -l [exitstatus]"; fi >&2; exit 1');
+it.skipIf(process.platform === 'win32')('reports that a container is not paused, instead of the usage of `kill`', async () => {
+  fakeDocker('if [ "$1" = unpause ]; then echo "Container $2 is not paused"; else echo "kill -l [exitstatus]"; fi >&2; exit 1');
   expect(await controlContainer(kmc, 'resume')).toEqual({ ok: false, error: 'Container kmc is not paused' });
 });

@@ -1,4 +1,4 @@
-/** Which cluster a verb is about: never one that another folder started, unless it is named. */
+/** Selection of the cluster for a command. A cluster started from another folder is used only if it is named. */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,60 +30,60 @@ const project = (name: string, folder: string, port: number): readonly Container
     env: service === 'console' ? {} : { NODE_NAME: service, NODE_ID: '2' },
     port: service === 'console' ? port : undefined,
   }));
-const found = (runs: readonly RunFile[], containers: readonly Container[] = []): Candidates => ({ runs, containers: () => containers });
+const candidatesOf = (runs: readonly RunFile[], containers: readonly Container[] = []): Candidates => ({ runs, containers: () => containers });
 const name = (candidates: Candidates, wanted: ClusterSelector = {}): string => selectCluster(wanted, candidates, '/mine').name;
 
-describe('a verb is about', () => {
+describe('a command selects', () => {
   it('the cluster of this folder, whatever else runs', () => {
-    expect(name(found([run('/theirs', 8080), run('/mine', 8081)]))).toBe('http://127.0.0.1:8081');
-    expect(name(found([], [...project('theirs', '/theirs', 8080), ...project('lockstep', '/mine', 8081)]))).toBe('Compose project lockstep');
+    expect(name(candidatesOf([run('/theirs', 8080), run('/mine', 8081)]))).toBe('http://127.0.0.1:8081');
+    expect(name(candidatesOf([], [...project('theirs', '/theirs', 8080), ...project('lockstep', '/mine', 8081)]))).toBe('Compose project lockstep');
   });
 
-  it('none that another folder started, but its owner is told where to go', () => {
-    const theirs = found([], project('lockstep', '/theirs', 8280));
-    expect(() => name(theirs)).toThrow(/^no cluster is running: .*\nthe Compose project lockstep was started from \/theirs: run the verb there/);
+  it('no cluster of another folder, and the error names that folder', () => {
+    const theirs = candidatesOf([], project('lockstep', '/theirs', 8280));
+    expect(() => name(theirs)).toThrow(/^no cluster is running: .*\nthe Compose project lockstep was started from \/theirs: run the command there/);
     expect(() => name(theirs, { port: 8280 })).toThrow('no cluster is running');
-    expect(() => name(found([run('/theirs', 8280)]), { port: 8280 })).toThrow('http://127.0.0.1:8280 was started from /theirs');
+    expect(() => name(candidatesOf([run('/theirs', 8280)]), { port: 8280 })).toThrow('http://127.0.0.1:8280 was started from /theirs');
   });
 
-  it('the containers that are named on purpose, whichever folder started them', () => {
-    expect(name(found([run('/mine', 8080)], project('theirs', '/theirs', 8081)), { project: 'theirs' })).toBe('Compose project theirs');
-    expect(() => name(found([]), { project: 'theirs' })).toThrow('no containers of a Compose project theirs are here');
+  it('the named Compose project, whichever folder started it', () => {
+    expect(name(candidatesOf([run('/mine', 8080)], project('theirs', '/theirs', 8081)), { project: 'theirs' })).toBe('Compose project theirs');
+    expect(() => name(candidatesOf([]), { project: 'theirs' })).toThrow('there are no containers of the Compose project theirs on this machine');
   });
 
-  it('the one at CONSOLE_PORT, where there are several', () => {
+  it('the cluster at CONSOLE_PORT if there are several', () => {
     const runs = [run('/mine', 8080), run('/mine', 8081)];
-    expect(() => name(found(runs))).toThrow('several clusters run here: set CONSOLE_PORT to one of 8080, 8081');
-    expect(name(found(runs), { port: 8081 })).toBe('http://127.0.0.1:8081');
+    expect(() => name(candidatesOf(runs))).toThrow('several clusters were started from this folder: set CONSOLE_PORT to one of 8080, 8081');
+    expect(name(candidatesOf(runs), { port: 8081 })).toBe('http://127.0.0.1:8081');
     const projects = [...project('a', '/mine', 1), ...project('b', '/mine', 2)];
-    expect(() => name(found([], projects))).toThrow('several Compose projects run here: name one with --project, a or b');
+    expect(() => name(candidatesOf([], projects))).toThrow('several Compose projects were started from this folder: name one with --project, a or b');
   });
 
-  it('the same folder, by whatever way one came to it', () => {
+  it('the cluster of this folder also through a symbolic link', () => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-find-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     mkdirSync(join(folder, 'real'));
     symlinkSync(join(folder, 'real'), join(folder, 'link'));
-    expect(selectCluster({}, found([run(join(folder, 'link'), 8080)]), join(folder, 'real')).name).toBe('http://127.0.0.1:8080');
+    expect(selectCluster({}, candidatesOf([run(join(folder, 'link'), 8080)]), join(folder, 'real')).name).toBe('http://127.0.0.1:8080');
   });
 });
 
 it.each([
-  ['processes', found([{ ...run('/mine', 8080), nodes: [{ id: 2, name: 'mit' }] }])],
-  ['containers', found([], project('lockstep', '/mine', 8080))],
-])('a node is meant by its name in any case, or by its id: %s', (_, candidates) => {
+  ['processes', candidatesOf([{ ...run('/mine', 8080), nodes: [{ id: 2, name: 'mit' }] }])],
+  ['containers', candidatesOf([], project('lockstep', '/mine', 8080))],
+])('a node is found by its name in any letter case, or by its id: %s', (_, candidates) => {
   const { nameOf } = selectCluster({}, candidates, '/mine');
   expect(['mit', 'MIT', '2', 'console'].map(nameOf)).toEqual(['mit', 'mit', 'mit', 'console']);
   expect(() => nameOf('mitt')).toThrow(/^there is no node mitt: use one of .*mit/);
   expect(requireNodeView({ nodes: [{ id: 2, name: 'mit', role: 'member' } as NodeView] }, 'MIT').id).toBe(2);
 });
 
-it('a control room that has ended is asked nothing, since a stranger may listen there now', () => {
-  const { console } = selectCluster({}, found([{ ...run('/mine', 8080), consolePid: undefined }]), '/mine');
+it('a console that has exited is marked as ended, because another program may use its port', () => {
+  const { console } = selectCluster({}, candidatesOf([{ ...run('/mine', 8080), consolePid: undefined }]), '/mine');
   expect(console.ended).toBe(true);
 });
 
-it('containers are known by what Docker tells of them, also where they do not run', () => {
+it('containers are parsed from docker inspect, also if they are stopped', () => {
   const inspected = (Ports: object, PortBindings: object) => ({
     Id: 'f4ad4e26fbc8',
     Config: {
@@ -110,7 +110,7 @@ it('containers are known by what Docker tells of them, also where they do not ru
   expect(read).toEqual([console, console]);
 });
 
-it('clusters are found beside what another version left in their folder, and what was running when the machine went down', () => {
+it('findRuns ignores files of other versions, and clusters from before a reboot', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   mkdirSync(join(folder, 'cluster-1-a'));

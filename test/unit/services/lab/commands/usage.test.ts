@@ -1,18 +1,18 @@
-/** How the command line answers to those who get it wrong, and to those who ask for help. */
+/** Usage errors and help of the command line. */
 import { Command } from 'commander';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandSources } from '../../../../../services/lab/commands/index.ts';
 import { runLab } from '../../../../../services/lab/program.ts';
 
-async function lab(args: readonly string[]): Promise<{ readonly code: number | undefined; readonly out: string; readonly err: string }> {
-  const said = { out: '', err: '' };
-  const keep = (where: keyof typeof said) => (text: string) => {
-    said[where] += text;
+async function lockstep(args: readonly string[]): Promise<{ readonly code: number | undefined; readonly out: string; readonly err: string }> {
+  const output = { out: '', err: '' };
+  const collect = (stream: keyof typeof output) => (text: string) => {
+    output[stream] += text;
   };
-  return { code: await runLab(args, { out: keep('out'), err: keep('err') }), ...said };
+  return { code: await runLab(args, { out: collect('out'), err: collect('err') }), ...output };
 }
 
-describe('wrong usage has exit code 2, and is told what is right', () => {
+describe('a usage error has exit code 2 and explains the correct usage', () => {
   it.each<[string[], string]>([
     [['kil', 'master'], 'Did you mean kill?'],
     [['help', 'frobnicate'], "unknown command 'frobnicate'"],
@@ -21,7 +21,7 @@ describe('wrong usage has exit code 2, and is told what is right', () => {
     [['run', 'berkely-four'], 'Did you mean berkeley-four?'],
     [['run', 'nothing-like-it'], 'See npx lockstep scenarios.'],
     [['step', 'kmc', '--jsn'], "unknown option '--jsn'"],
-    [['switch'], 'say what to switch'],
+    [['switch'], 'choose what to switch'],
     [['kill'], "missing required argument 'node'"],
     [['kill', 'a', '3s', 'b'], 'write kill NODE [TIME]'],
     [['kill', 'kmc', '--for', '11', 'min'], '11min'],
@@ -29,16 +29,16 @@ describe('wrong usage has exit code 2, and is told what is right', () => {
     [['up', '--nodes', 'many'], 'Give a whole number from 1 to 50.'],
     [['up', '--clock', 'sundial'], 'Allowed choices are cristian, berkeley.'],
     [['up', '--election', 'raft'], 'Allowed choices are bully, ring, chang-roberts, hirschberg-sinclair, timed.'],
-    [['up', '--election', 'ring', '--mode', 'safe'], 'MODE=safe is refused with ELECTION=ring: only bully has a safe variant'],
+    [['up', '--election', 'ring', '--mode', 'safe'], 'MODE=safe cannot be used with ELECTION=ring: only bully has a safe variant'],
     [['up', '--mode', 'bold'], 'Allowed choices are classic, safe.'],
     [['up', '--console-port', '99999'], 'Give a whole number from 0 to 65535.'],
-    [['simulate'], 'say what to measure: --clock, --election or --mutex'],
-    [['simulate', '--clock', 'berkeley', '--election', 'bully'], "'--clock <rule>' cannot be used with option '--election <name>'"],
+    [['simulate'], 'choose what to measure: --clock, --election or --mutex'],
+    [['simulate', '--clock', 'berkeley', '--election', 'bully'], "'--clock <algorithm>' cannot be used with option '--election <name>'"],
     [['simulate', '--election', 'ring', '--mode', 'safe'], 'only bully has a safe variant'],
     [['simulate', '--election', 'bully', '--nodes', '5', '--down', '6'], 'there is no member 6: the ids are 1 to 5'],
-    [['simulate', '--election', 'bully', '--down', '5', '--initiators', '5'], '5 is down, and notices nothing'],
+    [['simulate', '--election', 'bully', '--down', '5', '--initiators', '5'], '5 is down, so it cannot start an election'],
     [['simulate', '--election', 'bully', '--down', 'five'], 'Give ids, such as 5 or 6,7,8.'],
-    [['simulate', '--election', 'bully', '--nodes', '1', '--down', '1'], 'somebody must be left to notice'],
+    [['simulate', '--election', 'bully', '--nodes', '1', '--down', '1'], 'at least one member must be running to start the election'],
     [['simulate', '--clock', 'berkeley', '--runs', '1000000', '--for', '1h'], 'the limit is 200 million; lower --runs, --nodes or --for'],
     [['simulate', '--clock', 'cristian', '--nodes', '1000', '--for', '240h'], 'this experiment is too large'],
     [['simulate', '--election', 'bully', '--nodes', '1000', '--runs', '1000'], 'this experiment is too large'],
@@ -52,27 +52,27 @@ describe('wrong usage has exit code 2, and is told what is right', () => {
     [['export', '--shiviz', '--jsonl'], "'--jsonl' cannot be used with option '--shiviz'"],
     [['status', '--wach'], 'Did you mean --watch?'],
     [['replay', 'nothing.jsonl'], 'cannot read nothing.jsonl'],
-    [['replay', 'README.md'], 'README.md, line 1: this is no event of a history, such as run --history writes (it is no JSON)'],
+    [['replay', 'README.md'], 'README.md, line 1: this is not a history event as written by run --history (it is not JSON)'],
     [['diff', '/dev/null', '/dev/null'], '/dev/null is empty'],
-    [['lose', 'kmc/mit', '0.1', '--nth', '2'], 'say which messages are counted, as in --message bully.ok'],
-  ])('%o', async (args, said) => {
-    const { code, out, err } = await lab(args);
+    [['lose', 'kmc/mit', '0.1', '--nth', '2'], '--nth needs the kind of message to count, as in --message bully.ok'],
+  ])('%o', async (args, expected) => {
+    const { code, out, err } = await lockstep(args);
     expect([code, out]).toEqual([2, '']);
-    expect(err).toContain(said);
+    expect(err).toContain(expected);
     expect(err).not.toMatch(/^\s+at /m);
   });
 
-  it('and so has no verb at all', async () => {
-    const { code, err } = await lab([]);
+  it('no command', async () => {
+    const { code, err } = await lockstep([]);
     expect(code).toBe(2);
-    expect(err).toContain('Usage: lockstep VERB [options]');
+    expect(err).toContain('Usage: lockstep COMMAND [options]');
   });
 });
 
-it.each(commandSources)('$verbs are looked for where they are described', async ({ commands: verbs, register }) => {
+it.each(commandSources)('the module listed for $commands registers exactly these commands', async ({ commands, register }) => {
   const program = new Command();
   (await register())(program);
-  expect(program.commands.map((command) => command.name())).toEqual(verbs);
+  expect(program.commands.map((command) => command.name())).toEqual(commands);
 });
 
 describe('help', () => {
@@ -92,8 +92,8 @@ describe('help', () => {
     ['simulate'],
     ['bench'],
     ['bench', 'failover'],
-  ])('of "%s" begins with three examples', async (...verb) => {
-    const { code, out } = await lab([...verb.flat(), '--help']);
+  ])('of "%s" begins with three examples', async (...command) => {
+    const { code, out } = await lockstep([...command.flat(), '--help']);
     expect(code).toBe(0);
     const [heading, ...lines] = out.trim().split('\n');
     expect(heading).toBe('Examples:');
@@ -102,19 +102,20 @@ describe('help', () => {
   });
 });
 
-it('of a verb in upper case is that of the verb', async () => expect((await lab(['help', 'UP'])).out).toContain('Usage: lockstep up'));
+it('help accepts a command in upper case', async () => expect((await lockstep(['help', 'UP'])).out).toContain('Usage: lockstep up'));
 
-it('tells its version', async () => expect(await lab(['--version'])).toMatchObject({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) }));
+it('--version prints the version', async () =>
+  expect(await lockstep(['--version'])).toMatchObject({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/) }));
 
-it('says which options an experiment does not listen to', async () => {
+it('warns about options that have no effect on an experiment', async () => {
   const error = vi.spyOn(console, 'error').mockReturnValue();
   vi.spyOn(console, 'log').mockReturnValue();
   onTestFinished(() => void vi.restoreAllMocks());
-  await lab(['simulate', '--mutex', 'lamport', '--entries', '5', '--tree', 'star', '--links', 'fair-loss']);
-  await lab(['search', 'register', '--nodes', '1', '--timers', '1']);
+  await lockstep(['simulate', '--mutex', 'lamport', '--entries', '5', '--tree', 'star', '--links', 'fair-loss']);
+  await lockstep(['search', 'register', '--nodes', '1', '--timers', '1']);
   expect(error.mock.calls).toEqual([
-    ['--tree changes nothing here: it is not for lamport'],
-    ['--timers changes nothing here: it is not for register'],
+    ['--tree has no effect here: it does not apply to lamport'],
+    ['--timers has no effect here: it does not apply to register'],
   ]);
 });
 
@@ -123,7 +124,7 @@ describe('simulate --no-fifo', () => {
     const error = vi.spyOn(console, 'error').mockReturnValue();
     const log = vi.spyOn(console, 'log').mockReturnValue();
     try {
-      await lab(['simulate', '--entries', '30', '--json', ...args]);
+      await lockstep(['simulate', '--entries', '30', '--json', ...args]);
       return { result: JSON.parse(log.mock.calls[0]?.[0]), warnings: error.mock.calls.flat() };
     } finally {
       vi.restoreAllMocks();
@@ -149,8 +150,8 @@ describe('simulate --no-fifo', () => {
   });
 
   it('cannot be combined with --links', async () => {
-    const refused = await lab(['simulate', '--mutex', 'lamport', '--no-fifo', '--links', 'perfect']);
-    expect(refused).toMatchObject({ code: 2, err: expect.stringContaining('cannot be used with') });
+    const rejected = await lockstep(['simulate', '--mutex', 'lamport', '--no-fifo', '--links', 'perfect']);
+    expect(rejected).toMatchObject({ code: 2, err: expect.stringContaining('cannot be used with') });
   });
 });
 
@@ -159,4 +160,4 @@ it.each([
   ['nemesis', /up to ten minutes\s+\(default: 60s\)/],
   ['profile', /up to ten minutes\s+\(default: 60s\)/],
   ['compare', /each run lasts\s+\(default: 60s\)/],
-])('units are said of every default that has one: %s', async (verb, says) => expect((await lab([verb, '--help'])).out).toMatch(says));
+])('the help of %s gives the unit of a default', async (command, expected) => expect((await lockstep([command, '--help'])).out).toMatch(expected));

@@ -1,4 +1,4 @@
-/** The default cluster: the same as in the Compose file, and what other sizes of it are. */
+/** The default cluster equals the one in the Compose file. Other sizes extend it. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -12,15 +12,15 @@ interface Compose {
 }
 
 it.each([
-  ['those of every day', 5],
-  ['those of the profile `ten` as well', 10],
+  ['the default nodes', 5],
+  ['with the profile `ten`', 10],
 ])('has the nodes, offsets and drifts of the Compose file: %s', (_, count) => {
   const { services }: Compose = parse(readFileSync(new URL('../../../../../docker-compose.yml', import.meta.url), 'utf8'), { merge: true });
   const nodes = Object.values(services).flatMap(({ environment, profiles = [] }) =>
     environment?.NODE_ID === undefined || (profiles.length > 0 && count === 5) ? [] : [environment],
   );
-  const told = clusterOf(count).map(({ id, name, offsetMs, driftPpm }) => [`${id}`, name, `${offsetMs}`, `${driftPpm}`]);
-  expect(told).toEqual(nodes.map(({ NODE_ID, NODE_NAME, OFFSET_MS, DRIFT_PPM }) => [NODE_ID, NODE_NAME, OFFSET_MS, DRIFT_PPM]));
+  const actual = clusterOf(count).map(({ id, name, offsetMs, driftPpm }) => [`${id}`, name, `${offsetMs}`, `${driftPpm}`]);
+  expect(actual).toEqual(nodes.map(({ NODE_ID, NODE_NAME, OFFSET_MS, DRIFT_PPM }) => [NODE_ID, NODE_NAME, OFFSET_MS, DRIFT_PPM]));
 });
 
 it('has the roles of the Compose file', () => {
@@ -38,14 +38,14 @@ it.each([1, 3, 5, 8, 20])('has %i members from 1 on, two devices and a ledger', 
   expect(new Set(nodes.map(({ name }) => name)).size).toBe(count + 3);
 });
 
-it('gives further members clocks of their own, the same every time, within what the lab promises', () => {
-  const further = clusterOf(20).filter(({ name }) => name.startsWith('p'));
-  expect(further).toEqual(clusterOf(20).filter(({ name }) => name.startsWith('p')));
-  expect(new Set(further.map(({ offsetMs }) => offsetMs)).size).toBeGreaterThan(10);
-  for (const { offsetMs, driftPpm } of further) expect([Math.abs(offsetMs) <= 500, Math.abs(driftPpm) <= 100]).toEqual([true, true]);
+it('gives additional members distinct, reproducible clocks within the assumed limits', () => {
+  const additional = clusterOf(20).filter(({ name }) => name.startsWith('p'));
+  expect(additional).toEqual(clusterOf(20).filter(({ name }) => name.startsWith('p')));
+  expect(new Set(additional.map(({ offsetMs }) => offsetMs)).size).toBeGreaterThan(10);
+  for (const { offsetMs, driftPpm } of additional) expect([Math.abs(offsetMs) <= 500, Math.abs(driftPpm) <= 100]).toEqual([true, true]);
 });
 
-it('tells every program the same cluster, and only what was asked for', () => {
+it('gives every process the same cluster, and only the requested settings', () => {
   const nodes = clusterOf(1);
   const place = { folder: '/tmp/x', ports: { base: 5_000, console: 8_090 }, token: 't' };
   const kmc = nodeEnvironment(

@@ -15,7 +15,7 @@ function write(content) {
 }
 const header = 'lockstep: 1\nname: mine\n';
 const read = (body) => readScenarioFile(write(header + body));
-const play = (body) => simulateWithinLimits(read(body), 1);
+const simulate = (body) => simulateWithinLimits(read(body), 1);
 
 it.each([
   ['Mutex: Ricart_Agrawala', 'mutex: ricart-agrawala'],
@@ -46,7 +46,7 @@ it.each([
 
 describe('a textbook input', () => {
   it('elects the node with id 0, and expects a leader by its id', () =>
-    expect(checkRun(play('nodes: [0, 9]\nelection: bully\nspan: 9s\ntimeline: [3s kill 9]\nexpect: { leader: 0 }')).held).toBe(true));
+    expect(checkRun(simulate('nodes: [0, 9]\nelection: bully\nspan: 9s\ntimeline: [3s kill 9]\nexpect: { leader: 0 }')).held).toBe(true));
 
   it.each([
     [', ring: [E, d, c, b, a]', 15],
@@ -54,7 +54,7 @@ describe('a textbook input', () => {
   ])('costs Chang-Roberts with "%s" %i + 5 messages, also in a replay', async (ring, count) => {
     const calls = [...'abcde'].map((name) => `2s elect ${name}`);
     const body = `nodes: [a, b, c, d, e]\nelection: { algorithm: chang-roberts, begins: when-told${ring} }\ndelay: 10ms\nspan: 5s\ntimeline: [${calls}]`;
-    const sent = play(body).history.flatMap((event) => (event.kind === 'message.sent' ? [event.message.kind] : []));
+    const sent = simulate(body).history.flatMap((event) => (event.kind === 'message.sent' ? [event.message.kind] : []));
     expect(['election', 'elected'].map((kind) => sent.filter((each) => each === `chang-roberts.${kind}`).length)).toEqual([count, 5]);
     const history = join(temporaryFolder(), 'h.jsonl');
     const run = await lockstep('run', write(header + body), '--history', history, '--json');
@@ -74,7 +74,7 @@ it.each([
   ['timeline:\n  - 1s kill kmc\n  - 2s kill bob', 'line 5: timeline: "2s kill bob"'],
   ['span: 1s\nspan: 2s', 'line 4: found the key "span" twice'],
   ['nodes:\n\ta:', 'line 4: found a syntax error'],
-])('refuses %j with its line', async (body, message) =>
+])('rejects %j with its line number', async (body, message) =>
   expect(await lockstep('run', write(header + body))).toEqual({ code: 2, out: '', err: expect.stringContaining(`s.yaml, ${message}`) }),
 );
 
@@ -82,4 +82,4 @@ it.each([
   ['span: 1000h', /too large to simulate/],
   ['nodes: 9999', /too large to simulate/],
   ['delay: none\nmutex: { algorithm: ricart-agrawala, think: saturated, hold: 0s }', /never ends/],
-])('does not play %j', (body, message) => expect(() => play(body)).toThrow(message));
+])('refuses to run %j', (body, message) => expect(() => simulate(body)).toThrow(message));

@@ -1,4 +1,4 @@
-/** Every scenario can be played by real nodes: they understand all that they are told of it, and run the same as in the simulator. */
+/** Every built-in scenario can run on real nodes: they accept its settings and faults, and get the same configuration as in the simulator. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,28 +29,28 @@ describe.each(scenarios)('$name', (scenario) => {
   const cluster: Cluster = parsed.ok ? parsed.cluster : expect.fail(parsed.errors.join());
   const idOf = (name: string): NodeId => cluster.find((peer) => peer.name === name)?.id ?? expect.fail(name);
 
-  it('is told to real nodes whole', () => {
+  it("gives real nodes the simulator's configuration", () => {
     expect(simulatorOnlySettings(scenario)).toEqual([]);
     for (const { id, role } of scenario.nodes) {
-      const own = { CLUSTER: text, NODE_ID: `${id}`, KEY_FILE: key, STATE_DIR: folder, ...nodesEnvironment(scenario, 7, milliseconds(500)) };
-      const read = readConfig(own);
+      const env = { CLUSTER: text, NODE_ID: `${id}`, KEY_FILE: key, STATE_DIR: folder, ...nodesEnvironment(scenario, 7, milliseconds(500)) };
+      const read = readConfig(env);
       if (!read.ok) throw new Error(read.errors.join('; '));
       const { election, ...node } = read.config.node;
-      const { election: held, ...simulated } = configOf(scenario, role);
+      const { election: simulatedElection, ...simulated } = configOf(scenario, role);
       expect(node).toEqual(simulated);
-      // Without elections the highest leads for ever, which real nodes look at as well.
-      expect(election).toEqual(held ?? expect.objectContaining({ begins: 'when-told' }));
-      const links = (scenario.links ?? []).flatMap((deed) => rulesOfFault(mapFaultNodes(deed, idOf)));
+      // Without elections, the highest node always leads. Real nodes get this behaviour from manual elections.
+      expect(election).toEqual(simulatedElection ?? expect.objectContaining({ begins: 'when-told' }));
+      const links = (scenario.links ?? []).flatMap((entry) => rulesOfFault(mapFaultNodes(entry, idOf)));
       expect(read.config.rules).toEqual([...links, ...baseLinkRulesOf(scenario)]);
     }
   });
 
-  it('has deeds that can be done to them', () => {
-    for (const deed of scenario.timeline) {
-      const { verb, args } = commandOf(deed);
+  it('has only commands that real nodes accept', () => {
+    for (const entry of scenario.timeline) {
+      const { verb, args } = commandOf(entry);
       if ((processCommands as readonly string[]).includes(verb)) continue;
-      const order = parseNodeCommand(verb, 'node' in deed ? args.slice(1) : args, cluster);
-      expect(order).toMatchObject({ ok: true });
+      const result = parseNodeCommand(verb, 'node' in entry ? args.slice(1) : args, cluster);
+      expect(result).toMatchObject({ ok: true });
     }
   });
 });

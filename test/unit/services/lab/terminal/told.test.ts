@@ -1,4 +1,4 @@
-/** How the lab words what it sees: the table, the lines for what changed, and the report of a start. */
+/** Terminal output: the status table, the lines for changes, the start report and the redrawn screen. */
 import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../../../services/console/protocol/live-frames.ts';
@@ -49,7 +49,7 @@ const state = (change: Partial<StateView> = {}): StateView => ({
   nodes: [node('kmc'), node('master')],
   spreadUs: 2_500,
   setup: null,
-  verdicts: [{ rule: 'clock.bound', verdict: 'holds', detail: '9 of 9 readings contained' }],
+  verdicts: [{ rule: 'clock.bound', verdict: 'holds', detail: '9 of 9 readings were within their error bound' }],
   messages: {},
   elections: { last: null },
   mutex: null,
@@ -58,7 +58,7 @@ const state = (change: Partial<StateView> = {}): StateView => ({
   ...change,
 });
 
-it('the table has a line per node, its leader marked, and a dash for what is not claimed', () => {
+it('the table has a line per node, marks the leader, and shows a dash for unknown values', () => {
   expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
     '  leader master (term 1)   spread 2.500ms',
     '',
@@ -66,48 +66,53 @@ it('the table has a line per node, its leader marked, and a dash for what is not
     '  kmc     down                 -         -         -        -',
     '* master  synchronized  +1.250ms  -1.200ms  ±0.850ms  +80 ppm',
     '',
-    '  clock.bound holds: 9 of 9 readings contained',
+    '  clock.bound holds: 9 of 9 readings were within their error bound',
   ]);
 });
 
-describe('what changed', () => {
-  it('is nothing where nothing did', () => expect(changesOf(state(), state({ spreadUs: 9 }))).toEqual([]));
+describe('the list of changes', () => {
+  it('is empty if nothing changed', () => expect(changesOf(state(), state({ spreadUs: 9 }))).toEqual([]));
 
-  it('at first is who leads, and that the clocks agree if they do', () => {
-    expect(changesOf(undefined, state())).toEqual(['master leads (term 1)', 'every clock that is up is synchronized, spread 2.5 ms']);
+  it('starts with the leader, and says if the clocks are synchronised', () => {
+    expect(changesOf(undefined, state())).toEqual(['master leads (term 1)', 'every running clock is synchronised, spread 2.5 ms']);
   });
 
   it.each<[string, Partial<StateView>, Partial<StateView>, string[]]>([
     ['a new leader', {}, { leader: 'kmc', term: '2.1.7' }, ['kmc leads (term 2)']],
-    ['nobody leads', {}, { leader: null, term: null }, ['nobody leads']],
+    ['no leader', {}, { leader: null, term: null }, ['there is no leader']],
     ['a new incarnation of the same term', { term: '1.5.0' }, {}, []],
-    ['a node that goes', {}, { nodes: [node('kmc', down), node('master')] }, ['kmc is down']],
+    ['a node that goes down', {}, { nodes: [node('kmc', down), node('master')] }, ['kmc is down']],
     ['a node that returns', { nodes: [node('kmc', down), node('master')] }, {}, ['kmc is up']],
-    ['a clock that is lost', {}, { nodes: [node('kmc', { clock: { ...clock, status: 'free-running' } }), node('master')] }, ['kmc is free-running']],
+    [
+      'a clock that loses synchronisation',
+      {},
+      { nodes: [node('kmc', { clock: { ...clock, status: 'free-running' } }), node('master')] },
+      ['kmc is free-running'],
+    ],
     ['a verdict', {}, { verdicts: [{ rule: 'clock.bound', verdict: 'bug', detail: 'see' }] }, ['clock.bound: bug (see)']],
-  ])('%s', (_, before, after, said) => expect(changesOf(state(before), state(after))).toEqual(said));
+  ])('%s', (_, before, after, expected) => expect(changesOf(state(before), state(after))).toEqual(expected));
 
-  it('is told once where it befalls many rules', () => {
+  it('has one line for a change that affects many invariants', () => {
     const rules = (verdict: 'holds' | 'inconclusive', cause: string): Partial<StateView> => ({
       verdicts: ['a', 'b', 'c'].map((rule) => ({ rule, verdict, detail: `${rule} of 9${cause}` })),
     });
-    const [calm, still] = [state(rules('holds', '')), state(rules('inconclusive', '; the control room stood still for 1.2 s'))];
-    expect(changesOf(calm, still)).toEqual(['3 rules inconclusive: the control room stood still for 1.2 s']);
-    expect(changesOf(still, calm)).toEqual(['3 rules hold again']);
+    const [healthy, stalled] = [state(rules('holds', '')), state(rules('inconclusive', '; the console stalled for 1.2 s'))];
+    expect(changesOf(healthy, stalled)).toEqual(['3 invariants inconclusive: the console stalled for 1.2 s']);
+    expect(changesOf(stalled, healthy)).toEqual(['3 invariants hold again']);
   });
 
-  it('the last clock that comes to agree is told, and that all do', () => {
+  it('reports the last clock that becomes synchronised, and then that all are', () => {
     const before = state({ nodes: [node('kmc', { clock: { ...clock, status: 'unknown' } }), node('master')] });
-    expect(changesOf(before, state())).toEqual(['kmc is synchronized', 'every clock that is up is synchronized, spread 2.5 ms']);
+    expect(changesOf(before, state())).toEqual(['kmc is synchronized', 'every running clock is synchronised, spread 2.5 ms']);
   });
 });
 
-describe('the report of a start', () => {
-  it('has the token in the fragment of the address', () => {
+describe('the start report', () => {
+  it('has the token in the fragment of the URL', () => {
     expect(webUiUrl({ consoleUrl: 'http://localhost:8080/', token: 'abc' })).toBe('http://localhost:8080/#token=abc');
   });
-  it('names the places there are, and no others', () => {
-    expect(formatUrlLines({ consoleUrl: 'http://localhost:8080', token: 'abc' })).toEqual(['  Control room  http://localhost:8080/#token=abc']);
+  it('lists only the services that exist', () => {
+    expect(formatUrlLines({ consoleUrl: 'http://localhost:8080', token: 'abc' })).toEqual(['  Web UI        http://localhost:8080/#token=abc']);
     expect(
       formatUrlLines({
         consoleUrl: 'http://localhost:8080',
@@ -117,7 +122,7 @@ describe('the report of a start', () => {
       })[1],
     ).toBe('  Grafana       http://localhost:3000     Prometheus  http://localhost:9090');
   });
-  it('tells how long it took, who leads and how far the clocks are apart', () => {
+  it('gives the start time, the leader and the clock spread', () => {
     expect(
       formatReadyLine(
         [
@@ -131,27 +136,27 @@ describe('the report of a start', () => {
       '  Leader master (term 1)   spread 412 ms -> watch it fall     Try:  npx lockstep kill master',
     );
     expect(formatLeaderLine(state(), 2_345, 'x')).toBe('  Leader master (term 1)   spread 2.3 ms     Try:  x');
-    expect(formatLeaderLine({ leader: null, term: null }, null, 'x')).toContain('Nobody leads yet   spread not known yet');
+    expect(formatLeaderLine({ leader: null, term: null }, null, 'x')).toContain('No leader yet   spread not known yet');
   });
 });
 
 describe('a screen', () => {
   const terminal = (rows: number) => {
     const written: string[] = [];
-    const heard: (() => void)[] = [];
-    const stream = { rows, write: (text: string) => written.push(text) > 0, on: (_: string, hear: () => void) => heard.push(hear) };
-    // The escape character itself may not stand in an expression.
+    const listeners: (() => void)[] = [];
+    const stream = { rows, write: (text: string) => written.push(text) > 0, on: (_: string, listener: () => void) => listeners.push(listener) };
+    // The linter forbids the escape character in a regular expression.
     const ups = () => written.map((text) => /\[(\d+)A/.exec(text)?.[1]);
-    return { window: createScreen(stream as unknown as WriteStream), written, ups, resize: () => heard.map((hear) => hear()) };
+    return { window: createScreen(stream as unknown as WriteStream), written, ups, resize: () => listeners.map((listener) => listener()) };
   };
 
-  it('goes back over what it drew, and no further', () => {
+  it('moves the cursor up by exactly the lines that it drew', () => {
     const { window, ups } = terminal(24);
     for (const lines of [['a', 'b'], ['c'], ['d']]) window.draw(lines);
     expect(ups()).toEqual([undefined, '2', '1']);
   });
 
-  it('never draws more than the window shows, or it would scroll with every picture', () => {
+  it('never draws more lines than fit, because the terminal would scroll', () => {
     const { window, written, ups } = terminal(5);
     const many = Array.from({ length: 30 }, (_, i) => `line ${i}`);
     window.draw(many);
@@ -161,13 +166,13 @@ describe('a screen', () => {
     expect(ups()).toEqual([undefined, '4']);
   });
 
-  it('ends a line at the edge, and its colours with it', () => {
-    const [red, plainly] = ['31', '39'].map((code) => `${String.fromCharCode(27)}[${code}m`);
-    expect(truncateLine(`ab${red}cdef${plainly}gh`, 4)).toBe(`ab${red}cd${plainly}`);
+  it('truncates a line at the edge, and resets its colours', () => {
+    const [red, reset] = ['31', '39'].map((code) => `${String.fromCharCode(27)}[${code}m`);
+    expect(truncateLine(`ab${red}cdef${reset}gh`, 4)).toBe(`ab${red}cd${reset}`);
     expect(truncateLine('abc', 4)).toBe('abc');
   });
 
-  it('begins anew when the window gets another size', () => {
+  it('starts again after the window is resized', () => {
     const { window, ups, resize } = terminal(24);
     window.draw(['a']);
     resize();
@@ -183,15 +188,15 @@ describe('a table in a small window', () => {
   ];
   const eight = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => node(name));
 
-  it('fits, with the leader and what fails first, and counts the rules that hold', () => {
+  it('fits, shows the leader and violations first, and counts the invariants that hold', () => {
     const lines = formatStatusTable(state({ nodes: eight, verdicts }), plain, 20);
     expect(lines.length).toBeLessThanOrEqual(20);
     expect(lines.slice(0, 2)).toEqual(['  leader master (term 1)   spread 2.500ms', '  clock.bound bug: see']);
-    expect(lines).toContain('  16 rules hold');
+    expect(lines).toContain('  16 invariants hold');
     for (const { name } of eight) expect(lines.join('\n')).toContain(` ${name} `);
   });
 
-  it.each([8, 10, 14, 18])('of %i rows too, however many nodes and findings there are', (rows) => {
+  it.each([8, 10, 14, 18])('fits in %i rows, however many nodes and verdicts there are', (rows) => {
     const many = Array.from({ length: 23 }, (_, i) => node(`p${i}`, i === 20 ? down : {}));
     const failing = verdicts.map((verdict) => ({ ...verdict, verdict: 'at-risk' as const }));
     const lines = formatStatusTable(state({ nodes: [...many, node('master')], verdicts: failing }), plain, rows);
@@ -206,9 +211,9 @@ it.each([
   [8 * 2 ** 30, 'ok'],
   [900 * 2 ** 20, 'warning'],
   [300 * 2 ** 20, 'problem'],
-])('the doctor calls %i bytes of memory %s', (bytes, is) => expect(checkMemory(bytes).is).toBe(is));
+])('doctor rates %i bytes of memory as %s', (bytes, expected) => expect(checkMemory(bytes).is).toBe(expected));
 
-it('the table tells what the last election cost, once there was one', () => {
+it('the table shows the message cost of the last election', () => {
   const last = {
     algorithm: 'bully' as const,
     mode: 'classic' as const,
@@ -224,6 +229,6 @@ it('the table tells what the last election cost, once there was one', () => {
     verdict: { rule: 'election.counts', verdict: 'holds' as const, detail: '15 delivered, expected 15' },
   };
   expect(formatStatusTable(state({ elections: { last } }), plain)).toContain(
-    '  last election: kmc called, sols leads (term 2), holds: 15 delivered, expected 15',
+    '  last election: started by kmc, sols leads (term 2), holds: 15 delivered, expected 15',
   );
 });

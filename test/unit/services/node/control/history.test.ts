@@ -1,4 +1,4 @@
-/** What a node keeps of its history: the newest events, numbered without a gap, in pieces of a size. */
+/** The history that a node retains: the newest events, numbered without gaps and read in batches of limited size. */
 import { describe, expect, it } from 'vitest';
 import { History } from '../../../../../services/node/control/history.ts';
 import type { HistoryEvent } from '../../../../../shared/history.ts';
@@ -12,7 +12,7 @@ function filled(events: number): History {
 }
 
 describe('a history', () => {
-  it('tells what came after an event, as much as fits', () => {
+  it('returns the events after a given one, up to a size limit', () => {
     const history = filled(10);
     expect(seqs(history.after(7, 1_000).lines)).toEqual([8, 9, 10]);
     expect(history.after(0, 25)).toMatchObject({ last: 2 });
@@ -20,7 +20,7 @@ describe('a history', () => {
     expect(history.after(10, 1_000)).toEqual({ lines: [], last: 10 });
   });
 
-  it('keeps as many of the newest as fit into a budget, whatever their size, and forgets the oldest', () => {
+  it('retains the newest events that fit in its budget, whatever their size', () => {
     const history = new History();
     const padded = (seq: number): HistoryEvent => ({ seq, padding: 'x'.repeat(seq % 2 === 0 ? 100 : 60_000) }) as unknown as HistoryEvent;
     for (let seq = 1; seq <= 1_000; seq++) history.record(padded(seq));
@@ -32,13 +32,13 @@ describe('a history', () => {
     expect(seqs(lines)).toEqual(Array.from(lines, (_, i) => 1_000 - lines.length + 1 + i));
   });
 
-  it('tells that there is something new', () => {
+  it('notifies its listener of a new event', () => {
     const history = filled(1);
-    let heard = 0;
+    let calls = 0;
     history.onEvent(() => {
-      heard += 1;
+      calls += 1;
     });
     history.record(event(2));
-    expect(heard).toBe(1);
+    expect(calls).toBe(1);
   });
 });

@@ -1,4 +1,4 @@
-/** The stream to consoles: in pieces that fit, with a watermark only once all is told, and not for who does not read. */
+/** The event stream to consoles: batch sizes, watermarks only after all earlier events, and consoles that do not read. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { History } from '../../../../../services/node/control/history.ts';
 import { Watchers } from '../../../../../services/node/control/watchers.ts';
@@ -30,16 +30,16 @@ afterEach(() => {
 const record = (from: number, to: number, padding = ''): void => {
   for (let seq = from; seq <= to; seq++) history.record({ seq, padding } as unknown as HistoryEvent);
 };
-const heard = (socket: FakeSocket): readonly number[] => socket.frames.flatMap(({ events = [] }) => events.map(({ seq }) => seq));
-function watcher(since = 0): FakeSocket {
+const receivedSeqs = (socket: FakeSocket): readonly number[] => socket.frames.flatMap(({ events = [] }) => events.map(({ seq }) => seq));
+function connect(since = 0): FakeSocket {
   const socket = new FakeSocket();
   watchers.add(socket.socket);
-  socket.says({ type: 'resume', since });
+  socket.receive({ type: 'resume', since });
   return socket;
 }
 
 describe('a console', () => {
-  it('hears nothing before it has said where to begin', () => {
+  it('receives nothing before it sends resume', () => {
     record(1, 3);
     const socket = new FakeSocket();
     watchers.add(socket.socket);
@@ -47,41 +47,41 @@ describe('a console', () => {
     expect(socket.sent).toEqual([]);
   });
 
-  it('is greeted, told what it missed, then what happens, and then how far that goes', () => {
+  it('receives a hello, the missed events, the new events, and then a watermark', () => {
     record(1, 3);
-    const socket = watcher(1);
+    const socket = connect(1);
     record(4, 5);
     vi.advanceTimersByTime(100);
     expect(socket.frames.map(({ type }) => type)).toEqual(['hello', 'events', 'events', 'upto']);
-    expect(heard(socket)).toEqual([2, 3, 4, 5]);
+    expect(receivedSeqs(socket)).toEqual([2, 3, 4, 5]);
   });
 
-  it('is told the newest of it where it has no room for all, and everything that happens from then on', () => {
+  it('receives only the newest missed events if it sets a size limit, and all new events', () => {
     record(1, 400, 'x'.repeat(1_000));
     const socket = new FakeSocket();
     watchers.add(socket.socket);
-    socket.says({ type: 'resume', since: 0, most: 10_500 });
-    expect(heard(socket)).toEqual([391, 392, 393, 394, 395, 396, 397, 398, 399, 400]);
+    socket.receive({ type: 'resume', since: 0, most: 10_500 });
+    expect(receivedSeqs(socket)).toEqual([391, 392, 393, 394, 395, 396, 397, 398, 399, 400]);
     record(401, 402);
     vi.advanceTimersByTime(100);
-    expect(heard(socket).slice(-2)).toEqual([401, 402]);
-    socket.says({ type: 'resume', since: 395, most: 10_500 });
-    expect(heard(socket).slice(-7)).toEqual([396, 397, 398, 399, 400, 401, 402]);
+    expect(receivedSeqs(socket).slice(-2)).toEqual([401, 402]);
+    socket.receive({ type: 'resume', since: 395, most: 10_500 });
+    expect(receivedSeqs(socket).slice(-7)).toEqual([396, 397, 398, 399, 400, 401, 402]);
   });
 
-  it('gets much in pieces of at most 64 KiB', () => {
+  it('receives a backlog in frames of at most 64 KiB', () => {
     record(1, 400, 'x'.repeat(1_000));
-    const socket = watcher();
-    expect(heard(socket)).toHaveLength(400);
+    const socket = connect();
+    expect(receivedSeqs(socket)).toHaveLength(400);
     expect(Math.max(...socket.sent.map(({ length }) => length))).toBeLessThan(64 * 1024);
   });
 
-  it('that does not read is sent no more than a queue, no watermark, and is let go after three seconds', () => {
+  it('that does not read gets one queue of data and no watermark, and is disconnected after three seconds', () => {
     record(1, 5_000, 'x'.repeat(1_000));
     const socket = new FakeSocket();
     socket.reads = false;
     watchers.add(socket.socket);
-    socket.says({ type: 'resume', since: 0 });
+    socket.receive({ type: 'resume', since: 0 });
     vi.advanceTimersByTime(2_000);
     expect(socket.bufferedAmount).toBeLessThan(1.1 * 1024 * 1024);
     expect(socket.frames.some(({ type }) => type === 'upto')).toBe(false);
@@ -90,8 +90,8 @@ describe('a console', () => {
     expect(socket.closedWith).toBe(1013);
   });
 
-  it('that reads nothing is let go within seconds, also where there is little to read', () => {
-    const socket = watcher();
+  it('that does not read is disconnected within seconds, even if there is little data', () => {
+    const socket = connect();
     vi.advanceTimersByTime(5_000);
     expect(socket.closedWith).toBeUndefined();
     vi.advanceTimersByTime(2_000);
@@ -103,36 +103,36 @@ describe('a console', () => {
     const socket = new FakeSocket();
     socket.reads = false;
     watchers.add(socket.socket);
-    socket.says({ type: 'resume', since: 0 });
+    socket.receive({ type: 'resume', since: 0 });
     vi.advanceTimersByTime(2_000);
     socket.reads = true;
     socket.bufferedAmount = 0;
     vi.advanceTimersByTime(200);
-    expect(heard(socket)).toHaveLength(3_000);
+    expect(receivedSeqs(socket)).toHaveLength(3_000);
     expect(socket.frames.at(-1)?.type).toBe('upto');
   });
 
-  it('is answered when it commands', () => {
-    const socket = watcher();
-    socket.says({ type: 'command', id: 'a', verb: 'step', args: ['500ms', 3] });
+  it('receives the result of its command', () => {
+    const socket = connect();
+    socket.receive({ type: 'command', id: 'a', verb: 'step', args: ['500ms', 3] });
     expect(socket.frames.at(-1)).toEqual({ type: 'result', id: 'a', ok: true });
   });
 
   it.each([[{ type: 'resume' }], [{ type: 'resume', since: -1 }], [{ type: 'command', id: 'a', verb: 'step' }], ['x'], [null]])(
-    'is sent away when it says %o',
+    'is disconnected if it sends %o',
     (frame) => {
       const socket = new FakeSocket();
       watchers.add(socket.socket);
-      socket.says(frame);
+      socket.receive(frame);
       expect(socket.closedWith).toBe(1008);
     },
   );
 
-  it('hears the last word of a node that leaves', () => {
-    const socket = watcher();
+  it('receives the last events of a node that stops', () => {
+    const socket = connect();
     record(1, 1);
     watchers.close();
-    expect(heard(socket)).toEqual([1]);
+    expect(receivedSeqs(socket)).toEqual([1]);
     expect(socket.closedWith).toBe(1001);
   });
 });

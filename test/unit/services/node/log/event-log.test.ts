@@ -85,7 +85,7 @@ it('logs a sign of life only from a peer that it suspects', async () => {
   expect(lines.slice(1)).toEqual(['info no longer suspects master']);
 });
 
-it('says that a Berkeley round used the median only if another average is configured', async () => {
+it('logs that a Berkeley round used the median only if another average is configured', async () => {
   const rounds = ['median', 'gamma'].map((rule, i) => ({ kind: 'berkeley.round-finished', round: i + 1, rule }));
   expect(await sentences(rounds)).toEqual([expect.stringMatching(/^info Berkeley round 1 used the median instead of AVERAGE=gamma/)]);
   expect(await sentences(rounds.slice(0, 1), { average: 'median' })).toEqual([]);

@@ -1,17 +1,17 @@
-/** How a flood is kept away: so many frames a second from one socket, so many in one turn of the event loop. */
+/** Flood protection: a limit on frames per second from one socket, and on frames per turn of the event loop. */
 import { describe, expect, it } from 'vitest';
 import { Inbox, TokenBucket } from '../../../../../services/node/mesh/rate-limit.ts';
 import type { TrueTime } from '../../../../../shared/time.ts';
 
-const taken = (allowance: TokenBucket, at: number, tries: number): number =>
-  Array.from({ length: tries }, () => allowance.tryTake(at as TrueTime)).filter(Boolean).length;
+const taken = (bucket: TokenBucket, at: number, tries: number): number =>
+  Array.from({ length: tries }, () => bucket.tryTake(at as TrueTime)).filter(Boolean).length;
 
-describe('the allowance of a socket', () => {
-  it('is a burst of a thousand, then five hundred a second, and never more than a burst', () => {
-    const allowance = new TokenBucket(0 as TrueTime);
-    expect(taken(allowance, 0, 1_500)).toBe(1_000);
-    expect(taken(allowance, 1_000_000, 1_500)).toBe(500);
-    expect(taken(allowance, 100_000_000, 1_500)).toBe(1_000);
+describe('the token bucket of a socket', () => {
+  it('allows a burst of 1000, refills at 500 a second, and never holds more than one burst', () => {
+    const bucket = new TokenBucket(0 as TrueTime);
+    expect(taken(bucket, 0, 1_500)).toBe(1_000);
+    expect(taken(bucket, 1_000_000, 1_500)).toBe(500);
+    expect(taken(bucket, 100_000_000, 1_500)).toBe(1_000);
   });
 });
 

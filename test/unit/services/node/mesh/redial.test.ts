@@ -18,7 +18,7 @@ it('waits if the connection was short, so that a peer is dialled at most ten tim
   expect(new Redial(() => 1).afterClose(address, 30).delayMs).toBe(70);
 });
 
-it('reports a refusal once for each closed connection, and then dials by name with back-off', () => {
+it('reports a refusal once for each closed connection, and then dials by name with backoff', () => {
   const redial = afterClose();
   expect(redial.afterFailure('ECONNREFUSED')).toEqual({ delayMs: 200, address: undefined, isPeerGone: true });
   expect(redial.afterFailure('ECONNREFUSED')).toEqual({ delayMs: 400, address: undefined, isPeerGone: false });
@@ -30,14 +30,11 @@ it('does not report a peer that has never been connected', () => {
   expect(new Redial(() => 1).afterFailure('ECONNREFUSED').isPeerGone).toBe(false);
 });
 
-it.each(['ENOTFOUND', 'EAI_AGAIN', 'ETIMEDOUT', 'EHOSTUNREACH', 'EMFILE', undefined])(
-  'takes %s for no evidence, and a later refusal for evidence',
-  (code) => {
-    const redial = afterClose();
-    expect(redial.afterFailure(code)).toMatchObject({ address: undefined, isPeerGone: false });
-    expect(redial.afterFailure('ECONNREFUSED').isPeerGone).toBe(true);
-  },
-);
+it.each(['ENOTFOUND', 'EAI_AGAIN', 'ETIMEDOUT', 'EHOSTUNREACH', 'EMFILE', undefined])('treats a later refusal as evidence, but not %s', (code) => {
+  const redial = afterClose();
+  expect(redial.afterFailure(code)).toMatchObject({ address: undefined, isPeerGone: false });
+  expect(redial.afterFailure('ECONNREFUSED').isPeerGone).toBe(true);
+});
 
 it.each(['ECONNRESET', 'EPIPE'])('repeats the attempt at the last address once after %s', (code) => {
   const redial = afterClose();

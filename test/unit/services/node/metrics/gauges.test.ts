@@ -1,4 +1,4 @@
-/** What is read off a node at one instant: each number under its own name, in seconds, and nothing made up where nothing is claimed. */
+/** The clock gauges of a node at one instant, in seconds. An unknown value is NaN, and an unknown bound is infinite. */
 import { expect, it } from 'vitest';
 import { setClockGauges } from '../../../../../services/node/metrics/gauges.ts';
 import type { LocalSnapshot } from '../../../../../services/node/runtime.ts';
@@ -9,16 +9,16 @@ import { incarnation, nodeId } from '../../../../../shared/protocol.ts';
 import { microseconds, ppm, type RawTime, seconds } from '../../../../../shared/time.ts';
 
 function gauges({ line = {}, clock = {}, sync = {} }: { readonly line?: object; readonly clock?: object; readonly sync?: Partial<SyncState> }) {
-  const told: Record<string, number> = {};
+  const values: Record<string, number> = {};
   const set = (metric: MetricName, labels: Readonly<Record<string, string>>, value: number): void => {
-    told[[metric.replace('lockstep_', ''), ...Object.values(labels)].join(' ')] = value;
+    values[[metric.replace('lockstep_', ''), ...Object.values(labels)].join(' ')] = value;
   };
-  const glance = { line, clock, state: { role: 'device', clock: { state: { sync: { ...initialSyncState, ...sync } } } } };
-  setClockGauges({ set } as unknown as Parameters<typeof setClockGauges>[0], glance as unknown as LocalSnapshot);
-  return told;
+  const snapshot = { line, clock, state: { role: 'device', clock: { state: { sync: { ...initialSyncState, ...sync } } } } };
+  setClockGauges({ set } as unknown as Parameters<typeof setClockGauges>[0], snapshot as unknown as LocalSnapshot);
+  return values;
 }
 
-/** One reading a second, of a raw clock that runs fast by 40 ppm against its leader's. */
+/** One reading a second of a raw clock that is 40 ppm faster than the leader's. */
 const samples = Array.from(
   { length: 8 },
   (_, second): DriftSample => ({
@@ -32,8 +32,8 @@ const samples = Array.from(
   }),
 );
 
-it('is every number of a follower, each under its own name', () => {
-  const told = gauges({
+it('a follower exports each value under its own name', () => {
+  const values = gauges({
     line: { driftPpm: 110, frequencyPpm: -40, pendingUs: 1_200, status: 'free-running' },
     clock: { errorUs: -1_000, offsetUs: 2_000, trueOffsetUs: 3_000, boundUs: 9_000, steadyUs: 8_000 },
     sync: {
@@ -43,7 +43,7 @@ it('is every number of a follower, each under its own name', () => {
       samples,
     },
   });
-  const { clock_drift_estimate_ratio: drift, ...rest } = told;
+  const { clock_drift_estimate_ratio: drift, ...rest } = values;
   expect(drift).toBeCloseTo(0.00004, 6);
   expect(rest).toEqual({
     clock_error_seconds: -0.001,
@@ -66,13 +66,13 @@ it('is every number of a follower, each under its own name', () => {
   });
 });
 
-it('is nought from a leader, which is its own reference', () => {
-  const told = gauges({
+it('a leader exports an offset of zero, because it is its own reference', () => {
+  const values = gauges({
     line: { driftPpm: 0, frequencyPpm: 0, pendingUs: -500, status: 'synchronized' },
     clock: { errorUs: 4_000, offsetUs: 0, trueOffsetUs: 0, boundUs: 0 },
     sync: { leader: nodeId(1), leading: true },
   });
-  expect(told).toMatchObject({
+  expect(values).toMatchObject({
     clock_error_seconds: 0.004,
     clock_offset_seconds: 0,
     clock_offset_bound_seconds: 0,
@@ -86,12 +86,12 @@ it('is nought from a leader, which is its own reference', () => {
   });
 });
 
-it('claims nothing where nothing is claimed: no offset, and a bound without end', () => {
-  const told = gauges({
+it('an unsynchronised clock exports no offset and an infinite bound', () => {
+  const values = gauges({
     line: { driftPpm: 0, frequencyPpm: 0, pendingUs: 0, status: 'unknown' },
     clock: { errorUs: 1, offsetUs: null, trueOffsetUs: null, boundUs: null },
   });
-  expect(told).toMatchObject({
+  expect(values).toMatchObject({
     clock_offset_seconds: Number.NaN,
     clock_true_offset_seconds: Number.NaN,
     clock_offset_bound_seconds: Number.POSITIVE_INFINITY,

@@ -1,4 +1,4 @@
-/** What a node is measured by follows what it runs, whom it suspects, and what is done to it. */
+/** The metrics of a node follow its algorithms, its suspicions and its faults. */
 import { expect, it } from 'vitest';
 import { createNodeMetrics } from '../../../../../services/node/metrics/node-metrics.ts';
 import type { LocalSnapshot } from '../../../../../services/node/runtime.ts';
@@ -17,13 +17,13 @@ const peers = [peer(2, 'mit'), peer(101, 'mobile', 'device'), peer(103, 'ledger'
 const nameOf = (id: number): string => peers.find((each) => each.id === id)?.name ?? `${id}`;
 const links = { isUp: () => true, queued: () => 0 };
 const sync: SyncState = initialSyncState;
-const glance = { line: {}, clock: {}, reading: {}, state: { role: 'device', clock: { state: { sync } } } } as unknown as LocalSnapshot;
+const snapshot = { line: {}, clock: {}, reading: {}, state: { role: 'device', clock: { state: { sync } } } } as unknown as LocalSnapshot;
 const at = (kind: string, more: object = {}) => ({ node: 1, trueUs: 1_000, kind, ...more }) as unknown as HistoryEvent;
 
 const drift = ppm(80);
 const start = 0 as TrueTime;
 
-function measured(wanders = ppm(0)) {
+function setUp(wanders = ppm(0)) {
   let raw = createOscillator(start, microseconds(0), drift, wanders === 0 ? undefined : wander(wanders, stream(1, 'wander')));
   const node = { role: 'member', clock: 'berkeley', election: electionDefaults, mutex: { ...mutexDefaults, algorithm: 'maekawa' } } as const;
   const config = {
@@ -32,21 +32,21 @@ function measured(wanders = ppm(0)) {
     oscillator: { offset: microseconds(0), drift, wander: wanders },
     rules: [{ does: 'lose', probability: 0.1 }],
   } as const;
-  const metered = createNodeMetrics(
+  const metrics = createNodeMetrics(
     { config, peers, version: '1', oscillator: () => raw, nameOf } as unknown as Parameters<typeof createNodeMetrics>[0],
     0,
   );
   return {
-    observe: (event: HistoryEvent) => metered.observe(event, 0),
-    disturb: (fault: Parameters<typeof applyClockFault>[2]) => {
+    observe: (event: HistoryEvent) => metrics.observe(event, 0),
+    injectFault: (fault: Parameters<typeof applyClockFault>[2]) => {
       raw = applyClockFault(raw, start, fault);
     },
-    text: () => metered.text(glance, links),
+    text: () => metrics.text(snapshot, links),
   };
 }
 
-it('believes nobody alive whom it suspects', async () => {
-  const { observe, text } = measured();
+it('shows a suspected peer as down', async () => {
+  const { observe, text } = setUp();
   expect(await text()).toContain('lockstep_peer_up{peer="mit"} 1');
   observe(at('heartbeat.suspected', { peer: 2, why: 'missed' }));
   expect(await text()).toContain('lockstep_peer_up{peer="mit"} 0');
@@ -54,8 +54,8 @@ it('believes nobody alive whom it suspects', async () => {
   expect(await text()).toContain('lockstep_peer_up{peer="mit"} 1');
 });
 
-it('counts what is switched on from nought, and what was switched off no more', async () => {
-  const { observe, text } = measured();
+it('after a switch, counts the new algorithms from zero and hides the old ones', async () => {
+  const { observe, text } = setUp();
   observe(at('mutex.entered', { waited: 1 }));
   expect(await text()).toContain('lockstep_mutex_entries_total{algorithm="maekawa"} 1');
   observe(at('node.switched', { number: 1, generation: 1, clock: 'cristian', election: 'ring', mode: 'classic', mutex: 'raymond' }));
@@ -70,8 +70,8 @@ it('counts what is switched on from nought, and what was switched off no more', 
   for (const gone of ['maekawa', 'berkeley', 'bully']) expect(after).not.toContain(`"${gone}`);
 });
 
-it('leaves a wait, and an election, as they are where only the clock rule is switched', async () => {
-  const { observe, text } = measured();
+it('keeps a lock request and an election if only the clock algorithm is switched', async () => {
+  const { observe, text } = setUp();
   const switched = { generation: 0, election: 'bully', mode: 'classic', mutex: 'maekawa' };
   observe(at('mutex.requested'));
   observe(at('election.started', { number: 1, trueUs: 1_000_000 }));
@@ -84,8 +84,8 @@ it('leaves a wait, and an election, as they are where only the clock rule is swi
   expect(await text()).toContain('lockstep_mutex_state{state="idle"} 1');
 });
 
-it('counts what is done to its clock by command apart from the corrections that it makes itself', async () => {
-  const { observe, text } = measured();
+it('counts injected clock faults separately from its own corrections', async () => {
+  const { observe, text } = setUp();
   const before = await text();
   for (const kind of ['step', 'drift', 'freeze', 'strobe', 'wander']) expect(before).toContain(`lockstep_clock_faults_total{kind="${kind}"} 0`);
   observe(at('clock.fault', { fault: 'step', by: 500_000 }));
@@ -98,7 +98,7 @@ it('counts what is done to its clock by command apart from the corrections that 
   expect(await text()).toContain('lockstep_clock_steps_total{direction="backward"} 1');
 });
 
-it('shows of a device that asks several servers what it read of each', async () => {
+it('shows the reading of each server for a device that queries several', async () => {
   const node = { role: 'device', clock: 'berkeley', servers: 'all' };
   const config = { self: peer(101, 'mobile', 'device'), node, oscillator: { drift, wander: 0 }, rules: [] };
   const device = createNodeMetrics(
@@ -106,17 +106,17 @@ it('shows of a device that asks several servers what it read of each', async () 
     0,
   );
   device.observe(at('marzullo.sampled', { of: 2, offset: -500, error: 4_501, roundTrip: 9_000 }), 0);
-  const text = await device.text(glance, links);
-  for (const told of [
+  const text = await device.text(snapshot, links);
+  for (const series of [
     'lockstep_peer_offset_seconds{peer="mit"} -0.0005',
     'lockstep_peer_round_trip_seconds{peer="mit"} 0.009',
     'lockstep_sync_round_trip_seconds_sum{algorithm="marzullo"} 0.009',
   ])
-    expect(text).toContain(told);
+    expect(text).toContain(series);
 });
 
-it('shows where a line has bent, and nothing of peers through whose readings none is laid', async () => {
-  const { observe, text } = measured();
+it('shows the number of exchanges in the latest fit, and NaN for peers without a fit', async () => {
+  const { observe, text } = setUp();
   const exchanges = async () => [...(await text()).matchAll(/lockstep_peer_line_exchanges\{peer="\w+"\} (\w+)/g)].map(([, count]) => count);
   expect(new Set(await exchanges())).toEqual(new Set(['Nan']));
   observe(at('clock.fitted', { of: 2, exchanges: 256 }));
@@ -124,30 +124,30 @@ it('shows where a line has bent, and nothing of peers through whose readings non
   expect((await exchanges()).filter((count) => count !== 'Nan')).toEqual(['32']);
 });
 
-it('does not take for a fault what its oscillator was set up to be', async () => {
-  const { disturb, text } = measured(ppm(5));
+it('does not count the configured wander as a fault', async () => {
+  const { injectFault, text } = setUp(ppm(5));
   const wanders = async () => /lockstep_faults_active\{kind="wander"\} (\d)/.exec(await text())?.[1];
   expect(await wanders()).toBe('0');
-  disturb({ fault: 'wander', deviation: ppm(20), seed: 1 });
+  injectFault({ fault: 'wander', deviation: ppm(20), seed: 1 });
   expect(await wanders()).toBe('1');
-  disturb({ fault: 'steady' });
+  injectFault({ fault: 'steady' });
   expect(await wanders()).toBe('0');
 });
 
-it('knows the faults that are in force inside it, and forgets those that are over', async () => {
-  const { observe, disturb, text } = measured();
-  const inForce = async () =>
+it('shows the active faults, and drops those that have ended', async () => {
+  const { observe, injectFault, text } = setUp();
+  const activeFaults = async () =>
     [...(await text()).matchAll(/lockstep_faults_active\{kind="(\w+)"\} ([1-9])/g)].map(([, kind, count]) => `${kind} ${count}`);
-  expect(await inForce()).toEqual(['loss 1']);
+  expect(await activeFaults()).toEqual(['loss 1']);
   observe(at('node.lies', { by: 5_000, to: [] }));
   observe(at('node.lies', { by: 9_000, to: [2] }));
-  disturb({ fault: 'freeze' });
-  disturb({ fault: 'strobe', by: microseconds(50) });
-  disturb({ fault: 'drift', rate: ppm(300) });
-  expect(await inForce()).toEqual(['drift 1', 'freeze 1', 'strobe 1', 'lie 2', 'loss 1']);
+  injectFault({ fault: 'freeze' });
+  injectFault({ fault: 'strobe', by: microseconds(50) });
+  injectFault({ fault: 'drift', rate: ppm(300) });
+  expect(await activeFaults()).toEqual(['drift 1', 'freeze 1', 'strobe 1', 'lie 2', 'loss 1']);
   observe(at('node.lies', { by: 0, to: [] }));
-  disturb({ fault: 'thaw' });
-  disturb({ fault: 'drift', rate: drift });
-  disturb({ fault: 'steady' });
-  expect(await inForce()).toEqual(['loss 1']);
+  injectFault({ fault: 'thaw' });
+  injectFault({ fault: 'drift', rate: drift });
+  injectFault({ fault: 'steady' });
+  expect(await activeFaults()).toEqual(['loss 1']);
 });

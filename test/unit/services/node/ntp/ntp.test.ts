@@ -1,4 +1,4 @@
-/** What NTP clients are told, byte by byte as RFC 5905 lays it out, and what of a node's sync state goes into it. */
+/** NTP replies in the byte layout of RFC 5905, and how their fields follow from the node's synchronisation state. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { clampAnchor } from '../../../../../services/common/wall-anchor.ts';
@@ -40,7 +40,7 @@ describe('a timestamp', () => {
     expect(toNtpTimestamp(midnight(2026, 1, 1) + fraction) & 0xffff_ffffn).toBe(ticks);
   });
 
-  it('comes back as the microsecond that it was, in either era', () => {
+  it('converts back to the same microsecond in either era', () => {
     fc.assert(
       fc.property(fc.integer({ min: midnight(1970, 1, 1), max: midnight(2100, 1, 1) }), (at) => {
         const sinceEra0 = toNtpTimestamp(at) + (at < Date.UTC(2036, 1, 7, 6, 28, 16) * 1_000 ? 0n : 1n << 64n);
@@ -52,7 +52,7 @@ describe('a timestamp', () => {
 
 it.each([
   [0, 0],
-  [1, 1], // 0.065536: 15 microseconds are said for one, not nought
+  [1, 1], // 0.065536 rounded up, so that 1 us is reported as 15 us and not as zero
   [15, 1],
   [16, 2],
   [500_000, 0x8000],
@@ -60,17 +60,17 @@ it.each([
   [1_500_001, 0x1_8001],
   [65_535_999_999, 0xffff_ffff],
   [1e12, 0xffff_ffff],
-])('a short format says %i microseconds or a little more', (length, ticks) => expect(toShortFormat(length)).toBe(ticks));
+])('the short format rounds %i microseconds up', (length, ticks) => expect(toShortFormat(length)).toBe(ticks));
 
-/** A client of version 4 that asks every 64 s, and says that it asked at the end of the header. */
-const asked = (change: Readonly<Record<number, number>> = {}, length = packetBytes): Uint8Array => {
+/** A request from a version 4 client that polls every 64 s. The last 8 bytes of the header are its transmit timestamp. */
+const requestBytes = (change: Readonly<Record<number, number>> = {}, length = packetBytes): Uint8Array => {
   const bytes = new Uint8Array(length);
   bytes.set([0x23, 0, 6, 0xe9]);
   bytes.set([0xde, 0xad, 0xbe, 0xef, 1, 2, 3, 4], 40);
   for (const [at, value] of Object.entries(change)) bytes[Number(at)] = value;
   return bytes;
 };
-const told: Reply = {
+const sampleReply: Reply = {
   leap: 0,
   stratum: 2,
   precision: -19,
@@ -81,19 +81,19 @@ const told: Reply = {
   receivedAt: midnight(1972, 1, 1) + 500_000,
   transmittedAt: midnight(2036, 2, 8) + 1,
 };
-const answer = (bytes: Uint8Array, reply: Reply = told): string | undefined => {
+const answer = (bytes: Uint8Array, reply: Reply = sampleReply): string | undefined => {
   const request = parseRequest(bytes);
   return request && hex(encodeReply(request, reply));
 };
 
-describe('an answer', () => {
+describe('a reply', () => {
   it('has every field in its place', () => {
     const fields = ['240206ed', '000000c5', '00010000', '00000005', '83aa7e8000000000', 'deadbeef01020304', '876ce58080000000', '0000f680000010c7'];
-    expect(answer(asked())).toBe(fields.join(''));
+    expect(answer(requestBytes())).toBe(fields.join(''));
   });
 
-  it('has the version of the question, and its poll, whatever that is', () => {
-    expect(answer(asked({ 0: 0x1b, 2: 0xfa }))?.slice(0, 8)).toBe('1c02faed');
+  it('copies the version and the poll interval of the request', () => {
+    expect(answer(requestBytes({ 0: 0x1b, 2: 0xfa }))?.slice(0, 8)).toBe('1c02faed');
   });
 
   it.each([
@@ -101,29 +101,29 @@ describe('an answer', () => {
     ['1', 0x0b, '0c'],
     ["2, as Python's ntplib asks", 0x13, '14'],
     ['3', 0x1b, '1c'],
-  ])('is given in kind to a client of version %s', (_, first, answered) => expect(answer(asked({ 0: first }))?.slice(0, 2)).toBe(answered));
+  ])('uses the version of a client of version %s', (_, first, answered) => expect(answer(requestBytes({ 0: first }))?.slice(0, 2)).toBe(answered));
 
-  it('raises the alarm, and has never been set', () => {
-    const lost = answer(asked(), { ...told, leap: 3, stratum: 0, setAt: undefined, reference: Buffer.from('INIT') });
+  it('of an unsynchronised node has the alarm flag and no reference time', () => {
+    const lost = answer(requestBytes(), { ...sampleReply, leap: 3, stratum: 0, setAt: undefined, reference: Buffer.from('INIT') });
     expect([lost?.slice(0, 4), lost?.slice(24, 32), lost?.slice(32, 48)]).toEqual(['e400', '494e4954', '0000000000000000']);
   });
 
   it.each([
-    ['a leap of its own', asked({ 0: 0xe3 })],
-    ['an extension', asked({}, 76)],
-    ['a signature', asked({}, 68)],
-  ])('is 48 bytes long for a question with %s', (_, bytes) => expect(answer(bytes)).toHaveLength(2 * packetBytes));
+    ['a leap indicator', requestBytes({ 0: 0xe3 })],
+    ['an extension', requestBytes({}, 76)],
+    ['a signature', requestBytes({}, 68)],
+  ])('is 48 bytes long for a request with %s', (_, bytes) => expect(answer(bytes)).toHaveLength(2 * packetBytes));
 
   it.each<readonly [string, Uint8Array]>([
     ['nothing', new Uint8Array()],
-    ['a header that is cut off', asked().subarray(0, 47)],
-    ['version 0', asked({ 0: 0x03 })],
-    ['version 5', asked({ 0: 0x2b })],
-    ['version 2 without a mode', asked({ 0: 0x10 })],
-    ...[0, 1, 2, 4, 5, 6, 7].map((mode) => [`mode ${mode}`, asked({ 0: 0x20 | mode })] as const),
-  ])('is not given to %s', (_, bytes) => expect(answer(bytes)).toBeUndefined());
+    ['a header that is cut off', requestBytes().subarray(0, 47)],
+    ['version 0', requestBytes({ 0: 0x03 })],
+    ['version 5', requestBytes({ 0: 0x2b })],
+    ['version 2 without a mode', requestBytes({ 0: 0x10 })],
+    ...[0, 1, 2, 4, 5, 6, 7].map((mode) => [`mode ${mode}`, requestBytes({ 0: 0x20 | mode })] as const),
+  ])('is not sent for %s', (_, bytes) => expect(answer(bytes)).toBeUndefined());
 
-  it('is never longer than the question, nor an answer to an answer, whatever the bytes', () => {
+  it('is never longer than the request, and is never sent for another reply', () => {
     const frame = fc
       .tuple(fc.oneof(fc.constantFrom(0x1b, 0x23), fc.nat(255)), fc.uint8Array({ maxLength: 100, size: 'max' }))
       .map(([first, rest]) => Uint8Array.of(first, ...rest));
@@ -143,14 +143,14 @@ describe('an answer', () => {
   });
 });
 
-describe('what is claimed', () => {
+describe('the server state', () => {
   const following: SyncState = {
     ...initialSyncState,
     status: 'synchronized',
     leader: us(300),
     errorBound: { leaderPending: us(0), error: us(2_000), asOf: us(0), growth: us(900) },
   };
-  const claim = (sync: Partial<SyncState>, offsetUs: number | null, boundUs: number | null): object => {
+  const serverState = (sync: Partial<SyncState>, offsetUs: number | null, boundUs: number | null): object => {
     const state = { clock: { state: { sync: { ...following, ...sync } } } };
     const { reference, ...rest } = serverStateOf({
       clock: { errorUs: us(7), trueOffsetUs: null, offsetUs: us(offsetUs as number), boundUs: us(boundUs as number) },
@@ -160,39 +160,39 @@ describe('what is claimed', () => {
   };
   const alarm = (code: string) => ({ leap: 3, stratum: 0, rootDelay: 0, rootDispersion: 0, reference: hex(Buffer.from(code)) });
 
-  it('is the bound: half the delay, and the dispersion', () => {
-    const told = { leap: 0, stratum: 2, rootDelay: 4_000, rootDispersion: 500, reference: '0000012c' };
-    expect(claim({}, 0, 2_500)).toEqual(told);
-    expect(claim({ status: 'free-running' }, 0, 2_500)).toEqual(told);
+  it('splits the error bound into half the root delay and the root dispersion', () => {
+    const expected = { leap: 0, stratum: 2, rootDelay: 4_000, rootDispersion: 500, reference: '0000012c' };
+    expect(serverState({}, 0, 2_500)).toEqual(expected);
+    expect(serverState({ status: 'free-running' }, 0, 2_500)).toEqual(expected);
   });
 
-  it('covers what is not slewed in yet, in either direction', () => {
-    expect(claim({}, 400_000, 2_500)).toMatchObject({ rootDispersion: 400_500 });
-    expect(claim({}, -400_000, 2_500)).toMatchObject({ rootDispersion: 400_500 });
+  it('adds the pending slew to the dispersion, in either direction', () => {
+    expect(serverState({}, 400_000, 2_500)).toMatchObject({ rootDispersion: 400_500 });
+    expect(serverState({}, -400_000, 2_500)).toMatchObject({ rootDispersion: 400_500 });
   });
 
-  it('is the reference, for the leader', () => {
-    const lead = { leading: true, claim: undefined };
-    expect(claim(lead, 0, 0)).toEqual({ leap: 0, stratum: 1, rootDelay: 0, rootDispersion: 0, reference: hex(Buffer.from('LOCL')) });
-    expect(claim({ ...lead, status: 'unknown' }, null, null)).toEqual(alarm('INIT'));
+  it('is stratum 1 for the leader', () => {
+    const lead = { leading: true, errorBound: undefined };
+    expect(serverState(lead, 0, 0)).toEqual({ leap: 0, stratum: 1, rootDelay: 0, rootDispersion: 0, reference: hex(Buffer.from('LOCL')) });
+    expect(serverState({ ...lead, status: 'unknown' }, null, null)).toEqual(alarm('INIT'));
   });
 
   it.each([
     ['unknown', 'INIT'],
     ['free-running', 'INIT'],
     ['disrupted', 'STEP'],
-  ] as const)('is nothing while the clock is %s and there is no bound', (status, code) => {
-    expect(claim({ status, errorBound: undefined }, null, null)).toEqual(alarm(code));
+  ] as const)('is an alarm while the clock is %s and has no bound', (status, code) => {
+    expect(serverState({ status, errorBound: undefined }, null, null)).toEqual(alarm(code));
   });
 });
 
-describe('the wall clock', () => {
-  it('lies where every reading allows it, from a reading to the next tick', () => {
+describe('the wall clock anchor', () => {
+  it('is consistent with every reading, given the resolution of the wall clock', () => {
     expect(clampAnchor(Number.NEGATIVE_INFINITY, 5_000)).toBe(5_000);
     expect([4_400, 5_000, 5_300, 4_301].reduce(clampAnchor, Number.NEGATIVE_INFINITY)).toBe(5_300);
   });
 
-  it('follows a host whose clock is set, either way', () => {
+  it("follows a step of the host's clock in either direction", () => {
     expect(clampAnchor(5_300, 9_000)).toBe(9_000);
     expect(clampAnchor(5_300, 1_000)).toBe(1_999);
   });
