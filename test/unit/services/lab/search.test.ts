@@ -34,7 +34,9 @@ async function searchInto(options: string) {
 async function expectReproduced({ file, code, output }: Awaited<ReturnType<typeof searchInto>>) {
   expect(code).toBe(1);
   const [rule = ''] = output.split(' ');
-  const { verdicts } = parse(readFileSync(file, 'utf8')).expect;
+  const scenario = parse(readFileSync(file, 'utf8'));
+  expect(scenario.election.begins).toBe('manual');
+  const { verdicts } = scenario.expect;
   expect(verdicts).toMatchObject({ [rule]: 'expected-violation' });
   expect(Object.values(verdicts)).not.toContain('bug');
   expect(await lockstep('run', file)).toMatchObject({ code: 0, output: expect.stringContaining(`expected-violation ${rule}`) });

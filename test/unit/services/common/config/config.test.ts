@@ -239,7 +239,7 @@ describe('an invalid configuration', () => {
     expect(errors({ KEY_FILE: join(folder, 'none') })).toEqual([
       expect.stringMatching(/KEY_FILE=.*none does not exist; create one key .* services\/node\/key.ts/),
     ]);
-    expect(errors({ KEY_FILE: join(folder, 'short') })).toEqual([expect.stringMatching(/has 31 bytes, and a key has 32/)]);
+    expect(errors({ KEY_FILE: join(folder, 'short') })).toEqual([expect.stringMatching(/has 31 bytes, but a key has 32/)]);
   });
 
   it('reports an unusable state directory', () => {
