@@ -121,6 +121,9 @@ describe('the comparison', () => {
     ['one of central, off', ['central', 'off']],
     ['grid, plane, or the quorum of each member in turn, such as 1,2/2,3/3,1', ['grid', 'plane', '1,2/2,3/3,1']],
     ['none, constant:10ms or trace:5ms:7ms, with durations of your own', ['none', 'constant:10ms', 'trace:5ms:7ms']],
+    ['grid, plane, or one quorum for each member, such as 1,2/2,3/3,1', ['grid', 'plane', '1,2/2,3/3,1']],
+    ['a minimum and a maximum in milliseconds, 0 to 3600000, such as 50:200', ['0:3600000', '50:200']],
+    ['counter, hosts, or a simulated host as name:offset:error, such as b:3:5', ['counter', 'hosts', 'b:3:5']],
     ['the path of a file of 32 random bytes', []],
   ])('takes its values from "%s"', (description, values) => expect(allowedValues(description)).toEqual(values));
 });
