@@ -1,4 +1,4 @@
-/** The elections of the lab sheet and of the textbooks, message by message: what they cost, and who wins. */
+/** The elections of the lab sheet and the textbooks: their message cost and their winner. */
 import { describe, expect, it } from 'vitest';
 import { expectedCountsOf, totalDelivered } from '../../../shared/checkers/election/counts.ts';
 import type { Algorithm } from '../../../shared/elections/config.ts';
@@ -35,19 +35,24 @@ describe('Bully', () => {
     ['9 and 10 crashed, 5 notices', [9, 10], 5, [14, 6], 6, [9, 7], 19, 8],
     ['7 and 10 crashed, 5 notices', [7, 10], 5, [12, 6], 6, [9, 7], 19, 9],
     ['8, 9 and 10 crashed, 5 notices', [8, 9, 10], 5, [12, 3], 3, [9, 6], 12, 7],
-    ['10 crashed, 1 notices: the worst', [10], 1, [45, 36], 36, [9, 8], 80, 9],
-    ['10 crashed, 9 notices: the best', [10], 9, [1, 0], 0, [9, 8], 8, 9],
+    ['10 crashed, 1 notices: the worst case', [10], 1, [45, 36], 36, [9, 8], 80, 9],
+    ['10 crashed, 9 notices: the best case', [10], 9, [1, 0], 0, [9, 8], 8, 9],
     ['none crashed, 1 starts', [], 1, [45, 45], 45, [9, 9], 99, 10],
-  ] as const)('%s', (_, down, initiator, [asked, heard], ok, [told, followed], total, leader) => {
-    const { counts, delivered: sum, leader: won, verdicts } = run('bully', 10, down, [initiator]);
-    expect(counts.election).toEqual({ attempted: asked, delivered: heard, dropped: 0, unanswered: asked - heard });
+  ] as const)('%s', (_, down, initiator, [electionsSent, electionsDelivered], ok, [announcementsSent, announcementsDelivered], total, leader) => {
+    const { counts, delivered: sum, leader: winner, verdicts } = run('bully', 10, down, [initiator]);
+    expect(counts.election).toEqual({
+      attempted: electionsSent,
+      delivered: electionsDelivered,
+      dropped: 0,
+      unanswered: electionsSent - electionsDelivered,
+    });
     expect(counts.ok).toMatchObject({ attempted: ok, delivered: ok });
-    expect(counts.coordinator).toMatchObject({ attempted: told, delivered: followed });
-    expect([sum, won]).toEqual([total, leader]);
+    expect(counts.coordinator).toMatchObject({ attempted: announcementsSent, delivered: announcementsDelivered });
+    expect([sum, winner]).toEqual([total, leader]);
     expect(verdicts.filter((v) => v.verdict !== 'holds')).toEqual([]);
   });
 
-  it('is the closed form of ids from 0 to 9', () => {
+  it('matches the closed form for ids from 0 to 9', () => {
     const expected = expectedCountsOf({
       algorithm: 'bully',
       mode: 'classic',
@@ -59,7 +64,7 @@ describe('Bully', () => {
     expect(totalDelivered(expected)).toEqual({ least: 20, most: 20 });
   });
 
-  it.each(ids(9).map((i) => i + 1))('%i alive below a crashed one: n^2 - 1 at worst and if all start, n - 1 at best', (n) => {
+  it.each(ids(9).map((i) => i + 1))('costs n^2 - 1 at worst or if all start, and n - 1 at best, with %i running nodes below a crashed one', (n) => {
     const costs = [[1], ids(n), [n]].map((initiators) => run('bully', n + 1, [n + 1], initiators).delivered);
     expect(costs).toEqual([n ** 2 - 1, n ** 2 - 1, n - 1]);
   });
@@ -72,27 +77,27 @@ describe('Bully', () => {
     expect(verdicts.filter((v) => v.verdict !== 'holds')).toEqual([]);
   });
 
-  it('compares numbers: 9 < 10', () => expect(run('bully', 10, [], [9]).leader).toBe(10));
+  it('compares ids as numbers: 9 < 10', () => expect(run('bully', 10, [], [9]).leader).toBe(10));
 });
 
 const lists = (history: readonly HistoryEvent[]): readonly string[] =>
   history.flatMap((e) => (e.kind === 'message.received' && e.message.kind === 'ring.election' ? [e.message.list.join()] : []));
-const carried = (history: readonly HistoryEvent[]): number =>
+const countListEntries = (history: readonly HistoryEvent[]): number =>
   history.reduce((sum, e) => (e.kind === 'message.received' && 'list' in e.message ? sum + e.message.list.length : sum), 0);
-const failed = (counts: Readonly<Record<string, { readonly unanswered: number }>>): number =>
+const countUnanswered = (counts: Readonly<Record<string, { readonly unanswered: number }>>): number =>
   Object.values(counts).reduce((n, c) => n + c.unanswered, 0);
 
 describe('the ring with a list', () => {
-  it('goes past 8, which has crashed, and wraps', () => {
+  it('skips the crashed node 8 and wraps around', () => {
     const { delivered: sum, leader, counts, history } = run('ring', 8, [8], [5]);
     expect(lists(history)).toEqual(['5', '5,6', '5,6,7', '5,6,7,1', '5,6,7,1,2', '5,6,7,1,2,3', '5,6,7,1,2,3,4']);
-    expect([sum, failed(counts), leader, carried(history)]).toEqual([14, 2, 7, 77]);
+    expect([sum, countUnanswered(counts), leader, countListEntries(history)]).toEqual([14, 2, 7, 77]);
   });
 
-  it('goes past 6, 7 and 8', () => {
+  it('skips the crashed nodes 6, 7 and 8', () => {
     const { delivered: sum, leader, counts, history } = run('ring', 8, [6, 7, 8], [5]);
     expect(lists(history).at(-1)).toBe('5,1,2,3,4');
-    expect([sum, failed(counts), leader, carried(history)]).toEqual([10, 6, 5, 40]);
+    expect([sum, countUnanswered(counts), leader, countListEntries(history)]).toEqual([10, 6, 5, 40]);
   });
 
   it('costs 2n for each of several initiators, and all lists name the same leader', () => {
@@ -102,20 +107,20 @@ describe('the ring with a list', () => {
   });
 });
 
-/** Every way to seat n processes in a ring, up to turning it. */
-const rings = (rest: readonly number[]): readonly (readonly number[])[] =>
-  rest.length < 2 ? [rest] : rest.flatMap((first) => rings(rest.filter((id) => id !== first)).map((others) => [first, ...others]));
-const seated = (order: readonly number[]) => ({ config: { ring: order.map(nodeId) } });
+/** Every permutation of `rest`. With one node fixed, these are all orders of a ring, up to rotation. */
+const permutations = (rest: readonly number[]): readonly (readonly number[])[] =>
+  rest.length < 2 ? [rest] : rest.flatMap((first) => permutations(rest.filter((id) => id !== first)).map((others) => [first, ...others]));
+const withRing = (order: readonly number[]) => ({ config: { ring: order.map(nodeId) } });
 const mean = (ns: readonly number[]): number => ns.reduce((a, b) => a + b, 0) / ns.length;
 
 describe('Chang and Roberts', () => {
-  it('costs 2n - 1 on a rising ring, n(n + 1)/2 on a falling one, and n more for the outcome', () => {
+  it('costs 2n - 1 on an ascending ring, n(n + 1)/2 on a descending one, and n more to announce the leader', () => {
     expect(run('chang-roberts', 8, [], ids(8)).delivered).toBe(15 + 8);
-    expect(run('chang-roberts', 8, [], ids(8), seated(ids(8).toReversed())).counts.election?.delivered).toBe(36);
+    expect(run('chang-roberts', 8, [], ids(8), withRing(ids(8).toReversed())).counts.election?.delivered).toBe(36);
   });
 
-  it('costs n H(n) in the mean over all rings', () => {
-    const all = rings(ids(6)).map((rest) => run('chang-roberts', 7, [], ids(7), seated([7, ...rest])).counts.election?.delivered ?? 0);
+  it('costs n H(n) on average over all rings', () => {
+    const all = permutations(ids(6)).map((rest) => run('chang-roberts', 7, [], ids(7), withRing([7, ...rest])).counts.election?.delivered ?? 0);
     const harmonic = mean(ids(7).map((k) => 7 / k)) * 7;
     expect(mean(all)).toBeCloseTo(harmonic, 6);
   });
@@ -127,9 +132,9 @@ describe('Chang and Roberts', () => {
 });
 
 describe('Hirschberg and Sinclair', () => {
-  it('stays within the limits of a phase-synchronous run of eight', () => {
-    const costs = rings(ids(6)).map((rest) => {
-      const { counts, leader } = run('hirschberg-sinclair', 8, [], ids(8), seated([8, 7, ...rest]));
+  it('stays within the bounds of a phase-synchronous run of eight nodes', () => {
+    const costs = permutations(ids(6)).map((rest) => {
+      const { counts, leader } = run('hirschberg-sinclair', 8, [], ids(8), withRing([8, 7, ...rest]));
       expect(leader).toBe(8);
       return (counts.probe?.delivered ?? 0) + (counts.reply?.delivered ?? 0);
     });

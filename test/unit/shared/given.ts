@@ -1,4 +1,4 @@
-/** What the steps of a protocol are given in these tests: who they are, what their instruments show, and a way to drive them. */
+/** Fixtures for protocol tests: node ids, terms, clock readings, and a bench that drives a protocol. */
 import type { SyncState } from '../../../shared/clocks/sync-state.ts';
 import type { Effect, Input, Member, NodeId, Protocol, ProtocolTypes, Reading, Term } from '../../../shared/protocol.ts';
 import { incarnation, nodeId } from '../../../shared/protocol.ts';
@@ -10,7 +10,7 @@ export const us = microseconds;
 export const member = (self: NodeId, members: readonly NodeId[] = [one, two, three]): Member => ({ self, incarnation: incarnation(7), members });
 export const term = (node: NodeId, of = 1, number = 1): Term => ({ number, node, incarnation: incarnation(of) });
 
-/** Instruments at `raw`; the clock is the raw one, plus what was applied of the corrections. */
+/** The clock readings at `raw`. The disciplined clock is the raw clock plus the `applied` correction. */
 export const reading = (raw: number, applied = 0, pending = 0, slewing = 0): Reading => ({
   mono: raw as MonoTime,
   raw: raw as RawTime,
@@ -22,19 +22,19 @@ export const reading = (raw: number, applied = 0, pending = 0, slewing = 0): Rea
   lamport: 0,
 });
 
-/** Drives a protocol, and lets its clock follow its corrections at once, as if every one were a step. */
+/** Drives a protocol. Every clock correction is applied at once, like a step. */
 export class Bench<P extends ProtocolTypes> {
   readonly #protocol: Protocol<P>;
   state: P['state'];
   effects: readonly Effect<P>[] = [];
   #applied: Duration = none;
 
-  constructor(protocol: Protocol<P>, who: Member) {
+  constructor(protocol: Protocol<P>, self: Member) {
     this.#protocol = protocol;
-    this.state = protocol.start(who, reading(0)).state;
+    this.state = protocol.start(self, reading(0)).state;
   }
 
-  give(input: Input<P>, raw: number, now: Reading = reading(raw, this.#applied)): this {
+  step(input: Input<P>, raw: number, now: Reading = reading(raw, this.#applied)): this {
     const { state, effects } = this.#protocol.step(this.state, input, now);
     this.state = state;
     this.effects = effects;
@@ -42,22 +42,22 @@ export class Bench<P extends ProtocolTypes> {
     return this;
   }
 
-  hear(from: NodeId, message: P['message'], raw: number): this {
-    return this.give({ kind: 'message', from, message, departed: raw as RawTime }, raw);
+  receive(from: NodeId, message: P['message'], raw: number): this {
+    return this.step({ kind: 'message', from, message, departed: raw as RawTime }, raw);
   }
-  ring(timer: P['timer'], raw: number): this {
-    return this.give({ kind: 'timer', timer }, raw);
+  fireTimer(timer: P['timer'], raw: number): this {
+    return this.step({ kind: 'timer', timer }, raw);
   }
-  /** The failure detector has heard these peers. */
-  meet(...found: readonly NodeId[]): this {
-    for (const peer of found) this.give({ kind: 'trusted', peer, incarnation: incarnation(1) }, 0);
+  /** Makes the failure detector trust these peers. */
+  trust(...peers: readonly NodeId[]): this {
+    for (const peer of peers) this.step({ kind: 'trusted', peer, incarnation: incarnation(1) }, 0);
     return this;
   }
   follow(leader: NodeId, of: Term, raw = 0): this {
-    return this.give({ kind: 'leader', leader, term: of }, raw);
+    return this.step({ kind: 'leader', leader, term: of }, raw);
   }
 
-  /** How far the clock stands from the raw one, all corrections included. */
+  /** The sum of all corrections: the offset of the disciplined clock from the raw one. */
   get applied(): Duration {
     return this.#applied;
   }
@@ -78,9 +78,9 @@ export class Bench<P extends ProtocolTypes> {
   }
 }
 
-/** What a node claims, in short. */
-export const claims = ({ status, errorBound }: SyncState): string =>
-  errorBound === undefined ? `${status}, claims nothing` : `${status}, ±${errorBound.error}`;
+/** The status and the error bound of a node, as a short string. */
+export const describeSync = ({ status, errorBound }: SyncState): string =>
+  errorBound === undefined ? `${status}, no error bound` : `${status}, ±${errorBound.error}`;
 
-/** What a report says of clocks whose raw ones nobody asks for. */
-export const plainly = { origin: 0 as RawTime, arrived: 0 as RawTime, corrected: none, frequency: ppm(0) };
+/** Zero values for the fields of a Berkeley report that a test does not use. */
+export const zeroReportFields = { origin: 0 as RawTime, arrived: 0 as RawTime, corrected: none, frequency: ppm(0) };

@@ -11,7 +11,7 @@ function correlation(xs: readonly number[], ys: readonly number[]): number {
   return covariance / Math.sqrt(mean(xs.map((x) => (x - mx) ** 2)) * mean(ys.map((y) => (y - my) ** 2)));
 }
 
-describe('a stream of chance', () => {
+describe('a random stream', () => {
   it('is the same for the same seed and labels', () => {
     expect(take(stream(1, 'link', 4, 5), 100)).toEqual(take(stream(1, 'link', 4, 5), 100));
   });
@@ -32,7 +32,7 @@ describe('a stream of chance', () => {
   });
 });
 
-/** Seeds and labels that differ in one character are the usual case, and the one in which generators go wrong. */
+/** Seeds and labels often differ in only one character, and weak generators fail in that case. */
 describe('streams of related seeds and labels', () => {
   const runs = 10_000;
   const drawn = (label: (run: number) => Random, n: number) => Array.from({ length: runs }, (_, run) => take(label(run), n));
@@ -41,7 +41,7 @@ describe('streams of related seeds and labels', () => {
     ['the two directions of a link', (run) => stream(run, 'link', 1, 2), (run) => stream(run, 'link', 2, 1)],
     ['neighbouring links', (run) => stream(run, 'link', 1, 2), (run) => stream(run, 'link', 1, 3)],
     ['neighbouring seeds', (run) => stream(run, 'link', 1, 2), (run) => stream(run + 1, 'link', 1, 2)],
-  ])('share nothing: %s', (_, one, other) => {
+  ])('are uncorrelated: %s', (_, one, other) => {
     const [xs, ys] = [drawn(one, 4), drawn(other, 4)];
     for (let i = 0; i < 4; i++) {
       const across = correlation(
@@ -52,7 +52,7 @@ describe('streams of related seeds and labels', () => {
     }
   });
 
-  it('give the smallest of eight round trips, and its error, that theory gives', () => {
+  it('match theory for the smallest of eight round trips and its error', () => {
     const smallest = Array.from({ length: runs }, (_, run) => {
       const [out, back] = [stream(run, 'link', 1, 2), stream(run, 'link', 2, 1)];
       const trips = Array.from({ length: 8 }, () => ({ out: between(out, 5, 25), back: between(back, 5, 25) }));
@@ -65,7 +65,7 @@ describe('streams of related seeds and labels', () => {
   });
 });
 
-describe('normal numbers', () => {
+describe('normally distributed numbers', () => {
   it('have mean 0, deviation 1, and the tails of a normal distribution', () => {
     const random = stream(3, 'normal');
     const xs = Array.from({ length: 100_000 }, () => normal(random));

@@ -52,7 +52,7 @@ describe('durations', () => {
     expect(mean([1, 2].map(us))).toBe(2);
   });
 
-  it('is what lies between two instants of one clock', () => {
+  it('measure the time between two instants of one clock', () => {
     const at = 1_000 as ClockTime;
     expect(elapsed(at, later(at, us(250)))).toBe(250);
     expect(elapsed(later(at, us(250)), at)).toBe(-250);
@@ -65,13 +65,13 @@ describe('durations', () => {
   });
 });
 
-describe('what a wrong rate gains', () => {
+describe('the drift over a span', () => {
   it('is 50 microseconds a second at 50 ppm, and as much is lost at -50 ppm', () => {
     expect(driftOver(seconds(1), ppm(50))).toBe(50);
     expect(driftOver(seconds(60), ppm(-50))).toBe(-3_000);
   });
 
-  it('never exceeds what it is bounded by, in either direction of time', () => {
+  it('never exceeds its bound, for positive or negative spans', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), fc.double({ min: 0, max: 1e5, noNaN: true }), (span, rate) => {
         const bound = maxDriftOver(us(span), ppm(rate));
@@ -112,7 +112,7 @@ describe('a duration as text', () => {
   ])('%s is %d us', (text, n) => expect(parseDuration(text)).toBe(n));
 
   it.each(['', '5', 'ms', '1,500ms', '1e3ms', '5m', '5.s', '--5ms', '5msx', '5days', 'Infinitys', 'NaNms', '0x5ms', '1 500ms'])(
-    '%j is none',
+    '%j is rejected',
     (text) => expect(parseDuration(text)).toBeUndefined(),
   );
 
@@ -128,11 +128,11 @@ describe('a duration as text', () => {
     ['soon', undefined],
   ])('%j is explained', (text, cause) => expect(explainDuration(text)).toBe(cause));
 
-  it('has a unit that can stand as a word of its own', () => expect(['s', 'MS', 'kmc', ''].map(isTimeUnit)).toEqual([true, true, false, false]));
+  it('can have its unit as a separate word', () => expect(['s', 'MS', 'kmc', ''].map(isTimeUnit)).toEqual([true, true, false, false]));
 
-  it('that is too long to count exactly is none', () => expect(parseDuration(`${'9'.repeat(20)}h`)).toBeUndefined());
+  it('is rejected if it is too long to count exactly', () => expect(parseDuration(`${'9'.repeat(20)}h`)).toBeUndefined());
 
-  it('is read as it was written', () => {
+  it('is unchanged after formatting and parsing', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1e9, max: 1e9 }), (n) => {
         expect(parseDuration(`${n}us`)).toBe(n);

@@ -9,7 +9,7 @@ import { decode, encode, type Frame, messageKinds } from '../../../shared/wire.t
 import { arbitrary } from '../../fuzz/arbitrary.ts';
 
 const line = arbitrary(z.strictObject({ trueUs: count, ...clockSegmentFields }));
-const carrying = (message: fc.Arbitrary<unknown>) =>
+const frameWith = (message: fc.Arbitrary<unknown>) =>
   fc.record(
     {
       type: fc.constant('message'),
@@ -22,21 +22,21 @@ const carrying = (message: fc.Arbitrary<unknown>) =>
     { noNullPrototype: true },
   );
 
-const reading = (text: string) => {
+const decodeResult = (text: string) => {
   const decoded = decode(text);
   return decoded.ok ? 'ok' : decoded.reason;
 };
 
 describe('a frame', () => {
-  it.each(messageKinds)('with a message of kind %s comes back as it was sent', (kind) => {
+  it.each(messageKinds)('with a message of kind %s is unchanged after encoding and decoding', (kind) => {
     fc.assert(
-      fc.property(carrying(arbitrary(messages[kind])), (frame) => {
+      fc.property(frameWith(arbitrary(messages[kind])), (frame) => {
         expect(decode(encode(frame as Frame))).toEqual({ ok: true, frame });
       }),
     );
   });
 
-  it('with the line of a clock comes back as it was sent', () => {
+  it('with a clock segment is unchanged after encoding and decoding', () => {
     fc.assert(
       fc.property(line, (l) => {
         const frame = { type: 'line', line: l } as Frame;
@@ -57,11 +57,11 @@ const good = {
 const text = JSON.stringify(good);
 const withMessage = (message: unknown): string => JSON.stringify({ ...good, message });
 
-describe('a hostile frame', () => {
-  it('is told from a good one', () => expect(reading(text)).toBe('ok'));
+describe('an invalid frame', () => {
+  it('is derived from a frame that is valid', () => expect(decodeResult(text)).toBe('ok'));
 
   it.each<[string, string]>([
-    ['nothing', ''],
+    ['an empty string', ''],
     ['no JSON', '{'],
     ['half a frame', text.slice(0, -2)],
     ['two frames', text + text],
@@ -91,19 +91,19 @@ describe('a hostile frame', () => {
     ['a vector with names', text.replace('"vector":{"1":1}', '"vector":{"__proto__":1}')],
     ['a vector with a negative entry', text.replace('"vector":{"1":1}', '"vector":{"1":-1}')],
     ['a vector that is an array', text.replace('"vector":{"1":1}', '"vector":[1]')],
-    ['a hybrid time that is half of one', text.replace('"hybrid":{"l":7,"c":0}', '"hybrid":{"l":7}')],
-    ['a hybrid time with more', text.replace('"hybrid":{"l":7,"c":0}', '"hybrid":{"l":7,"c":0,"d":0}')],
+    ['a hybrid time without a count', text.replace('"hybrid":{"l":7,"c":0}', '"hybrid":{"l":7}')],
+    ['a hybrid time with an extra field', text.replace('"hybrid":{"l":7,"c":0}', '"hybrid":{"l":7,"c":0,"d":0}')],
     ['a hybrid time between two microseconds', text.replace('"l":7', '"l":7.5')],
-    ['a hybrid time beyond what is counted exactly', text.replace('"l":7', '"l":9007199254740993')],
+    ['a hybrid time beyond the safe integers', text.replace('"l":7', '"l":9007199254740993')],
     ['a hybrid time with a negative count', text.replace('"l":7,"c":0', '"l":7,"c":-1')],
     ['a node of a term that is text', withMessage({ kind: 'berkeley.poll', term: { number: 1, node: '5', incarnation: 1 }, round: 1, probe: 0 })],
     ['a node of a term beyond all ids', withMessage({ kind: 'berkeley.poll', term: { number: 1, node: 1e9, incarnation: 1 }, round: 1, probe: 0 })],
     ['brackets, thirty thousand deep', '['.repeat(30_000)],
-    ['brackets that close', `${'['.repeat(30_000)}${']'.repeat(30_000)}`],
+    ['deeply nested brackets that close', `${'['.repeat(30_000)}${']'.repeat(30_000)}`],
     ['objects, ten thousand deep', `${'{"a":'.repeat(10_000)}1${'}'.repeat(10_000)}`],
     ['a wide array', `[${'0,'.repeat(30_000)}0]`],
   ])('is malformed: %s', (_, hostile) => {
-    expect(reading(hostile)).toBe('malformed');
+    expect(decodeResult(hostile)).toBe('malformed');
     expect(({} as { polluted?: number }).polluted).toBeUndefined();
   });
 
@@ -111,30 +111,30 @@ describe('a hostile frame', () => {
     ['a message of another version', withMessage({ kind: 'paxos.prepare', number: 3 }), 'paxos.prepare'],
     ['a frame of another version', '{"type":"hello","version":2}', 'hello'],
     ['a kind that every object has', withMessage({ kind: 'toString' }), 'toString'],
-  ])('is of an unknown kind, which is named: %s', (_, unknown, kind) => {
+  ])('is reported with its unknown kind: %s', (_, unknown, kind) => {
     expect(decode(unknown)).toEqual({ ok: false, reason: 'unknown_kind', detail: kind });
   });
 
-  it('is read down to 6 levels, and no further', () => {
+  it('may be nested 6 levels deep, and no deeper', () => {
     const nested = (levels: number) => decode(`${'['.repeat(levels)}${']'.repeat(levels)}`);
     const tooDeep = expect.stringMatching('nested deeper than 6');
     expect(nested(7)).toMatchObject({ detail: tooDeep });
     expect(nested(6)).not.toMatchObject({ detail: tooDeep });
   });
 
-  it('names an unknown kind with at most 64 letters', () => {
+  it('is reported with at most 64 characters of its unknown kind', () => {
     const decoded = decode(withMessage({ kind: 'x'.repeat(50_000) }));
     expect(decoded).toMatchObject({ ok: false, reason: 'unknown_kind', detail: 'x'.repeat(64) });
   });
 
-  it('says of a malformed one in a few words what is wrong', () => {
+  it('is reported with a short description of the error', () => {
     const decoded = decode(text.replace('"attempt":1', '"attempt":"1"'));
     expect(decoded.ok ? '' : decoded.detail).toMatch(/^message\.attempt: /);
     const wide = decode(text.replace('"seq":1', `"seq":1,"${'x'.repeat(60_000)}":1`));
     expect(wide.ok ? '' : wide.detail.length).toBeLessThan(500);
   });
 
-  it('may hold minus zero, which is zero', () => {
+  it('may contain negative zero, which is read as zero', () => {
     const decoded = decode(text.replace('"attempt":1', '"attempt":-0'));
     expect(decoded.ok && JSON.stringify(decoded.frame)).toBe(text.replace('"attempt":1', '"attempt":0'));
   });
@@ -164,10 +164,10 @@ describe('a hostile frame', () => {
     fc.assert(fc.property(fc.array(piece, { maxLength: 60 }), (pieces) => void decode(pieces.join(''))));
   });
 
-  it('never gets through with one letter changed, unless it says the same or something as sound', () => {
+  it('with one changed character is either rejected or decodes to a valid frame', () => {
     fc.assert(
-      fc.property(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 1, unit: 'binary' }), (at, letter) => {
-        const decoded = decode(text.slice(0, at) + letter + text.slice(at + 1));
+      fc.property(fc.nat(text.length - 1), fc.string({ minLength: 1, maxLength: 1, unit: 'binary' }), (at, character) => {
+        const decoded = decode(text.slice(0, at) + character + text.slice(at + 1));
         if (decoded.ok) expect(decode(encode(decoded.frame))).toEqual(decoded);
       }),
     );

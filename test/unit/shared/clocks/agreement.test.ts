@@ -5,12 +5,12 @@ import { type Duration, microseconds, milliseconds } from '../../../../shared/ti
 
 const gamma = milliseconds(20);
 const ms = (...ns: readonly number[]): readonly Duration[] => ns.map(milliseconds);
-const found = (rule: Average, offsets: readonly Duration[]): string => {
+const describeAverage = (rule: Average, offsets: readonly Duration[]): string => {
   const a = averageOffsets(rule, offsets, gamma);
   return a.kind === 'agreed' ? `${a.average} us of ${a.agreeing}` : a.reason;
 };
 
-/** Offsets in milliseconds, the coordinator's own 0 among them; gamma is 20 ms. */
+/** Offsets in milliseconds, including the coordinator's own 0. Gamma is 20 ms. */
 const table: readonly [offsets: readonly number[], Readonly<Record<Average, string>>][] = [
   [
     [0, 3, -4, 60_000],
@@ -54,49 +54,49 @@ const table: readonly [offsets: readonly number[], Readonly<Record<Average, stri
 ];
 
 describe('the table of offsets', () => {
-  const cells = table.flatMap(([offsets, by]) => Object.entries(by).map(([rule, says]) => [offsets, rule as Average, says] as const));
-  it.each(cells)('%j by the rule %s: %s', (offsets, rule, says) => expect(found(rule, ms(...offsets))).toBe(says));
+  const cells = table.flatMap(([offsets, by]) => Object.entries(by).map(([rule, expected]) => [offsets, rule as Average, expected] as const));
+  it.each(cells)('%j averaged with %s: %s', (offsets, rule, expected) => expect(describeAverage(rule, ms(...offsets))).toBe(expected));
 
   it('does not depend on the order in which clocks were read', () => {
-    for (const [offsets, by] of table) for (const rule of averages) expect(found(rule, ms(...offsets).toReversed())).toBe(by[rule]);
+    for (const [offsets, by] of table) for (const rule of averages) expect(describeAverage(rule, ms(...offsets).toReversed())).toBe(by[rule]);
   });
 });
 
 describe('the median', () => {
-  it('is the middle one, or the mean of the middle two, also of two clocks', () => {
+  it('is the middle value or the mean of the middle two, even for two clocks', () => {
     expect([median(ms(7)), median(ms(0, 50)), median(ms(3, 1, 2)), median(ms(4, 1, 3, 2))]).toEqual([7_000, 25_000, 2_000, 2_500]);
   });
 
-  it('of an even number of odd microseconds is rounded', () => expect(median([0, 1].map(microseconds))).toBe(1));
+  it('is rounded to whole microseconds', () => expect(median([0, 1].map(microseconds))).toBe(1));
 });
 
 describe('the largest set within gamma', () => {
-  it('counts clocks that are exactly gamma apart, and none beyond', () => {
+  it('includes clocks that are exactly gamma apart, but no further', () => {
     expect(largestSubset(ms(0, 20), gamma)).toEqual(ms(0, 20));
     expect(largestSubset([milliseconds(0), microseconds(20_001)], gamma)).toEqual([20_001]);
   });
 
-  it('is the later one of two that are equally large, and not the tightest', () => {
+  it('is the later of two equally large sets, not the tighter one', () => {
     expect(largestSubset(ms(0, 1, 100, 119), gamma)).toEqual(ms(100, 119));
     expect(largestSubset(ms(0, 5, 10, 15, 22, 100), gamma)).toEqual(ms(5, 10, 15, 22));
   });
 
-  it('says how few agree where there is no majority: two of five', () => {
-    expect(found('gamma', ms(0, 1, 100, 200, 300))).toBe('no majority of clocks agree (2 of 5)');
-    expect(found('gamma', ms(0, 1, 2, 200, 300))).toBe('1000 us of 3');
+  it('reports how many clocks agree if there is no majority', () => {
+    expect(describeAverage('gamma', ms(0, 1, 100, 200, 300))).toBe('no majority of clocks agree (2 of 5)');
+    expect(describeAverage('gamma', ms(0, 1, 2, 200, 300))).toBe('1000 us of 3');
   });
 
-  it('is dragged by liars just inside gamma as far as theory says, and no further', () => {
-    expect(found('gamma', [0, 0, 0, 10].map(milliseconds))).toBe('2500 us of 4');
-    expect(found('gamma', [0, 0, 0, 10, 10].map(milliseconds))).toBe('4000 us of 5');
+  it('is shifted by lying clocks just inside gamma exactly as theory predicts', () => {
+    expect(describeAverage('gamma', [0, 0, 0, 10].map(milliseconds))).toBe('2500 us of 4');
+    expect(describeAverage('gamma', [0, 0, 0, 10, 10].map(milliseconds))).toBe('4000 us of 5');
   });
 });
 
-describe('every rule', () => {
+describe('every averaging function', () => {
   const offsets = fc.array(fc.integer({ min: -1e9, max: 1e9 }).map(microseconds), { minLength: 3, maxLength: 12 });
   const rule = fc.constantFrom<Average>('mean', 'gamma', 'median', 'trimmed');
 
-  it('answers within the range of the clocks, in whole microseconds', () => {
+  it('returns whole microseconds within the range of the clocks', () => {
     fc.assert(
       fc.property(rule, offsets, (by, all) => {
         const a = averageOffsets(by, all, gamma);
@@ -108,7 +108,7 @@ describe('every rule', () => {
     );
   });
 
-  it('moves with the clocks: the zero of the coordinator is no special value', () => {
+  it('shifts with the clocks, so the offset of the coordinator is not special', () => {
     fc.assert(
       fc.property(rule, offsets, fc.integer({ min: -1e6, max: 1e6 }), (by, all, shift) => {
         const [here, there] = [
@@ -125,11 +125,11 @@ describe('every rule', () => {
     );
   });
 
-  it('but the mean stays within the correct clocks, whatever one wild clock shows', () => {
+  it('except the mean stays within the correct clocks, whatever one faulty clock shows', () => {
     const correct = fc.array(fc.integer({ min: -5_000, max: 5_000 }).map(microseconds), { minLength: 3, maxLength: 8 });
-    const wild = fc.integer({ min: 100_000, max: 1e9 }).map(microseconds);
+    const faulty = fc.integer({ min: 100_000, max: 1e9 }).map(microseconds);
     fc.assert(
-      fc.property(fc.constantFrom<Average>('gamma', 'median', 'trimmed'), correct, wild, fc.boolean(), (by, all, far, before) => {
+      fc.property(fc.constantFrom<Average>('gamma', 'median', 'trimmed'), correct, faulty, fc.boolean(), (by, all, far, before) => {
         const a = averageOffsets(by, [...all, before ? microseconds(-far) : far], gamma);
         if (a.kind === 'refused') throw new Error(a.reason);
         expect(a.average).toBeGreaterThanOrEqual(Math.min(...all));

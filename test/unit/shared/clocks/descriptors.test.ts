@@ -1,4 +1,4 @@
-/** What descriptors say fits together. */
+/** The algorithm descriptors are consistent with the message schemas. */
 import { expect, it } from 'vitest';
 import { clockAlgorithms } from '../../../../shared/clocks/index.ts';
 import { clockSchemas } from '../../../../shared/clocks/messages.ts';
@@ -12,8 +12,8 @@ import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { partOf } from '../../../../shared/node/routing.ts';
 
 const all = [...Object.values({ ...clockAlgorithms, ...elections, ...locks }), ...Object.values(elections).flatMap(({ safe }) => safe ?? [])];
-/** The fields that checkers read. */
-const borne: Readonly<Partial<Record<Purpose, readonly string[]>>> = { lease: ['count'], renewal: ['count'], token: ['epoch', 'hop'] };
+/** The fields that the checkers read from a message of each purpose. */
+const requiredFields: Readonly<Partial<Record<Purpose, readonly string[]>>> = { lease: ['count'], renewal: ['count'], token: ['epoch', 'hop'] };
 const fields = new Map(Object.entries({ ...clockSchemas, ...electionShapes, ...lockMessages }).map(([kind, shape]) => [kind, Object.keys(shape)]));
 
 it('lists exactly the message kinds that have a schema', () => {
@@ -25,14 +25,14 @@ it.each(Object.keys(heartbeatShapes))('routes %s to the failure detector', (kind
   expect(partOf(kind)).toBe('detector');
 });
 
-it.each(all)('$title says of each of its kinds what it is for, and the kind bears what that takes', ({ purposes, commands = [] }) => {
+it.each(all)('$title gives each message kind a purpose, and the kind has the fields for that purpose', ({ purposes, commands = [] }) => {
   for (const [kind, purpose] of Object.entries<Purpose>(purposes))
-    expect(fields.get(kind)).toEqual(expect.arrayContaining([...(borne[purpose] ?? [])]));
+    expect(fields.get(kind)).toEqual(expect.arrayContaining([...(requiredFields[purpose] ?? [])]));
   for (const kind of commands) expect(fields.get(kind)).toContain('term');
 });
 
-it.each(Object.values(locks))('$title hands a token over if it lets in by one, and not otherwise', (about) => {
-  expect(kindFor(about, 'token') !== undefined).toBe(about.basis === 'token');
+it.each(Object.values(locks))('$title has a token message if and only if it is token-based', (descriptor) => {
+  expect(kindFor(descriptor, 'token') !== undefined).toBe(descriptor.basis === 'token');
 });
 
 it.each<[name: string, form: string, of: (n: number) => number]>([
@@ -41,7 +41,7 @@ it.each<[name: string, form: string, of: (n: number) => number]>([
   ['chang-roberts', '3n − 1', (n) => 3 * n - 1],
   ['timed', '2(n − 1)', (n) => 2 * (n - 1)],
   ['hirschberg-sinclair', '8n(1 + ⌈log₂ n⌉) + n', (n) => 8 * n * (1 + Math.ceil(Math.log2(n))) + n],
-])('the worst case of %s costs what is written: %s', (name, form, of) => {
+])('the worst-case cost of %s matches its formula: %s', (name, form, of) => {
   const { worst } = catalogue[name] ?? {};
   expect(worst?.form).toBe(form);
   for (const n of [2, 3, 5, 9, 64]) expect(worst?.messages[n - 1]).toBe(of(n));

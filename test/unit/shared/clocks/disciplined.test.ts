@@ -20,7 +20,7 @@ const step = (by: Duration): Adjustment => ({ how: 'step', by });
 const applied = (d: CorrectionState, raw: RawTime): number => readDisciplined(d, raw) - raw;
 const target = (d: CorrectionState, raw: RawTime): number => readDisciplined(d, raw) + pendingCorrection(d, raw) - raw;
 
-describe('a clock that nobody corrected', () => {
+describe('a clock that was never corrected', () => {
   it('shows what the raw clock shows', () => {
     expect(readDisciplined(noCorrection, at(-7))).toBe(-7_000_000);
     expect([pendingCorrection(noCorrection, at(7)), slewRate(noCorrection, at(7)), slewEndsAt(noCorrection, at(7))]).toEqual([0, 0, undefined]);
@@ -56,7 +56,7 @@ describe('a new correction', () => {
     expect(applied(second, at(100))).toBe(80_000);
   });
 
-  it('that is a step takes effect at once and leaves the slew to go on', () => {
+  it('that is a step takes effect at once, and the slew continues', () => {
     const slewing = applyAdjustment(noCorrection, at(0), slew(milliseconds(100)));
     const stepped = applyAdjustment(slewing, at(1), step(seconds(3)));
     expect(readDisciplined(stepped, at(1)) - readDisciplined(slewing, at(1))).toBe(3_000_000);
@@ -65,20 +65,20 @@ describe('a new correction', () => {
     expect(applied(stepped, at(100))).toBe(3_100_000);
   });
 
-  it('of nothing changes nothing', () => {
+  it('of zero changes nothing', () => {
     const d = applyAdjustment(noCorrection, at(1), slew(microseconds(0)));
     expect([readDisciplined(d, at(2)), pendingCorrection(d, at(2)), slewEndsAt(d, at(2))]).toEqual([2_000_000, 0, undefined]);
   });
 });
 
 describe('the rate of a slew', () => {
-  it('is never more than a tenth, whatever is asked for', () => {
+  it('is at most 10 %, whatever rate is requested', () => {
     const d = applyAdjustment(noCorrection, at(0), slew(seconds(10), 2_000_000));
     expect(slewRate(d, at(1))).toBe(maxSlewRate);
     expect(applied(d, at(1))).toBe(100_000);
   });
 
-  it('is the new one for all that is pending', () => {
+  it('is replaced by the newest rate for the whole pending correction', () => {
     const fast = applyAdjustment(noCorrection, at(0), slew(milliseconds(100)));
     const slow = applyAdjustment(fast, at(1), slew(microseconds(0), 500));
     expect(slewEndsAt(slow, at(1))).toBe(at(101));
@@ -87,7 +87,7 @@ describe('the rate of a slew', () => {
 });
 
 describe('a raw clock that jumps in the middle of a slew', () => {
-  it.each([-5, 5])('by %d s takes the disciplined clock along by as much, and what is pending stays so', (jump) => {
+  it.each([-5, 5])('by %d s moves the disciplined clock by as much, and the pending correction is unchanged', (jump) => {
     const d = applyAdjustment(noCorrection, at(0), slew(milliseconds(100)));
     const after = carryOverJump(d, at(1), at(1 + jump));
     expect(readDisciplined(after, at(1 + jump)) - readDisciplined(d, at(1))).toBe(seconds(jump));
@@ -97,7 +97,7 @@ describe('a raw clock that jumps in the middle of a slew', () => {
 });
 
 describe('the end of a slow slew', () => {
-  it('is still to come while what is pending rounds to nothing already', () => {
+  it('is still in the future when the pending correction already rounds to zero', () => {
     const d = applyAdjustment(noCorrection, at(0), slew(milliseconds(2), 500));
     expect(pendingCorrection(d, at(3.9995))).toBe(0);
     expect([slewEndsAt(d, at(3.9995)), slewEndsAt(d, at(4)), slewEndsAt(d, at(5))]).toEqual([at(4), undefined, undefined]);
@@ -135,7 +135,7 @@ describe('any sequence of corrections', () => {
     );
   });
 
-  it('ends at the sum of all', () => {
+  it('ends at the sum of all corrections', () => {
     fc.assert(
       fc.property(corrections, (all) => {
         let [d, raw, sum] = [noCorrection, at(0), 0];

@@ -1,10 +1,12 @@
-/** How holdover weighs a measured line against what the clock knew before. */
+/** How holdover weighs a new fit against the earlier prediction. */
 import { expect, it } from 'vitest';
 import { disciplines } from '../../../../shared/clocks/disciplines/index.ts';
 import { emptyTrack } from '../../../../shared/clocks/estimation/track.ts';
 import { medianEstimate, withHoldover } from '../../../../shared/clocks/holdover.ts';
 
-/** The prediction is that the remote clock shows our own time. `count` exchanges, four a second, measure it `ahead` and gaining by `rate`. */
+/**
+ * The prediction is that the remote clock shows the local time. `count` exchanges, four a second, measure the offset `ahead` and the drift `rate`.
+ */
 function combine(count, ahead, rate, before = 256) {
   const exchanges = Array.from({ length: count }, (_, i) => {
     const delay = 2_000 + ((i * 2_300) % 6_000);
@@ -31,11 +33,11 @@ it('the measurement gains weight as exchanges are added', () => {
   expect(moves.at(-1)).toBeGreaterThan(40);
 });
 
-it('a clock that was measured only briefly gives way sooner', () => {
+it('a clock that was measured only briefly follows the new measurement sooner', () => {
   expect(combine(16, 300, 0, 8).ahead).toBeGreaterThan(10 * combine(16, 300, 0).ahead);
 });
 
-it.each([20_000, 700_000, 60e6])('a clock that is measured %d us away is believed, and its rate stays as measured or predicted', (far) => {
+it.each([20_000, 700_000, 60e6])('a measured offset of %d us is accepted, and the rate stays between the measured and the predicted one', (far) => {
   const { ahead, rate } = combine(5, far, 30);
   expect(far - ahead).toBeLessThan(2_000);
   expect(rate).toBeGreaterThanOrEqual(0);

@@ -19,13 +19,13 @@ const error = (o: Oscillator, t: TrueTime): number => readOscillator(advanceOsci
 const steady = createOscillator(at(0), milliseconds(300), ppm(50));
 
 describe('a steady oscillator', () => {
-  it('starts off by its offset and gains its drift', () => {
+  it('starts with its offset and gains its drift', () => {
     expect(error(steady, at(0))).toBe(300_000);
     expect(error(steady, at(60))).toBe(303_000);
     expect(error(createOscillator(at(100), milliseconds(-1), ppm(-100)), at(110))).toBe(-2_000);
   });
 
-  it('never bends', () => {
+  it('has no breakpoints', () => {
     expect(steady.nextBreakpoint).toBeUndefined();
     expect(advanceOscillator(steady, at(1e6))).toBe(steady);
   });
@@ -34,7 +34,7 @@ describe('a steady oscillator', () => {
 describe('an oscillator that wanders', () => {
   const wanderer = (deviation: number) => createOscillator(at(0), microseconds(0), ppm(10), wander(ppm(deviation), stream(1, 'wander')));
 
-  it('bends every second, and is joined there to the microsecond', () => {
+  it('has a breakpoint every second, and is continuous there to the microsecond', () => {
     let o = wanderer(5);
     for (let i = 1; i <= 1_000; i++) {
       expect(o.nextBreakpoint).toBe(at(i));
@@ -44,7 +44,7 @@ describe('an oscillator that wanders', () => {
     }
   });
 
-  it('walks: after n bends the rate has deviated by the root of n steps', () => {
+  it('is a random walk: after n breakpoints the rate deviates by the square root of n steps', () => {
     const random = stream(2, 'wander');
     const ends = Array.from({ length: 1_000 }, () =>
       rateOf(advanceOscillator(createOscillator(at(0), microseconds(0), ppm(10), wander(ppm(1), random)), at(25))),
@@ -55,7 +55,7 @@ describe('an oscillator that wanders', () => {
     expect(Math.abs(deviation / 5 - 1)).toBeLessThan(0.12);
   });
 
-  it('passes the same bends whether it is advanced at once or bit by bit', () => {
+  it('passes the same breakpoints whether it is advanced at once or in small steps', () => {
     const atOnce = advanceOscillator(wanderer(5), at(30));
     let o = wanderer(5);
     for (let t = 0; t <= 30; t += 0.25) o = advanceOscillator(o, at(t));
@@ -64,18 +64,18 @@ describe('an oscillator that wanders', () => {
   });
 });
 
-describe('an oscillator that follows the warmth of the day', () => {
+describe('an oscillator with a periodic rate', () => {
   const o = createOscillator(at(0), microseconds(0), ppm(10), periodic(ppm(40), seconds(100), at(0)));
 
-  it('swings by the amplitude to both sides of its steady rate', () => {
+  it('oscillates by the amplitude around its base rate', () => {
     const rates = Array.from({ length: 101 }, (_, i) => rateOf(advanceOscillator(o, at(i))));
     expect(Math.max(...rates)).toBeCloseTo(50, 6);
     expect(Math.min(...rates)).toBeCloseTo(-30, 6);
   });
 
-  it('gains over a whole period what its steady rate gains', () => expect(Math.abs(error(o, at(100)) - 1_000)).toBeLessThan(60));
+  it('gains as much over a whole period as its base rate does', () => expect(Math.abs(error(o, at(100)) - 1_000)).toBeLessThan(60));
 
-  it('is joined at every bend', () => {
+  it('is continuous at every breakpoint', () => {
     let now = o;
     for (let i = 1; i <= 200; i++) {
       const before = readOscillator(now, at(i));
@@ -85,8 +85,8 @@ describe('an oscillator that follows the warmth of the day', () => {
   });
 });
 
-describe('an oscillator that misbehaves', () => {
-  it('jumps by as much as it is told, and goes on at its rate', () => {
+describe('a faulty oscillator', () => {
+  it('jumps by the given amount, and continues at its rate', () => {
     const jumped = applyClockFault(steady, at(10), { fault: 'step', by: seconds(-5) });
     expect(readOscillator(jumped, at(10)) - readOscillator(steady, at(10))).toBe(-5_000_000);
     expect(readOscillator(jumped, at(20)) - readOscillator(steady, at(20))).toBe(-5_000_000);
@@ -97,13 +97,13 @@ describe('an oscillator that misbehaves', () => {
     expect([1.4, 1.6, 2.1, 2.6, 3.1].map((s) => error(strobing, at(s)))).toEqual([0, 5_000, 0, 5_000, 0]);
   });
 
-  it('takes another drift without a jump', () => {
+  it('changes its drift without a jump', () => {
     const faster = applyClockFault(steady, at(10), { fault: 'drift', rate: ppm(200) });
     expect(readOscillator(faster, at(10))).toBe(readOscillator(steady, at(10)));
     expect(error(faster, at(20)) - error(steady, at(10))).toBe(2_000);
   });
 
-  it('stands still while it is frozen, and goes on from there', () => {
+  it('does not advance while it is frozen, and continues from the same reading', () => {
     const frozen = applyClockFault(steady, at(10), { fault: 'freeze' });
     expect(readOscillator(frozen, at(15))).toBe(readOscillator(steady, at(10)));
     expect(rateOf(frozen)).toBe(-1_000_000);
@@ -113,7 +113,7 @@ describe('an oscillator that misbehaves', () => {
     expect(readOscillator(thawed, at(16)) - readOscillator(thawed, at(15))).toBe(1_000_050);
   });
 
-  it('stays frozen over the bends of its wobble', () => {
+  it('stays frozen across the breakpoints of its rate variation', () => {
     const frozen = applyClockFault(createOscillator(at(0), microseconds(0), ppm(10), wander(ppm(5), stream(1))), at(0.5), { fault: 'freeze' });
     expect(readOscillator(advanceOscillator(frozen, at(9)), at(9))).toBe(readOscillator(frozen, at(0.5)));
   });
@@ -124,8 +124,8 @@ describe('an oscillator that misbehaves', () => {
   });
 });
 
-describe('the instant at which an oscillator reaches a reading', () => {
-  it('is the first at which it shows it', () => {
+describe('the time at which an oscillator reaches a reading', () => {
+  it('is the first instant with that reading', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: -1e6, max: 1e6 }),
@@ -142,6 +142,6 @@ describe('the instant at which an oscillator reaches a reading', () => {
     );
   });
 
-  it('never comes for a frozen one', () =>
+  it('is undefined for a frozen oscillator', () =>
     expect(timeOfReading(applyClockFault(steady, at(1), { fault: 'freeze' }), (readOscillator(steady, at(1)) + 1) as RawTime)).toBeUndefined());
 });

@@ -1,4 +1,4 @@
-/** Who leads, as one process sees it: which claims it believes, and what a device is told. */
+/** A node's view of the leadership: which leader claims it accepts, and how a device discovers the leader. */
 import { describe, expect, it } from 'vitest';
 import { discovery, leaderMessageOf } from '../../../../shared/detector/discovery.ts';
 import {
@@ -22,18 +22,18 @@ const kinds = (effects: readonly { readonly kind: string; readonly event?: { rea
   effects.map((e) => e.event?.kind ?? e.kind);
 
 describe('a leadership', () => {
-  it('begins with the term that an earlier start kept, and follows nobody', () => {
+  it('starts with the persisted term and no leader', () => {
     expect(initialLeadership(member, { term: term(4, 5) })).toMatchObject({ leader: undefined, term: undefined, seen: term(4, 5), highest: 4 });
     expect(initialLeadership(member, undefined)).toMatchObject({ seen: undefined, highest: 0 });
   });
 
-  it('keeps a term before it says that it follows it', () => {
+  it('persists a term before it emits the new leader', () => {
     const { leadership, effects } = acceptLeader(empty, term(2, 4));
     expect(leadership).toMatchObject({ leader: 4, term: term(2, 4), seen: term(2, 4), highest: 2 });
     expect(kinds(effects)).toEqual(['persist', 'election.elected']);
   });
 
-  it('says that it leads no more before it follows another', () => {
+  it('steps down before it follows another leader', () => {
     const leading = acceptLeader(empty, ownTerm(empty, 2)).leadership;
     expect(isLeader(leading)).toBe(true);
     expect(kinds(acceptLeader(leading, term(3, 4)).effects)).toEqual(['persist', 'election.stepped-down', 'election.elected']);
@@ -41,17 +41,17 @@ describe('a leadership', () => {
     expect(stepDown(empty, 'why').effects).toEqual([]);
   });
 
-  it('refuses a claim older than the highest that it has heard of', () => {
+  it('refuses a claim that is older than the highest known term', () => {
     const { leadership, effects, call } = handleClaim(observeTerm(empty, term(3, 5)), term(3, 4), 'bully.coordinator');
     expect([leadership.leader, kinds(effects), call]).toEqual([undefined, ['election.stale'], undefined]);
   });
 
-  it('does nothing about a claim that it accepted already', () => {
+  it('ignores a claim that it has already accepted', () => {
     const following = acceptLeader(empty, term(2, 4)).leadership;
     expect(handleClaim(following, term(2, 4), 'heartbeat.beat')).toEqual({ leadership: following, effects: [] });
   });
 
-  it('calls for an election where a lower process claims to lead, and where an earlier start of itself was elected', () => {
+  it('starts an election if a lower node claims to lead, or if its own earlier incarnation was elected', () => {
     expect(handleClaim(empty, term(2, 1), 'bully.coordinator')).toMatchObject({
       leadership: { leader: undefined, seen: term(2, 1) },
       call: '1 leads, which is lower',
@@ -62,7 +62,7 @@ describe('a leadership', () => {
     });
   });
 
-  it('leads only above whatever it has heard of', () => {
+  it('chooses its own term above every known term', () => {
     expect(ownTerm(empty, 2)).toEqual(term(2, 3, 9));
     expect(ownTerm(observeTerm(empty, term(2, 2)), 2)).toEqual(term(2, 3, 9));
     expect(ownTerm(observeTerm(empty, term(2, 5)), 2)).toEqual(term(3, 3, 9));
@@ -73,12 +73,12 @@ describe('a leadership', () => {
 
 describe('a device', () => {
   const now = {} as Reading;
-  const begun = discovery.start({ ...member, self: nodeId(101) }, now);
-  const told = (state: typeof begun.state, t: Term | null) =>
+  const started = discovery.start({ ...member, self: nodeId(101) }, now);
+  const receiveTerm = (state: typeof started.state, t: Term | null) =>
     discovery.step(state, { kind: 'message', from: nodeId(1), message: { kind: 'node.leader', term: t }, departed: 0 as RawTime }, now);
 
-  it('asks one member after the other', () => {
-    let step = begun;
+  it('queries the members in turn', () => {
+    let step = started;
     const asked = Array.from({ length: 6 }, () => {
       const to = step.effects.flatMap((e) => (e.kind === 'send' ? [e.to] : []));
       step = discovery.step(step.state, { kind: 'timer', timer: 'node.discover' }, now);
@@ -87,46 +87,46 @@ describe('a device', () => {
     expect(asked).toEqual([1, 2, 3, 4, 5, 1]);
   });
 
-  it('believes the newest leadership, once', () => {
-    const first = told(begun.state, term(2, 5));
+  it('accepts each newer term once', () => {
+    const first = receiveTerm(started.state, term(2, 5));
     expect(first.effects).toEqual([{ kind: 'emit', event: { kind: 'election.elected', leader: 5, term: term(2, 5) } }]);
-    expect(told(first.state, term(2, 5)).effects).toEqual([]);
-    expect(told(first.state, term(1, 4)).effects).toEqual([]);
-    expect(told(first.state, null).effects).toEqual([]);
-    expect(kinds(told(first.state, term(3, 4)).effects)).toEqual(['election.elected']);
+    expect(receiveTerm(first.state, term(2, 5)).effects).toEqual([]);
+    expect(receiveTerm(first.state, term(1, 4)).effects).toEqual([]);
+    expect(receiveTerm(first.state, null).effects).toEqual([]);
+    expect(kinds(receiveTerm(first.state, term(3, 4)).effects)).toEqual(['election.elected']);
   });
 
-  /** Asks so many members in turn, of whom each one in `answers` tells a term. */
-  const asking = (state: typeof begun.state, times: number, answers: readonly (Term | null)[]) =>
-    Array.from({ length: times }).reduce<{ readonly state: typeof begun.state; readonly said: readonly unknown[] }>(
+  /** Queries members `times` times. The replies cycle through the terms in `answers`. */
+  const queryMembers = (state: typeof started.state, times: number, answers: readonly (Term | null)[]) =>
+    Array.from({ length: times }).reduce<{ readonly state: typeof started.state; readonly events: readonly unknown[] }>(
       (before, _, i) => {
         const asked = discovery.step(before.state, { kind: 'timer', timer: 'node.discover' }, now);
-        const { state: next, effects } = told(asked.state, answers[i % answers.length] ?? null);
-        return { state: next, said: [...before.said, ...[...asked.effects, ...effects].flatMap((e) => (e.kind === 'emit' ? [e.event] : []))] };
+        const { state: next, effects } = receiveTerm(asked.state, answers[i % answers.length] ?? null);
+        return { state: next, events: [...before.events, ...[...asked.effects, ...effects].flatMap((e) => (e.kind === 'emit' ? [e.event] : []))] };
       },
-      { state, said: [] },
+      { state, events: [] },
     );
-  const remembering = told(begun.state, term(7, 5)).state;
+  const withTermSeven = receiveTerm(started.state, term(7, 5)).state;
 
-  it('forgets a term that nobody knows any more, once everybody was asked several times, and believes what they know', () => {
-    expect(asking(remembering, 15, [term(1, 4)]).said).toEqual([]);
-    expect(asking(remembering, 20, [term(1, 4), null, term(1, 5)]).said).toEqual([
+  it('forgets a term that no member knows after several queries of each, and accepts their term', () => {
+    expect(queryMembers(withTermSeven, 15, [term(1, 4)]).events).toEqual([]);
+    expect(queryMembers(withTermSeven, 20, [term(1, 4), null, term(1, 5)]).events).toEqual([
       { kind: 'election.forgotten', term: term(7, 5) },
       { kind: 'election.elected', leader: 5, term: term(1, 5) },
     ]);
   });
 
-  it('remembers it while anybody knows it, and while nobody knows another', () => {
-    expect(asking(remembering, 100, [...Array<Term>(9).fill(term(6, 4)), term(7, 5)]).said).toEqual([]);
-    expect(asking(remembering, 100, [null]).said).toEqual([]);
+  it('keeps its term while any member knows it, or no member knows another', () => {
+    expect(queryMembers(withTermSeven, 100, [...Array<Term>(9).fill(term(6, 4)), term(7, 5)]).events).toEqual([]);
+    expect(queryMembers(withTermSeven, 100, [null]).events).toEqual([]);
   });
 
-  it('goes by no single answer of a leader of the past after a long silence', () => {
-    const silent = asking(remembering, 100, [null]).state;
-    expect(asking(told(silent, term(6, 4)).state, 10, [null, term(7, 5)]).said).toEqual([]);
+  it('does not follow a single reply with an old term after a long silence', () => {
+    const silent = queryMembers(withTermSeven, 100, [null]).state;
+    expect(queryMembers(receiveTerm(silent, term(6, 4)).state, 10, [null, term(7, 5)]).events).toEqual([]);
   });
 
-  it('is told only of a leader that is followed', () => {
+  it('is sent a term only by a member that has a leader', () => {
     const following = acceptLeader(empty, term(2, 4)).leadership;
     expect(leaderMessageOf(following)).toEqual({ kind: 'node.leader', term: term(2, 4) });
     expect(leaderMessageOf({ ...following, leader: undefined })).toEqual({ kind: 'node.leader', term: null });

@@ -1,4 +1,4 @@
-/** The time-outs that elections have by default are long enough for the links of the lab, and one that is not is named. */
+/** The default election timeouts are long enough for the default links, and a timeout that is too short is reported. */
 import { expect, it } from 'vitest';
 import { electionDefaults } from '../../../../shared/elections/config.ts';
 import { findShortTimeouts } from '../../../../shared/elections/descriptor.ts';
@@ -10,13 +10,13 @@ import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { electionConfigOf } from '../../../../shared/tuning.ts';
 
-const each = [...electionNames.map((name) => [name, 'classic'] as const), ['bully', 'safe'] as const];
+const variants = [...electionNames.map((name) => [name, 'classic'] as const), ['bully', 'safe'] as const];
 
-it.each(each)('%s, %s: messages that take up to 25 ms are waited for', (name, mode) => {
+it.each(variants)('%s, %s: the default timeouts allow for delays of up to 25 ms', (name, mode) => {
   expect(findShortTimeouts(electionDescriptorOf(name, mode), electionDefaults, milliseconds(25), 10)).toEqual([]);
 });
 
-it.each(each)('%s, %s: links that are slower are waited for as well, and a leader is found', (algorithm, mode) => {
+it.each(variants)('%s, %s: the timeouts grow for slower links, and a leader is elected', (algorithm, mode) => {
   const delay = constantDelay(milliseconds(400));
   const election = { algorithm, mode };
   expect(findShortTimeouts(electionDescriptorOf(algorithm, mode), electionConfigOf({ election, delay }), milliseconds(400), 5)).toEqual([]);
@@ -25,14 +25,14 @@ it.each(each)('%s, %s: links that are slower are waited for as well, and a leade
   expect(verdicts).toContainEqual(expect.objectContaining({ rule: 'election.agreement', verdict: 'holds' }));
 });
 
-it('a time-out that is said stays as it is, however slow links are', () => {
-  const hasty = { answerWithin: milliseconds(50) };
-  expect(electionConfigOf({ election: hasty, delay: constantDelay(milliseconds(400)) }).answerWithin).toBe(milliseconds(50));
+it('a configured timeout is kept, however slow the links are', () => {
+  const shortTimeout = { answerWithin: milliseconds(50) };
+  expect(electionConfigOf({ election: shortTimeout, delay: constantDelay(milliseconds(400)) }).answerWithin).toBe(milliseconds(50));
 });
 
-it('Bully needs more than T_ok for a message there and back', () => {
-  const hasty = { ...electionDefaults, answerWithin: milliseconds(50) };
-  expect(findShortTimeouts(electionDescriptorOf('bully', 'classic'), hasty, milliseconds(25), 10)).toEqual([
-    'T_ok is longer than a message there and back',
+it('Bully needs T_ok to be longer than a round trip', () => {
+  const shortTimeout = { ...electionDefaults, answerWithin: milliseconds(50) };
+  expect(findShortTimeouts(electionDescriptorOf('bully', 'classic'), shortTimeout, milliseconds(25), 10)).toEqual([
+    'T_ok is longer than a round trip',
   ]);
 });

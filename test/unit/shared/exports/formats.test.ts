@@ -39,7 +39,7 @@ describe('Mermaid', () => {
     expect([arrowsIn(text).length, warning]).toEqual([messagesIn(split).length, undefined]);
   });
 
-  it('says in the diagram and in a warning how many messages it omits', () => {
+  it('states in the diagram and in a warning how many messages it omits', () => {
     const long = repeated(split, 10);
     const { text, warning } = exportFormats.mermaid.write(long);
     const omission = `Only the first ${arrowsIn(text).length} of ${messagesIn(long).length} messages are shown`;
@@ -100,7 +100,7 @@ describe('SVG', () => {
     ]);
   });
 
-  it('warns if the arrows are too many to tell apart', () =>
+  it('warns if there are too many arrows to read', () =>
     expect(exportFormats.svg.write(repeated(split, 10)).warning).toContain(`all ${10 * messagesIn(split).length} messages`));
 
   it('has the colours of the light theme', () => {

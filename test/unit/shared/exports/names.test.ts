@@ -9,7 +9,7 @@ import { checkRun } from '../../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 
 const run = runScenario(scenarios.find(({ name }) => name === 'lab-sheet-average'));
-const judgement = checkRun(run);
+const checkResult = checkRun(run);
 const count = run.scenario.nodes.length;
 const plainNames = run.scenario.nodes.map(({ name }) => name);
 
@@ -45,7 +45,7 @@ function renamed(names) {
 const write = (format, names) => exportFormats[format].write(renamed(names)).text;
 const hasControlCharacter = (line) => /[\p{Cc}\p{Cs}\u2028\u2029\uffff]/u.test(line);
 
-it('CSV gives back each name, and no field is a formula', () =>
+it('CSV preserves each name, and no field is a formula', () =>
   forAllNames((names) => {
     const rows = [[]];
     for (const [, quoted, bare, end] of `${write('csv', names)}\n`.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))([,\n])/gy)) {
@@ -98,7 +98,7 @@ it('Mermaid has the same arrows for any names, and labels without syntax', () =>
 });
 
 it.each(['shiviz', 'tsviz'])('%s has the same hosts and vectors for any names', (format) => {
-  /** Reads the log by the expression in its first line, and numbers the hosts. */
+  /** Parses the log with the expression in its first line, and numbers the hosts. */
   function vectorsIn(log) {
     const [expression, , ...lines] = log.split('\n');
     expect(lines.filter((line) => hasControlCharacter(line) || /<[a-z/!?]/i.test(line))).toEqual([]);
@@ -115,8 +115,8 @@ it('the report has the same number of lines for any names and titles, and no con
   const reportOf = (names) => {
     const { events: history, nodes } = renamed(names);
     const scenario = { ...run.scenario, nodes, name: names[0], title: names[1], labSheet: undefined };
-    const verdicts = judgement.verdicts.map((verdict) => ({ ...verdict, detail: names.join() }));
-    return formatRunReport({ ...run, scenario, history }, { ...judgement, verdicts }, { withTranscript: true });
+    const verdicts = checkResult.verdicts.map((verdict) => ({ ...verdict, detail: names.join() }));
+    return formatRunReport({ ...run, scenario, history }, { ...checkResult, verdicts }, { withTranscript: true });
   };
   const { length } = reportOf(plainNames);
   forAllNames((names) => {

@@ -1,4 +1,4 @@
-/** What ShiViz takes: its own expression for a line, its rules for vectors, and the order of events that the lab's vectors tell. */
+/** The ShiViz export: its line expression, ShiViz's rules for vector clocks, and the order of events. */
 import { describe, expect, it } from 'vitest';
 import { formatShivizLog } from '../../../../shared/exports/shiviz.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
@@ -8,8 +8,8 @@ import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
 import { namesOf } from '../../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 
-/** What ShiViz reads a file by whose first line is empty. */
-const usual = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
+/** ShiViz's default expression, used if the first line of a file is empty. */
+const defaultExpression = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
 interface Line {
   readonly event: string;
@@ -17,7 +17,7 @@ interface Line {
   readonly clock: Readonly<Record<string, number>>;
 }
 
-/** As ShiViz loads a file: the first line is the expression for a line, the second one separates runs, the rest is the log. */
+/** Loads a file as ShiViz does: the first line is the expression, the second line separates runs, and the rest is the log. */
 function load(lines: readonly string[], expression = lines[0] ?? ''): readonly Line[] {
   const log = lines.slice(2).join('\n');
   return [...log.matchAll(new RegExp(expression, 'gm'))].map(({ groups: { event = '', host = '', clock = '' } = {} }) => ({
@@ -27,19 +27,19 @@ function load(lines: readonly string[], expression = lines[0] ?? ''): readonly L
   }));
 }
 
-/** What ShiViz refuses a log for. */
-function faults(lines: readonly Line[]): readonly string[] {
+/** Lists the reasons for which ShiViz would reject a log. */
+function findErrors(lines: readonly Line[]): readonly string[] {
   const hosts = new Map<string, Line[]>();
   for (const line of lines) hosts.set(line.host, [...(hosts.get(line.host) ?? []), line]);
   const own = ({ host, clock }: Line): number => clock[host] ?? 0;
   const found: string[] = [];
-  for (const [host, its] of hosts) {
-    its.sort((a, b) => own(a) - own(b));
-    for (const [i, line] of its.entries()) {
+  for (const [host, hostLines] of hosts) {
+    hostLines.sort((a, b) => own(a) - own(b));
+    for (const [i, line] of hostLines.entries()) {
       const at = `${host} ${own(line)}`;
       if (own(line) !== i + 1) found.push(`${at}: should be ${i + 1}`);
-      // A vector is what it was at the line before, and what the lines knew that it names. Anything else is made up.
-      const known: Record<string, number> = { ...its[i - 1]?.clock, [host]: i + 1 };
+      // A vector must be the merge of the host's previous vector and the vectors of the lines that it refers to.
+      const known: Record<string, number> = { ...hostLines[i - 1]?.clock, [host]: i + 1 };
       for (const [other, n] of Object.entries(line.clock)) {
         const named = hosts.get(other)?.find((l) => own(l) === n);
         if (named === undefined) found.push(`${at}: there is no ${other} ${n}`);
@@ -58,24 +58,24 @@ const exported = (name: string) => {
   const { history } = runScenario(scenario);
   return { history, names: namesOf(scenario), log: formatShivizLog(history, namesOf(scenario)) };
 };
-const withoutLines = (history: readonly HistoryEvent[]) => history.filter(({ kind }) => kind !== 'clock.line');
+const withoutSegments = (history: readonly HistoryEvent[]) => history.filter(({ kind }) => kind !== 'clock.line');
 
 describe.each(['berkeley-four', 'cristian-devices', 'member-returns', 'bully-10-crashed', 'split-safe'])('the log of %s', (name) => {
   const { history, log } = exported(name);
   const lines = load(log);
 
-  it('has a line for each event, by its own expression and by the usual one', () => {
-    expect(lines).toHaveLength(withoutLines(history).length);
-    expect(load(log, usual).map(({ host, clock }) => ({ host, clock }))).toEqual(lines.map(({ host, clock }) => ({ host, clock })));
+  it('has a line for each event, with its own expression and with the default one', () => {
+    expect(lines).toHaveLength(withoutSegments(history).length);
+    expect(load(log, defaultExpression).map(({ host, clock }) => ({ host, clock }))).toEqual(lines.map(({ host, clock }) => ({ host, clock })));
   });
 
-  it('has vectors that ShiViz accepts', () => expect(faults(lines)).toEqual([]));
+  it('has vectors that ShiViz accepts', () => expect(findErrors(lines)).toEqual([]));
 });
 
 describe('the order of events', () => {
-  it('is the one that the vectors of the lab tell, where nothing travels but what the history tells', () => {
+  it('matches the vector clocks of the history, if the history records every message', () => {
     const { history, log } = exported('berkeley-four');
-    const events = withoutLines(history).filter(({ kind }) => kind !== 'node.started');
+    const events = withoutSegments(history).filter(({ kind }) => kind !== 'node.started');
     const lines = load(log).filter(({ event }) => !event.startsWith('* node.started'));
     expect(lines).toHaveLength(events.length);
     const ids = [...new Set(lines.map(({ host }) => host))];
@@ -85,13 +85,13 @@ describe('the order of events', () => {
     expect(pairs.filter(([a, b, before]) => before !== vector.happenedBefore(a.vector, b.vector))).toEqual([]);
   });
 
-  it('of a node that was killed and came back is that of two hosts', () => {
+  it('treats a restarted node as a second host', () => {
     const { history, log } = exported('member-returns');
     const lines = load(log);
     expect(history.filter(({ kind }) => kind === 'node.started').length).toBe(new Set(lines.map(({ host }) => host)).size);
-    const again = lines.filter(({ host }) => host === 'mit#2');
-    expect(again[0]).toMatchObject({ event: '* node.started name=mit role=member', clock: { 'mit#2': 1 } });
-    expect(again.some(({ clock }) => clock.mit !== undefined)).toBe(true);
+    const restarted = lines.filter(({ host }) => host === 'mit#2');
+    expect(restarted[0]).toMatchObject({ event: '* node.started name=mit role=member', clock: { 'mit#2': 1 } });
+    expect(restarted.some(({ clock }) => clock.mit !== undefined)).toBe(true);
   });
 
   const header = (node: number, lamport: number, trueUs: number, incarnation = 1) =>
@@ -111,34 +111,34 @@ describe('the order of events', () => {
     ({ ...header(2, lamport, at), kind: 'message.received', from: 1, message, delayUs: 1, sentLamport }) as HistoryEvent;
   const names = new Map([[nodeId(1), 'kmc']]);
 
-  it('holds where the clock of the receiving machine is behind', () => {
+  it('is correct if the clock of the receiving machine is behind', () => {
     expect(load(formatShivizLog([received(7, 8, 5), sent(7, 9)], names))).toEqual([
       { event: '<- kmc bully.election after 0.001ms', host: 'node-2', clock: { kmc: 1, 'node-2': 1 } },
       { event: '-> node 2 bully.election number=1', host: 'kmc', clock: { kmc: 1 } },
     ]);
   });
 
-  it('finds the sending among those of two starts', () => {
+  it('matches a receipt to the send of the right incarnation', () => {
     const lines = load(formatShivizLog([sent(7, 1), received(7, 8, 2), sent(7, 3, 2), received(7, 9, 4)], names));
     expect(lines.map(({ clock }) => clock)).toEqual([{ kmc: 1 }, { kmc: 1, 'node-2': 1 }, { 'kmc#2': 1 }, { kmc: 1, 'kmc#2': 1, 'node-2': 2 }]);
   });
 
-  it('knows nothing of a frame whose sending is not told any more', () => {
+  it('has no dependency for a message whose send is not in the history', () => {
     expect(load(formatShivizLog([received(7, 8, 2)], names)).map(({ clock }) => clock)).toEqual([{ 'node-2': 1 }]);
   });
 
-  it('is that of no event where there is none', () => expect(load(formatShivizLog([], names))).toEqual([]));
+  it('is empty for an empty history', () => expect(load(formatShivizLog([], names))).toEqual([]));
 });
 
-describe('the rules of ShiViz, as they are checked here', () => {
+describe('the model of the ShiViz rules', () => {
   const a = (n: number, clock = {}) => ({ event: 'e', host: 'a', clock: { a: n, ...clock } });
   it.each<[string, readonly Line[]]>([
     ['a host that begins at two', [a(2)]],
     ['a gap', [a(1), a(3)]],
     ['two lines of one time', [a(1), a(1)]],
-    ['a host that says nothing', [a(1, { b: 1 })]],
+    ['a host without events', [a(1, { b: 1 })]],
     ['a time that a host never reaches', [a(1, { b: 2 }), { event: 'e', host: 'b', clock: { b: 1 } }]],
-    ['a vector that forgets', [a(1, { b: 1 }), a(2), { event: 'e', host: 'b', clock: { b: 1 } }]],
-    ['two who know of each other', [a(1, { b: 1 }), { event: 'e', host: 'b', clock: { b: 1, a: 1 } }]],
-  ])('find %s', (_, lines) => expect(faults(lines)).not.toEqual([]));
+    ['a vector that loses an entry', [a(1, { b: 1 }), a(2), { event: 'e', host: 'b', clock: { b: 1 } }]],
+    ['a causal cycle', [a(1, { b: 1 }), { event: 'e', host: 'b', clock: { b: 1, a: 1 } }]],
+  ])('finds %s', (_, lines) => expect(findErrors(lines)).not.toEqual([]));
 });

@@ -1,4 +1,4 @@
-/** Deeds on links: what they read as, what they do, and when they end. */
+/** Link faults: how they are parsed and described, what they do, and when they end. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { constantDelay, type Delay } from '../../../../shared/faults/delay.ts';
@@ -18,25 +18,25 @@ const read = (line: string) => {
   const [verb, ...args] = line.split(' ');
   return parseLinkFaultArguments(verb as LinkCommandName, args, known);
 };
-const ids = (deed: LinkFault<string>): LinkFault<NodeId> => mapFaultNodes(deed, (name) => nodeId(names.indexOf(name) + 1));
-const deed = (line: string): LinkFault<NodeId> => {
+const withIds = (fault: LinkFault<string>): LinkFault<NodeId> => mapFaultNodes(fault, (name) => nodeId(names.indexOf(name) + 1));
+const faultOf = (line: string): LinkFault<NodeId> => {
   const parsed = read(line);
-  return parsed.ok ? ids(parsed.fault) : expect.fail(parsed.error);
+  return parsed.ok ? withIds(parsed.fault) : expect.fail(parsed.error);
 };
 
 const all = [1, 2, 3, 4].map(nodeId);
-/** The links on which a frame meets another fate than that it arrives at once, as `from>to`. */
-function shaped(links: Links, now = 0): readonly string[] {
+/** The links on which a message does not simply arrive at once, as `from>to`. */
+function affectedLinks(links: Links, now = 0): readonly string[] {
   const pairs = all.flatMap((from) => all.filter((to) => to !== from).map((to) => ({ from, to, kind: 'bully.ok' })));
   return pairs.filter((pair) => `${links.decideOutcome(pair, now as TrueTime)}` !== `${now}`).map(({ from, to }) => `${from}>${to}`);
 }
-const suffering = (...lines: readonly string[]): Links => {
+const linksWith = (...lines: readonly string[]): Links => {
   const links = new Links(1, []);
-  for (const line of lines) links.applyFault(deed(line), 0 as TrueTime);
+  for (const line of lines) links.applyFault(faultOf(line), 0 as TrueTime);
   return links;
 };
 
-describe('a deed', () => {
+describe('a link fault', () => {
   it.each([
     ['partition kmc,mit/tapmi', '1>3 2>3 3>1 3>2'],
     ['partition kmc/mit/tapmi', '1>2 1>3 2>1 2>3 3>1 3>2'],
@@ -48,7 +48,7 @@ describe('a deed', () => {
     ['lose all:kmc 1', '2>1 3>1 4>1'],
     ['duplicate kmc:mit 1', '1>2'],
     ['delay kmc,mit:sols constant:5ms 30s', '1>4 2>4'],
-  ])('%s', (line, links) => expect(shaped(suffering(line)).join(' ')).toBe(links));
+  ])('%s', (line, links) => expect(affectedLinks(linksWith(line)).join(' ')).toBe(links));
 
   it.each([
     ['partition kmc', 'partition needs sides'],
@@ -57,34 +57,34 @@ describe('a deed', () => {
     ['partition kmc,mit/mit', 'mit is named twice'],
     ['partition kmc/1', 'kmc is named twice'],
     ['partition kmc:mit:sols', 'partition needs sides'],
-    ['partition kmc/mit 11min', '11min is no time'],
-    ['partition kmc/mit soon', 'soon is no time'],
-    ['lose kmc/mit 2', '2 is no probability'],
-    ['lose kmc/mit -1', '-1 is no probability'],
+    ['partition kmc/mit 11min', '11min is not a valid duration'],
+    ['partition kmc/mit soon', 'soon is not a valid duration'],
+    ['lose kmc/mit 2', '2 is not a probability'],
+    ['lose kmc/mit -1', '-1 is not a probability'],
     ['lose kmc/mit', 'lose needs a link'],
     ['lose kmc/mit/sols 0.5', 'lose needs a link'],
-    ['delay kmc/mit 50ms', '50ms is no delay'],
+    ['delay kmc/mit 50ms', '50ms is not a valid delay'],
     ['heal kmc', 'heal takes no arguments'],
-  ])('%s is refused, and why is said', (line, why) => expect(read(line)).toMatchObject({ ok: false, error: expect.stringContaining(why) }));
+  ])('%s is refused with a reason', (line, why) => expect(read(line)).toMatchObject({ ok: false, error: expect.stringContaining(why) }));
 
-  it('is told in a sentence', () => {
-    const told = (line: string) => {
+  it('is described in a sentence', () => {
+    const descriptionOf = (line: string) => {
       const parsed = read(line);
       return parsed.ok ? describeLinkFault(parsed.fault) : parsed.error;
     };
-    expect(['partition kmc,mit/sols 30s', 'partition kmc:mit', 'delay kmc:mit constant:5ms', 'lose all 0.25', 'heal'].map(told)).toEqual([
+    expect(['partition kmc,mit/sols 30s', 'partition kmc:mit', 'delay kmc:mit constant:5ms', 'lose all 0.25', 'heal'].map(descriptionOf)).toEqual([
       'kmc and mit are cut off from sols, for 30 s',
-      'what is said from kmc to mit is cut, for ten minutes at most',
-      'what is said from kmc to mit takes constant:5000us, for ten minutes at most',
-      '25 % of what is said between all nodes is lost, for ten minutes at most',
-      'every link is as it was configured',
+      'traffic from kmc to mit is cut, for ten minutes at most',
+      'traffic from kmc to mit is delayed by constant:5000us, for ten minutes at most',
+      '25 % of traffic between all nodes is lost, for ten minutes at most',
+      'all links are back to their configuration',
     ]);
   });
 
-  it('reads the same once it is written', () => {
+  it('is unchanged after formatting and parsing', () => {
     const side = fc.shuffledSubarray(names, { minLength: 1, maxLength: 2 });
     const sides = fc.tuple(side, side).filter(([a, b]) => !a.some((name) => b.includes(name)));
-    const spell = fc
+    const duration = fc
       .option(fc.integer({ min: 1, max: seconds(600) }), { nil: undefined })
       .map((us) => (us === undefined ? {} : { lasts: us as Duration }));
     const delay = fc.constantFrom<Delay>(constantDelay(milliseconds(3)), {
@@ -100,35 +100,35 @@ describe('a deed', () => {
       fc.constant({}),
     );
     const any = fc.oneof(
-      fc.record({ sides, spell }).map(({ sides: cut, spell: time }) => ({ verb: 'partition' as const, sides: cut, ...time })),
-      fc.record({ links, delay, spell }).map(({ spell: time, ...rest }) => ({ verb: 'delay' as const, ...rest, ...time })),
-      fc.record({ links, spell }).map(({ spell: time, ...rest }) => ({ verb: 'lose' as const, ...rest, probability: 0.25, ...time })),
+      fc.record({ sides, duration }).map(({ sides: cut, duration: time }) => ({ verb: 'partition' as const, sides: cut, ...time })),
+      fc.record({ links, delay, duration }).map(({ duration: time, ...rest }) => ({ verb: 'delay' as const, ...rest, ...time })),
+      fc.record({ links, duration }).map(({ duration: time, ...rest }) => ({ verb: 'lose' as const, ...rest, probability: 0.25, ...time })),
     );
     fc.assert(
       fc.property(any, (one) => {
-        expect(parseLinkFaultArguments(one.verb, formatLinkFaultArguments(one), known)).toEqual({ ok: true, deed: one });
+        expect(parseLinkFaultArguments(one.verb, formatLinkFaultArguments(one), known)).toEqual({ ok: true, fault: one });
       }),
     );
   });
 });
 
-describe('what was done to links', () => {
-  it('adds up, the newest first, until all is healed', () => {
-    const links = suffering('delay kmc:mit constant:5ms', 'delay kmc:mit constant:9ms', 'partition sols/tapmi');
-    expect(shaped(links)).toEqual(['1>2', '3>4', '4>3']);
+describe('active link faults', () => {
+  it('accumulate, with the newest first, until heal', () => {
+    const links = linksWith('delay kmc:mit constant:5ms', 'delay kmc:mit constant:9ms', 'partition sols/tapmi');
+    expect(affectedLinks(links)).toEqual(['1>2', '3>4', '4>3']);
     expect(links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, 0 as TrueTime)).toEqual([9_000]);
     links.applyFault({ verb: 'heal' }, 0 as TrueTime);
-    expect(shaped(links)).toEqual([]);
+    expect(affectedLinks(links)).toEqual([]);
   });
 
-  it('is replaced where the same is done again to the same links', () => {
-    const links = suffering('lose kmc:mit 1', 'lose kmc:sols 1', 'lose kmc:mit 0');
-    expect(shaped(links)).toEqual(['1>4']);
+  it('are replaced by the same fault on the same links', () => {
+    const links = linksWith('lose kmc:mit 1', 'lose kmc:sols 1', 'lose kmc:mit 0');
+    expect(affectedLinks(links)).toEqual(['1>4']);
   });
 
-  it('ends by itself, each deed at its own time', () => {
-    const links = suffering('partition kmc/mit 2s', 'lose tapmi:sols 1 5s', 'lose sols:tapmi 1');
-    expect([0, 1_999_999, 2_000_000, 5_000_000].map((now) => shaped(links, now).join(' '))).toEqual([
+  it('expire, each at its own time', () => {
+    const links = linksWith('partition kmc/mit 2s', 'lose tapmi:sols 1 5s', 'lose sols:tapmi 1');
+    expect([0, 1_999_999, 2_000_000, 5_000_000].map((now) => affectedLinks(links, now).join(' '))).toEqual([
       '1>2 2>1 3>4 4>3',
       '1>2 2>1 3>4 4>3',
       '3>4 4>3',
@@ -136,15 +136,15 @@ describe('what was done to links', () => {
     ]);
   });
 
-  it('duplicates before it delays, and each copy takes its own time', () => {
-    const links = suffering('delay all uniform:1ms:9ms', 'duplicate all 1');
+  it('duplicate before they delay, so each copy has its own delay', () => {
+    const links = linksWith('delay all uniform:1ms:9ms', 'duplicate all 1');
     const [first, second, ...others] = links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, 0 as TrueTime);
     expect([first === second, others]).toEqual([false, []]);
   });
 
-  it('is the same where the way back is named for itself', () => {
-    const both = rulesOfFault(deed('lose kmc/mit 0.5'));
-    const each = ['lose kmc:mit 0.5', 'lose mit:kmc 0.5'].flatMap((line) => rulesOfFault(deed(line)));
+  it('are the same for a two-way link as for both directions separately', () => {
+    const both = rulesOfFault(faultOf('lose kmc/mit 0.5'));
+    const each = ['lose kmc:mit 0.5', 'lose mit:kmc 0.5'].flatMap((line) => rulesOfFault(faultOf(line)));
     expect(both).toEqual(each);
   });
 });

@@ -16,7 +16,7 @@ describe('a delay as text', () => {
     ['exponential:10ms', { distribution: 'exponential', mean: ms(10) }],
     ['shifted:10ms:5ms', { distribution: 'shifted', least: ms(10), mean: ms(5) }],
     ['uniform:250us:0.5s', uniformDelay(microseconds(250), ms(500))],
-  ])('%s is read', (text, delay) => expect(parseDelay(text)).toEqual(delay));
+  ])('%s is parsed', (text, delay) => expect(parseDelay(text)).toEqual(delay));
 
   it.each([
     '',
@@ -34,14 +34,14 @@ describe('a delay as text', () => {
     'exponential:1ms:1ms',
     'pareto:1ms',
     'toString:5ms',
-  ])('%j is none', (text) => expect(parseDelay(text)).toBeUndefined());
+  ])('%j is rejected', (text) => expect(parseDelay(text)).toBeUndefined());
 
   it('matches the distribution in any letter case', () => {
     expect(parseDelay('Uniform:5ms:25ms')).toEqual({ distribution: 'uniform', least: 5_000, most: 25_000 });
   });
 });
 
-describe('a drawn delay', () => {
+describe('a sampled delay', () => {
   const n = 100_000;
   const moments = (delay: Delay) => {
     const random = stream(1, 'delay');
@@ -61,7 +61,7 @@ describe('a drawn delay', () => {
     expect(Math.abs(drawn.deviation - deviation)).toBeLessThan(0.015 * Math.max(deviation, 0.001));
   });
 
-  it('is a whole number of microseconds and never negative, also where a normal one would be', () => {
+  it('is a whole number of microseconds and never negative, even from a normal distribution', () => {
     const random = stream(2, 'delay');
     const texts = ['constant:3us', 'uniform:0us:9us', 'normal:1ms:5ms', 'exponential:1ms'];
     fc.assert(
@@ -74,7 +74,7 @@ describe('a drawn delay', () => {
     );
   });
 
-  it('stays within the ends of a uniform one', () => {
+  it('stays within the range of a uniform distribution', () => {
     const random = stream(3, 'delay');
     const drawn = Array.from({ length: 10_000 }, () => sampleDelay(uniformDelay(microseconds(3), microseconds(5)), random));
     expect(new Set(drawn)).toEqual(new Set([3, 4, 5]));

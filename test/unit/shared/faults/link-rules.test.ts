@@ -1,4 +1,4 @@
-/** What links do to single messages and to runs of them: bursts, holds, broken connections, and this one message. */
+/** The effect of link faults on messages: a single chosen message, bursts, holds and broken connections. */
 import { describe, expect, it } from 'vitest';
 import { linkFaultRecordOf } from '../../../../shared/faults/link-event.ts';
 import { parseLinkFaultArguments } from '../../../../shared/faults/link-fault-text.ts';
@@ -13,7 +13,7 @@ const read = (line: string) => {
   const parsed = parseLinkFaultArguments(verb as 'lose', args, names);
   return parsed.ok ? mapFaultNodes(parsed.fault, (id) => nodeId(Number(id))) : expect.fail(parsed.error);
 };
-const suffering = (line: string, at = 0): Links => {
+const linksWith = (line: string, at = 0): Links => {
   const links = new Links(7, []);
   links.applyFault(read(line), at as TrueTime);
   return links;
@@ -21,16 +21,16 @@ const suffering = (line: string, at = 0): Links => {
 const packet = (from: number, to: number, kind = 'bully.ok') => ({ from: nodeId(from), to: nodeId(to), kind });
 const at = (us: number) => us as TrueTime;
 
-it('one message is singled out by its kind and its place, on each directed link', () => {
-  const links = suffering('lose 1/2 1 message=bully.ok nth=2');
-  const fates = [packet(1, 2), packet(1, 2, 'bully.election'), packet(2, 1), packet(1, 2), packet(1, 2), packet(2, 1)].map((p) =>
+it('a single message is selected by its kind and position, on each directed link', () => {
+  const links = linksWith('lose 1/2 1 message=bully.ok nth=2');
+  const outcomes = [packet(1, 2), packet(1, 2, 'bully.election'), packet(2, 1), packet(1, 2), packet(1, 2), packet(2, 1)].map((p) =>
     links.decideOutcome(p, at(0)),
   );
-  expect(fates).toEqual([[0], [0], [0], 'lost', [0], 'lost']);
+  expect(outcomes).toEqual([[0], [0], [0], 'lost', [0], 'lost']);
 });
 
-it('losses of a burst stand together, and are as many as its two probabilities say', () => {
-  const links = suffering('burst 1:2 0.02 0.25');
+it('burst losses are consecutive, and their number matches the two probabilities', () => {
+  const links = linksWith('burst 1:2 0.02 0.25');
   const lost = Array.from({ length: 50_000 }, () => links.decideOutcome(packet(1, 2), at(0)) === 'lost');
   const bursts = lost.filter((is, i) => is && lost[i - 1] !== true).length;
   const total = lost.filter(Boolean).length;
@@ -38,38 +38,38 @@ it('losses of a burst stand together, and are as many as its two probabilities s
   expect(total / lost.length).toBeCloseTo(0.02 / (0.02 + 0.25), 1);
 });
 
-it('what is held back arrives at once when that is over, in the order in which it was sent', () => {
-  const links = suffering('hold 1:2 2s', 1_000_000);
+it('held messages arrive together when the hold ends, in the order in which they were sent', () => {
+  const links = linksWith('hold 1:2 2s', 1_000_000);
   expect([1_000_000, 2_500_000, 3_000_000].map((now) => links.decideOutcome(packet(1, 2), at(now)))).toEqual([[3_000_000], [3_000_000], [3_000_000]]);
   expect(links.decideOutcome(packet(1, 2), at(3_000_001))).toEqual([3_000_001]);
   expect(links.decideOutcome(packet(2, 1), at(1_000_000))).toEqual([1_000_000]);
 });
 
-it('a connection that breaks loses what was on its way over it, and nothing later', () => {
-  const links = suffering('break 1:2', 5_000);
+it('a broken connection loses the messages in transit, and no later ones', () => {
+  const links = linksWith('break 1:2', 5_000);
   const lost = (from: number, to: number, sent: number) => links.hasBrokenSince(packet(from, to), at(sent));
   expect([lost(1, 2, 4_999), lost(1, 2, 5_000), lost(2, 1, 4_999)]).toEqual([true, false, false]);
 });
 
-it('a corrupted message is told from a lost one, and an overtaken one arrives late', () => {
-  expect(suffering('corrupt 1:2 1').decideOutcome(packet(1, 2), at(0))).toBe('corrupted');
-  const late = suffering('reorder 1:2 1');
-  const arrivals = Array.from({ length: 50 }, (_, i) => late.decideOutcome(packet(1, 2), at(i * 1_000))).flatMap((fate) =>
-    typeof fate === 'string' ? [] : fate,
+it('a corrupted message is distinct from a lost one, and a reordered one arrives late', () => {
+  expect(linksWith('corrupt 1:2 1').decideOutcome(packet(1, 2), at(0))).toBe('corrupted');
+  const late = linksWith('reorder 1:2 1');
+  const arrivals = Array.from({ length: 50 }, (_, i) => late.decideOutcome(packet(1, 2), at(i * 1_000))).flatMap((outcome) =>
+    typeof outcome === 'string' ? [] : outcome,
   );
   expect(arrivals).not.toEqual(arrivals.toSorted((a, b) => a - b));
 });
 
-it('a trace is played in order, link by link, and again from its start', () => {
-  const links = suffering('delay all trace:5us:9us:1us');
-  const taken = (from: number, n: number) => Array.from({ length: n }, () => links.decideOutcome(packet(from, 3), at(0)));
-  expect([taken(1, 4), taken(2, 2)]).toEqual([
+it('a delay trace is replayed in order for each link, and then repeats', () => {
+  const links = linksWith('delay all trace:5us:9us:1us');
+  const delays = (from: number, n: number) => Array.from({ length: n }, () => links.decideOutcome(packet(from, 3), at(0)));
+  expect([delays(1, 4), delays(2, 2)]).toEqual([
     [[5], [9], [1], [5]],
     [[5], [9]],
   ]);
 });
 
-describe('a node tells of itself', () => {
+describe('a node records the link faults that affect it', () => {
   it.each([
     ['partition 1,2/3', 1, { verb: 'partition', to: [3], how: '', lasts: null }],
     ['partition 1:3 2s', 3, undefined],

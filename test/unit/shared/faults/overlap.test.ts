@@ -33,10 +33,10 @@ it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlas
     [long, 100_000, 1_100_000],
     [short, 200_000, 300_000],
   ] as const;
-  for (const deed of read(faults.map(([line, from, until]) => `${from}us ${line} ${until - from}us`)).timeline)
+  for (const entry of read(faults.map(([line, from, until]) => `${from}us ${line} ${until - from}us`)).timeline)
     links.applyFault(
-      mapFaultNodes(deed as never, (name) => nodeId(name === 'kmc' ? 1 : 2)),
-      deed.at as number as TrueTime,
+      mapFaultNodes(entry as never, (name) => nodeId(name === 'kmc' ? 1 : 2)),
+      entry.at as number as TrueTime,
     );
   for (const now of [250_000, 500_000, 1_200_000]) {
     const active = faults.filter(([, , until]) => until > now);
@@ -44,8 +44,8 @@ it.each(pairs(linkFaults))('%s and a shorter %s both apply, and the first outlas
     const delay = Number(/(\d)us/.exec(has('delay').at(-1)?.[0] ?? '')?.[1] ?? 0);
     const arrival = Math.max(now + delay, ...has('hold').map(([, , until]) => until));
     const drop = Object.entries({ partition: 'cut', lose: 'lost', burst: 'lost', corrupt: 'corrupted' }).find(([verb]) => has(verb).length > 0)?.[1];
-    const fate = links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, now as TrueTime);
-    expect(fate, `at ${now}`).toEqual(drop ?? (has('duplicate').length > 0 ? [arrival, arrival] : [arrival]));
+    const outcome = links.decideOutcome({ from: nodeId(1), to: nodeId(2), kind: 'bully.ok' }, now as TrueTime);
+    expect(outcome, `at ${now}`).toEqual(drop ?? (has('duplicate').length > 0 ? [arrival, arrival] : [arrival]));
   }
 });
 
@@ -53,7 +53,13 @@ function stateAt(timeline: readonly string[], ms: number) {
   const sim = createScenarioSimulator(read(timeline), { seed: 1, observe: () => undefined });
   sim.run(milliseconds(ms));
   const { up, paused, clock } = sim.process(nodeId(1));
-  return { up, paused, frozen: clock.oscillator.frozen, wobble: clock.oscillator.variation?.kind, lies: sim.shared.links.lies.map(({ by }) => by) };
+  return {
+    up,
+    paused,
+    frozen: clock.oscillator.frozen,
+    variation: clock.oscillator.variation?.kind,
+    lies: sim.shared.links.lies.map(({ by }) => by),
+  };
 }
 const nodeFaults = [
   'kill 1',
@@ -76,8 +82,8 @@ it.each(pairs(nodeFaults))('%s outlasts a shorter %s, unless that ends its proce
 });
 
 it.each(pairs(['kill 1', 'wipe 1', 'pause 1']))('a live run of %s and %s leaves the node as the simulator does', (first, second) => {
-  for (const lasts of ['100ms', '1500ms']) {
-    const timeline = [`100ms ${first} 1s`, `200ms ${second} ${lasts}`];
+  for (const duration of ['100ms', '1500ms']) {
+    const timeline = [`100ms ${first} 1s`, `200ms ${second} ${duration}`];
     for (const ms of [250, 500, 1_200, 1_800]) {
       const last = scheduleSteps(read(timeline).timeline).findLast(({ at }) => at <= milliseconds(ms))?.verb ?? '';
       expect(stateAt(timeline, ms)).toMatchObject({ up: !endsProcess(last), paused: last === 'pause' });

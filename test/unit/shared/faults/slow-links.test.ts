@@ -1,4 +1,4 @@
-/** Links by satellite: clocks wait for answers as long as these take, unless it is said how long. */
+/** Very slow links, as over a satellite. Timeouts grow with the delay, unless they are configured. */
 import { expect, it } from 'vitest';
 import { protocolConfig } from '../../../../services/common/config/protocol-config.ts';
 import { constantDelay, p90DelayOf, uniformDelay } from '../../../../shared/faults/delay.ts';
@@ -11,7 +11,7 @@ import { delaysOf, tuneForDelays } from '../../../../shared/tuning.ts';
 
 const slow: Scenario = {
   name: 'slow',
-  title: 'Half a second to and fro.',
+  title: 'A round trip of half a second.',
   seed: 1,
   nodes: [
     { id: nodeId(1), name: 'kmc', role: 'member', offset: milliseconds(300), drift: ppm(80) },
@@ -31,11 +31,11 @@ it.each<[string, Partial<Scenario>]>([
   ['berkeley', {}],
   ['cristian', { clock: 'cristian' }],
   ['marzullo', { tuning: { servers: 'all' } }],
-])('%s keeps clocks together over slow links', (_, rule) => {
-  const run = runScenario({ ...slow, ...rule });
+])('%s keeps clocks synchronised over slow links', (_, overrides) => {
+  const run = runScenario({ ...slow, ...overrides });
   const errors = slow.nodes.map(({ id }) => {
-    const line = run.history.findLast((event) => event.kind === 'clock.line' && event.node === id);
-    return line?.kind === 'clock.line' ? errorAt(line, (run.from + slow.span) as TrueTime) : Number.NaN;
+    const segment = run.history.findLast((event) => event.kind === 'clock.line' && event.node === id);
+    return segment?.kind === 'clock.line' ? errorAt(segment, (run.from + slow.span) as TrueTime) : Number.NaN;
   });
   expect(Math.max(...errors) - Math.min(...errors)).toBeLessThan(milliseconds(10));
   expect(checkRun(run).verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
@@ -43,20 +43,20 @@ it.each<[string, Partial<Scenario>]>([
 
 const exception = { verb: 'delay', links: { from: ['kmc'] }, delay: constantDelay(milliseconds(150)) } as const;
 
-it('derives the same time-outs from `links` as from `delay`', () => {
+it('derives the same timeouts from `links` as from `delay`', () => {
   const cluster = { ...slow, election: {}, mutex: {} };
   const byLinks = configOf({ ...cluster, delay: constantDelay(milliseconds(1)), links: [exception] }, 'member');
   expect(byLinks).toEqual(configOf({ ...cluster, delay: exception.delay }, 'member'));
   expect(byLinks).toMatchObject({ berkeley: { gather: 375_000 }, election: { answerWithin: 375_000 }, mutex: { leaseMargin: 187_500 } });
 });
 
-it('derives the same time-outs from LINKS as from LINK_DELAY on a real node', () => {
+it('derives the same timeouts from LINKS as from LINK_DELAY on a real node', () => {
   const byLinks = protocolConfig({ LINKS: 'lose kmc/mit 0.1; delay kmc:all constant:150ms' }, 'member', []);
   expect(byLinks).toEqual(protocolConfig({ LINK_DELAY: exception.delay }, 'member', []));
   expect(byLinks.berkeley.gather).toBe(375_000);
 });
 
-it('treats a delay of single messages as a fault, which time-outs do not follow', () => {
+it('treats a delay of single messages as a fault, which does not change timeouts', () => {
   expect(
     delaysOf({
       links: [
@@ -67,7 +67,7 @@ it('treats a delay of single messages as a fault, which time-outs do not follow'
   ).toEqual([]);
 });
 
-it('nothing changes where links are fast, and what is said stays as it is', () => {
+it('changes nothing for fast links, and keeps configured timeouts', () => {
   expect(p90DelayOf(uniformDelay(milliseconds(2), milliseconds(8)))).toBe(milliseconds(7.4));
   expect(tuneForDelays(uniformDelay(milliseconds(2), milliseconds(8)), { servers: 'all' })).toEqual({ servers: 'all' });
   expect(tuneForDelays(constantDelay(milliseconds(400)), { cristian: { answerWithin: milliseconds(50) } })).toMatchObject({

@@ -9,7 +9,7 @@ import { events } from '../../../../shared/wire/events.ts';
 const history = runScenario(scenarios.find(({ name }) => name === 'coordinator-killed')).history;
 const digest = digestOf(history);
 
-it('leaves out every field of free text, except the name and role of a node', () => {
+it('omits every free-text field, except the name and role of a node', () => {
   const free = Object.entries(events).flatMap(([kind, { shape = {} }]) =>
     Object.keys(shape).flatMap((key) => (shape[key] === text ? [`${kind} ${key}`] : [])),
   );
@@ -22,7 +22,7 @@ it('is the same after rewording', () => {
   expect(digestOf(reworded)).toBe(digest);
 });
 
-it('is the same for another order of fields, and after a trip through JSON', () => {
+it('is the same for another order of fields, and after a JSON round trip', () => {
   expect(digestOf(history.map((event) => Object.fromEntries(Object.entries(event).reverse())))).toBe(digest);
   expect(digestOf(JSON.parse(JSON.stringify(history)))).toBe(digest);
 });

@@ -17,8 +17,8 @@ const errorOf = (text) => readHistory(text, 'h.jsonl').error;
 const verdictsOf = (text) => Object.fromEntries(checkReplay(replayOf(historyIn(text))).verdicts.map(({ rule, verdict }) => [rule, verdict]));
 
 // JSON has no negative zero.
-const played = named('lab-sheet-average');
-const run = { ...played, history: JSON.parse(JSON.stringify(played.history)) };
+const original = named('lab-sheet-average');
+const run = { ...original, history: JSON.parse(JSON.stringify(original.history)) };
 const written = writeHistory({ version: 3, run: recordOf(run) }, run.history);
 const [first, ...rest] = written
   .trimEnd()
@@ -65,7 +65,7 @@ describe('an error names its cause', () => {
     ));
 
   it.each([
-    ['a version that is no number', [{ ...first, version: '3' }], 'the format version of this history is "3"; expected a number from 1 to 3'],
+    ['a version that is not a number', [{ ...first, version: '3' }], 'the format version of this history is "3"; expected a number from 1 to 3'],
     ['another format', [{ format: 'lockstep-state', version: 3 }], 'the format of this file is "lockstep-state"; expected "lockstep-history"'],
     ['a saved run', [{ scenario: 'split-classic', edits: [] }], 'this is a saved run, not a history'],
     ['a negative time', [first, { ...rest[0], trueUs: -1 }], 'trueUs: Too small'],
@@ -75,12 +75,12 @@ describe('an error names its cause', () => {
     [
       'an unknown kind',
       [first, { ...rest[0], kind: 'constructor' }],
-      'line 2: this is no event of a history, such as run --history writes (unknown kind',
+      'line 2: this is not a history event as written by run --history (unknown kind',
     ],
     ['a kind of version 1 in a later one', [first, { ...rest[0], kind: 'mutex.asked-again', request: 1, of: [1] }], 'unknown kind mutex.asked-again'],
   ])('for %s', (_, lines, error) => expect(errorOf(textOf(lines))).toContain(error));
 
-  it('for a version 2 file in which one clock line is damaged', () => {
+  it('for a version 2 file in which one clock segment is damaged', () => {
     const damaged = run.history.findIndex(({ kind }) => kind === 'clock.line');
     const text = textOf(run.history.with(damaged, { ...run.history[damaged], frequencyPpm: undefined }));
     expect(errorOf(text)).toMatch(new RegExp(`line ${damaged + 1}: .*clock.line: frequencyPpm`));
@@ -126,7 +126,7 @@ describe('version 1', () => {
     expect(errorOf(textOf([line, { ...stamps, kind: 'message.sent', to: 2, message: { kind: 'raymond.token', token: 5 } }]))).toContain('line 2'));
 });
 
-it('a file that was cut while a node waits is checked up to its last event', () => {
+it('a file that was truncated while a node waits is checked up to its last event', () => {
   const turns = runScenario(
     readScenario({ lockstep: 1, name: 'long', nodes: 2, election: 'bully', mutex: 'lamport', span: '20s', expect: { entries: 5 } }).scenario,
   );
@@ -149,7 +149,7 @@ describe('a real bug', () => {
 
   it.each([
     ['has no configuration', textOf(overlapping)],
-    ['lost events', writeHistory({ version: 3, run: { ...record, caveats: ['one event of mit was never heard'] } }, overlapping)],
+    ['lost events', writeHistory({ version: 3, run: { ...record, caveats: ['one event of mit was never received'] } }, overlapping)],
     ['begins after the start', writeHistory({ version: 3, run: record }, overlapping.slice(1))],
   ])('is inconclusive in a history that %s', (_, text) => expect(verdictsOf(text)['mutex.exclusion']).toBe('inconclusive'));
 

@@ -43,7 +43,7 @@ describe('a history', () => {
     expect(errorOf(textOf([...atLimit, extra]))).toBeUndefined();
   });
 
-  it('with more events than a call can have arguments is played and exported', { timeout: 60_000 }, () => {
+  it('with more events than a call can have arguments is replayed and exported', { timeout: 60_000 }, () => {
     const message = { kind: 'bully.election', number: 1 };
     const dropped = (_, i) => ({ ...header, seq: i + 2, trueUs: i, kind: 'message.dropped', to: 1, message, why: 'lost' });
     const events = [start, ...Array.from({ length: 140_000 }, dropped)];
@@ -75,5 +75,5 @@ describe('a saved run and a shared URL', () => {
     expect(readSavedRun(writeSavedRun(shared), 'run.json').error).toContain(error);
   });
 
-  it('do not take a long history for a run', () => expect(readSavedRun(textOf(Array(10_000).fill(start)), 'h.jsonl')).toBeUndefined());
+  it('do not mistake a long history for a run', () => expect(readSavedRun(textOf(Array(10_000).fill(start)), 'h.jsonl')).toBeUndefined());
 });

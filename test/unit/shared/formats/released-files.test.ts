@@ -14,7 +14,7 @@ const textOf = (name) => readFileSync(join(folder, name), 'utf8');
 const found = (pattern) => globSync(pattern, { cwd: folder }).sort();
 
 describe('a released history', () => {
-  it.each(found('*/history-*.jsonl'))('opens whole: %s', (name) => expectOpensWhole(join(folder, name)));
+  it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectOpensWhole(join(folder, name)));
 
   it('has the version of its release', () => {
     expect(found('0913cc4/history-*').map((name) => historyIn(textOf(name)).version)).toEqual([1, 1, 1]);
@@ -42,11 +42,11 @@ it.each(found('*/scenario-*'))('a released scenario file meets its own expectati
 });
 
 describe('a run shared by 0.1.0', () => {
-  it('opens from its URL, and says which version recorded it', async () => {
+  it('opens from its URL, and shows which version recorded it', async () => {
     const { shared } = await decodeSharedRun(parseUrlState(textOf('86be207/share-address.txt').trim()).run);
     expect(shared).toEqual({ scenario: { nodes: 3, spanS: 4 }, edits: ['2s kill tapmi'], recorded: { release: '0.1.0' } });
     expect(prepareExperiment(shared, scenarios).ok).toBe(true);
-    expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({ text: 'recorded with 0.1.0, played with this version', isWarning: false });
+    expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({ text: 'recorded with 0.1.0, run with this version', isWarning: false });
   });
 
   it('opens from its file', () => {
@@ -57,7 +57,7 @@ describe('a run shared by 0.1.0', () => {
     expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
   });
 
-  // A URL leaves out what is the default, so defaults are part of the format. Each line has a URL and what 0.1.0 made of it.
+  // A URL omits default values, so the defaults are part of the format. Each line has a URL and the scenario that 0.1.0 derived from it.
   const urls = textOf('86be207/shared-urls.jsonl')
     .trimEnd()
     .split('\n')

@@ -4,18 +4,18 @@ import type { Stamp } from '../../../../shared/logical/stamp.ts';
 import { type ClockReadings, type Effect, incarnation, type Member, nodeId, type Protocol, type Reading } from '../../../../shared/protocol.ts';
 import { type ClockTime, type MonoTime, milliseconds, ppm, type RawTime, seconds } from '../../../../shared/time.ts';
 
-/** A protocol that does what its commands say. */
+/** A protocol whose effects are given by its commands. */
 interface Puppet {
   readonly state: readonly string[];
-  readonly message: { readonly kind: 'puppet.word' };
-  readonly timer: 'puppet.bell';
+  readonly message: { readonly kind: 'puppet.ping' };
+  readonly timer: 'puppet.timer';
   readonly command: { readonly kind: 'puppet.do'; readonly effects: readonly Effect<Puppet>[] };
-  readonly event: { readonly kind: 'puppet.said'; readonly what: string };
+  readonly event: { readonly kind: 'puppet.event'; readonly what: string };
 }
 
-const said = (what: string): Effect<Puppet> => ({ kind: 'emit', event: { kind: 'puppet.said', what } });
+const emit = (what: string): Effect<Puppet> => ({ kind: 'emit', event: { kind: 'puppet.event', what } });
 const puppet: Protocol<Puppet> = {
-  start: () => ({ state: ['started'], effects: [said('hello')] }),
+  start: () => ({ state: ['started'], effects: [emit('hello')] }),
   step: (state, input, now) => ({
     state: [...state, `${input.kind} at ${now.raw}`],
     effects: input.kind === 'command' ? input.command.effects : [],
@@ -33,138 +33,138 @@ const reading = (raw: number): ClockReadings => ({
 });
 
 const at = (clock: number): ClockTime => clock as ClockTime;
-/** Of another process, which is ahead in every way. */
-const far: Stamp = { lamport: 40, vector: { [nodeId(2)]: 9 }, hybrid: { l: at(50), c: 3 } };
+/** A stamp of another node, which is ahead in every logical clock. */
+const remoteStamp: Stamp = { lamport: 40, vector: { [nodeId(2)]: 9 }, hybrid: { l: at(50), c: 3 } };
 
 describe('a driver', () => {
-  let course: string[];
+  let log: string[];
   let stamps: Stamp[];
   let onSend: () => void;
   let driver: Driver<Puppet>;
 
-  const world: DriverContext<Puppet> = {
+  const context: DriverContext<Puppet> = {
     now: () => reading(7),
     send: (to, message, stamp) => {
-      course.push(`send ${message.kind} to ${to}`);
+      log.push(`send ${message.kind} to ${to}`);
       stamps.push(stamp);
       onSend();
     },
-    setTimer: (timer, after) => course.push(`set ${timer} after ${after}`),
-    clearTimer: (timer) => course.push(`clear ${timer}`),
-    adjustClock: ({ how, by }) => course.push(`${how} by ${by}`),
-    persist: ({ term }) => course.push(`keep ${term?.number ?? 'nothing'}`),
+    setTimer: (timer, after) => log.push(`set ${timer} after ${after}`),
+    clearTimer: (timer) => log.push(`clear ${timer}`),
+    adjustClock: ({ how, by }) => log.push(`${how} by ${by}`),
+    persist: ({ term }) => log.push(`persist ${term?.number ?? 'nothing'}`),
     observe: (event, stamp) => {
-      course.push(`said ${event.what}`);
+      log.push(`emit ${event.what}`);
       stamps.push(stamp);
     },
   };
-  const send: Effect<Puppet> = { kind: 'send', to: nodeId(2), message: { kind: 'puppet.word' } };
-  const tell = (...effects: readonly Effect<Puppet>[]) => driver.deliver({ kind: 'command', command: { kind: 'puppet.do', effects } });
+  const send: Effect<Puppet> = { kind: 'send', to: nodeId(2), message: { kind: 'puppet.ping' } };
+  const runEffects = (...effects: readonly Effect<Puppet>[]) => driver.deliver({ kind: 'command', command: { kind: 'puppet.do', effects } });
 
   beforeEach(() => {
-    course = [];
+    log = [];
     stamps = [];
     onSend = () => undefined;
-    driver = new Driver(puppet, member, world, true);
+    driver = new Driver(puppet, member, context, true);
     driver.start();
   });
 
-  it('carries out what the protocol starts with', () => {
+  it('executes the initial effects of the protocol', () => {
     expect(driver.state).toEqual(['started']);
-    expect(course).toEqual(['said hello']);
+    expect(log).toEqual(['emit hello']);
   });
 
-  it('carries out every effect, in the order of the list', () => {
-    tell(
-      { kind: 'set-timer', timer: 'puppet.bell', after: seconds(1) },
+  it('executes every effect in order', () => {
+    runEffects(
+      { kind: 'set-timer', timer: 'puppet.timer', after: seconds(1) },
       send,
       { kind: 'adjust-clock', adjustment: { how: 'step', by: seconds(-2) } },
-      { kind: 'clear-timer', timer: 'puppet.bell' },
-      said('done'),
+      { kind: 'clear-timer', timer: 'puppet.timer' },
+      emit('done'),
       { kind: 'adjust-clock', adjustment: { how: 'slew', by: seconds(3), rate: ppm(500) } },
     );
-    expect(course.slice(1)).toEqual([
-      'set puppet.bell after 1000000',
-      'send puppet.word to 2',
+    expect(log.slice(1)).toEqual([
+      'set puppet.timer after 1000000',
+      'send puppet.ping to 2',
       'step by -2000000',
-      'clear puppet.bell',
-      'said done',
+      'clear puppet.timer',
+      'emit done',
       'slew by 3000000',
     ]);
   });
 
-  it('steps once for each input, and shows it the instruments of its arrival where the world noted them', () => {
-    driver.deliver({ kind: 'timer', timer: 'puppet.bell' });
-    driver.deliver({ kind: 'message', from: nodeId(2), message: { kind: 'puppet.word' }, departed: 2 as RawTime }, reading(3));
+  it('steps once for each input, with the clock readings at its arrival if the runtime recorded them', () => {
+    driver.deliver({ kind: 'timer', timer: 'puppet.timer' });
+    driver.deliver({ kind: 'message', from: nodeId(2), message: { kind: 'puppet.ping' }, departed: 2 as RawTime }, reading(3));
     expect(driver.state).toEqual(['started', 'timer at 7', 'message at 3']);
   });
 
-  it('tells the protocol its Lamport time beside what the instruments show', () => {
-    const told: Reading[] = [];
+  it('gives the protocol its Lamport time with the clock readings', () => {
+    const readings: Reading[] = [];
     const listening: Protocol<Puppet> = {
       start: (_, now) => {
-        told.push(now);
+        readings.push(now);
         return puppet.start(member, now);
       },
       step: (state, input, now) => {
-        told.push(now);
+        readings.push(now);
         return puppet.step(state, input, now);
       },
     };
-    const listener = new Driver(listening, member, world, true);
+    const listener = new Driver(listening, member, context, true);
     listener.start();
-    listener.receive(far, at(7));
-    listener.deliver({ kind: 'message', from: nodeId(2), message: { kind: 'puppet.word' }, departed: 2 as RawTime });
-    listener.deliver({ kind: 'timer', timer: 'puppet.bell' });
+    listener.receive(remoteStamp, at(7));
+    listener.deliver({ kind: 'message', from: nodeId(2), message: { kind: 'puppet.ping' }, departed: 2 as RawTime });
+    listener.deliver({ kind: 'timer', timer: 'puppet.timer' });
     listener.stamp(at(7));
-    listener.deliver({ kind: 'timer', timer: 'puppet.bell' });
-    expect(told.map((now) => now.lamport)).toEqual([0, 41, 41, 42]);
-    expect(told[0]).toEqual({ ...reading(7), lamport: 0 });
+    listener.deliver({ kind: 'timer', timer: 'puppet.timer' });
+    expect(readings.map((now) => now.lamport)).toEqual([0, 41, 41, 42]);
+    expect(readings[0]).toEqual({ ...reading(7), lamport: 0 });
   });
 
-  it('has taken the new state before it carries out the first effect', () => {
+  it('stores the new state before it executes the first effect', () => {
     let seen: readonly string[] = [];
     onSend = () => {
       seen = driver.state;
     };
-    tell(send);
+    runEffects(send);
     expect(seen).toEqual(['started', 'command at 7']);
   });
 
-  it('refuses an input from inside an effect, and carries on with the others', () => {
+  it('refuses an input from inside an effect, and continues with the other effects', () => {
     let refusal: unknown;
     onSend = () => {
       try {
-        driver.deliver({ kind: 'timer', timer: 'puppet.bell' });
+        driver.deliver({ kind: 'timer', timer: 'puppet.timer' });
       } catch (error) {
         refusal = error;
       }
     };
-    tell(send, said('after'));
+    runEffects(send, emit('after'));
     expect(refusal).toBeInstanceOf(Error);
     expect(driver.state).toEqual(['started', 'command at 7']);
-    expect(course.at(-1)).toBe('said after');
-    driver.deliver({ kind: 'timer', timer: 'puppet.bell' });
+    expect(log.at(-1)).toBe('emit after');
+    driver.deliver({ kind: 'timer', timer: 'puppet.timer' });
     expect(driver.state).toHaveLength(3);
   });
 
   it('stamps every message and event with one more tick of its logical clocks', () => {
-    tell(send, said('x'), send);
+    runEffects(send, emit('x'), send);
     expect(stamps.map((s) => s.lamport)).toEqual([1, 2, 3, 4]);
     expect(stamps.map((s) => s.vector)).toEqual([{ 1: 1 }, { 1: 2 }, { 1: 3 }, { 1: 4 }]);
     expect(stamps.map((s) => s.hybrid)).toEqual([1, 2, 3, 4].map((c) => ({ l: 7, c })));
   });
 
-  it('leaves vectors out of its stamps where nobody reads them', () => {
-    const plain = new Driver(puppet, member, world, false);
+  it('omits vector clocks from its stamps if they are disabled', () => {
+    const plain = new Driver(puppet, member, context, false);
     plain.start();
-    expect(plain.receive(far, at(8))).toEqual({ lamport: 41, vector: {}, hybrid: { l: 50, c: 4 } });
+    expect(plain.receive(remoteStamp, at(8))).toEqual({ lamport: 41, vector: {}, hybrid: { l: 50, c: 4 } });
     expect(plain.stamp(at(8)).vector).toEqual({});
   });
 
-  it('stamps a receipt after the sending, and everything that follows after the receipt', () => {
-    expect(driver.receive(far, at(8))).toEqual({ lamport: 41, vector: { 1: 2, 2: 9 }, hybrid: { l: 50, c: 4 } });
-    tell(send);
+  it('stamps a receipt after the send, and all later events after the receipt', () => {
+    expect(driver.receive(remoteStamp, at(8))).toEqual({ lamport: 41, vector: { 1: 2, 2: 9 }, hybrid: { l: 50, c: 4 } });
+    runEffects(send);
     expect(stamps.at(-1)).toEqual({ lamport: 42, vector: { 1: 3, 2: 9 }, hybrid: { l: 50, c: 5 } });
     expect(driver.stamp(at(60))).toEqual({ lamport: 43, vector: { 1: 4, 2: 9 }, hybrid: { l: 60, c: 0 } });
   });

@@ -9,36 +9,36 @@ import { stream } from '../../../../shared/random.ts';
 import { type MonoTime, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../../../shared/time.ts';
 
 const at = (us: number): TrueTime => us as TrueTime;
-const shown = (clock: VirtualClock, t: TrueTime): ClockReadings => clock.reading(t, 0 as MonoTime, 0.5);
+const readingAt = (clock: VirtualClock, t: TrueTime): ClockReadings => clock.reading(t, 0 as MonoTime, 0.5);
 const slew = (ms: number, rate = 50_000): Adjustment => ({ how: 'slew', by: milliseconds(ms), rate: ppm(rate) });
 
-describe('the instruments of a node', () => {
+describe('the clock readings of a node', () => {
   const clock = new VirtualClock(createOscillator(at(0), milliseconds(200), ppm(100)));
 
-  it('show the raw clock, the disciplined one, and what is still to come', () => {
+  it('show the raw clock, the disciplined clock and the pending correction', () => {
     clock.adjust(at(1e6), slew(-100));
-    expect(shown(clock, at(1e6))).toEqual({
+    expect(readingAt(clock, at(1e6))).toEqual({
       mono: 0,
       raw: 1_200_100,
       clock: 1_200_100,
       pending: -100_000,
       slewing: 50_000,
       frequency: 0,
-      chance: 0.5,
+      random: 0.5,
     });
-    const later = shown(clock, at(2e6));
+    const later = readingAt(clock, at(2e6));
     expect([later.clock - later.raw, later.pending, later.slewing]).toEqual([-50_005, -49_995, 50_000]);
   });
 
-  it('show the raw clock alone once the process is gone that corrected it', () => {
+  it('show only the raw clock after the corrections are reset', () => {
     clock.resetCorrections();
-    const { raw, clock: disciplined, pending } = shown(clock, at(3e6));
+    const { raw, clock: disciplined, pending } = readingAt(clock, at(3e6));
     expect([disciplined - raw, pending]).toEqual([0, 0]);
   });
 });
 
-describe('the next bend of a clock', () => {
-  it('is the end of its slew, told in true time', () => {
+describe('the next breakpoint of a clock', () => {
+  it('is the end of its slew, in true time', () => {
     const clock = new VirtualClock(createOscillator(at(0), milliseconds(0), ppm(-200)));
     expect(clock.nextBreakpoint()).toBeUndefined();
     clock.adjust(at(0), slew(100));
@@ -47,13 +47,13 @@ describe('the next bend of a clock', () => {
     expect(clock.nextBreakpoint()).toBeUndefined();
   });
 
-  it('is where the oscillator bends, if that comes first', () => {
+  it('is the breakpoint of the oscillator, if that comes first', () => {
     const clock = new VirtualClock(createOscillator(at(0), milliseconds(0), ppm(0), wander(ppm(5), stream(1))));
     clock.adjust(at(0), slew(100));
     expect(clock.nextBreakpoint()).toBe(1e6);
   });
 
-  it('is none for one that is frozen in the middle of a slew', () => {
+  it('is undefined while the clock is frozen during a slew', () => {
     const clock = new VirtualClock(createOscillator(at(0), milliseconds(0), ppm(0)));
     clock.adjust(at(0), slew(100));
     clock.applyFault(at(1e6), { fault: 'freeze' });
@@ -63,8 +63,8 @@ describe('the next bend of a clock', () => {
   });
 });
 
-/** What is done to a clock, and how long it is then left alone. */
-const deeds = fc.array(
+/** A sequence of corrections and faults, each followed by readings at the given intervals. */
+const operations = fc.array(
   fc.record({
     what: fc.oneof(
       fc.record({ how: fc.constant('slew' as const), ms: fc.integer({ min: -500, max: 500 }), rate: fc.constantFrom(500, 50_000, 1_000_000) }),
@@ -77,9 +77,9 @@ const deeds = fc.array(
   }),
   { minLength: 1, maxLength: 12 },
 );
-type Deed = typeof deeds extends fc.Arbitrary<readonly (infer D)[]> ? D : never;
+type Operation = typeof operations extends fc.Arbitrary<readonly (infer D)[]> ? D : never;
 
-function perform(clock: VirtualClock, now: TrueTime, { what }: Deed): void {
+function applyOperation(clock: VirtualClock, now: TrueTime, { what }: Operation): void {
   switch (what.how) {
     case 'slew':
       clock.adjust(now, slew(what.ms, what.rate));
@@ -100,25 +100,25 @@ function perform(clock: VirtualClock, now: TrueTime, { what }: Deed): void {
   }
 }
 
-describe('the line that the oracle is told', () => {
-  it.each([0, 3])('agrees with the clock at every instant until the next bend (wander %d ppm)', (deviation) => {
+describe('the clock segment for the oracle', () => {
+  it.each([0, 3])('agrees with the clock at every instant until the next breakpoint (wander %d ppm)', (deviation) => {
     fc.assert(
-      fc.property(fc.integer({ min: -500, max: 500 }), fc.double({ min: -200, max: 200, noNaN: true }), deeds, (offset, rate, all) => {
-        const wobble = deviation === 0 ? undefined : wander(ppm(deviation), stream(offset), seconds(1));
-        const clock = new VirtualClock(createOscillator(at(0), milliseconds(offset), ppm(rate), wobble));
+      fc.property(fc.integer({ min: -500, max: 500 }), fc.double({ min: -200, max: 200, noNaN: true }), operations, (offset, rate, all) => {
+        const variation = deviation === 0 ? undefined : wander(ppm(deviation), stream(offset), seconds(1));
+        const clock = new VirtualClock(createOscillator(at(0), milliseconds(offset), ppm(rate), variation));
         let now = at(0);
-        for (const deed of all) {
-          perform(clock, now, deed);
-          let line: ClockSegment = clock.segment(now, initialSyncState);
-          for (const ahead of deed.reads) {
+        for (const operation of all) {
+          applyOperation(clock, now, operation);
+          let segment: ClockSegment = clock.segment(now, initialSyncState);
+          for (const ahead of operation.reads) {
             const until = at(now + ahead);
-            for (let bend = clock.nextBreakpoint(); bend !== undefined && bend <= until; bend = clock.nextBreakpoint()) {
-              expect(Math.abs(errorAt(line, bend) - (shown(clock, bend).clock - bend))).toBeLessThanOrEqual(2);
-              clock.advanceTo(bend);
-              line = clock.segment(bend, initialSyncState);
+            for (let breakpoint = clock.nextBreakpoint(); breakpoint !== undefined && breakpoint <= until; breakpoint = clock.nextBreakpoint()) {
+              expect(Math.abs(errorAt(segment, breakpoint) - (readingAt(clock, breakpoint).clock - breakpoint))).toBeLessThanOrEqual(2);
+              clock.advanceTo(breakpoint);
+              segment = clock.segment(breakpoint, initialSyncState);
             }
             clock.advanceTo(until);
-            expect(Math.abs(errorAt(line, until) - (shown(clock, until).clock - until))).toBeLessThanOrEqual(2);
+            expect(Math.abs(errorAt(segment, until) - (readingAt(clock, until).clock - until))).toBeLessThanOrEqual(2);
             now = until;
           }
         }
@@ -127,7 +127,7 @@ describe('the line that the oracle is told', () => {
     );
   });
 
-  it('is joined to the one before, unless the clock was stepped or the oscillator jumped', () => {
+  it('continues the previous segment, unless the clock was stepped or the oscillator jumped', () => {
     const clock = new VirtualClock(createOscillator(at(0), milliseconds(5), ppm(150)));
     const before = clock.segment(at(0), initialSyncState);
     clock.adjust(at(7e6), slew(90));

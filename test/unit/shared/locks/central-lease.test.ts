@@ -1,4 +1,4 @@
-/** The central lock with leases, one method call at a time: what a holder makes of a grant. */
+/** The central lock with leases, call by call: how the holder and the coordinator handle grants and renewals. */
 import { expect, it } from 'vitest';
 import { centralLease } from '../../../../shared/locks/central-lease/central-lease.ts';
 import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
@@ -8,7 +8,7 @@ import type { MonoTime } from '../../../../shared/time.ts';
 
 const [self, coordinator] = [nodeId(1), nodeId(2)];
 const lock = centralLease(defaultOptions);
-const here = (phase: Context['phase']): Context => ({
+const contextIn = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: { id: coordinator, term: { number: 1, node: coordinator, incarnation: incarnation(1) } },
@@ -19,34 +19,34 @@ const here = (phase: Context['phase']): Context => ({
   isReachable: () => true,
 });
 
-it('the renewal of a grant that comes after its holder has left does not let it in again', () => {
+it('a renewed grant that arrives after the holder has exited does not let it enter again', () => {
   const grant = (count: number) => ({ kind: 'central-lease.grant', count }) as const;
-  const [asking] = lock.request(lock.init(self, [coordinator], coordinator), 1, here('wanted'));
-  const [inside] = lock.receive(asking, coordinator, grant(1), here('wanted'));
-  expect(lock.waitingFor(inside, here('wanted'))).toEqual([]);
-  const [left] = lock.release(inside, here('idle'));
-  const [again] = lock.request(left, 2, here('wanted'));
-  const [renewed, ...said] = lock.receive(again, coordinator, grant(1), here('wanted'));
-  expect([lock.waitingFor(renewed, here('wanted')), said]).toEqual([[coordinator], []]);
-  const [granted] = lock.receive(renewed, coordinator, grant(2), here('wanted'));
-  expect(lock.waitingFor(granted, here('wanted'))).toEqual([]);
+  const [requesting] = lock.request(lock.init(self, [coordinator], coordinator), 1, contextIn('wanted'));
+  const [inside] = lock.receive(requesting, coordinator, grant(1), contextIn('wanted'));
+  expect(lock.waitingFor(inside, contextIn('wanted'))).toEqual([]);
+  const [left] = lock.release(inside, contextIn('idle'));
+  const [again] = lock.request(left, 2, contextIn('wanted'));
+  const [renewed, ...effects] = lock.receive(again, coordinator, grant(1), contextIn('wanted'));
+  expect([lock.waitingFor(renewed, contextIn('wanted')), effects]).toEqual([[coordinator], []]);
+  const [granted] = lock.receive(renewed, coordinator, grant(2), contextIn('wanted'));
+  expect(lock.waitingFor(granted, contextIn('wanted'))).toEqual([]);
 });
 
-it('the coordinator renews the lease that runs, and none that it has taken back', () => {
-  const [first] = lock.receive(lock.init(coordinator, [self], coordinator), self, { kind: 'central-lease.request' }, here('idle'));
-  const [reclaimed] = lock.expire?.(first, 'central-lease.reclaim', here('idle')) ?? [first];
-  const [second] = lock.receive(reclaimed, self, { kind: 'central-lease.request' }, here('idle'));
-  const renewed = [1, 2].map((count) => lock.receive(second, self, { kind: 'central-lease.renew', count }, here('idle')).length > 1);
+it('the coordinator renews the current lease, but not one that it has reclaimed', () => {
+  const [first] = lock.receive(lock.init(coordinator, [self], coordinator), self, { kind: 'central-lease.request' }, contextIn('idle'));
+  const [reclaimed] = lock.expire?.(first, 'central-lease.reclaim', contextIn('idle')) ?? [first];
+  const [second] = lock.receive(reclaimed, self, { kind: 'central-lease.request' }, contextIn('idle'));
+  const renewed = [1, 2].map((count) => lock.receive(second, self, { kind: 'central-lease.renew', count }, contextIn('idle')).length > 1);
   expect(renewed).toEqual([false, true]);
 });
 
-it('a lease is over for its holder before it is for the coordinator, by however much their clocks drift apart', () => {
+it('a lease expires for its holder before it does for the coordinator, for any drift within the limit', () => {
   const { lease, leaseMargin, leaseRho } = defaultOptions;
-  const set = (effects: readonly object[], timer: string): number =>
+  const timerDelayOf = (effects: readonly object[], timer: string): number =>
     effects.flatMap((effect) => ('set' in effect && effect.set === timer && 'after' in effect ? [Number(effect.after)] : []))[0] ?? Number.NaN;
-  const [, ...issued] = lock.receive(lock.init(coordinator, [self], coordinator), self, { kind: 'central-lease.request' }, here('idle'));
-  const [asking] = lock.request(lock.init(self, [coordinator], coordinator), 1, here('wanted'));
-  const [, ...taken] = lock.receive(asking, coordinator, { kind: 'central-lease.grant', count: 1 }, here('wanted'));
-  expect(set(issued, 'central-lease.reclaim')).toBe(lease + leaseMargin);
-  expect(set(taken, 'central-lease.lapse')).toBe(Math.floor(lease * (1 - (2 * leaseRho) / 1e6)));
+  const [, ...issued] = lock.receive(lock.init(coordinator, [self], coordinator), self, { kind: 'central-lease.request' }, contextIn('idle'));
+  const [requesting] = lock.request(lock.init(self, [coordinator], coordinator), 1, contextIn('wanted'));
+  const [, ...taken] = lock.receive(requesting, coordinator, { kind: 'central-lease.grant', count: 1 }, contextIn('wanted'));
+  expect(timerDelayOf(issued, 'central-lease.reclaim')).toBe(lease + leaseMargin);
+  expect(timerDelayOf(taken, 'central-lease.lapse')).toBe(Math.floor(lease * (1 - (2 * leaseRho) / 1e6)));
 });

@@ -1,4 +1,4 @@
-/** What an earlier start of a process asked for is void: whoever puts requests off answers none of them to the next start. */
+/** A request of an earlier incarnation is void. A lock that deferred it sends no reply to the next incarnation. */
 import { expect, it } from 'vitest';
 import { type Context, type Lock, noNodes } from '../../../../shared/locks/lock.ts';
 import { ricartAgrawala } from '../../../../shared/locks/ricart-agrawala/ricart-agrawala.ts';
@@ -7,7 +7,7 @@ import { nodeId } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 
 const [self, peer] = [nodeId(1), nodeId(2)];
-const here = (phase: Context['phase']): Context => ({
+const contextIn = (phase: Context['phase']): Context => ({
   phase,
   request: 1,
   leader: undefined,
@@ -21,14 +21,14 @@ const here = (phase: Context['phase']): Context => ({
 it.each([
   ['ricart-agrawala', ricartAgrawala as Lock<unknown, { readonly kind: string }>],
   ['roucairol-carvalho', roucairolCarvalho as Lock<unknown, { readonly kind: string }>],
-])('%s', (name, lock) => {
-  const asked = { kind: `${name}.request`, time: 5 };
+])('%s discards the deferred request of a peer that has restarted', (name, lock) => {
+  const request = { kind: `${name}.request`, time: 5 };
   const replies = (restarts: boolean): number => {
-    let [state] = lock.request(lock.init(self, [peer], self), 1, here('wanted'));
-    [state] = lock.receive(state, peer, { kind: `${name}.reply` }, here('wanted'));
-    [state] = lock.receive(state, peer, asked, here('held'));
-    if (restarts) [state] = lock.onSessionStart(state, peer, 'survivor', here('held'));
-    return lock.release(state, here('idle')).slice(1).length;
+    let [state] = lock.request(lock.init(self, [peer], self), 1, contextIn('wanted'));
+    [state] = lock.receive(state, peer, { kind: `${name}.reply` }, contextIn('wanted'));
+    [state] = lock.receive(state, peer, request, contextIn('held'));
+    if (restarts) [state] = lock.onSessionStart(state, peer, 'survivor', contextIn('held'));
+    return lock.release(state, contextIn('idle')).slice(1).length;
   };
   expect([replies(false), replies(true)]).toEqual([1, 0]);
 });

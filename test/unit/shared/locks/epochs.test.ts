@@ -1,4 +1,4 @@
-/** What lies beside the papers: a lock begins anew in each epoch, and whoever starts to grant waits before it does. */
+/** Additions to the published algorithms: a lock restarts in each epoch, and a new coordinator waits before it grants. */
 import { expect, it } from 'vitest';
 import { central } from '../../../../shared/locks/central/central.ts';
 import { withEpochs } from '../../../../shared/locks/epochs.ts';
@@ -7,7 +7,7 @@ import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
 import { one, term, two } from '../given.ts';
 
-const here: Context = {
+const context: Context = {
   phase: 'idle',
   request: 1,
   leader: undefined,
@@ -19,19 +19,19 @@ const here: Context = {
 };
 const request = { kind: 'central.request', inside: false } as const;
 
-it('an epoch begins once, and what is said of an earlier one is refused', () => {
+it('an epoch begins once, and a message of an earlier epoch is refused', () => {
   const lock = withEpochs(central);
-  const [second] = lock.begin(lock.init(one, [two], one), term(one, 1, 2), one, here);
-  const [granted, ...said] = lock.receive(second, two, { ...request, epoch: term(one, 1, 2) }, here);
-  expect(said).toEqual([{ to: two, message: { kind: 'central.grant', epoch: term(one, 1, 2) } }]);
-  expect(lock.begin(granted, term(one, 1, 2), one, here)).toEqual([granted]);
+  const [second] = lock.begin(lock.init(one, [two], one), term(one, 1, 2), one, context);
+  const [granted, ...effects] = lock.receive(second, two, { ...request, epoch: term(one, 1, 2) }, context);
+  expect(effects).toEqual([{ to: two, message: { kind: 'central.grant', epoch: term(one, 1, 2) } }]);
+  expect(lock.begin(granted, term(one, 1, 2), one, context)).toEqual([granted]);
   const refused = { kind: 'mutex.refused', message: 'central.request', from: two, why: 'stale-term' };
-  expect(lock.receive(second, two, { ...request, epoch: term(one, 1, 1) }, here)).toEqual([second, { tell: refused }]);
+  expect(lock.receive(second, two, { ...request, epoch: term(one, 1, 1) }, context)).toEqual([second, { emit: refused }]);
 });
 
 it('a request waits for the end of the grace period', () => {
   const lock = withGracePeriod(central, 'grace' as never, milliseconds(100), ({ kind }) => kind === 'central.request');
-  const [waiting, ...early] = lock.receive(lock.init(one, [two], one), two, request, here);
-  const [, ...late] = lock.expire?.(waiting, 'grace' as never, here) ?? [waiting];
+  const [waiting, ...early] = lock.receive(lock.init(one, [two], one), two, request, context);
+  const [, ...late] = lock.expire?.(waiting, 'grace' as never, context) ?? [waiting];
   expect([early, late]).toEqual([[], [{ to: two, message: { kind: 'central.grant' } }]]);
 });

@@ -1,7 +1,6 @@
 /**
- * A node meets any frame that its schema allows, in any order and from any other node, with any timer in between: it may make
- * nothing of them, but it never fails. What is for a part that it does not run, it says that it does not use. That no frame
- * comes from the node itself is the transport's promise, which `worlds/node/hostile.test.ts` asks for.
+ * A node never throws, whatever valid messages and timers it gets, in any order and from any other node. It reports a message for a protocol that it
+ * does not run as ignored. The transport guarantees that no message comes from the node itself, which `test/integration/node/hostile.test.ts` checks.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -33,21 +32,21 @@ const departed = fc.integer() as unknown as fc.Arbitrary<RawTime>;
 const from = fc.constantFrom(...members.filter((id) => id !== self), nodeId(101), nodeId(103));
 const command = fc.constantFrom<Node['command']>({ kind: 'election.call' }, { kind: 'mutex.enter' }, { kind: 'node.switch', clock: 'cristian' });
 
-type Told = { readonly after: number } & ({ readonly input: Input<Node> } | { readonly timer: number });
-const told: fc.Arbitrary<Told> = fc.oneof(
+type TimedInput = { readonly after: number } & ({ readonly input: Input<Node> } | { readonly timer: number });
+const timedInput: fc.Arbitrary<TimedInput> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ after: fc.nat(50), input: fc.record({ kind: fc.constant('message' as const), from, message, departed }) }) },
   { weight: 3, arbitrary: fc.record({ after: fc.nat(500), timer: fc.nat() }) },
   { weight: 1, arbitrary: fc.record({ after: fc.nat(5), input: fc.record({ kind: fc.constant('command' as const), command }) }) },
   { weight: 1, arbitrary: fc.record({ after: fc.nat(5), input: fc.record({ kind: fc.constant('undelivered' as const), to: from, message }) }) },
 );
 
-/** Gives the inputs to a node, and lets a timer that it has set fire where the course says so. */
-function survives(of: NodeConfig, course: readonly Told[]): void {
+/** Applies the inputs to a node. A `timer` entry fires one of the timers that the node has set. */
+function runInputs(of: NodeConfig, inputs: readonly TimedInput[]): void {
   const protocol = node(of);
   const armed = new Set<Node['timer']>();
   let at = 0;
   let { state, effects } = protocol.start(member(self, members), reading(at));
-  for (const next of course) {
+  for (const next of inputs) {
     for (const e of effects) if (e.kind === 'set-timer') armed.add(e.timer);
     for (const e of effects) if (e.kind === 'clear-timer') armed.delete(e.timer);
     at += milliseconds(next.after);
@@ -59,30 +58,30 @@ function survives(of: NodeConfig, course: readonly Told[]): void {
   }
 }
 
-const courses = fc.array(told, { minLength: 5, maxLength: 60 });
+const inputSequences = fc.array(timedInput, { minLength: 5, maxLength: 60 });
 
-it('votes mean nothing to a Bully that takes none', () => {
+it('classic Bully ignores a vote request', () => {
   const bench = new Bench<Node>(node(config('member')), member(self, members));
-  bench.hear(nodeId(1), { kind: 'bully.propose', term: term(nodeId(1), 7) }, 1);
+  bench.receive(nodeId(1), { kind: 'bully.propose', term: term(nodeId(1), 7) }, 1);
   expect(bench.event('node.ignored')).toMatchObject({ message: 'bully.propose' });
   expect(bench.event('election.started')).toBeUndefined();
 });
 
-it('obeys no leader of an older term, whatever its clock rule would make of it', () => {
+it('ignores a leader of an older term before the clock algorithm sees its message', () => {
   const bench = new Bench<Node>(node(config('member')), member(self, members));
   const poll = (number: number) => ({ kind: 'berkeley.poll', term: term(nodeId(4), 7, number), round: 1, probe: 0 }) as const;
-  bench.hear(nodeId(4), { kind: 'bully.coordinator', term: term(nodeId(4), 7, 2) }, 1);
-  bench.hear(nodeId(4), poll(1), 2);
+  bench.receive(nodeId(4), { kind: 'bully.coordinator', term: term(nodeId(4), 7, 2) }, 1);
+  bench.receive(nodeId(4), poll(1), 2);
   expect(bench.events).toEqual([{ kind: 'election.stale', from: 4, message: 'berkeley.poll', term: term(nodeId(4), 7, 1) }]);
   expect(bench.sent).toEqual([]);
-  bench.hear(nodeId(4), poll(2), 3);
+  bench.receive(nodeId(4), poll(2), 3);
   expect(bench.sent.map(({ message: { kind } }) => kind)).toEqual(['berkeley.report']);
 });
 
-describe('any frame is survived', () => {
-  it.each(lockNames)('under the lock %s', (mutex) => {
+describe('no message makes a node throw', () => {
+  it.each(lockNames)('with the lock %s', (mutex) => {
     fc.assert(
-      fc.property(courses, (course) => survives(config('member', { mutex }), course)),
+      fc.property(inputSequences, (inputs) => runInputs(config('member', { mutex }), inputs)),
       { numRuns: 150 },
     );
   });
@@ -93,22 +92,22 @@ describe('any frame is survived', () => {
     { election: 'hirschberg-sinclair' },
     { election: 'timed' },
     { clock: 'cristian' },
-  ])('where a member runs %o', (choice) => {
+  ])('if a member runs %o', (choice) => {
     fc.assert(
-      fc.property(courses, (course) => survives(config('member', choice), course)),
+      fc.property(inputSequences, (inputs) => runInputs(config('member', choice), inputs)),
       { numRuns: 150 },
     );
   });
-  it.each<Role>(['device', 'ledger'])('by a %s', (role) => {
+  it.each<Role>(['device', 'ledger'])('if the node is a %s', (role) => {
     fc.assert(
-      fc.property(courses, (course) => survives(config(role), course)),
+      fc.property(inputSequences, (inputs) => runInputs(config(role), inputs)),
       { numRuns: 150 },
     );
   });
 });
 
 describe('a message of another lock', () => {
-  it.each(['mutex.locate', 'raymond.token', 'maekawa.inquire'] as const)('%s is not used', (kind) => {
+  it.each(['mutex.locate', 'raymond.token', 'maekawa.inquire'] as const)('%s is ignored', (kind) => {
     const protocol = node(config('member'));
     const { state } = protocol.start(member(self, members), reading(0));
     const [sample] = fc.sample(arbitrary(messages[kind]), { numRuns: 1, seed: 1 }) as Node['message'][];

@@ -1,4 +1,4 @@
-/** A peer that holds to no protocol says things again and again: what a lock remembers of them has an end. */
+/** The state of a lock stays bounded if a faulty peer repeats its messages without end. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mutexDefaults } from '../../../../shared/locks/config.ts';
@@ -13,7 +13,7 @@ import { arbitrary } from '../../../fuzz/arbitrary.ts';
 const [self, peer, third] = [nodeId(3), nodeId(1), nodeId(2)];
 const term: Term = { number: 1, node: self, incarnation: incarnation(1) };
 const named = { cluster: new Map([self, third, peer].map((id) => [id as number, 'member' as const])), from: { id: peer, incarnation: 1 } };
-const here = (leader: Context['leader']): Context => ({
+const contextWith = (leader: Context['leader']): Context => ({
   phase: 'held',
   request: 1,
   leader,
@@ -24,40 +24,41 @@ const here = (leader: Context['leader']): Context => ({
   isReachable: () => true,
 });
 
-/** How many values there are in `state`. */
+/** The number of values in `state`. */
 const size = (state: unknown): number =>
   typeof state !== 'object' || state === null
     ? 1
     : (state instanceof Map || state instanceof Set ? [...state.values()] : Object.values(state)).reduce((sum, part) => sum + size(part), 1);
 
-it.each(lockNames)('%s remembers only so much of it', (name) => {
+it.each(lockNames)('%s stores a bounded number of repeated messages', (name) => {
   const lock = locks[name].lock(mutexDefaults);
   const times = 2 * maxDeferred;
   for (const kind of Object.keys(locks[name].purposes) as (keyof typeof messages)[]) {
-    const said = fc.sample(arbitrary(messages[kind], named), { numRuns: 40, seed: 1 }) as LockMessage[];
-    // To a coordinator, ahead of the news of its epoch, and while nobody leads.
+    const samples = fc.sample(arbitrary(messages[kind], named), { numRuns: 40, seed: 1 }) as LockMessage[];
+    // The receiver is the coordinator, is behind the message's epoch, or has no leader.
     for (const [leader, number] of [
       [{ id: self, term }, 1],
       [{ id: self, term }, 2],
       [undefined, 1],
     ] as const) {
       let state = lock.init(self, [peer, third], self);
-      for (const leads of [{ id: self, term }, leader]) {
-        [state] = lock.onLeaderChange?.(state, here(leads)) ?? [state];
-        // Who waited for the end of that time is served.
-        for (const timer of locks[name].timers.filter((one) => one.endsWith('.open'))) [state] = lock.expire?.(state, timer, here(leads)) ?? [state];
+      for (const current of [{ id: self, term }, leader]) {
+        [state] = lock.onLeaderChange?.(state, contextWith(current)) ?? [state];
+        // End the grace period, so that waiting requests are served.
+        for (const timer of locks[name].timers.filter((one) => one.endsWith('.open')))
+          [state] = lock.expire?.(state, timer, contextWith(current)) ?? [state];
       }
       const sizes = [times, times].map((more) => {
-        for (const message of Array.from({ length: more }, (_, i) => said[i % said.length] as LockMessage))
+        for (const message of Array.from({ length: more }, (_, i) => samples[i % samples.length] as LockMessage))
           [state] = lock.receive(
             state,
             peer,
             'epoch' in message ? ({ ...message, epoch: { ...term, number } } as LockMessage) : message,
-            here(leader),
+            contextWith(leader),
           );
         return size(state);
       });
-      expect((sizes[1] ?? 0) - (sizes[0] ?? 0), `what ${name} remembers more of ${kind}`).toBeLessThan(times / 8);
+      expect((sizes[1] ?? 0) - (sizes[0] ?? 0), `growth of the state of ${name} for ${kind}`).toBeLessThan(times / 8);
     }
   }
 });

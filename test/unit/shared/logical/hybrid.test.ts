@@ -1,4 +1,4 @@
-/** The hybrid clock: every case of the paper's figure 5, and what the paper proves of all runs (theorems 1 to 3, corollary 1). */
+/** The hybrid logical clock: every case of the paper's figure 5, and its theorems 1 to 3 and corollary 1 on random runs. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compare, type HybridTime, maxHybridLead, origin, receive, tick } from '../../../../shared/logical/hybrid.ts';
@@ -7,15 +7,15 @@ import { type ClockTime, elapsed } from '../../../../shared/time.ts';
 const at = (us: number): ClockTime => us as ClockTime;
 const time = (l: number, c: number): HybridTime => ({ l: at(l), c });
 
-describe('an event of the process itself', () => {
+describe('a local event', () => {
   it.each<[string, HybridTime, number, HybridTime]>([
-    ['takes the time of a clock that has moved on, and counts anew', time(10, 3), 11, time(11, 0)],
-    ['counts on while the clock stands still', time(10, 3), 10, time(10, 4)],
-    ['counts on while the clock is behind what it has heard of', time(10, 0), 4, time(10, 1)],
-    ['is told of a clock that is behind zero as well', time(-20, 2), -7, time(-7, 0)],
+    ['takes the physical time if it has advanced, and resets the counter', time(10, 3), 11, time(11, 0)],
+    ['increments the counter if the physical time is unchanged', time(10, 3), 10, time(10, 4)],
+    ['increments the counter if the physical time is behind', time(10, 0), 4, time(10, 1)],
+    ['works with negative physical times', time(-20, 2), -7, time(-7, 0)],
   ])('%s', (_, own, physical, expected) => expect(tick(own, at(physical))).toEqual(expected));
 
-  it('of a process that starts is later than its start', () => {
+  it('is later than the start of its process', () => {
     const start = origin(at(5));
     expect([start, tick(start, at(5))]).toEqual([time(5, 0), time(5, 1)]);
   });
@@ -23,25 +23,25 @@ describe('an event of the process itself', () => {
 
 describe('a receipt', () => {
   it.each<[string, HybridTime, HybridTime, number, HybridTime]>([
-    ['when all three agree on nothing: the clock is ahead', time(10, 3), time(11, 7), 12, time(12, 0)],
+    ['takes the physical time if it is ahead of both', time(10, 3), time(11, 7), 12, time(12, 0)],
     ['of a message that is ahead', time(10, 3), time(12, 7), 11, time(12, 8)],
     ['of a message that is behind', time(12, 3), time(10, 7), 11, time(12, 4)],
     ['of a message of the same time, with the larger count', time(12, 3), time(12, 7), 11, time(12, 8)],
     ['of a message of the same time, with the smaller count', time(12, 9), time(12, 7), 11, time(12, 10)],
     ['when all three show the same time', time(12, 1), time(12, 1), 12, time(12, 2)],
-    ['of a message that shows what the clock shows', time(10, 5), time(12, 0), 12, time(12, 1)],
+    ['of a message whose time equals the physical time', time(10, 5), time(12, 0), 12, time(12, 1)],
   ])('%s', (_, own, received, physical, expected) => expect(receive(own, received, at(physical))).toEqual(expected));
 
-  it('takes a time over that is as far ahead as clocks may be, and none beyond', () => {
+  it('adopts a time up to the maximum lead, but not beyond', () => {
     expect(receive(time(10, 3), time(11 + maxHybridLead, 7), at(11))).toEqual(time(11 + maxHybridLead, 8));
     expect(receive(time(10, 3), time(12 + maxHybridLead, 7), at(11))).toEqual(time(11, 0));
     expect(receive(time(10, 3), time(Number.MAX_SAFE_INTEGER, 7), at(11))).toEqual(time(11, 0));
   });
 });
 
-/** The example of the paper's figure 6: process 0 is ten ahead of the others, and tells them. */
+/** The example of the paper's figure 6: process 0 is ten units ahead of the others, and sends them its time. */
 describe("the paper's example", () => {
-  it('keeps the time of the clock that is ahead, counts, and lets go of it when its own clock arrives there', () => {
+  it('keeps the time of the fast clock and counts, until the physical clock catches up', () => {
     const sent = tick(time(9, 0), at(10));
     const [one, two] = [receive(time(0, 0), sent, at(1)), tick(receive(time(0, 0), sent, at(1)), at(2))];
     const three = receive(time(0, 0), two, at(2));
@@ -49,7 +49,7 @@ describe("the paper's example", () => {
   });
 });
 
-interface Happened {
+interface RunEvent {
   readonly process: number;
   readonly physical: ClockTime;
   readonly hybrid: HybridTime;
@@ -65,9 +65,9 @@ const turn = fc.record({
 });
 const skews = fc.array(fc.integer({ min: -20, max: 20 }), { minLength: processes, maxLength: processes });
 
-/** Clocks run alike, each with its own offset from true time, and stand still within a turn as often as not. */
-function run(turns: readonly { process: number; does: string; which: number; later: number }[], skew: readonly number[]): readonly Happened[] {
-  const events: Happened[] = [];
+/** All clocks run at the same rate, each with its own offset from true time. Time often does not advance between turns. */
+function run(turns: readonly { process: number; does: string; which: number; later: number }[], skew: readonly number[]): readonly RunEvent[] {
+  const events: RunEvent[] = [];
   const sent: number[] = [];
   let now = 0;
   for (const { process, does, which, later } of turns) {
@@ -87,7 +87,7 @@ function run(turns: readonly { process: number; does: string; which: number; lat
 describe('on every run', () => {
   const runs = fc.tuple(fc.array(turn, { maxLength: 60 }), skews);
 
-  it('what could have caused an event is earlier', () => {
+  it('a cause has an earlier timestamp than its effect', () => {
     fc.assert(
       fc.property(runs, ([turns, skew]) => {
         const events = run(turns, skew);
@@ -108,7 +108,7 @@ describe('on every run', () => {
     );
   });
 
-  it('the time of an event is that of a clock at an event before it or at itself, and its count is at most the number of those', () => {
+  it('the time of an event is a physical time from its causal past, and its counter is at most the number of past events with that time', () => {
     fc.assert(
       fc.property(runs, ([turns, skew]) => {
         const events = run(turns, skew);

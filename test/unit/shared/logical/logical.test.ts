@@ -6,7 +6,7 @@ import { nodeId } from '../../../../shared/protocol.ts';
 
 describe("Lamport's clock", () => {
   it('counts the events of its process', () => expect(lamport.tick(lamport.tick(0))).toBe(2));
-  it('passes a message that is ahead of it, and counts the receipt', () => {
+  it('takes the larger of both times on receipt, and adds one', () => {
     expect([lamport.receive(3, 7), lamport.receive(7, 3), lamport.receive(5, 5)]).toEqual([8, 8, 6]);
   });
 });
@@ -17,26 +17,26 @@ describe('a vector clock', () => {
   it('takes the larger of each entry on receipt, and counts the receipt', () => {
     expect(vector.receive({ [a]: 4, [b]: 1 }, { [a]: 2, [b]: 3, [c]: 1 }, a)).toEqual({ [a]: 5, [b]: 3, [c]: 1 });
   });
-  it('takes a missing entry for zero', () => {
+  it('treats a missing entry as zero', () => {
     expect(vector.happenedBefore({}, { [a]: 1 })).toBe(true);
     expect(vector.happenedBefore({ [a]: 0 }, {})).toBe(false);
     expect(vector.happenedBefore({ [a]: 1 }, { [b]: 1 })).toBe(false);
   });
 });
 
-/** A run: at each turn a process does something of its own, sends, or receives one of the messages that are under way. */
-interface Happened {
+/** An event of a run. In each turn, a process has a local event, sends a message, or receives one that was sent. */
+interface RunEvent {
   readonly process: number;
   readonly lamport: number;
   readonly vector: vector.VectorTime;
-  /** Events that this one depends on directly: the last one here, and the sending of what is received. */
+  /** The direct causes of this event: the previous event of the process, and the send of a received message. */
   readonly after: readonly number[];
 }
 
 const turn = fc.record({ process: fc.integer({ min: 1, max: 4 }), does: fc.constantFrom('nothing', 'sends', 'receives'), which: fc.nat(50) });
 
-function run(turns: readonly { process: number; does: string; which: number }[]): readonly Happened[] {
-  const events: Happened[] = [];
+function run(turns: readonly { process: number; does: string; which: number }[]): readonly RunEvent[] {
+  const events: RunEvent[] = [];
   const sent: number[] = [];
   for (const { process, does, which } of turns) {
     const last = events.findLastIndex((e) => e.process === process);
@@ -53,15 +53,15 @@ function run(turns: readonly { process: number; does: string; which: number }[])
   return events;
 }
 
-/** Everything that happened before each event, by following what it depends on. */
-function pasts(events: readonly Happened[]): readonly ReadonlySet<number>[] {
+/** The causal past of each event: the transitive closure of its direct causes. */
+function pasts(events: readonly RunEvent[]): readonly ReadonlySet<number>[] {
   const all: Set<number>[] = [];
   for (const { after } of events) all.push(new Set(after.flatMap((i) => [i, ...(all[i] ?? [])])));
   return all;
 }
 
 describe('on every run', () => {
-  it('one vector is before another exactly if the one event happened before the other; then its Lamport time is smaller', () => {
+  it('vector order equals happened-before, which implies a smaller Lamport time', () => {
     fc.assert(
       fc.property(fc.array(turn, { maxLength: 40 }), (turns) => {
         const events = run(turns);

@@ -1,4 +1,4 @@
-/** What searches find in elections, in the register, and where locks are left without what they rest on; and that it happens again when played. */
+/** Model checking of elections, of the register, and of locks with a broken assumption. A counterexample also reproduces in the simulator. */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import { lockMutants, mutateLock } from '../../../../shared/locks/mutants.ts';
@@ -11,9 +11,9 @@ import { checkRun } from '../../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 
 const bounds = { nodes: 3, crashes: 0, losses: 0, timers: 0, mostStates: 30_000 };
-const sound = { complete: true, violation: null };
+const noViolation = { complete: true, violation: null };
 
-describe('every course of an election', () => {
+describe('every execution of an election', () => {
   it.each<[Algorithm, Mode, number]>([
     ['bully', 'classic', 0],
     ['bully', 'safe', 0],
@@ -22,11 +22,11 @@ describe('every course of an election', () => {
     ['chang-roberts', 'classic', 0],
     ['hirschberg-sinclair', 'classic', 0],
     ['timed', 'classic', 0],
-  ])('of %s (%s), in which %i time-outs are too short, ends with one leader', (algorithm, mode, timers) =>
-    expect(modelCheckElection(algorithm, mode, { ...bounds, timers })).toMatchObject(sound),
+  ])('with %s (%s) and %i premature timeouts ends with one leader', (algorithm, mode, timers) =>
+    expect(modelCheckElection(algorithm, mode, { ...bounds, timers })).toMatchObject(noViolation),
   );
 
-  it('of plain Bully elects two where a time-out outruns an answer, and does so again when it is played', () => {
+  it('with classic Bully includes one with two leaders if a timeout is premature, which the simulator reproduces', () => {
     const {
       violation,
       timelines: [timeline = []],
@@ -47,31 +47,30 @@ describe('every course of an election', () => {
   });
 });
 
-describe('what a lock rests on', () => {
+describe('the assumptions of locks', () => {
   const lock = { ...bounds, entries: 1 };
-  it("is the order of links for Lamport's", () => {
+  it("Lamport's lock needs FIFO links", () => {
     expect(modelCheckLock('lamport', { ...lock, nodes: 2, reorder: true }).violation?.rule).toBe('mutex.exclusion');
-    expect(modelCheckLock('ricart-agrawala', { ...lock, nodes: 2, reorder: true })).toMatchObject(sound);
+    expect(modelCheckLock('ricart-agrawala', { ...lock, nodes: 2, reorder: true })).toMatchObject(noViolation);
   });
-  it("is INQUIRE for Maekawa's", () => expect(modelCheckLock('maekawa', { ...lock, yields: false }).violation?.rule).toBe('mutex.progress'));
-  it("is Sanders' correction for Maekawa's: who is displaced in a queue has to know it", () => {
+  it("Maekawa's lock needs INQUIRE", () => expect(modelCheckLock('maekawa', { ...lock, yields: false }).violation?.rule).toBe('mutex.progress'));
+  it("Maekawa's lock needs Sanders' correction: a node that is displaced in a queue must be informed", () => {
     const quorums = [[1, 2, 3], [2, 3], [3]].map((ids) => ids.map(nodeId));
     const original = lockMutants.maekawa.find(({ name }) => name === 'leaves-out-the-displaced') ?? expect.fail();
     expect(modelCheckLock('maekawa', { ...lock, quorums }, mutateLock('maekawa', original)).violation).toMatchObject({
       rule: 'mutex.progress',
       steps: expect.objectContaining({ length: 8 }),
     });
-    expect(modelCheckLock('maekawa', { ...lock, quorums })).toMatchObject(sound);
+    expect(modelCheckLock('maekawa', { ...lock, quorums })).toMatchObject(noViolation);
   });
-  it('is time for leases: one that is over for the coordinator alone lets in two', () => {
+  it('leases need bounded time: two nodes enter if a lease expires only for the coordinator', () => {
     expect(modelCheckLock('central-lease', { ...lock, timers: 1 }).violation?.rule).toBe('mutex.exclusion');
-    expect(modelCheckLock('central-lease', lock)).toMatchObject(sound);
+    expect(modelCheckLock('central-lease', lock)).toMatchObject(noViolation);
   });
 });
 
 describe('the register', () => {
   const register = { nodes: 2, crashes: 1, fencing: true, mostStates: 30_000 };
-  it('loses no update that was told, whoever believes to be inside, also where it crashes', () =>
-    expect(modelCheckRegister(register)).toMatchObject(sound));
-  it('loses one without fencing', () => expect(modelCheckRegister({ ...register, fencing: false }).violation?.rule).toBe('ledger.value'));
+  it('loses no acknowledged update, even with several holders or a crash', () => expect(modelCheckRegister(register)).toMatchObject(noViolation));
+  it('loses an update without fencing', () => expect(modelCheckRegister({ ...register, fencing: false }).violation?.rule).toBe('ledger.value'));
 });

@@ -1,4 +1,4 @@
-/** The figures by which runs are laid side by side. */
+/** The figures that are used to compare runs. */
 import { expect, it } from 'vitest';
 import { constantDelay } from '../../../../shared/faults/delay.ts';
 import { figuresOf } from '../../../../shared/report/figures.ts';
@@ -9,18 +9,18 @@ import { measureMutex } from '../../../../shared/sim/measure-mutex.ts';
 import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 
-const played = (name: string) => {
+const runNamed = (name: string) => {
   const run = runScenario(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name));
   const { verdicts } = checkRun(run);
   return { verdicts, leaderships: figuresOf(run, { verdicts }).elections };
 };
 
-it('count one leadership where the leader is appointed and stays', () => expect(played('berkeley-four').leaderships).toBe(1));
+it('count one leadership if the leader is appointed and never changes', () => expect(runNamed('berkeley-four').leaderships).toBe(1));
 
 it('count as many leaderships as the checkers', () => {
-  const { verdicts, leaderships } = played('split-classic');
+  const { verdicts, leaderships } = runNamed('split-classic');
   expect(leaderships).toBeGreaterThan(1);
-  expect(verdicts.find(({ rule }) => rule === 'election.one-per-term')?.detail).toContain(`terms led: ${leaderships},`);
+  expect(verdicts.find(({ rule }) => rule === 'election.one-per-term')?.detail).toContain(`terms: ${leaderships},`);
 });
 
 function figuresOfFile(fields: object) {

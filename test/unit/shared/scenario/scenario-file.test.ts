@@ -1,4 +1,4 @@
-/** Scenarios that people write: what they may say, and that everything that is wrong with one is told at once. */
+/** Scenario files: which fields they accept, and that all errors of a file are reported together. */
 import { describe, expect, it } from 'vitest';
 import { nemesisKinds, planNemesis } from '../../../../shared/faults/nemesis.ts';
 import { lockNames } from '../../../../shared/locks/index.ts';
@@ -18,16 +18,16 @@ const read = (value: object): Scenario => {
   const found = readScenario({ lockstep: 1, name: 'mine', ...value });
   return found.ok ? found.scenario : expect.fail(found.errors.join('\n'));
 };
-const refused = (value: unknown): readonly string[] => {
+const errorsOf = (value: unknown): readonly string[] => {
   const found = readScenario(value);
   return found.ok ? [] : found.errors;
 };
 
 const isEntry = ({ kind }: { readonly kind: string }): boolean => kind === 'mutex.entered';
 
-describe('a scenario in a file', () => {
+describe('a scenario file', () => {
   it.each([...scenarios.filter(({ tuning }) => tuning === undefined), ...[1, 2, 3, 4, 5, 6].map((seed) => randomCluster(seed))])(
-    '$name says the same once it is written and read',
+    '$name is unchanged after writing and reading',
     (scenario) => {
       const again = readScenario(JSON.parse(JSON.stringify(toScenarioFile(scenario))));
       const written = again.ok ? again.scenario : expect.fail(again.errors.join('\n'));
@@ -37,7 +37,7 @@ describe('a scenario in a file', () => {
     },
   );
 
-  it.each([randomCluster(3), randomCluster(1, { slowdown: 2 })])('$name plays the same once it is written and read', (whole) => {
+  it.each([randomCluster(3), randomCluster(1, { slowdown: 2 })])('$name runs the same after writing and reading', (whole) => {
     const span = seconds(14);
     const scenario = { ...whole, span, timeline: whole.timeline.filter(({ at }) => at < span) };
     const again = readScenario(JSON.parse(JSON.stringify(toScenarioFile(scenario))));
@@ -45,20 +45,20 @@ describe('a scenario in a file', () => {
     expect(digestOf(runScenario(written).history)).toBe(digestOf(runScenario(scenario).history));
   });
 
-  it('lets members enter by themselves, unless the timeline says who enters', () => {
+  it('lets members enter on their own, unless the timeline has enter commands', () => {
     const entries = (value: object): number => runScenario(read({ nodes: 3, mutex: 'central', span: '9s', ...value })).history.filter(isEntry).length;
     expect(entries({})).toBeGreaterThan(3);
     expect(entries({ timeline: ['6s enter kmc'] })).toBe(1);
     expect(entries({ mutex: { algorithm: 'central', think: 'off' } })).toBe(0);
   });
 
-  it.each(lockNames)('lets one enter by %s also where it says nothing of elections', (algorithm) => {
-    const mine = read({ nodes: 3, mutex: { algorithm, think: 'off', hold: '20ms' }, span: '8s', timeline: ['3s enter kmc'] });
-    expect(runScenario(mine).history.filter(isEntry)).toHaveLength(1);
+  it.each(lockNames)('lets a node enter with %s even if no election is configured', (algorithm) => {
+    const scenario = read({ nodes: 3, mutex: { algorithm, think: 'off', hold: '20ms' }, span: '8s', timeline: ['3s enter kmc'] });
+    expect(runScenario(scenario).history.filter(isEntry)).toHaveLength(1);
   });
 
-  it('is played, and judged by what it expects', () => {
-    const mine = read({
+  it('is run, and checked against its expectations', () => {
+    const scenario = read({
       nodes: 3,
       election: 'bully',
       mutex: 'central',
@@ -66,65 +66,65 @@ describe('a scenario in a file', () => {
       timeline: ['3s kill tapmi', '6s enter kmc'],
       expect: { leader: 'mit', entries: 1 },
     });
-    expect(checkRun(runScenario(mine))).toMatchObject({ held: true, expectations: [{ met: true }, { met: true }] });
-    expect(checkRun(runScenario({ ...mine, timeline: [] })).expectations.map(({ met }) => met)).toEqual([false, false]);
+    expect(checkRun(runScenario(scenario))).toMatchObject({ held: true, expectations: [{ met: true }, { met: true }] });
+    expect(checkRun(runScenario({ ...scenario, timeline: [] })).expectations.map(({ met }) => met)).toEqual([false, false]);
   });
 
-  it('says which verdicts are not as it expects', () => {
+  it('reports the verdicts that differ from the expected ones', () => {
     const split = { nodes: 3, election: 'bully', span: '15s', timeline: ['3s partition kmc/mit,tapmi 9s'] };
     const unexpected = (verdicts: object): readonly string[] => checkRun(runScenario(read({ ...split, expect: { verdicts } }))).unexpected;
-    expect(unexpected({})).toEqual(['election.one-leader was to end as holds, and is expected-violation']);
+    expect(unexpected({})).toEqual(['election.one-leader was expected to end as holds, but its verdict is expected-violation']);
     expect(unexpected({ 'election.one-leader': 'expected-violation' })).toEqual([]);
     expect(unexpected({ 'election.one-leader': 'expected-violation', 'mutex.exclusion': 'bug' })).toEqual(['there is no verdict on mutex.exclusion']);
   });
 
-  it('that is wrong in many ways is told all of them', () => {
+  it('with several errors gets all of them reported', () => {
     const wrong = { lockstep: 1, name: 'My Split', nodes: { kmc: { offset: 5 }, bad: { role: 'boss' } }, loss: 2, span: 'soon', colour: 'red' };
-    expect(refused(wrong).map((error) => error.split(':')[0])).toEqual(['name', 'nodes.kmc.offset', 'nodes.bad.role', 'loss', 'span', 'colour']);
-    expect(refused({ lockstep: 1, name: 'My Split', nodes: 3, timeline: ['3s kill nobody'] })).toHaveLength(2);
+    expect(errorsOf(wrong).map((error) => error.split(':')[0])).toEqual(['name', 'nodes.kmc.offset', 'nodes.bad.role', 'loss', 'span', 'colour']);
+    expect(errorsOf({ lockstep: 1, name: 'My Split', nodes: 3, timeline: ['3s kill nobody'] })).toHaveLength(2);
     const lines = ['partition kmc', '3s partition kmc/kmc', '3s lose kmc/mit 2', '3s kill nobody', '4s dance kmc', '3s drop bully.maybe'];
-    expect(refused({ lockstep: 1, name: 'x', nodes: 3, timeline: lines })).toHaveLength(lines.length);
+    expect(errorsOf({ lockstep: 1, name: 'x', nodes: 3, timeline: lines })).toHaveLength(lines.length);
   });
 
   it.each([
-    [{ lockstep: 2 }, /version 2, and this Lockstep reads version 1/],
-    [{}, /this is no scenario/],
-    [null, /this is no scenario/],
+    [{ lockstep: 2 }, /version 2, but this Lockstep reads version 1/],
+    [{}, /this is not a scenario/],
+    [null, /this is not a scenario/],
     [{ lockstep: 1, name: 'x', nodes: { a: { id: 1 }, b: { id: 1 } } }, /1 is the id of another node too/],
     [{ lockstep: 1, name: 'x', election: { algorithm: 'ring', mode: 'safe' } }, /only bully has a safe variant/],
-    [{ lockstep: 1, name: 'x', span: '10s', timeline: ['50s kill kmc'] }, /kill kmc": it comes 50 s after the start, and the span is 10 s/],
+    [{ lockstep: 1, name: 'x', span: '10s', timeline: ['50s kill kmc'] }, /kill kmc": this line runs 50 s after the start, but the span is 10 s/],
     [{ lockstep: 1, name: 'x', timeline: ['5s enter kmc'] }, /there is no mutex/],
     [{ lockstep: 1, name: 'x', timeline: ['5s elect kmc'] }, /there is no election/],
-  ])('%j is refused in one sentence', (value, why) => expect(refused(value)).toEqual([expect.stringMatching(why)]));
+  ])('%j is refused in one sentence', (value, why) => expect(errorsOf(value)).toEqual([expect.stringMatching(why)]));
 });
 
 describe('a nemesis', () => {
   const plan = (seed: number) => planNemesis({ seed, nodes: ['a', 'b', 'c'], from: none, until: seconds(120) });
 
-  it('is the same for the same seed, and another for another', () => {
+  it('depends only on its seed', () => {
     expect(plan(5)).toEqual(plan(5));
     expect(plan(6)).not.toEqual(plan(5));
   });
 
-  it('reads the same once it is written', () => {
+  it('is unchanged after formatting and parsing', () => {
     const nodes = ['a', 'b', 'c'].map((name, i) => ({ id: nodeId(i + 1), name }));
-    for (const { at, ...deed } of Array.from({ length: 60 }, (_, seed) => plan(seed)).flat()) {
-      const { verb, args } = commandOf({ at, ...deed });
+    for (const { at, ...entry } of Array.from({ length: 60 }, (_, seed) => plan(seed)).flat()) {
+      const { verb, args } = commandOf({ at, ...entry });
       const line = [`${at}us`, verb, ...args].join(' ');
-      expect(parseTimelineLine(line, { nodes, seed: 1 })).toEqual({ ok: true, deeds: [{ at, ...deed }] });
+      expect(parseTimelineLine(line, { nodes, seed: 1 })).toEqual({ ok: true, entries: [{ at, ...entry }] });
     }
   });
 
-  it('is over when its time is, whatever it does', () => {
+  it('ends all its faults by its end time', () => {
     const all = Array.from({ length: 60 }, (_, seed) => plan(seed)).flat();
     expect(new Set(all.map(({ verb }) => verb)).size).toBeGreaterThan(nemesisKinds.length - 4);
-    for (const deed of all)
-      expect(deed.at + ('lasts' in deed ? (deed.lasts ?? Number.POSITIVE_INFINITY) : 0)).toBeLessThanOrEqual(seconds(120) + 1_000);
+    for (const entry of all)
+      expect(entry.at + ('lasts' in entry ? (entry.lasts ?? Number.POSITIVE_INFINITY) : 0)).toBeLessThanOrEqual(seconds(120) + 1_000);
     expect(Math.max(...withExpiries(all).map(({ at }) => at))).toBeLessThanOrEqual(seconds(120) + 1_000);
   });
 });
 
-it('a recorded history is judged as the run was', () => {
+it('a recorded history gets the same verdicts as its run', () => {
   const split = scenarios.find(({ name }) => name === 'split-classic') ?? expect.fail();
   const run = runScenario(split);
   expect(checkReplay(replayOf({ version: 2, events: run.history })).verdicts).toEqual(checkRun(run).verdicts);

@@ -1,4 +1,4 @@
-/** The parser of commands, as timelines use it. */
+/** The command parser, as timelines use it. */
 import { describe, expect, it } from 'vitest';
 import { planNemesis } from '../../../../shared/faults/nemesis.ts';
 import { commandNames, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
@@ -10,11 +10,11 @@ import { messageKinds } from '../../../../shared/wire.ts';
 const nodes = ['kmc', 'mit', 'sols', 'P4', 'h', 'mobile'].map((name, i) => ({ id: i + 1, name, role: name === 'mobile' ? 'device' : 'member' }));
 const context = { nodes, seed: 9, messages: messageKinds };
 
-function deeds(line: string, more = {}) {
+function entriesOf(line: string, more = {}) {
   const parsed = parseTimelineLine(line, { ...context, ...more });
   return parsed.ok ? parsed.entries : expect.fail(parsed.error);
 }
-const canonical = (line: string) => deeds(line).map((deed) => [`${deed.at / 1e6}s`, commandOf(deed).verb, ...commandOf(deed).args].join(' '));
+const canonical = (line: string) => entriesOf(line).map((entry) => [`${entry.at / 1e6}s`, commandOf(entry).verb, ...commandOf(entry).args].join(' '));
 
 describe('a timeline line', () => {
   it.each([
@@ -43,17 +43,17 @@ describe('a timeline line', () => {
     ['1s: npx lockstep heal', '1s heal'],
   ])('%s means %s', (line, meant) => {
     expect(canonical(line)).toEqual([meant]);
-    expect(deeds(meant)).toEqual(deeds(line));
+    expect(entriesOf(meant)).toEqual(entriesOf(line));
   });
 
   it.each([
-    ['kill kmc', /begins with when it happens.*found kill/],
-    ['', /begins with when it happens.*found nothing/],
+    ['kill kmc', /must begin with a time.*found kill/],
+    ['', /must begin with a time.*found nothing/],
     ['3 kill kmc', /found 3: the unit is missing/],
     ['1,500ms kill kmc', /the comma is ambiguous/],
     ['-1s kill kmc', /found -1s/],
     ['3s', /the command is missing: use one of kill/],
-    ['3s kil kmc', /there is no verb kil \(did you mean kill\?\): use one of/],
+    ['3s kil kmc', /there is no command kil \(did you mean kill\?\): use one of/],
     ['3s kill', /kill needs a node: use one of kmc, mit/],
     ['3s kill nobody', /there is no node nobody: use one of kmc, mit/],
     ['3s lose kmc/nobody 0.1', /there is no node nobody: use one of kmc, mit/],
@@ -65,9 +65,9 @@ describe('a timeline line', () => {
     ['3s kill kmc --for 1,500ms', /the comma is ambiguous/],
     ['3s delay all constant:1,500ms', /the comma is ambiguous/],
     ['3s step kmc 5', /found 5 \(the unit is missing/],
-    ['3s drop bully.okk', /there is no message bully.okk \(did you mean bully.ok\?\)/],
+    ['3s drop bully.okk', /there is no message kind bully.okk \(did you mean bully.ok\?\)/],
     ['3s drop', /drop needs a kind of message/],
-    ['3s lose all 1 --nth 2', /as in --message bully.ok/],
+    ['3s lose all 1 --nth 2', /such as --message bully.ok/],
     ['3s partition kmc', /partition needs sides.*found "kmc"/],
     ['3s elect --from mobile', /mobile is a device: elect is for members/],
     ['3s elect kmc --from mit', /"kmc": write elect \[--from NODE\]/],
@@ -76,32 +76,32 @@ describe('a timeline line', () => {
     ['3s nemesis --kinds fire', /no kind of fault "fire": use crash/],
     ['3s nemesis --seed x', /needs a seed from 0 to 4294967295, found x/],
     ['3s profile tablet kmc', /mobile or laptop.*found tablet/],
-  ])('%j is refused with what was found and what is allowed', (line, error) =>
+  ])('%j is refused, and the error shows what was found and what is allowed', (line, error) =>
     expect(parseTimelineLine(line, context)).toEqual({ ok: false, error: expect.stringMatching(error) }),
   );
 
-  it('expands nemesis to the plan of the command line, from its own time', () => {
+  it('expands nemesis to the same plan as the command line, from the time of the line', () => {
     const names = nodes.map(({ name }) => name);
     const plan = planNemesis({ seed: 7, nodes: names, from: seconds(3), until: seconds(33), kinds: ['crash', 'one-way'] });
     expect(plan.length).toBeGreaterThan(3);
-    expect(deeds('3s nemesis --seed 7 --for 30s --kinds Crash, one_way')).toEqual(plan);
-    expect(deeds('3s nemesis 7 30s')).toEqual(deeds('3s nemesis --seed 7 --for 30s'));
+    expect(entriesOf('3s nemesis --seed 7 --for 30s --kinds Crash, one_way')).toEqual(plan);
+    expect(entriesOf('3s nemesis 7 30s')).toEqual(entriesOf('3s nemesis --seed 7 --for 30s'));
   });
 
   it.each(['nemesis', 'profile mobile KMC'])('ends %s with the run', (command) => {
-    expect(deeds(`3s ${command}`, { span: seconds(20) })).toEqual(deeds(`3s ${command} --for 17s`));
-    const whole = deeds(`3s ${command} --for 2min`);
-    expect(deeds(`3s ${command} --for 2min`, { span: seconds(20) })).toEqual(whole.filter(({ at }) => at <= seconds(20)));
+    expect(entriesOf(`3s ${command}`, { span: seconds(20) })).toEqual(entriesOf(`3s ${command} --for 17s`));
+    const whole = entriesOf(`3s ${command} --for 2min`);
+    expect(entriesOf(`3s ${command} --for 2min`, { span: seconds(20) })).toEqual(whole.filter(({ at }) => at <= seconds(20)));
   });
 });
 
-it('every command explains itself if it gets nonsense', () => {
+it('every command explains an invalid argument', () => {
   for (const verb of commandNames)
     expect(parseClusterCommand([verb, '?'], context), verb).toEqual({ ok: false, error: expect.stringMatching(/\?|needs/) });
 });
 
-it('a line of links takes the lasting link faults only', () => {
-  expect(parseLinkLine('Lose KMC / mit 0.5', context)).toMatchObject({ ok: true, deed: { verb: 'lose', probability: 0.5 } });
+it('a line of `links` accepts only lasting link faults', () => {
+  expect(parseLinkLine('Lose KMC / mit 0.5', context)).toMatchObject({ ok: true, fault: { verb: 'lose', probability: 0.5 } });
   for (const line of ['heal', 'kill kmc', 'dance', ''])
     expect(parseLinkLine(line, context)).toEqual({ ok: false, error: expect.stringMatching(/: use delay, lose/) });
 });

@@ -1,6 +1,5 @@
 /**
- * What each wire version says. A cluster is updated node by node, so a schema that changes without a new version is one that half of the
- * cluster does not have.
+ * The recorded schemas of each wire version. A cluster is updated node by node, so a schema change without a new version would break a mixed cluster.
  */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -15,22 +14,22 @@ import { decode, frame } from '../../../../shared/wire.ts';
 
 type Shape = z.core.JSONSchema.BaseSchema;
 
-/** A schema in short: `{ attempt: 0.., setup?: 0.. }`. */
-function short(of: Shape): string {
-  const { title, enum: words, anyOf, oneOf = anyOf, type } = of;
+/** Formats a schema compactly: `{ attempt: 0.., setup?: 0.. }`. */
+function formatSchema(of: Shape): string {
+  const { title, enum: values, anyOf, oneOf = anyOf, type } = of;
   if (title !== undefined) return title;
   if (of.const !== undefined) return JSON.stringify(of.const);
-  if (words !== undefined) return words.join(' | ');
-  if (oneOf !== undefined) return oneOf.map((one) => short(one as Shape)).join(' | ');
-  if (type === 'array') return `[${short(of.items as Shape)}] ${range(0, of.maxItems)}`;
+  if (values !== undefined) return values.join(' | ');
+  if (oneOf !== undefined) return oneOf.map((one) => formatSchema(one as Shape)).join(' | ');
+  if (type === 'array') return `[${formatSchema(of.items as Shape)}] ${range(0, of.maxItems)}`;
   if (type === 'string') return `text ${of.pattern ?? range(of.minLength, of.maxLength)}`;
   if (type === 'integer' || type === 'number') return `${type} ${range(of.minimum, of.maximum)}`;
   if (type !== 'object') return String(type);
   const { properties = {}, required = [], propertyNames, additionalProperties } = of;
-  const fields = Object.entries(properties).map(([name, field]) => `${name}${required.includes(name) ? '' : '?'}: ${short(field as Shape)}`);
+  const fields = Object.entries(properties).map(([name, field]) => `${name}${required.includes(name) ? '' : '?'}: ${formatSchema(field as Shape)}`);
   return propertyNames === undefined
     ? `{ ${fields.toSorted().join(', ')} }`
-    : `{ [${short(propertyNames as Shape)}]: ${short(additionalProperties as Shape)} }`;
+    : `{ [${formatSchema(propertyNames as Shape)}]: ${formatSchema(additionalProperties as Shape)} }`;
 }
 
 const range = (least: number | undefined, most: number | undefined): string =>
@@ -39,7 +38,7 @@ const range = (least: number | undefined, most: number | undefined): string =>
     .join('..');
 
 const shape = (schema: z.ZodType): string =>
-  short(
+  formatSchema(
     z.toJSONSchema(schema, {
       override({ zodSchema, jsonSchema }) {
         if (zodSchema === message && schema !== message) Object.assign(jsonSchema, { title: 'message' });
@@ -51,7 +50,7 @@ const all = (schemas: Readonly<Record<string, z.ZodType>>): readonly string[] =>
   Object.entries(schemas)
     .map(([kind, schema]) => `${kind} ${shape(schema)}`)
     .toSorted();
-const spoken = (): string => [`frame ${shape(frame)}`, '', ...all(messages), '', ...all(events), ''].join('\n');
+const currentSchemas = (): string => [`frame ${shape(frame)}`, '', ...all(messages), '', ...all(events), ''].join('\n');
 
 const folder = fileURLToPath(new URL('../../../golden/wire/', import.meta.url));
 
@@ -59,7 +58,7 @@ const folder = fileURLToPath(new URL('../../../golden/wire/', import.meta.url));
 const released = [{ version: 1, commit: '86be207', sha256: '63c9190e28506eed0fe870c719acfadc0a5dac7722d88f1ef48a571d4cb3a393' }];
 
 describe.each(released)('wire version $version, released with $commit', ({ version, commit, sha256 }) => {
-  const original = () => readFileSync(new URL(`../../fixtures/released/${commit}/wire-${version}.txt`, import.meta.url), 'utf8');
+  const original = () => readFileSync(new URL(`../../../fixtures/released/${commit}/wire-${version}.txt`, import.meta.url), 'utf8');
   const frozen = `Wire version ${version} is frozen. Restore test/golden/wire/${version}.txt from git. To change a schema, raise \`most\` in the wire versions.`;
 
   it('has the record that the release wrote', () => {
@@ -74,18 +73,18 @@ describe.each(released)('wire version $version, released with $commit', ({ versi
 describe('a wire version', () => {
   const file = `${folder}${wireVersions.most}.txt`;
 
-  it('says what it has always said: whoever changes a schema raises `most` in shared/wire/version.ts', async () => {
+  it('matches its record: a schema change must raise `most` in shared/wire/version.ts', async () => {
     // The test writes only the missing record of an unreleased version. `vitest -u` cannot overwrite a record.
-    if (existsSync(file) || released.some(({ version }) => version === wireVersions.most)) expect(spoken()).toBe(readFileSync(file, 'utf8'));
-    else await expect(spoken()).toMatchFileSnapshot(file);
+    if (existsSync(file) || released.some(({ version }) => version === wireVersions.most)) expect(currentSchemas()).toBe(readFileSync(file, 'utf8'));
+    else await expect(currentSchemas()).toMatchFileSnapshot(file);
   });
 
-  it('is kept on record from the oldest that is still understood', () => {
-    const kept = readdirSync(folder).map((name) => Number.parseInt(name, 10));
-    for (let version = wireVersions.least; version <= wireVersions.most; version++) expect(kept).toContain(version);
+  it('has a record, back to the oldest supported version', () => {
+    const recorded = readdirSync(folder).map((name) => Number.parseInt(name, 10));
+    for (let version = wireVersions.least; version <= wireVersions.most; version++) expect(recorded).toContain(version);
   });
 
-  it('is another where a field is added, allowed to be absent, or given other limits', () => {
+  it('differs if a field is added, made optional, or given other limits', () => {
     const before = z.object({ a: z.int() });
     for (const after of [z.object({ a: z.int(), b: z.int().optional() }), z.object({ a: z.int().optional() }), z.object({ a: z.int().max(5) })])
       expect(shape(after)).not.toBe(shape(before));
@@ -99,14 +98,14 @@ describe('two builds', () => {
     [1, 4, 2, 3, 3],
     [1, 1, 2, 3, undefined],
     [3, 3, 1, 2, undefined],
-  ])('that speak %i to %i and %i to %i agree on %s', (least, most, theirLeast, theirMost, version) => {
+  ])('that support %i to %i and %i to %i agree on %s', (least, most, theirLeast, theirMost, version) => {
     expect(negotiateVersion({ least, most }, { least: theirLeast, most: theirMost })).toBe(version);
     expect(negotiateVersion({ least: theirLeast, most: theirMost }, { least, most })).toBe(version);
   });
 });
 
-describe('what only a newer version knows', () => {
-  const said = {
+describe('a field of a newer version', () => {
+  const known = {
     type: 'message',
     seq: 1,
     stamp: { lamport: 1, vector: { 1: 1 }, hybrid: { l: 7, c: 0 } },
@@ -114,23 +113,23 @@ describe('what only a newer version knows', () => {
     departed: 5,
     oracle: { sentUs: 5 },
   };
-  const more = {
-    ...said,
+  const extended = {
+    ...known,
     colour: 'blue',
-    message: { ...said.message, mood: { good: true }, term: { ...said.message.term, region: 'eu' } },
+    message: { ...known.message, mood: { good: true }, term: { ...known.message.term, region: 'eu' } },
   };
 
-  it('is left out and counted, however deep it lies', () => {
-    expect(decode(JSON.stringify(more), true)).toEqual({ ok: true, frame: said, left: 3 });
-    expect(decode(JSON.stringify(said), true)).toEqual({ ok: true, frame: said });
+  it('is dropped and counted, at any depth', () => {
+    expect(decode(JSON.stringify(extended), true)).toEqual({ ok: true, frame: known, left: 3 });
+    expect(decode(JSON.stringify(known), true)).toEqual({ ok: true, frame: known });
   });
 
-  it('is refused where the speaker is no newer', () => {
-    expect(decode(JSON.stringify(more))).toMatchObject({ ok: false, reason: 'malformed' });
+  it('is refused if the sender is not newer', () => {
+    expect(decode(JSON.stringify(extended))).toMatchObject({ ok: false, reason: 'malformed' });
   });
 
-  it('excuses nothing else that is wrong', () => {
-    expect(decode(JSON.stringify({ ...more, seq: -1 }), true)).toMatchObject({ ok: false, reason: 'malformed' });
+  it('does not hide other errors', () => {
+    expect(decode(JSON.stringify({ ...extended, seq: -1 }), true)).toMatchObject({ ok: false, reason: 'malformed' });
     expect(dropUnknownFields({}, [])).toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-/** A device, which follows whoever leads and belongs to no election: whose answers it takes. */
+/** A device follows the leader and takes no part in elections. These tests check which replies it accepts. */
 import { expect, it } from 'vitest';
 import { defaults as berkeley } from '../../../../../shared/clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../../../../../shared/clocks/cristian/cristian.ts';
@@ -9,18 +9,18 @@ import { incarnation, nodeId } from '../../../../../shared/protocol.ts';
 import { type ClockTime, none, ppm, type RawTime } from '../../../../../shared/time.ts';
 import { Bench, member, term, three, two } from '../../given.ts';
 
-it('takes no answer that was given under an earlier clock rule than the one that its leader runs', () => {
+it('ignores a reply that was sent under an earlier setup than the current one', () => {
   const device = new Bench(node({ role: 'device', election, clock: 'cristian', cristian, berkeley }), member(nodeId(101), [two, three]));
-  device.hear(three, { kind: 'node.leader', term: term(three) }, 0);
+  device.receive(three, { kind: 'node.leader', term: term(three) }, 0);
   const since = { election: 0, clock: 4, mutex: 0 };
   const now = { election: 'bully', mode: 'classic', clock: 'cristian', discipline: 'strip', mutex: null, opens: false } as const;
-  device.hear(three, { kind: 'node.switch', number: 4, since, term: term(three), ...now }, 10);
-  device.ring('cristian.reading', 20);
-  const [asked] = device.effects.flatMap((e) => (e.kind === 'send' && e.message.kind === 'cristian.request' ? [e.message] : []));
-  expect(asked?.setup).toBe(4);
+  device.receive(three, { kind: 'node.switch', number: 4, since, term: term(three), ...now }, 10);
+  device.fireTimer('cristian.reading', 20);
+  const [request] = device.effects.flatMap((e) => (e.kind === 'send' && e.message.kind === 'cristian.request' ? [e.message] : []));
+  expect(request?.setup).toBe(4);
   const reply: Reply = {
     kind: 'cristian.reply',
-    attempt: asked?.attempt ?? 0,
+    attempt: request?.attempt ?? 0,
     incarnation: incarnation(7),
     origin: 20 as RawTime,
     arrived: 500 as RawTime,
@@ -34,7 +34,7 @@ it('takes no answer that was given under an earlier clock rule than the one that
     updates: 0,
     synchronized: true,
   };
-  const taken = (setup: number): boolean =>
-    device.hear(three, { ...reply, setup }, 1_000).effects.some((e) => e.kind === 'emit' && e.event.kind === 'cristian.sampled');
-  expect([taken(3), taken(0), taken(4)]).toEqual([false, false, true]);
+  const isAccepted = (setup: number): boolean =>
+    device.receive(three, { ...reply, setup }, 1_000).effects.some((e) => e.kind === 'emit' && e.event.kind === 'cristian.sampled');
+  expect([isAccepted(3), isAccepted(0), isAccepted(4)]).toEqual([false, false, true]);
 });

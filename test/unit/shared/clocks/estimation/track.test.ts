@@ -1,4 +1,4 @@
-/** What is sure of another clock: that it contains the truth whatever happens within rho, and what a contradiction leaves of it. */
+/** The offset bounds of a remote clock. They contain the true offset for any drift within rho, and a contradiction resets them. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ageBounds } from '../../../../../shared/clocks/estimation/offset-bounds.ts';
@@ -7,21 +7,21 @@ import { type Duration, ppm, type RawTime } from '../../../../../shared/time.ts'
 
 const rho = 200;
 const raw = (us: number): RawTime => Math.round(us) as RawTime;
-const nothing = emptyTrack(raw(0), ppm(0));
+const empty = emptyTrack(raw(0), ppm(0));
 
-/** An exchange that ends at `at`: requests put the other clock `high` ahead, replies `low`. */
-const hearing = (track: Track, at: number, high: number, low: number): Track =>
+/** Adds an exchange that ends at `at`. The request gives the upper bound `high` of the offset, and the reply gives the lower bound `low`. */
+const withExchange = (track: Track, at: number, high: number, low: number): Track =>
   addExchange(track, { asked: raw(at - (high - low)), at: raw(at), high: high as Duration, low: low as Duration }, ppm(rho));
-const agreeing = (track: Track, from: number, times: number): Track =>
-  Array.from({ length: times }).reduce<Track>((t, _, i) => hearing(t, from + i * 250_000, 5_000, -5_000), track);
+const withConsistentExchanges = (track: Track, from: number, times: number): Track =>
+  Array.from({ length: times }).reduce<Track>((t, _, i) => withExchange(t, from + i * 250_000, 5_000, -5_000), track);
 
-/** A clock that runs at another rate from each instant to the next, all of them within rho. */
-class Crystal {
+/** A clock whose rate changes every second, always within rho. */
+class DriftingClock {
   readonly #rates: readonly number[];
   constructor(rates: readonly number[]) {
     this.#rates = rates;
   }
-  /** What it shows at `at`, in microseconds of true time; its rate changes each second. */
+  /** The reading at the true time `at`, in microseconds. */
   at(at: number): number {
     const whole = Math.floor(at / 1e6);
     const past = this.#rates.slice(0, whole).reduce((sum, rate) => sum + 1e6 + rate, 0);
@@ -29,7 +29,7 @@ class Crystal {
   }
 }
 
-describe('what is sure of another clock', () => {
+describe('the offset bounds', () => {
   const rates = fc.array(fc.integer({ min: -rho, max: rho }), { minLength: 40, maxLength: 40 });
   const delay = fc.oneof(fc.integer({ min: 0, max: 200 }), fc.integer({ min: 0, max: 200_000 }));
   const exchanges = fc.array(
@@ -40,12 +40,12 @@ describe('what is sure of another clock', () => {
     },
   );
 
-  it('contains the truth, whatever the delays are and however the two clocks drift within rho', () => {
+  it('contain the true offset for any delays and any drift within rho', () => {
     fc.assert(
       fc.property(rates, rates, fc.integer({ min: -1e6, max: 1e6 }), exchanges, (ours, theirs, ahead, all) => {
-        const [own, other] = [new Crystal(ours), new Crystal(theirs)];
+        const [own, other] = [new DriftingClock(ours), new DriftingClock(theirs)];
         let now = 0;
-        let track = nothing;
+        let track = empty;
         for (const { pause, out, held, back } of all) {
           const [t1, t2] = [now + pause, now + pause + out];
           const [t3, t4] = [t2 + held, t2 + held + back];
@@ -66,35 +66,35 @@ describe('what is sure of another clock', () => {
     );
   });
 
-  it('is the narrower the more is heard', () => {
-    const one = hearing(nothing, 0, 9_000, -1_000);
-    const two = hearing(one, 250_000, 2_000, -8_000);
+  it('narrow with each exchange', () => {
+    const one = withExchange(empty, 0, 9_000, -1_000);
+    const two = withExchange(one, 250_000, 2_000, -8_000);
     expect([one.bounds.low, one.bounds.high].map(Math.round)).toEqual([-1_001, 9_005]);
     expect([two.bounds.low, two.bounds.high].map(Math.round)).toEqual([-1_101, 2_005]);
   });
 });
 
-describe('an exchange that contradicts what was sure', () => {
-  const before = agreeing(nothing, 0, 40);
-  const jumped = hearing(before, 10_000_000, 505_000, 495_000);
+describe('an exchange that contradicts the bounds', () => {
+  const before = withConsistentExchanges(empty, 0, 40);
+  const jumped = withExchange(before, 10_000_000, 505_000, 495_000);
 
-  it('is all that is left, and others must agree with it before anything is claimed', () => {
-    expect(jumped).toMatchObject({ contradicted: true, doubts: 8, exchanges: [{ high: 505_000, low: 495_000 }] });
-    expect(hearing(jumped, 10_250_000, 505_000, 495_000)).toMatchObject({ contradicted: false, doubts: 7 });
+  it('replaces all earlier exchanges, and starts a probation', () => {
+    expect(jumped).toMatchObject({ contradicted: true, probation: 8, exchanges: [{ high: 505_000, low: 495_000 }] });
+    expect(withExchange(jumped, 10_250_000, 505_000, 495_000)).toMatchObject({ contradicted: false, probation: 7 });
   });
 
-  it('leaves nothing at all where it contradicts itself', () => {
+  it('leaves no exchange at all if it contradicts itself', () => {
     expect(addExchange(before, { asked: raw(1e7 - 20_000), at: raw(1e7), high: 0 as Duration, low: 400_000 as Duration }, ppm(rho))).toMatchObject({
       contradicted: true,
       exchanges: [],
-      sure: { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY },
+      bounds: { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY },
     });
   });
 
-  it('makes others wait the longer the more often it happens, until a clock was sound for a minute', () => {
-    const again = hearing(jumped, 1.1e7, 5_000, -5_000);
+  it('doubles the probation each time, until the clock was consistent for a minute', () => {
+    const again = withExchange(jumped, 1.1e7, 5_000, -5_000);
     expect(again.probation).toBe(16);
-    const sound = agreeing(again, 1.2e7, 256);
-    expect(hearing(sound, 1e8, 905_000, 895_000).probation).toBe(8);
+    const consistent = withConsistentExchanges(again, 1.2e7, 256);
+    expect(withExchange(consistent, 1e8, 905_000, 895_000).probation).toBe(8);
   });
 });

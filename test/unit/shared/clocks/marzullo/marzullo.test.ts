@@ -1,4 +1,4 @@
-/** The client of several servers: what it tells of each answer before it makes one selection of them all. */
+/** Marzullo's client: the events that it emits for each reply before it selects an interval. */
 import { expect, it } from 'vitest';
 import type { Reply } from '../../../../../shared/clocks/cristian/messages.ts';
 import { defaults, type Marzullo, marzullo } from '../../../../../shared/clocks/marzullo/marzullo.ts';
@@ -7,20 +7,22 @@ import { incarnation } from '../../../../../shared/protocol.ts';
 import { type ClockTime, none, ppm, type RawTime } from '../../../../../shared/time.ts';
 import { Bench, five, four, member, one, term, two, us } from '../../given.ts';
 
-const ledBy = term(five);
-const asking = 1_000_000;
-const asked = () =>
-  new Bench<Marzullo>(marzullo({ ...defaults, rho: ppm(0) }), member(one, [two, four, five])).follow(five, ledBy).ring('marzullo.survey', asking);
+const leaderTerm = term(five);
+const requestedAt = 1_000_000;
+const surveyingClient = () =>
+  new Bench<Marzullo>(marzullo({ ...defaults, rho: ppm(0) }), member(one, [two, four, five]))
+    .follow(five, leaderTerm)
+    .fireTimer('marzullo.survey', requestedAt);
 
-/** The server's target clock is `ahead` of the client's raw one, and read in the middle of a round trip of 20 ms. */
-const reply = (client: Bench<Marzullo>, ahead: number, over: Partial<Reply> = {}): Reply => ({
+/** The server's target clock is `ahead` of the client's raw clock, and is read in the middle of a 20 ms round trip. */
+const reply = (client: Bench<Marzullo>, ahead: number, overrides: Partial<Reply> = {}): Reply => ({
   kind: 'cristian.reply',
   attempt: client.state.attempt,
   incarnation: incarnation(7),
-  origin: asking as RawTime,
-  arrived: (asking + 10_000) as RawTime,
-  term: ledBy,
-  clock: (asking + 10_000 + ahead) as ClockTime,
+  origin: requestedAt as RawTime,
+  arrived: (requestedAt + 10_000) as RawTime,
+  term: leaderTerm,
+  clock: (requestedAt + 10_000 + ahead) as ClockTime,
   pending: none,
   bound: none,
   corrected: none,
@@ -28,44 +30,44 @@ const reply = (client: Bench<Marzullo>, ahead: number, over: Partial<Reply> = {}
   limit: ppm(0),
   updates: 0,
   synchronized: true,
-  ...over,
+  ...overrides,
 });
 
-it('tells of each answer that it uses how far its server is ahead, how sure that is, and how long it took', () => {
-  const client = asked();
-  client.hear(two, reply(client, 500, { pending: us(-40), bound: us(7_000) }), asking + 20_000);
-  // What the server says of the leader's clock is not its own.
+it('emits the offset, error bound and round trip of each reply that it uses', () => {
+  const client = surveyingClient();
+  client.receive(two, reply(client, 500, { pending: us(-40), bound: us(7_000) }), requestedAt + 20_000);
+  // The server's pending correction and error bound refer to the leader's clock, so they do not affect this sample.
   expect(client.event('marzullo.sampled')).toEqual({ kind: 'marzullo.sampled', of: two, offset: 500, error: 10_001, roundTrip: 20_000 });
-  client.hear(four, reply(client, -9_000), asking + 20_000);
+  client.receive(four, reply(client, -9_000), requestedAt + 20_000);
   expect(client.event('marzullo.sampled')).toMatchObject({ of: four, offset: -9_000 });
-  client.hear(five, reply(client, 0), asking + 20_000);
+  client.receive(five, reply(client, 0), requestedAt + 20_000);
   expect(client.events.map(({ kind }) => kind)).toEqual(['marzullo.sampled', 'marzullo.selected', 'clock.status']);
 });
 
-it('tells nothing of an answer that it does not use', () => {
-  const client = asked();
-  client.hear(two, reply(client, 500, { synchronized: false }), asking + 20_000);
-  client.hear(four, reply(client, 500, { attempt: 99 }), asking + 20_000);
+it('emits no sample for a reply that it ignores', () => {
+  const client = surveyingClient();
+  client.receive(two, reply(client, 500, { synchronized: false }), requestedAt + 20_000);
+  client.receive(four, reply(client, 500, { attempt: 99 }), requestedAt + 20_000);
   expect(client.event('marzullo.sampled')).toBeUndefined();
 });
 
-it('forgets answers about the clock of a leader that is none any more', () => {
-  const client = asked();
-  client.hear(two, reply(client, 500), asking + 20_000);
-  client.hear(four, reply(client, 500, { term: term(five, 1, 2) }), asking + 20_000);
+it('discards replies from the term of a former leader', () => {
+  const client = surveyingClient();
+  client.receive(two, reply(client, 500), requestedAt + 20_000);
+  client.receive(four, reply(client, 500, { term: term(five, 1, 2) }), requestedAt + 20_000);
   expect([...(client.state.survey?.answers.keys() ?? [])]).toEqual([four]);
 });
 
-it('reads a server against where its own corrections lead', () => {
-  const client = asked();
-  for (const of of [two, four, five]) client.hear(of, reply(client, 3_000), asking + 20_000);
+it('measures a server against its own target clock', () => {
+  const client = surveyingClient();
+  for (const of of [two, four, five]) client.receive(of, reply(client, 3_000), requestedAt + 20_000);
   expect(client.applied).toBe(3_000);
-  client.ring('marzullo.survey', asking);
-  client.hear(two, reply(client, 3_000), asking + 20_000);
+  client.fireTimer('marzullo.survey', requestedAt);
+  client.receive(two, reply(client, 3_000), requestedAt + 20_000);
   expect(client.event('marzullo.sampled')).toMatchObject({ offset: 0 });
 });
 
-it('half of the servers are no majority, whether or not the others answered', () => {
+it('half of the servers are not a majority, whether or not the others replied', () => {
   const around = (of: typeof two, middle: number) => ({ of, low: us(middle - 10), high: us(middle + 10) });
   const agreeing = [around(two, 0), around(four, 5)];
   expect(selectInterval(agreeing, 4)).toEqual({ kind: 'refused', reason: 'no majority, only 2 of 4 agree' });

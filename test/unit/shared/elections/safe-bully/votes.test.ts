@@ -1,4 +1,4 @@
-/** Votes and leases, one rule at a time. */
+/** The votes and leases of safe Bully, rule by rule. */
 import { describe, expect, it } from 'vitest';
 import { electionDefaults as config } from '../../../../../shared/elections/config.ts';
 import {
@@ -22,31 +22,31 @@ const self: NodeId = nodeId(1);
 const fresh: Votes = initialVotes(config, now(0), { term: null });
 
 describe('a voter', () => {
-  it('lets one candidate act at a time, for the whole lease', () => {
+  it('grants its vote to one candidate at a time, for the whole lease', () => {
     const voted = grantVote(fresh, config, term(2, 4), self, now(100));
     expect(findRefusal(voted, term(3, 5), now(100))).toEqual({ why: 'its grant to 4 still runs', remaining: milliseconds(1_000) });
     expect(findRefusal(voted, term(3, 5), now(1_099))).toMatchObject({ remaining: milliseconds(1) });
     expect(findRefusal(voted, term(3, 5), now(1_100))).toBeUndefined();
   });
 
-  it('may let the same process act in a later term at once, but never in an earlier one or the same', () => {
+  it('can vote for the same node in a later term at once, but never in the same or an earlier term', () => {
     const voted = grantVote(fresh, config, term(2, 4), self, now(100));
     expect(findRefusal(voted, term(3, 4), now(101))).toBeUndefined();
-    expect(findRefusal(voted, term(2, 4), now(5_000))).toMatchObject({ why: 'it has heard of a later term' });
-    expect(findRefusal(voted, term(1, 5), now(5_000))).toMatchObject({ why: 'it has heard of a later term' });
+    expect(findRefusal(voted, term(2, 4), now(5_000))).toMatchObject({ why: 'it knows a newer term' });
+    expect(findRefusal(voted, term(1, 5), now(5_000))).toMatchObject({ why: 'it knows a newer term' });
   });
 
-  it('is not kept by a grant to itself, which ends with its leadership', () => {
+  it('is not bound by a vote for itself, which ends with its leadership', () => {
     expect(findRefusal(grantVote(fresh, config, term(2, 1), self, now(100)), term(3, 5), now(101))).toBeUndefined();
   });
 
-  it('may have granted what it remembers a moment before it started', () => {
-    const back = initialVotes(config, now(50), { term: term(2, 4) });
-    expect(findRefusal(back, term(3, 5), now(1_049))).toMatchObject({ why: 'its grant to 4 still runs' });
-    expect(findRefusal(back, term(3, 5), now(1_050))).toBeUndefined();
+  it('assumes that its persisted vote was granted just before it restarted', () => {
+    const restarted = initialVotes(config, now(50), { term: term(2, 4) });
+    expect(findRefusal(restarted, term(3, 5), now(1_049))).toMatchObject({ why: 'its grant to 4 still runs' });
+    expect(findRefusal(restarted, term(3, 5), now(1_050))).toBeUndefined();
   });
 
-  it('has no vote for max(L, 2 T_fd) where it has lost its memory', () => {
+  it('does not vote for max(L, 2 T_fd) if it has lost its state', () => {
     const lost = initialVotes(config, now(50), undefined);
     expect(findRefusal(lost, term(3, 5), now(50 + 1_749))).toMatchObject({ remaining: milliseconds(1) });
     expect(findRefusal(lost, term(3, 5), now(50 + 1_750))).toBeUndefined();
@@ -54,28 +54,28 @@ describe('a voter', () => {
 });
 
 describe('a lease', () => {
-  const lent = (...asked: readonly number[]): Votes =>
-    asked.reduce((m, ms, i) => recordVote(m, config, nodeId(i + 2), (ms * 1_000) as MonoTime), fresh);
-  /** L less 2 rho of it, less the margin. */
+  const withVotes = (...requestTimes: readonly number[]): Votes =>
+    requestTimes.reduce((m, ms, i) => recordVote(m, config, nodeId(i + 2), (ms * 1_000) as MonoTime), fresh);
+  /** The lease L, minus 2 rho of it, minus the margin. */
   const usable = 1_000_000 - 1_000 - 10_000;
 
-  it('is counted from before the votes were asked for, and is shorter than the grants', () => {
-    expect(leaseEnd(lent(100), 3)).toBe(100_000 + usable);
+  it('counts from the vote request, and is shorter than the grants', () => {
+    expect(leaseEnd(withVotes(100), 3)).toBe(100_000 + usable);
   });
 
-  it('lasts as long as a majority lends it', () => {
-    expect(leaseEnd(lent(100), 5)).toBe(Number.NEGATIVE_INFINITY);
-    expect(leaseEnd(lent(100, 300), 5)).toBe(100_000 + usable);
-    expect(leaseEnd(lent(100, 300, 200), 5)).toBe(200_000 + usable);
-    expect(leaseEnd(lent(100, 300, 200, 400), 5)).toBe(300_000 + usable);
+  it('lasts as long as the votes of a majority', () => {
+    expect(leaseEnd(withVotes(100), 5)).toBe(Number.NEGATIVE_INFINITY);
+    expect(leaseEnd(withVotes(100, 300), 5)).toBe(100_000 + usable);
+    expect(leaseEnd(withVotes(100, 300, 200), 5)).toBe(200_000 + usable);
+    expect(leaseEnd(withVotes(100, 300, 200, 400), 5)).toBe(300_000 + usable);
   });
 
-  it('is not shortened by an answer that comes late', () => {
-    const renewed = recordVote(lent(300), config, nodeId(2), milliseconds(100) as number as MonoTime);
+  it('is not shortened by a late reply', () => {
+    const renewed = recordVote(withVotes(300), config, nodeId(2), milliseconds(100) as number as MonoTime);
     expect(leaseEnd(renewed, 3)).toBe(300_000 + usable);
   });
 
-  it('needs nobody where one is alone', () => expect(leaseEnd(fresh, 1)).toBe(Number.POSITIVE_INFINITY));
+  it('needs no votes in a cluster of one', () => expect(leaseEnd(fresh, 1)).toBe(Number.POSITIVE_INFINITY));
 
   it.each([
     [1, 1],
@@ -84,5 +84,5 @@ describe('a lease', () => {
     [4, 3],
     [5, 3],
     [10, 6],
-  ])('of %i the majority is %i', (size, needed) => expect(majority(size)).toBe(needed));
+  ])('among %i nodes needs a majority of %i', (size, needed) => expect(majority(size)).toBe(needed));
 });

@@ -1,4 +1,4 @@
-/** The section `As on the lab sheet`: its numbers are those of the run, and add up as the sheet says. */
+/** The section `As on the lab sheet` shows the numbers of the run, and they add up as the lab sheet describes. */
 import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../../../shared/scenario/catalog/index.ts';
 import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
@@ -7,16 +7,16 @@ const sheetOf = (name: string, seed: number): readonly string[] => {
   const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
   return scenario.labSheet?.(runScenario(scenario, seed)) ?? [];
 };
-/** Microseconds of a line that ends in a time of day, or in seconds. */
-const inUs = (line = ''): number => {
+/** Parses the time of day or the seconds at the end of a line, in microseconds. */
+const parseMicroseconds = (line = ''): number => {
   const [, day, fraction = '0'] = /(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)\.(\d{6})$/.exec(line) ?? [];
   return day === undefined ? Math.round(Number(/(-?[\d.e-]+) seconds$/.exec(line)?.[1]) * 1e6) : Date.parse(`${day}Z`) * 1_000 + Number(fraction);
 };
 
 describe.each([1, 2, 3, 4])("Cristian's lines add up, seed %i", (seed) => {
   const sheet = sheetOf('cristian-devices', seed);
-  it.each(['MOBILE', 'LAPTOP'])('of %s', (name) => {
-    const [server, latency, actual, synchronized, error] = sheet.slice(sheet.indexOf(`Synchronising ${name}`) + 1).map(inUs) as [
+  it.each(['MOBILE', 'LAPTOP'])('for %s', (name) => {
+    const [server, latency, actual, synchronized, error] = sheet.slice(sheet.indexOf(`Synchronising ${name}`) + 1).map(parseMicroseconds) as [
       number,
       number,
       number,
@@ -30,7 +30,7 @@ describe.each([1, 2, 3, 4])("Cristian's lines add up, seed %i", (seed) => {
   });
 });
 
-it('a master without clients says so, and each that connects is in the next cycle', () => {
+it('a master reports that it has no clients, and includes each new client in the next cycle', () => {
   const sheet = sheetOf('berkeley-joining', 1);
   expect(sheet.slice(0, 3)).toEqual([
     'New synchroniztion cycle started.',

@@ -1,4 +1,4 @@
-/** The widest strip: that its short ways give what the long ones do, and what it makes of clocks whose line is known. */
+/** The widest-strip discipline: its shortcuts match the direct computation, and it recovers known clocks. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findMaximum, lowerEdge, lowerHull, type Point } from '../../../../../../shared/clocks/disciplines/edges.ts';
@@ -8,7 +8,7 @@ import { type Random, stream } from '../../../../../../shared/random.ts';
 import { type Duration, ppm, type RawTime } from '../../../../../../shared/time.ts';
 
 type Exchanges = [Exchange, ...Exchange[]];
-/** Four exchanges a second with a clock that is a second ahead at last, and gains by `rateAt` on ours. */
+/** Four exchanges a second with a clock that gains `rateAt` ppm on the local one, and is one second ahead at the end. */
 function exchanges(n: number, rateAt: (second: number) => number, delay: (random: Random) => number, seed = 1): Exchanges {
   const random = stream(seed, 'delays');
   let ahead = 1e6;
@@ -27,22 +27,22 @@ function exchanges(n: number, rateAt: (second: number) => number, delay: (random
 }
 const uniform = (random: Random): number => 5_000 + 10_000 * random();
 
-describe('the hull of a cloud of points', () => {
+describe('the convex hull of a set of points', () => {
   const point = fc.record({ age: fc.integer({ min: 0, max: 64 }), value: fc.integer({ min: -20_000, max: 20_000 }) });
-  it('has the same edge along any slope', () => {
+  it('has the same edge as the points for any slope', () => {
     fc.assert(
-      fc.property(fc.array(point, { minLength: 1, maxLength: 60 }), fc.integer({ min: -1_000, max: 1_000 }), (cloud, slope) => {
-        const sorted: readonly Point[] = cloud.toSorted((a, b) => b.age - a.age);
-        expect(lowerEdge(lowerHull(sorted), slope)).toBe(Math.min(...cloud.map(({ age, value }) => value + slope * age)));
+      fc.property(fc.array(point, { minLength: 1, maxLength: 60 }), fc.integer({ min: -1_000, max: 1_000 }), (points, slope) => {
+        const sorted: readonly Point[] = points.toSorted((a, b) => b.age - a.age);
+        expect(lowerEdge(lowerHull(sorted), slope)).toBe(Math.min(...points.map(({ age, value }) => value + slope * age)));
       }),
     );
   });
 });
 
-it('a peak is found to a hundredth of a part per million', () => expect(findMaximum((x) => -((x - 123.456) ** 2), 1_000)).toBeCloseTo(123.456, 1));
+it('findMaximum locates a peak to a hundredth of a ppm', () => expect(findMaximum((x) => -((x - 123.456) ** 2), 1_000)).toBeCloseTo(123.456, 1));
 
 describe('the widest strip', () => {
-  it('is the line itself where all delays are alike', () => {
+  it('is the exact line if all delays are equal', () => {
     const {
       ahead,
       rate,
@@ -61,7 +61,7 @@ describe('the widest strip', () => {
     expect(Math.abs(margin - 10_000)).toBeLessThan(40);
   });
 
-  it('errs by a hundredth of what a single exchange may, whatever the delays add', () => {
+  it('has a hundredth of the error bound of a single exchange with uniform delays', () => {
     const lines = Array.from({ length: 20 }, (_, seed) =>
       widestStrip(
         exchanges(256, () => -65, uniform, seed),
@@ -72,7 +72,7 @@ describe('the widest strip', () => {
     expect(lines.reduce((sum, { rate }) => sum + Math.abs(rate + 65), 0) / 20).toBeLessThan(5);
   });
 
-  it('errs by less than a hundredth of what delays with a long tail usually add', () => {
+  it('has an error below a hundredth of the mean delay if delays have a long tail', () => {
     const tail = (random: Random): number => -10_000 * Math.log(1 - random());
     const errors = Array.from({ length: 40 }, (_, seed) =>
       Math.abs(
@@ -85,7 +85,7 @@ describe('the widest strip', () => {
     expect(errors.reduce((sum, error) => sum + error, 0) / 40).toBeLessThan(85);
   });
 
-  it('keeps to the rate that was expected as long as little was heard', () => {
+  it('stays near the expected rate while there are few exchanges', () => {
     const { rate } = widestStrip(
       exchanges(8, () => 40, uniform),
       ppm(40),
@@ -99,16 +99,16 @@ describe('the widest strip', () => {
     ).toBeCloseTo(-70, 1);
   });
 
-  it('follows a line that has bent', () => {
-    const bent = widestStrip(
+  it('follows a change of rate', () => {
+    const changed = widestStrip(
       exchanges(256, (second) => (second > 44 ? 100 : -80), uniform),
       ppm(-80),
     );
-    expect(bent.exchanges).toBe(128);
-    expect(Math.abs(bent.rate - 100)).toBeLessThan(40);
+    expect(changed.exchanges).toBe(128);
+    expect(Math.abs(changed.rate - 100)).toBeLessThan(40);
   });
 
-  it('is not misled by a path that is busy for a while', () => {
+  it('is not misled by temporary congestion', () => {
     const quick = exchanges(256, () => 20, uniform);
     const busy = quick.map((e, i) => (i < 240 ? e : { ...e, high: e.high + 20_000, low: e.low - 20_000 })) as Exchanges;
     expect(widestStrip(busy, ppm(0)).exchanges).toBe(256);
@@ -116,6 +116,6 @@ describe('the widest strip', () => {
 });
 
 it.each([-20_000, 20_000])('the widest strip finds the rate although %d ppm were expected', (expected) => {
-  const heard = exchanges(64, () => 50, uniform);
-  expect(Math.abs(widestStrip(heard, ppm(expected)).rate - 50)).toBeLessThan(200);
+  const measured = exchanges(64, () => 50, uniform);
+  expect(Math.abs(widestStrip(measured, ppm(expected)).rate - 50)).toBeLessThan(200);
 });
