@@ -128,9 +128,9 @@ async function run(config: Config): Promise<void> {
     collector.close();
     live.close();
     agent.close();
-    for (const { server, closeConnections: cutOff } of [port, health]) {
+    for (const { server, closeConnections } of [port, health]) {
       server.close();
-      cutOff();
+      closeConnections();
     }
   });
 }

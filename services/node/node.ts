@@ -205,7 +205,7 @@ export function startNode(
     ntpPort: config.ntpPort,
   };
   const seen = new SeenNonces();
-  const { server, closeConnections: cutOff } = serve(
+  const { server, closeConnections } = serve(
     cluster,
     {
       missing,
@@ -311,7 +311,7 @@ export function startNode(
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
     const closeTimer = setTimeout(() => {
       transport.terminate();
-      cutOff();
+      closeConnections();
     }, closeTimeoutMs);
     await closed;
     clearTimeout(closeTimer);

@@ -122,9 +122,9 @@ export class Cluster {
     return ids.map((id) => this.name(id)).join(', ');
   }
 
-  #setPeerStatus({ node, incarnation: start, peer }: EventOf<'heartbeat.suspected' | 'heartbeat.trusted'>, status: 'suspected' | 'trusted'): void {
+  #setPeerStatus({ node, incarnation, peer }: EventOf<'heartbeat.suspected' | 'heartbeat.trusted'>, status: 'suspected' | 'trusted'): void {
     this.#allTrusted = undefined;
-    this.#detectors.set(node, { start, of: new Map(this.detectorStateOf(node)).set(peer, status) });
+    this.#detectors.set(node, { start: incarnation, of: new Map(this.detectorStateOf(node)).set(peer, status) });
   }
 
   #clearNode(node: NodeId): void {

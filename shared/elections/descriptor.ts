@@ -48,8 +48,8 @@ export interface TimeoutCondition {
 
 /** Returns the descriptions of the timeout conditions that fail if a message takes up to `delay`. */
 export const findShortTimeouts = (
-  { timeouts: timeOuts }: Pick<ElectionDescriptor, 'timeouts'>,
+  { timeouts }: Pick<ElectionDescriptor, 'timeouts'>,
   options: ElectionOptions,
   delay: Duration,
   members: number,
-): readonly string[] => timeOuts.flatMap(({ says, of, longerThan }) => (of(options, members) > longerThan(delay, options, members) ? [] : [says]));
+): readonly string[] => timeouts.flatMap(({ says, of, longerThan }) => (of(options, members) > longerThan(delay, options, members) ? [] : [says]));

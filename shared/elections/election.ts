@@ -44,11 +44,11 @@ import type { ElectionConfig } from './config.ts';
 import { isLate, recordDeadlines, removeDeadline } from './deadlines.ts';
 import { type ElectionTimer, electionDescriptorOf } from './index.ts';
 import type { AnyElection, Election, ElectionState } from './types.ts';
-import { andThen, applyLeadership, noEffects, type VariantStep as TurnOf, type Variant } from './variant.ts';
+import { andThen, applyLeadership, noEffects, type VariantStep as AnyVariantStep, type Variant } from './variant.ts';
 
 export type { Election, ElectionState } from './types.ts';
 
-type Turn = TurnOf<AnyElection>;
+type Turn = AnyVariantStep<AnyElection>;
 
 /** The election protocol. `expiredLeaseTimer` returns the lease timer if this node leads and its lease has expired. */
 export interface ElectionProtocol extends Protocol<Election> {
@@ -232,13 +232,13 @@ export function election(config: ElectionConfig): ElectionProtocol {
 
   /** Starts an election now, or after a backoff if this node has started several recently. */
   function requestElection(state: ElectionState, why: string, now: Reading): Step<Election> {
-    const { backoff: calls } = state;
-    if (variant.isBusy(state.progress) || calls.postponed !== undefined || !mayElect(state.leadership)) return { state, effects: [] };
-    const after = backoffDelay(calls, config.coordinatorWithin, now);
+    const { backoff } = state;
+    if (variant.isBusy(state.progress) || backoff.postponed !== undefined || !mayElect(state.leadership)) return { state, effects: [] };
+    const after = backoffDelay(backoff, config.coordinatorWithin, now);
     if (after === 0) return startElection(state, why, now);
     const { leader, term } = state.leadership;
     const postponed = { why, followed: leader === undefined ? undefined : term };
-    return { state: { ...state, backoff: { ...calls, postponed } }, effects: [{ kind: 'set-timer', timer: 'election.retry', after }] };
+    return { state: { ...state, backoff: { ...backoff, postponed } }, effects: [{ kind: 'set-timer', timer: 'election.retry', after }] };
   }
 
   function startElection(state: ElectionState, why: string, now: Reading): Step<Election> {

@@ -97,8 +97,8 @@ export class Driver<P extends ProtocolTypes> {
     return this.#stamp;
   }
 
-  #toReading({ mono, raw, clock, pending, slewing, frequency, random: chance }: ClockReadings): Reading {
-    return { mono, raw, clock, pending, slewing, frequency, random: chance, lamport: this.#stamp.lamport };
+  #toReading({ mono, raw, clock, pending, slewing, frequency, random }: ClockReadings): Reading {
+    return { mono, raw, clock, pending, slewing, frequency, random, lamport: this.#stamp.lamport };
   }
 
   #begin(): void {

@@ -126,7 +126,7 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
   function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): LinkStep<M> {
     if (timer === 'session.resend') return resend({ ...state, resendAt: undefined }, now);
     const peers = state.peers.map((session): Session<M> => (session.ackDue ? { ...session, ackDue: false } : session));
-    const withAckDue = state.peers.filter(({ ackDue: owes }) => owes);
+    const withAckDue = state.peers.filter(({ ackDue }) => ackDue);
     const effects = withAckDue.map((session) => ({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') }) as const);
     return { sessions: { ...state, peers, ackTimerSet: false }, effects };
   }

@@ -34,15 +34,15 @@ export interface SearchResultWithPath<W> extends SearchResult {
   readonly path: readonly ModelTransition<W>[];
 }
 
-export function explore<W>({ initial: first, steps, findViolation: violated }: Model<W>, maxStates: number): SearchResultWithPath<W> {
-  const visited = new Map<string, { readonly from: string; readonly by?: ModelTransition<W> }>([[keyOf(first), { from: '' }]]);
+export function explore<W>({ initial, steps, findViolation }: Model<W>, maxStates: number): SearchResultWithPath<W> {
+  const visited = new Map<string, { readonly from: string; readonly by?: ModelTransition<W> }>([[keyOf(initial), { from: '' }]]);
   const noViolation = (complete: boolean): SearchResultWithPath<W> => ({ states: visited.size, complete, violation: null, path: [] });
-  let frontier: readonly W[] = [first];
+  let frontier: readonly W[] = [initial];
   while (frontier.length > 0) {
     const nextFrontier: W[] = [];
     for (const state of frontier) {
       const next = steps(state);
-      const rule = violated(state, next.length === 0);
+      const rule = findViolation(state, next.length === 0);
       const key = keyOf(state);
       if (rule !== undefined) {
         const way = pathTo(key);

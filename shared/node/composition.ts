@@ -1,9 +1,9 @@
 /** Helpers that combine the parts of a node. Within one step the parts run one after the other, and each gets only its own inputs. */
-import { chainTransition, type Effect, type Input, type NodeId, type Reading, type Transition as TurnOf, unchanged } from '../protocol.ts';
+import { chainTransition, type Effect, type Input, type NodeId, type Reading, type Transition as AnyTransition, unchanged } from '../protocol.ts';
 import type { Node, State } from './types.ts';
 
 /** A step of a node in one of its roles. */
-export type NodeStep<S extends State = State> = TurnOf<S, Effect<Node>>;
+export type NodeStep<S extends State = State> = AnyTransition<S, Effect<Node>>;
 
 export type Message = Extract<Input<Node>, { kind: 'message' }>;
 

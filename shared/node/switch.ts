@@ -110,12 +110,12 @@ export function switchable(inner: SwitchableMember): MemberNode {
   }
 
   function handleCommand(state: MemberState, asked: Partial<Choice>, now: Reading): MemberStep {
-    const { setup, election, switchProgress: turnover } = state;
+    const { setup, election, switchProgress } = state;
     const { leader, term, member } = election.leadership;
     const choice = choiceOf({ ...setup, ...asked });
     const refuse = (why: string): MemberStep => emitEvent(state, { kind: 'node.unswitched', why });
     if (leader !== member.self || term === undefined) return refuse('only the leader can switch algorithms');
-    if (turnover.due !== undefined || !turnover.open) return refuse('the previous switch has not finished');
+    if (switchProgress.due !== undefined || !switchProgress.open) return refuse('the previous switch has not finished');
     if (!supportsMode(choice.election, choice.mode)) return refuse(safeVariantHint);
     if (isSameChoice(choice, setup)) return refuse('the cluster already runs these algorithms');
     const number = setup.number + 1;
@@ -139,14 +139,14 @@ export function switchable(inner: SwitchableMember): MemberNode {
     { generation, highest }: Pick<Outrun, 'generation'> & { readonly highest: FencingToken | null },
     now: Reading,
   ): MemberStep {
-    const { setup, switchProgress: turnover, election } = state;
+    const { setup, switchProgress, election } = state;
     const { leader, term, member, suspects } = election.leadership;
     const issuedTerm = inner.tokenTerm(state);
     if (highest === null || leader === undefined || term === undefined || issuedTerm === undefined) return unchanged(state);
     if ((generation - setup.since.mutex || compareTerms(highest.term, issuedTerm)) <= 0) return unchanged(state);
     if (leader !== member.self) return sendTo(state, leader, { kind: 'node.outrun', generation, highest });
     const missing = suspects.union(election.awaited);
-    if (2 * missing.size >= member.members.length || turnover.due !== undefined || !turnover.open) return unchanged(state);
+    if (2 * missing.size >= member.members.length || switchProgress.due !== undefined || !switchProgress.open) return unchanged(state);
     const number = Math.max(setup.number, generation) + 1;
     return startSwitch(state, { ...setup, number, since: { ...setup.since, mutex: number }, term }, now);
   }
@@ -186,11 +186,11 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   /** Handles a member's report that it has left the old lock. The new lock opens when all unsuspected members have reported. */
   function handleReport(state: MemberState, from: NodeId, { open: isOpen, ...order }: Switched, now: Reading): MemberStep {
-    const { setup, switchProgress: turnover } = state;
+    const { setup, switchProgress } = state;
     // A leader that has restarted does not know this switch yet. It learns it from the reply to its heartbeat.
-    if (compareSetupVersions(order, setup) !== 0 || turnover.due !== undefined) return unchanged(state);
-    if (turnover.open) return isOpen ? tagOutgoing(inner.resend(state, from, now)) : sendTo(state, from, switchMessageOf(state));
-    const next: MemberState = { ...state, switchProgress: { ...turnover, ready: including(turnover.ready, from) } };
+    if (compareSetupVersions(order, setup) !== 0 || switchProgress.due !== undefined) return unchanged(state);
+    if (switchProgress.open) return isOpen ? tagOutgoing(inner.resend(state, from, now)) : sendTo(state, from, switchMessageOf(state));
+    const next: MemberState = { ...state, switchProgress: { ...switchProgress, ready: including(switchProgress.ready, from) } };
     return isOpen ? open(next, now) : openIfAllReported(next, now);
   }
 
@@ -204,14 +204,14 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   /** While the lock is closed, the leader resends the switch to members that have not reported, and the others resend their report. */
   function sendReminders(state: MemberState, now: Reading): MemberStep {
-    const { switchProgress: turnover, setup, election } = state;
+    const { switchProgress, setup, election } = state;
     if (!isClosed(state)) return unchanged(state);
     const { leader, member } = election.leadership;
     const again = { kind: 'set-timer', timer: 'node.switch', after: remindAfter } as const;
     if (leader !== member.self) {
       return { state, effects: leader === undefined ? [again] : [{ kind: 'send', to: leader, message: reportOf(state) }, again] };
     }
-    const asked = broadcast(state, { kind: 'node.switch', ...setup, opens: false }).filter((e) => e.kind === 'send' && !turnover.ready.has(e.to));
+    const asked = broadcast(state, { kind: 'node.switch', ...setup, opens: false }).filter((e) => e.kind === 'send' && !switchProgress.ready.has(e.to));
     return andThen({ state, effects: [...asked, again] }, (next) => openIfAllReported(next, now));
   }
 

@@ -11,7 +11,7 @@ export interface ReportOptions {
   readonly stamps?: boolean;
 }
 
-export function formatRunReport(run: Run, result: CheckResult, { withTranscript: course, stamps = false }: ReportOptions): readonly string[] {
+export function formatRunReport(run: Run, result: CheckResult, { withTranscript, stamps = false }: ReportOptions): readonly string[] {
   const { scenario, history, from, jitter } = run;
   const names = namesOf(scenario);
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);
@@ -21,7 +21,7 @@ export function formatRunReport(run: Run, result: CheckResult, { withTranscript:
   ];
   return [
     `# ${scenario.name}: ${scenario.title}`,
-    ...(course ? formatSection('Transcript', formatTranscript(history, names, from, { stamps })) : []),
+    ...(withTranscript ? formatSection('Transcript', formatTranscript(history, names, from, { stamps })) : []),
     ...formatSection('Clocks at the end', formatClocks(run)),
     ...formatSection('Verdicts', formatLabelled(verdicts, 'expected-violation'.length)),
     ...(expected.length === 0 ? [] : formatSection('Expectations', expected)),

@@ -136,14 +136,14 @@ export function createCommandRouter(
 }
 
 /** Returns the reason if the choice conflicts with what the cluster runs. */
-function switchConflict({ snapshot: picture }: Monitor, choice: Partial<Choice>): string | undefined {
-  const { election, mode } = { ...picture.state.setup, ...choice };
+function switchConflict({ snapshot }: Monitor, choice: Partial<Choice>): string | undefined {
+  const { election, mode } = { ...snapshot.state.setup, ...choice };
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
   return `there is no safe variant of ${election}: ${whichIsSafe}`;
 }
 
-const lowestMemberUp = ({ snapshot: picture }: Monitor): string | undefined =>
-  picture.state.nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id)[0]?.name;
+const lowestMemberUp = ({ snapshot }: Monitor): string | undefined =>
+  snapshot.state.nodes.filter(({ role, up }) => role === 'member' && up).toSorted((a, b) => a.id - b.id)[0]?.name;
 
 const invalidCommand = (error: string): CommandOutcome => ({ ok: false, error, understood: false });
 

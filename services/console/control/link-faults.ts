@@ -39,23 +39,23 @@ export class LinkFaults {
 
   /** `heal 3` reverts the active fault number 3, and `heal` reverts all link faults. */
   async execute(verb: LinkCommandName | 'drop', args: readonly (string | number)[]): Promise<CommandOutcome> {
-    const { activeFaults: inForce, nodes } = this.#monitor;
+    const { activeFaults, nodes } = this.#monitor;
     const [number] = args;
     if (verb === 'heal' && args.length === 1) {
       if (!this.#activeLinkFaults().some(({ id }) => `${id}` === `${number}`))
         return { ok: false, error: `there is no active fault with the number ${number}`, understood: false };
       // The nodes heal everything and get the remaining faults again.
-      inForce.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
+      activeFaults.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
       return this.#broadcast(verb, args, (node) => this.#resetNode(node));
     }
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds });
     if (!parsed.ok) return { ...parsed, understood: false };
     const linkFault = parsed.command as LinkFault<string>;
     const send = (node: NodeRecord): ReturnType<SendCommand> => this.#sendCommand(node, linkFault.verb, formatLinkFaultArguments(linkFault));
-    if (linkFault.verb === 'heal') inForce.end(({ verb }) => isLinkCommandName(verb));
+    if (linkFault.verb === 'heal') activeFaults.end(({ verb }) => isLinkCommandName(verb));
     if (!isTimed(linkFault)) return this.#broadcast(verb, args, send);
     const { lasts = maxFaultDuration, ...withoutDuration } = linkFault;
-    const fault = inForce.begin(
+    const fault = activeFaults.begin(
       { verb: linkFault.verb, args: formatLinkFaultArguments(withoutDuration as TimedLinkFault), untilUs: this.#nowUs() + lasts },
       overlapOf(linkFault),
     );
@@ -69,8 +69,8 @@ export class LinkFaults {
   }
 
   async #broadcast(verb: string, args: readonly (string | number)[], send: (node: NodeRecord) => ReturnType<SendCommand>): Promise<CommandOutcome> {
-    const { nodes, snapshot: picture } = this.#monitor;
-    const up = new Set(picture.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
+    const { nodes, snapshot } = this.#monitor;
+    const up = new Set(snapshot.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
     const replies = nodes.map(async (node) => {
       const result = await send(node);
       if (!result.ok) this.#outOfDate.add(node);

@@ -98,20 +98,20 @@ export function createProcessControl(
 }
 
 /** Records a process command in the active faults. The fault stays active until it is undone or expires. */
-export function recordProcessFault({ activeFaults: inForce }: Monitor, verb: ProcessCommandName, node: string, untilUs: number | null): void {
+export function recordProcessFault({ activeFaults }: Monitor, verb: ProcessCommandName, node: string, untilUs: number | null): void {
   const inverse = undoCommands[verb];
   // When a process ends, its pause and its clock faults end too. Only a restart ends a kill.
   const isEnded = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
-  inForce.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb));
+  activeFaults.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb));
   if (inverse !== undefined)
-    inForce.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeFault<string>));
+    activeFaults.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeFault<string>));
 }
 
 /** The shell command that ends a pause. It kills the helper process that the paused node waits for. */
 const resumeHint = (node: string): string => `run: docker compose exec ${node} sh -c 'kill $(cat /tmp/paused)'`;
 
-function manualCommandError({ runtime: world, activeFaults: inForce }: Monitor, verb: ProcessCommandName, node: string): Result {
-  if (world !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by a launcher` };
-  const error = verb === 'resume' && inForce.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
+function manualCommandError({ runtime, activeFaults }: Monitor, verb: ProcessCommandName, node: string): Result {
+  if (runtime !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by a launcher` };
+  const error = verb === 'resume' && activeFaults.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
   return { ok: false, error };
 }

@@ -85,8 +85,8 @@ export class Timelines {
   async #calm(): Promise<void> {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers = [];
-    const { activeFaults: inForce } = this.#monitor;
-    inForce.end(({ verb }) => isTimelineCommand(verb));
-    await Promise.all(inForce.at(this.#nowUs()).map(({ undo }) => this.#command(undo.verb, undo.args)));
+    const { activeFaults } = this.#monitor;
+    activeFaults.end(({ verb }) => isTimelineCommand(verb));
+    await Promise.all(activeFaults.at(this.#nowUs()).map(({ undo }) => this.#command(undo.verb, undo.args)));
   }
 }

@@ -99,8 +99,8 @@ export class EventMerger {
   }
 
   /** A node's leader is unknown until the node has reported its start or a clock segment. */
-  #isKnown({ id, incarnation, segments: lines }: NodeRecord, at: TrueTime): boolean {
-    return incarnation !== undefined && (this.#starts.get(id) === incarnation || lines.some(({ trueUs }) => trueUs <= at));
+  #isKnown({ id, incarnation, segments }: NodeRecord, at: TrueTime): boolean {
+    return incarnation !== undefined && (this.#starts.get(id) === incarnation || segments.some(({ trueUs }) => trueUs <= at));
   }
 
   #tryBegin(members: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, allUp: boolean): boolean {

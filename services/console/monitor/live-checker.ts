@@ -71,8 +71,8 @@ export class LiveChecker {
 
   /** Why the collected events cannot prove a bug when they are checked again from a file. */
   get caveats(): readonly string[] {
-    const { brokenAssumptions: breaches } = this.#elections.observer;
-    return [breaches.findFirst('complete-history'), breaches.findFirst('common-time')].flatMap((broken) => broken?.description ?? []);
+    const { brokenAssumptions } = this.#elections.observer;
+    return [brokenAssumptions.findFirst('complete-history'), brokenAssumptions.findFirst('common-time')].flatMap((broken) => broken?.description ?? []);
   }
 
   addEvent(event: HistoryEvent): void {
@@ -134,24 +134,24 @@ export class LiveChecker {
     const since = this.#stallEndedAt ?? at;
     const areAllBack = nodes.every(({ id }) => !this.#up.has(id) || up.has(id));
     if (!areAllBack && at - since < catchUpTimeoutUs) return false;
-    for (const { brokenAssumptions: breaches } of this.#observers) breaches.end('awake-observer', [], at);
+    for (const { brokenAssumptions } of this.#observers) brokenAssumptions.end('awake-observer', [], at);
     this.#stallEndedAt = undefined;
     return true;
   }
 
   /** A node that is alive but silent counts as paused. When it is back, its own events show whether it really was. */
   #trackSilence(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
-    for (const { id, name, role, watermark: upto } of nodes) {
-      const isSilent = role !== 'device' && upto !== undefined && living.has(id) && !up.has(id);
+    for (const { id, name, role, watermark } of nodes) {
+      const isSilent = role !== 'device' && watermark !== undefined && living.has(id) && !up.has(id);
       // Wait briefly, because a crash is detected a moment after the node falls silent.
-      const isPaused = isSilent && (this.#presumedPaused.has(id) || elapsed(upto, at) > crashDetectionUs);
+      const isPaused = isSilent && (this.#presumedPaused.has(id) || elapsed(watermark, at) > crashDetectionUs);
       if (isPaused === this.#presumedPaused.has(id)) continue;
       if (isPaused) {
         this.#presumedPaused.add(id);
-        this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, upto, forever);
+        this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, watermark, forever);
       } else {
         this.#presumedPaused.delete(id);
-        for (const { brokenAssumptions: breaches } of this.#observers) breaches.end('no-long-pause', [id], this.#merger.at);
+        for (const { brokenAssumptions } of this.#observers) brokenAssumptions.end('no-long-pause', [id], this.#merger.at);
       }
     }
   }

@@ -51,7 +51,7 @@ export function takeSnapshot(
     spreadUs: spread(views),
     setup: newestSetup(nodes, up),
     verdicts,
-    messages: sumMessageCounts(nodes.flatMap(({ earlierMessages: earlier, messages }) => [earlier, messages])),
+    messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
     elections: { last: null },
     mutex: null,
     ledger: null,

@@ -60,7 +60,7 @@ export const commandSources = Object.entries(sources).flatMap(([heading, modules
 
 /** Registers the command `name`. If there is no such command, registers all commands in the order of the help. */
 export async function registerCommands(program: Command, name: string | undefined): Promise<void> {
-  const requested = commandSources.find(({ commands: verbs }) => verbs.includes(name?.toLowerCase() ?? ''));
+  const requested = commandSources.find(({ commands }) => commands.includes(name?.toLowerCase() ?? ''));
   for (const { heading, register } of requested === undefined ? commandSources : [requested]) {
     program.commandsGroup(`${heading}:`);
     (await register())(program);

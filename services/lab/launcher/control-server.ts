@@ -32,7 +32,7 @@ const maxUnauthenticated = 64;
 /** Listens on a free port of loopback. */
 export async function openControlServer(operatorToken: string, handleRequest: (request: LauncherRequest) => Promise<Result>): Promise<ControlServer> {
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken, viewerToken: undefined };
-  const { server, closeConnections: cutOff } = openPort((request, response) => {
+  const { server, closeConnections } = openPort((request, response) => {
     const respond = (status: number, result: Result): void =>
       void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(result));
     if (!isAllowedHost(access, request.headers) || !mayCommand(access, bearerTokenOf(request.headers)))
@@ -50,7 +50,7 @@ export async function openControlServer(operatorToken: string, handleRequest: (r
     url: `http://${loopback}:${(server.address() as AddressInfo).port}`,
     close: () => {
       server.close();
-      cutOff();
+      closeConnections();
     },
   };
 }

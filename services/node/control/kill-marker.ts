@@ -63,7 +63,7 @@ export async function waitWhileKilled({ stateDir, cluster, self, key, listenHost
   const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
   const seen = new SeenNonces();
   const missing = () => [`a restart: the operator killed this node, and it starts again in ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s`];
-  const { server, closeConnections: cutOff } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
+  const { server, closeConnections } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
     runHandshake(
       socket,
       createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
@@ -94,7 +94,7 @@ export async function waitWhileKilled({ stateDir, cluster, self, key, listenHost
   process.off('SIGTERM', onTerminate);
   removeMarker(stateDir);
   const closed = new Promise((resolve) => server.close(resolve));
-  cutOff();
+  closeConnections();
   await closed;
   log.info(`starts again: ${reason}`);
 }

@@ -46,11 +46,11 @@ export class Link {
   #malformed = 0;
   #closeReason: string | undefined;
 
-  constructor(socket: WebSocket, session: Session, { inbox, rateLimit: allowance, pingMs }: LinkResources, handlers: LinkHandlers) {
+  constructor(socket: WebSocket, session: Session, { inbox, rateLimit, pingMs }: LinkResources, handlers: LinkHandlers) {
     this.session = session;
     this.#socket = socket;
     this.#inbox = inbox;
-    this.#rateLimit = allowance;
+    this.#rateLimit = rateLimit;
     this.#handlers = handlers;
     socket.on('message', (data, binary) => this.#receive(trueNow(), data, binary));
     socket.on('ping', () => this.#checkRate(trueNow()));

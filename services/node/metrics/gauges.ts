@@ -67,13 +67,13 @@ export interface FaultSources {
 
 /** Counts the active faults. Link delays and the configured drift and wander are not faults. */
 export function setFaultGauges(meters: Meters, { oscillator, configured, rules, lies }: FaultSources): void {
-  const { variation: wobble } = oscillator;
+  const { variation } = oscillator;
   const faults = {
     drift: flag(oscillator.baseRate !== configured.drift),
     freeze: flag(oscillator.frozen),
-    strobe: flag(wobble?.kind === 'strobe'),
-    wander: flag(wobble?.kind === 'wander' && wobble.deviation !== configured.wander),
-    sine: flag(wobble?.kind === 'periodic'),
+    strobe: flag(variation?.kind === 'strobe'),
+    wander: flag(variation?.kind === 'wander' && variation.deviation !== configured.wander),
+    sine: flag(variation?.kind === 'periodic'),
     lie: lies,
     loss: rules.filter((rule) => rule.does === 'burst' || (rule.does === 'lose' && rule.probability > 0)).length,
   } satisfies Readonly<Record<ActiveFaultLabel, number>>;

@@ -59,11 +59,11 @@ export class NtpServer {
 
   /** Rejects if the port cannot be opened. */
   listen(): Promise<void> {
-    const { host, port, onError: failed } = this.#setup;
+    const { host, port, onError } = this.#setup;
     return new Promise((resolve, reject) => {
       this.#socket.once('error', reject);
       this.#socket.bind({ address: host, port, exclusive: true }, () => {
-        this.#socket.off('error', reject).on('error', failed);
+        this.#socket.off('error', reject).on('error', onError);
         resolve();
       });
     });
@@ -74,7 +74,7 @@ export class NtpServer {
   }
 
   #handleDatagram(arrived: TrueTime, bytes: Uint8Array, from: RemoteInfo): Result {
-    const { snapshot: glance } = this.#setup;
+    const { snapshot } = this.#setup;
     const request = parseRequest(bytes);
     // A datagram can have source port 0, but no reply can be sent there.
     if (request === undefined || from.port === 0) return 'ignored';
@@ -82,11 +82,11 @@ export class NtpServer {
     const tooOften = !answers.tryTake(arrived);
     if ((tooOften && !warnings.tryTake(arrived)) || !this.#total.tryTake(arrived)) return 'limited';
 
-    const atArrival = glance(arrived);
+    const atArrival = snapshot(arrived);
     const anchor = this.#wall.now();
     const receivedAt = anchor + atArrival.reading.clock;
     const age = correctionAge(atArrival);
-    const transmittedAt = anchor + glance(trueNow()).reading.clock;
+    const transmittedAt = anchor + snapshot(trueNow()).reading.clock;
     const setAt = age === undefined ? undefined : receivedAt - age;
     const reply = encodeReply(request, { ...(tooOften ? rateKissOfDeath : serverStateOf(atArrival)), precision, setAt, receivedAt, transmittedAt });
     // Send errors are ignored: the client retries.

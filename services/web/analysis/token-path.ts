@@ -11,7 +11,7 @@ const lookBackUs = 60_000_000;
 export function tokenPathOf(messages: Messages, atUs: number): readonly number[] {
   const moves = messages
     .between(atUs - lookBackUs, atUs)
-    .filter(({ kind, outcome: fate, sentUs, delayUs }) => purposeOf(kind) === 'token' && fate === 'received' && sentUs + delayUs <= atUs);
+    .filter(({ kind, outcome, sentUs, delayUs }) => purposeOf(kind) === 'token' && outcome === 'received' && sentUs + delayUs <= atUs);
   const path: number[] = [];
   for (const { from, to } of moves) {
     if (path.at(-1) !== from) path.splice(0, path.length, from);

@@ -2,7 +2,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
-import type { Viewport as StripView } from '../playback/viewport.ts';
+import type { Viewport } from '../playback/viewport.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
@@ -34,7 +34,7 @@ export const isLecture = signal(false);
 export const story = signal<string | undefined>(undefined);
 
 /** The span of true time that the timeline strip shows. */
-export const strip: { view: StripView } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
+export const strip: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
 
 /** Returns the state to store in the URL. It includes the instant only while playback is paused. */
 export function currentUrlState(run = runText.value): UrlState {

@@ -6,12 +6,12 @@
  */
 import { effect } from '@preact/signals';
 import { isOperating, sendCommand } from '../control/operator.ts';
-import { story as named, nameOf, prefersReducedMotion, store, view } from '../state/model.ts';
+import { story as storyName, nameOf, prefersReducedMotion, store, view } from '../state/model.ts';
 import { stories } from './index.ts';
 import { isStoryListOpen, type StoryPrediction, type StoryProgress, storyProgress } from './progress.ts';
 import { assignRoles, type StepContext, type StepResult, type Story, type StoryStep } from './story.ts';
 
-const { playback, snapshots: moments, events } = store;
+const { playback, snapshots, events } = store;
 const now = (): number => performance.now();
 /** A step that took at most `maxReplayedUs` is replayed, slowed down to last `replayDurationUs`. */
 const [maxReplayedUs, replayDurationUs] = [3_000_000, 4_000_000];
@@ -22,23 +22,23 @@ const minWaitMs = 4_000;
 let stepStartedMs = 0;
 
 /** The time of the newest snapshot. A command sent now takes effect after it. */
-const newestUs = (): number => moments.last?.atUs ?? 0;
+const newestUs = (): number => snapshots.last?.atUs ?? 0;
 
-export const nextStoryStep = ({ story, results: reached }: StoryProgress): StoryStep | undefined => story.steps[reached.length];
+export const nextStoryStep = ({ story, results }: StoryProgress): StoryStep | undefined => story.steps[results.length];
 
 export function startStory(story: Story): void {
-  const roles = moments.last && assignRoles(moments.last.state);
+  const roles = snapshots.last && assignRoles(snapshots.last.state);
   if (roles === undefined) return;
   isStoryListOpen.value = false;
   view.value = story.view;
   playback.toLive();
   storyProgress.value = { story, roles, results: [], stepIndex: -1, phase: 'seen', sinceUs: newestUs() };
-  named.value = story.name;
+  storyName.value = story.name;
   advanceStory();
 }
 
 export function endStory(): void {
-  named.value = undefined;
+  storyName.value = undefined;
   playback.toLive();
 }
 
@@ -57,7 +57,7 @@ export function advanceStory(): void {
     if (now() - stepStartedMs > minWaitMs)
       completeStep(progress, { atUs: playback.live(now()), text: `Skipped: ${step.preview(progress.roles)}` }, true);
   } else {
-    const hasQuestion = progress.phase === 'seen' && moments.last !== undefined && step.question?.ask(moments.last.state) !== undefined;
+    const hasQuestion = progress.phase === 'seen' && snapshots.last !== undefined && step.question?.ask(snapshots.last.state) !== undefined;
     storyProgress.value = {
       ...progress,
       phase: hasQuestion ? 'asks' : 'awaited',
@@ -70,7 +70,7 @@ export function advanceStory(): void {
 /** A prediction stays on screen until its answer is known, which may be several steps later. */
 function isAnswered(guess: StoryPrediction | undefined): boolean {
   const atUs = playback.at(now());
-  const state = moments.at(atUs)?.state;
+  const state = snapshots.at(atUs)?.state;
   return (
     guess === undefined ||
     (state !== undefined && guess.question.answer(guess.since, state, events.between(guess.sinceUs, atUs), nameOf) !== undefined)
@@ -88,7 +88,7 @@ export function rewindStory(): void {
 export function recordPrediction(prediction: string): void {
   const progress = storyProgress.peek();
   const step = progress && nextStoryStep(progress);
-  const last = moments.last;
+  const last = snapshots.last;
   if (step?.question === undefined || last === undefined) return;
   storyProgress.value = {
     ...progress,
@@ -107,7 +107,7 @@ export function runStoryStep(step: StoryStep): void {
     playback.toLive();
     store.updateDisplay(now());
     storyProgress.value = { ...progress, sinceUs: newestUs() };
-    const last = moments.last?.state;
+    const last = snapshots.last?.state;
     if (isOperating.peek() && last !== undefined) for (const command of step.commands(progress.roles, last)) void sendCommand(command);
   }
   stepStartedMs = now();
@@ -121,7 +121,7 @@ function checkStep(): boolean {
   const progress = storyProgress.peek();
   const step = progress && nextStoryStep(progress);
   const nowUs = playback.live(now());
-  const moment = moments.at(nowUs);
+  const moment = snapshots.at(nowUs);
   if (progress === undefined || step === undefined || moment === undefined) return true;
   const context: StepContext = { roles: progress.roles, now: moment.state, nowUs, events: events.between(progress.sinceUs, nowUs), nameOf };
   const result = step.findResult(context);
@@ -148,7 +148,7 @@ function showStep(progress: StoryProgress, stepIndex: number, isNow = false): vo
 
 /** Starts or stops the story named in the URL, on load and whenever the URL changes. */
 effect(() => {
-  const story = stories.find(({ name }) => name === named.value);
+  const story = stories.find(({ name }) => name === storyName.value);
   if (story === undefined) {
     clearInterval(pollTimer);
     storyProgress.value = undefined;

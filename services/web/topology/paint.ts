@@ -27,18 +27,18 @@ interface OccupiedRect extends Point {
 }
 
 /** Returns the rectangles that the faces and their labels occupy. */
-const nodeRects = ({ positions: places, radius }: Layout): OccupiedRect[] =>
-  [...places.values()].flatMap(({ x, y }) => [
+const nodeRects = ({ positions, radius }: Layout): OccupiedRect[] =>
+  [...positions.values()].flatMap(({ x, y }) => [
     { x, y, width: 2 * radius, height: 2 * radius },
     { x, y: y + radius + caption.height / 2, ...caption },
   ]);
 
 /** Returns a message's path between the edges of two faces, and its current position on that path. */
 export function messagePathOf(
-  { positions: places, radius }: Layout,
+  { positions, radius }: Layout,
   { message, flight }: DrawnMessage,
 ): { readonly from: Point; readonly to: Point; readonly at: Point } | undefined {
-  const [a, b] = [places.get(message.from), places.get(message.to)];
+  const [a, b] = [positions.get(message.from), positions.get(message.to)];
   if (a === undefined || b === undefined) return undefined;
   const [from, to] = segmentBetween(a, b, radius + 7);
   return { from, to, at: pointAlong(from, to, flight.progress) };

@@ -4,7 +4,7 @@
  * The correct clocks are the majority that truly agree. A round may misread them by up to the error that it reports. Only averaging rules that reject
  * outliers guarantee this invariant. The plain mean and the historical rule do not, and exist to demonstrate the failure.
  */
-import { type Average, toleratedFaults as trimmed } from '../../clocks/agreement.ts';
+import { type Average, toleratedFaults } from '../../clocks/agreement.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { type ClockSegment, errorAt, pendingAt } from '../../oracle.ts';
@@ -137,4 +137,4 @@ function majorityOffsets(offsets: readonly Duration[], width: Duration, total = 
 }
 
 /** The number of faulty clocks among `n` that the rule tolerates: as many as it trims for the trimmed mean, and any minority for the others. */
-const toleratedBy = (rule: Average, n: number): number => (rule === 'trimmed' ? trimmed : Math.floor((n - 1) / 2));
+const toleratedBy = (rule: Average, n: number): number => (rule === 'trimmed' ? toleratedFaults : Math.floor((n - 1) / 2));

@@ -23,7 +23,7 @@ const silentPeriods = 2;
 
 export function trackObstacles(
   segments: SegmentsByNode,
-  { cluster, brokenAssumptions: breaches }: Observer,
+  { cluster, brokenAssumptions }: Observer,
   limits: { readonly period: Duration; readonly longestDelay: Duration },
 ) {
   const maxSilence = silentPeriods * limits.period;
@@ -101,7 +101,7 @@ export function trackObstacles(
     if (recorded !== undefined) return recorded;
     const silent = [leader, node].find((id) => at - (lastEventAt.get(id) ?? at) > maxSilence);
     if (silent !== undefined) return { assumption: 'no-long-pause', description: describeSilence(silent, at - (lastEventAt.get(silent) ?? at)) };
-    return breaches.findExplanation(observed, { since, at, of: [node, leader] }) as Obstacle | undefined;
+    return brokenAssumptions.findExplanation(observed, { since, at, of: [node, leader] }) as Obstacle | undefined;
   }
 
   return { on, find };

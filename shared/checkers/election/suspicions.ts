@@ -19,7 +19,7 @@ export function detectorInvariant(
   unrecorded: readonly BrokenAssumption[],
   linkFaults: RecordedLinkFaults,
 ): InvariantChecker {
-  const { cluster, brokenAssumptions: breaches } = observer;
+  const { cluster, brokenAssumptions } = observer;
   const findings = observer.createFindings('detector.suspicions', detectorAssumptions);
   const limit = 2 * maxDetectorTimeout(detector);
 
@@ -51,7 +51,7 @@ export function detectorInvariant(
       unrecorded.find((broken) => broken.from <= at && broken.until >= since && concerns(broken)) ??
       (isUp ? linkFaults.find(peer, node, since, at) : undefined);
     // Heartbeats and timeouts run on the hardware clocks.
-    return fault ?? breaches.findExplanation(['bounded-drift'], { at, since, about: isUp ? [node, peer] : [node] });
+    return fault ?? brokenAssumptions.findExplanation(['bounded-drift'], { at, since, about: isUp ? [node, peer] : [node] });
   }
 
   function settledVerdict(says: string, since: TrueTime, at: TrueTime): Verdict {
@@ -72,7 +72,7 @@ export function detectorInvariant(
       if (says === '') return findings.verdicts(at, pairs(), 'completeness and accuracy: every crashed node is suspected, and no live node is');
       const since = (at - limit) as TrueTime;
       // After a recent crash or pause, the detectors need time to catch up. A lossy link may also lose heartbeats, which the history does not record.
-      const isSettled = breaches.findExplanation(detectorAssumptions, { at, since }) === undefined && observer.lastDisturbanceAt < since;
+      const isSettled = brokenAssumptions.findExplanation(detectorAssumptions, { at, since }) === undefined && observer.lastDisturbanceAt < since;
       return isSettled ? [settledVerdict(says, since, at)] : findings.verdicts(at, 0, 'the cluster has not been quiet for long enough to check this');
     },
   };

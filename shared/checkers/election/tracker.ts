@@ -72,7 +72,7 @@ interface RunningElection {
 
 /** `configOf` returns the current configuration, which a switch may change. */
 export function trackElections(
-  { cluster, brokenAssumptions: breaches, limits }: Observer,
+  { cluster, brokenAssumptions, limits }: Observer,
   { equalDelays, quiet }: Setting,
   configOf: () => ElectionConfig,
 ) {
@@ -158,7 +158,7 @@ export function trackElections(
     // A fault that ended before the election began did not affect it.
     const when = { since: later(began, limits.aftermath), at: election.last };
     // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's lease.
-    const broken = breaches.findExplanation(
+    const broken = brokenAssumptions.findExplanation(
       descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions,
       when,
     );

@@ -113,12 +113,12 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   function handleSent(event: EventOf<'message.sent'>): void {
     const token = tokenIn(event);
     if (token === undefined) return;
-    const { node: sender, incarnation: start, trueUs: since } = event;
+    const { node: sender, incarnation, trueUs: since } = event;
     const location = locationOf(token.epoch);
     if (location !== undefined && location.hop >= token.hop && (location.sender === sender || location.hop > token.hop)) return;
     if (location !== undefined && (location.holder !== sender || token.hop !== location.hop + 1))
       recordViolation(event, `passed on token ${formatTerm(token.epoch)}, but the token is ${describeLocation(location)}`);
-    put({ ...token, holder: undefined, sender, start, since, origin: location?.origin });
+    put({ ...token, holder: undefined, sender, start: incarnation, since, origin: location?.origin });
   }
 
   /** Regenerating a token that a running node holds is a violation, unless a broken assumption hid the holder. */

@@ -21,7 +21,7 @@ export interface State {
 
 const endElection = (s: State): Move<Bully> => [{ ...s, phase: 'idle' }, { clear: 'bully.answer' }, { clear: 'bully.coordinator' }];
 
-export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }: BullyTimeouts): Algorithm<Bully> {
+export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTimeouts): Algorithm<Bully> {
   /** Step 1: send ELECTION to all nodes with higher ids. */
   function start(number: number, view: View, why: string): Move<Bully> {
     const higher = view.member.members.filter((id) => id > view.member.self);
@@ -60,7 +60,7 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector: detects }:
       }
       if (s.phase !== 'asking') return [s.phase === 'announced' ? { ...s, phase: 'idle' } : s];
       // A node that still sends heartbeats is slow, not down (Stoller 1997: a failure detector replaces the timeout).
-      if (detects && member.members.some((id) => id > member.self && !suspects.has(id))) return [s, { set: timer, after: answerWithin }];
+      if (hasDetector && member.members.some((id) => id > member.self && !suspects.has(id))) return [s, { set: timer, after: answerWithin }];
       // Step 2: no node answered, so this node wins.
       return [{ ...s, phase: 'idle' }, { wins: s.number }];
     },

@@ -1,7 +1,7 @@
 /** The state, message and timer types of safe Bully. */
 import type { MonoTime } from '../../time.ts';
 import type { Bully, State as BullyState } from '../bully/bully.ts';
-import type { Context as AnyContext, VariantStep as AnyTurn } from '../variant.ts';
+import type { Context as AnyContext, VariantStep as AnyVariantStep } from '../variant.ts';
 import type { Vote } from './messages.ts';
 import type { Votes } from './votes.ts';
 
@@ -16,4 +16,4 @@ export interface SafeBully {
   readonly timer: Bully['timer'] | 'bully.votes' | 'bully.propose' | 'bully.lease';
 }
 export type Context = AnyContext<SafeBully>;
-export type SafeBullyStep = AnyTurn<SafeBully>;
+export type SafeBullyStep = AnyVariantStep<SafeBully>;

@@ -12,7 +12,7 @@ import type { Algorithm, ElectionAction, Move } from '../algorithm.ts';
 import { broadcast, handleRival, resolveConflict } from './conflict.ts';
 import type { State, Timed, TimedTimeouts } from './types.ts';
 
-export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin }: TimedTimeouts): Algorithm<Timed> {
+export function timed({ answerWithin, yieldsFor, maxCandidacyDelay }: TimedTimeouts): Algorithm<Timed> {
   const finish = (s: State, ...acts: readonly ElectionAction<Timed>[]): Move<Timed> => [
     { ...s, phase: 'idle', accepted: undefined },
     { clear: 'timed.wait' },
@@ -28,7 +28,7 @@ export function timed({ answerWithin, yieldsFor, maxCandidacyDelay: standsWithin
     isBusy: ({ phase }) => phase !== 'idle',
 
     startElection(s, { member }, why, random) {
-      const after = (random * standsWithin(member.members.length)) as Duration;
+      const after = (random * maxCandidacyDelay(member.members.length)) as Duration;
       return [
         { ...s, phase: 'waiting', why },
         { set: 'timed.wait', after },

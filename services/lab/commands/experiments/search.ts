@@ -115,7 +115,7 @@ function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): 
     throw usageFailure(`--${lockOption[0]} applies only to locks, and ${name} is not a lock`);
   if (flags.mutant !== undefined && flags.scenario !== undefined) throw usageFailure('--scenario: a scenario cannot run a mutant');
   if (name === 'register') {
-    const { path: way, ...found } = modelCheckRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
+    const { path, ...found } = modelCheckRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
     return found;
   }
   if (isOneOf(choices.election, name)) {

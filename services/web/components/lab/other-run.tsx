@@ -10,11 +10,11 @@ import './lab.css';
 /** The playhead is not corrected if it is this close to the parent's playhead (at normal speed). */
 const toleranceUs = 50_000;
 
-function followParentPlayhead({ source, data: { atUs, speed, isPaused: isStill } }: MessageEvent<PlayheadMessage>): void {
+function followParentPlayhead({ source, data: { atUs, speed, isPaused } }: MessageEvent<PlayheadMessage>): void {
   if (source !== parent) return;
   const { playback } = store;
   const nowMs = performance.now();
-  if (isStill) playback.seek(atUs);
+  if (isPaused) playback.seek(atUs);
   else if (playback.motion.peek() === 'still' || speed !== playback.speed.peek() || Math.abs(playback.at(nowMs) - atUs) > toleranceUs * speed)
     playback.play(atUs, speed, nowMs);
 }

@@ -11,7 +11,7 @@ import { interpretStroke, type Stroke, type StrokeCut } from '../../control/stro
 import { store } from '../../state/model.ts';
 import type { Layout, Point } from '../../topology/layout.ts';
 
-export function PartitionTool({ layout: { positions: places, radius } }: { readonly layout: Layout }) {
+export function PartitionTool({ layout: { positions, radius } }: { readonly layout: Layout }) {
   const stroke = useSignal<Stroke | undefined>(undefined);
   const canvas = useRef<SVGSVGElement>(null);
   if (!isOperating.value) return null;
@@ -20,7 +20,7 @@ export function PartitionTool({ layout: { positions: places, radius } }: { reado
   const links = members.flatMap((a, i) => members.slice(i + 1).map((b) => [a.id, b.id] as const));
   const namesOf = (ids: readonly number[]): readonly string[] => cluster.filter(({ id }) => ids.includes(id)).map(({ name }) => name);
   const currentStroke = stroke.value;
-  const cut = currentStroke && interpretStroke(currentStroke, places, links);
+  const cut = currentStroke && interpretStroke(currentStroke, positions, links);
 
   const pointOf = (event: PointerEvent): Point => {
     const box = canvas.current?.getBoundingClientRect();
@@ -55,7 +55,7 @@ export function PartitionTool({ layout: { positions: places, radius } }: { reado
         {currentStroke !== undefined && <line x1={currentStroke.from.x} y1={currentStroke.from.y} x2={currentStroke.to.x} y2={currentStroke.to.y} />}
         {cut?.cuts === 'nodes' &&
           cut.beyond.map((id) => {
-            const place = places.get(id);
+            const place = positions.get(id);
             return place && <circle key={id} cx={place.x} cy={place.y} r={radius + 6} />;
           })}
       </svg>

@@ -3,10 +3,10 @@ import { dismissToast, requestCommand, toasts } from '../../control/operator.ts'
 
 export const Toasts = () => (
   <ul class="toasts" aria-live="polite">
-    {toasts.value.map(({ id, ok, text, shellCommand: line, undo }) => (
+    {toasts.value.map(({ id, ok, text, shellCommand, undo }) => (
       <li key={id} class={ok ? '' : 'refused'}>
-        <span>{line === undefined ? text : 'The console cannot do this. Run in a terminal:'}</span>
-        {line !== undefined && <code>{line}</code>}
+        <span>{shellCommand === undefined ? text : 'The console cannot do this. Run in a terminal:'}</span>
+        {shellCommand !== undefined && <code>{shellCommand}</code>}
         {undo !== undefined && (
           <button
             type="button"

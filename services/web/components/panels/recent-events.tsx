@@ -15,7 +15,7 @@ export function explainWithCause(event: ConsoleEvent): string | undefined {
   const { node, trueUs } = event;
   const cause = store.messages
     .between(trueUs, trueUs)
-    .findLast(({ to, sentUs, delayUs, outcome: fate }) => to === node && sentUs + delayUs === trueUs && fate === 'received');
+    .findLast(({ to, sentUs, delayUs, outcome }) => to === node && sentUs + delayUs === trueUs && outcome === 'received');
   return explainEvent(event, { nameOf, cause, setup: store.shown.peek()?.setup ?? null });
 }
 

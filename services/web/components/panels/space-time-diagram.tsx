@@ -86,11 +86,11 @@ export function SpaceTimeDiagram() {
 /** If the pointer is closer to the top than this, in pixels, the tooltip goes below it. */
 const tooltipClearance = 40;
 
-function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome: fate, delayUs } }: Hover) {
+function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome, delayUs } }: Hover) {
   const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
-      <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {fate === 'received' ? formatTimeSpan(delayUs) : fate}
+      <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {outcome === 'received' ? formatTimeSpan(delayUs) : outcome}
     </p>
   );
 }
@@ -112,14 +112,14 @@ function CausalitySummary() {
   );
 }
 
-const Counts = ({ counts: { past, future, concurrent }, hiddenEntries: ghosts }: Cone) => (
+const Counts = ({ counts: { past, future, concurrent }, hiddenEntries }: Cone) => (
   <>
     <span class="past">{formatCount(past)} events happened before it</span>, <span class="future">{formatCount(future)} after it</span>,{' '}
     {formatCount(concurrent)} are concurrent
     <button
       type="button"
-      aria-pressed={!ghosts}
-      disabled={!ghosts && !isDrawnOnly.value}
+      aria-pressed={!hiddenEntries}
+      disabled={!hiddenEntries && !isDrawnOnly.value}
       onClick={() => {
         isDrawnOnly.value = !isDrawnOnly.value;
         requestRepaint();
@@ -137,8 +137,8 @@ function layersOf(diagram: HTMLElement): Layers {
 
 /** Draws on every frame and handles pointer events. Returns a function that stops both. */
 function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
-  const { playback, messages, lanes, snapshots: moments } = store;
-  const drawing = new StripCanvas(layersOf(diagram), () => ({ messages, lanes, moments, wallUs: store.hello.peek()?.wallUs ?? 0 }));
+  const { playback, messages, lanes, snapshots } = store;
+  const drawing = new StripCanvas(layersOf(diagram), () => ({ messages, lanes, moments: snapshots, wallUs: store.hello.peek()?.wallUs ?? 0 }));
   let pace = 1;
   let shownUs = 0;
   let isScrubbing = false;

@@ -1,6 +1,6 @@
 /** The cluster's status in one sentence, and its latest changes. Each change can be replayed in slow motion. */
 
-import { notableEntries, type StatusLine as Sentence, statusLineOf } from '../../analysis/status-line.ts';
+import { notableEntries, type StatusLine as StatusSummary, statusLineOf } from '../../analysis/status-line.ts';
 import { replaySlowly } from '../../input/actions.ts';
 import { store, utcOffsetMinutes } from '../../state/model.ts';
 import { usePlayhead } from '../../state/use-playhead.ts';
@@ -10,13 +10,13 @@ import { statusIcons } from '../widgets/icons.tsx';
 const tones = { plain: statusIcons.plain, good: statusIcons.good, warn: statusIcons.warn, bad: statusIcons.bad } as const;
 const maxChanges = 3;
 
-const disconnected: Sentence = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
+const disconnected: StatusSummary = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
 
 /** Snapshots start when the web UI is opened, but events and messages go back further. */
-const noSnapshot: Sentence = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
+const noSnapshot: StatusSummary = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
 
 /** Returns the status sentence for the displayed time. */
-export function currentStatusSentence(): Sentence | undefined {
+export function currentStatusSentence(): StatusSummary | undefined {
   const state = store.shown.value;
   if (state === undefined) return undefined;
   const atUs = store.shownUs();

@@ -16,11 +16,11 @@ export function Story() {
 }
 
 function StoryStepPanel(progress: StoryProgress) {
-  const { story, stepIndex: at, results: reached, phase } = progress;
-  const number = phase === 'seen' ? at : reached.length;
-  const isLast = phase === 'seen' && at === story.steps.length - 1;
+  const { story, stepIndex, results, phase } = progress;
+  const number = phase === 'seen' ? stepIndex : results.length;
+  const isLast = phase === 'seen' && stepIndex === story.steps.length - 1;
   return (
-    <section class="panel story" aria-labelledby="story-title" ref={useFocus(phase, at)}>
+    <section class="panel story" aria-labelledby="story-title" ref={useFocus(phase, stepIndex)}>
       <h2 id="story-title">
         {story.title}{' '}
         <span class="soft">
@@ -28,13 +28,13 @@ function StoryStepPanel(progress: StoryProgress) {
         </span>
       </h2>
       <div class="said" role="status">
-        {phase === 'seen' && <p class="sentence">{reached[at]?.text}</p>}
+        {phase === 'seen' && <p class="sentence">{results[stepIndex]?.text}</p>}
         {phase === 'asks' && <StepQuestion {...progress} />}
         {phase === 'awaited' && <PendingStep {...progress} />}
         {progress.guess !== undefined && phase === 'seen' && <PredictionStatus {...progress.guess} />}
       </div>
       <div class="ways">
-        <button type="button" onClick={rewindStory} disabled={phase === 'seen' ? at <= 0 : at < 0} aria-keyshortcuts="PageUp" title="Page up">
+        <button type="button" onClick={rewindStory} disabled={phase === 'seen' ? stepIndex <= 0 : stepIndex < 0} aria-keyshortcuts="PageUp" title="Page up">
           Back
         </button>
         <button type="button" class="onwards" onClick={advanceStory} aria-keyshortcuts="PageDown" title="Page down">

@@ -15,7 +15,7 @@ const renderKey = computed(() => {
   return JSON.stringify([leader, setup, faults, nodes?.map(({ up }) => up)]);
 });
 
-export function Links({ layout: { positions: places, radius } }: { readonly layout: Layout }) {
+export function Links({ layout: { positions, radius } }: { readonly layout: Layout }) {
   renderKey.value;
   const state = store.shown.peek();
   if (state === undefined) return null;
@@ -23,7 +23,7 @@ export function Links({ layout: { positions: places, radius } }: { readonly layo
   const faulty = findFaultyLinks(state.faults, members);
   const connects = ({ pair: [a, b] }: FaultyLink, [c, d]: Pair): boolean => (a === c && b === d) || (a === d && b === c);
   const endpointsOf = ([a, b]: Pair): readonly [Point, Point] | undefined => {
-    const [from, to] = [places.get(a), places.get(b)];
+    const [from, to] = [positions.get(a), positions.get(b)];
     return from && to && segmentBetween(from, to, radius + 6);
   };
   const lines = (pairs: readonly Pair[], kind: string) =>
@@ -35,7 +35,7 @@ export function Links({ layout: { positions: places, radius } }: { readonly layo
     });
   const hello = store.hello.value;
   const selectedMember = members.find(({ name }) => name === store.selected.value);
-  const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => places.get(id) ?? []);
+  const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => positions.get(id) ?? []);
   const degraded = faulty.filter(({ is }) => is === 'worse');
   return (
     <svg class="links" aria-hidden="true" focusable="false">

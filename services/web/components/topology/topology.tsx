@@ -72,12 +72,12 @@ interface TopologyNodeProps {
   readonly layout: Layout;
 }
 
-function TopologyNode({ node: { id, name, role }, layout: { positions: places, radius } }: TopologyNodeProps) {
+function TopologyNode({ node: { id, name, role }, layout: { positions, radius } }: TopologyNodeProps) {
   const activity = usePlayhead((atUs) => activityOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
   const isLeader = usePlayhead((atUs) => activityOf(store.lanes, id, atUs).leads, [id]);
   // Reusing the same element lets Preact skip the diff of the clock face.
   const face = useMemo(() => (role === 'ledger' ? <LedgerIcon /> : <ClockFace name={name} />), [role, name]);
-  const position = places.get(id);
+  const position = positions.get(id);
   if (position === undefined) return null;
   const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (

@@ -20,8 +20,8 @@ const refreshMs = 1_000;
 
 const formatters = {
   event: (event: ConsoleEvent): string => toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
-  message: ({ to, delayUs, outcome: fate }: Message): string =>
-    `to ${nameOf(to)}, ${fate === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : fate}`,
+  message: ({ to, delayUs, outcome }: Message): string =>
+    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome}`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */

@@ -64,8 +64,8 @@ export const createMessageHook =
   (packet, now, outcome) => {
     const [arrives] = typeof outcome === 'string' ? [] : outcome;
     const fault = faults.find(
-      ({ sent, kind, from, to, latency: took }) =>
-        sent === now && kind === packet.kind && from === packet.from && to === packet.to && arrives === later(sent, took),
+      ({ sent, kind, from, to, latency }) =>
+        sent === now && kind === packet.kind && from === packet.from && to === packet.to && arrives === later(sent, latency),
     );
     if (fault === undefined || arrives === undefined) return outcome;
     return fault.action === 'drop'

@@ -123,14 +123,14 @@ export class SimulatedCluster implements RunSource {
 
   /** Records a fault in the monitor's list of active faults. */
   #trackFault(entry: TimelineEntry): void {
-    const { monitor: room } = this.#feed;
+    const { monitor } = this.#feed;
     const { verb, args } = commandOf(entry);
     const shownArgs = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shortenDurations);
     const untilUs = 'lasts' in entry && entry.lasts !== undefined ? later(this.#sim.now(), entry.lasts) : null;
     const outside = processCommands.find((name) => name === verb);
-    if (outside !== undefined && !isClusterRequest(entry) && 'node' in entry) recordProcessFault(room, outside, entry.node, untilUs);
-    else if (verb === 'heal') room.activeFaults.end(({ undo }) => undo.verb === 'heal');
+    if (outside !== undefined && !isClusterRequest(entry) && 'node' in entry) recordProcessFault(monitor, outside, entry.node, untilUs);
+    else if (verb === 'heal') monitor.activeFaults.end(({ undo }) => undo.verb === 'heal');
     else if (!isClusterRequest(entry) && !('node' in entry) && verb !== 'break')
-      room.activeFaults.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
+      monitor.activeFaults.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
   }
 }
