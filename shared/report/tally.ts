@@ -1,8 +1,6 @@
 /** Combines the results of several runs: message counts are added, and the worst verdict of each invariant is retained. */
 import type { MessageCount } from '../history.ts';
 
-export { moreSevere as worse } from '../checkers/verdict.ts';
-
 export const zeroCount: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
 export const addCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
   attempted: a.attempted + b.attempted,

@@ -5,6 +5,7 @@
 import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from '../checkers/election/counts.ts';
 import { ElectionChecker, settlingTimeOf } from '../checkers/election.ts';
 import type { Verdict } from '../checkers/verdict.ts';
+import { moreSevere } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../clocks/cristian/cristian.ts';
 import { type Algorithm, type ElectionConfig, electionDefaults, fixedLeaderConfig, type Mode } from '../elections/config.ts';
@@ -14,7 +15,7 @@ import type { HistoryEvent, MessageCount } from '../history.ts';
 import { type Node, node } from '../node.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { addCounts, worse, zeroCount } from '../report/tally.ts';
+import { addCounts, zeroCount } from '../report/tally.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 import { Simulator } from './simulator.ts';
@@ -77,7 +78,8 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
     sim.run(experiment.span ?? settlingTimeOf(config, nodes));
     for (const [kind, count] of sim.counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
     leader = leaderOf(processes.map(({ id }) => sim.process(id).state));
-    for (const verdict of checker.verdicts(sim.now())) verdictByInvariant.set(verdict.rule, worse(verdictByInvariant.get(verdict.rule), verdict));
+    for (const verdict of checker.verdicts(sim.now()))
+      verdictByInvariant.set(verdict.rule, moreSevere(verdictByInvariant.get(verdict.rule), verdict));
   }
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const expected = expectedCountsOf({ algorithm, mode, ids, down, initiators, equalDelays: delay.distribution === 'constant' });

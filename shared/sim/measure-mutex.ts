@@ -6,6 +6,7 @@
 import { costOf, quorumSize } from '../checkers/mutex/cost.ts';
 import { MutexChecker } from '../checkers/mutex.ts';
 import type { Verdict } from '../checkers/verdict.ts';
+import { moreSevere } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../clocks/cristian/cristian.ts';
 import { detectorDefaults } from '../detector/heartbeat.ts';
@@ -19,7 +20,7 @@ import { log } from '../maths.ts';
 import { type Node, node } from '../node.ts';
 import { type NodeId, nodeId, type Protocol } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { addCounts, worse, zeroCount } from '../report/tally.ts';
+import { addCounts, zeroCount } from '../report/tally.ts';
 import { Waits } from '../report/waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../time.ts';
@@ -93,7 +94,7 @@ export function measureMutex(experiment: MutexExperiment, observe: (event: Histo
       if (event.kind === 'mutex.exited') holds.push(event.held);
     });
     for (const [kind, count] of counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
-    for (const verdict of checker.verdicts(at)) verdictByInvariant.set(verdict.rule, worse(verdictByInvariant.get(verdict.rule), verdict));
+    for (const verdict of checker.verdicts(at)) verdictByInvariant.set(verdict.rule, moreSevere(verdictByInvariant.get(verdict.rule), verdict));
     for (const waited of requests.durations(at)) waits.push(waited);
     totals.pending += requests.pending;
     totals.entries += checker.entries;
