@@ -28,8 +28,8 @@ export function LiveLab() {
         <section class="panel bench" aria-labelledby="otherwise-title">
           <h3 id="otherwise-title">Simulate this cluster</h3>
           <p>
-            Simulate the same nodes, clocks and algorithms in your browser. There you can undo changes, drop a single message, try another algorithm
-            and share the run. The simulation is not a recording of this cluster, which keeps running.
+            Simulate the same nodes, clocks and algorithms in your browser. Undo changes, drop a message, try another algorithm or share the run. It
+            is a new run: this cluster keeps running.
           </p>
           <p>
             <a class="way" href={url.value} target="_blank" rel="noopener">

@@ -38,6 +38,11 @@ export function Verdicts() {
           Verdicts <span class="soft">{summariseVerdicts(verdicts.map(({ verdict }) => verdict))}</span>
         </h2>
       </div>
+      <p class="soft">
+        Each invariant depends on assumptions, for example that no message is lost. <strong>Violated, as expected</strong>: an assumption was broken
+        and the invariant failed. <strong>At risk</strong>: an assumption was broken, but the invariant has not failed. <strong>Bug</strong>: it
+        failed although its assumptions held.
+      </p>
       <ul>
         {verdicts.map(({ rule, verdict, detail, evidence = [] }) => {
           const { shape: Shape, tone, text } = verdictStyles[verdict];
@@ -47,7 +52,7 @@ export function Verdicts() {
               <strong>{rule}</strong> <span class="word">{text}</span>
               {Object.hasOwn(invariantDescriptions, rule) && (
                 <span class="demands">
-                  {invariantDescriptions[rule]?.statement} <span class="soft">{invariantDescriptions[rule]?.source}</span>
+                  {invariantDescriptions[rule]?.statement} <span class="soft">({invariantDescriptions[rule]?.source})</span>
                 </span>
               )}
               {detail !== '' && <span class="detail">{shortenTerms(detail)}</span>}
