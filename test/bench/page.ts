@@ -1,6 +1,5 @@
 /**
- * What the page costs, and how soon it shows what happens: `npm run bench:page`. Nothing here can fail; the numbers are of this machine, and of
- * what else it does.
+ * Measures the CPU time, memory and latency of the web UI. It asserts nothing, because the results depend on the machine and its load.
  *
  *     npm run bench:page -- [TRIALS] [tab] [calm] [apart] [crowd] [heap] [crown]
  */
@@ -8,25 +7,25 @@ import { execFileSync } from 'node:child_process';
 import { availableParallelism, loadavg } from 'node:os';
 import type { Browser, CDPSession, Page } from 'playwright-core';
 import { openPage, startChromium } from '../browser/chromium.ts';
-import { heapAfter } from '../browser/heap.ts';
+import { measureHeapAfter } from '../browser/heap.ts';
 import { startLab } from '../browser/lab.ts';
 import { startSimulated } from '../browser/simulated.ts';
 import { serveSite } from '../browser/site.ts';
 
 const trials = Number(process.argv[2] ?? 20);
-const asked = process.argv.slice(3);
-/** The engine collects and compiles in bursts, of which a minute holds several. */
+const selected = process.argv.slice(3);
+/** Garbage collection and compilation come in bursts. One minute includes several of them. */
 const watchedMs = 60_000;
 const viewport = { width: 1280, height: 720 };
 
-const rest = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-const part = (values: readonly number[], of: number): number =>
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const quantile = (values: readonly number[], of: number): number =>
   values.toSorted((a, b) => a - b)[Math.min(values.length - 1, Math.floor(of * values.length))] ?? Number.NaN;
-const say = (what: string, measured: string): void => console.log(`${what.padEnd(58)} ${measured}`);
-const ms = (values: readonly number[]): string =>
-  `median ${part(values, 0.5).toFixed(1)} ms, p95 ${part(values, 0.95).toFixed(1)} ms, most ${Math.max(...values).toFixed(1)} ms (${values.length})`;
+const report = (label: string, measured: string): void => console.log(`${label.padEnd(58)} ${measured}`);
+const formatStats = (values: readonly number[]): string =>
+  `median ${quantile(values, 0.5).toFixed(1)} ms, p95 ${quantile(values, 0.95).toFixed(1)} ms, max ${Math.max(...values).toFixed(1)} ms (${values.length})`;
 
-/** Notes how long each callback for an animation frame takes, and each long task. */
+/** A script that records the duration of each animation frame callback and of each long task. */
 const stopwatch = `
   const frames = (globalThis.frames_ = []);
   const tasks = (globalThis.tasks_ = []);
@@ -49,54 +48,54 @@ async function open(browser: Browser, url: string): Promise<Page> {
   return page;
 }
 
-/** Processor time of all of the browser's processes, in seconds. */
-async function consumed(session: CDPSession): Promise<number> {
+/** The CPU time of all browser processes, in seconds. */
+async function cpuSeconds(session: CDPSession): Promise<number> {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
   return processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }
 
-/** Starts something whose processes run on these cores only (Linux). */
+/** Calls `start` so that the processes it starts run only on the given cores (Linux). */
 async function onCores<T>(cores: string, start: () => Promise<T>): Promise<T> {
   const all = `0-${availableParallelism() - 1}`;
-  const keepTo = (list: string): unknown => execFileSync('taskset', ['--pid', '--cpu-list', list, `${process.pid}`]);
-  keepTo(cores);
-  return start().finally(() => keepTo(all));
+  const pinTo = (list: string): unknown => execFileSync('taskset', ['--pid', '--cpu-list', list, `${process.pid}`]);
+  pinTo(cores);
+  return start().finally(() => pinTo(all));
 }
 
-/** As `calm`, and as on a viewer's own computer: the browser has one core, and no task of it waits for a process of the cluster. */
+/** Like `calm`, but the browser has its own core, as on a viewer's computer. Its tasks never wait for a process of the cluster. */
 async function apart(): Promise<void> {
   if (process.platform !== 'linux' || availableParallelism() < 2) return;
   console.log('with browser and cluster on different cores:');
   const browser = await onCores('0', startChromium);
-  await calm(browser, () => onCores(`1-${availableParallelism() - 1}`, ten)).finally(() => browser.close());
+  await calm(browser, () => onCores(`1-${availableParallelism() - 1}`, startTenNodes)).finally(() => browser.close());
 }
 
-const ten = () => startLab('--nodes', '10');
+const startTenNodes = () => startLab('--nodes', '10');
 
-async function calm(browser: Browser, start = ten): Promise<void> {
+async function calm(browser: Browser, start = startTenNodes): Promise<void> {
   const lab = await start();
   try {
     const page = await open(browser, lab.url);
     const session = await browser.newBrowserCDPSession();
     const share = async (): Promise<string> => {
-      const [before, began] = [await consumed(session), performance.now()];
-      await rest(watchedMs);
-      return `${((100_000 * ((await consumed(session)) - before)) / (performance.now() - began)).toFixed(1)} % of a core`;
+      const [before, began] = [await cpuSeconds(session), performance.now()];
+      await sleep(watchedMs);
+      return `${((100_000 * ((await cpuSeconds(session)) - before)) / (performance.now() - began)).toFixed(1)} % of a core`;
     };
-    await rest(5_000);
+    await sleep(5_000);
     await page.evaluate('tasks_.length = 0');
-    say('Room of 10 members, all processes of the browser', await share());
+    report('Overview of 10 members, all browser processes', await share());
     const tasks = await page.evaluate<readonly number[]>('tasks_');
-    say('its tasks over 50 ms', tasks.length === 0 ? 'none' : ms(tasks));
+    report('its tasks over 50 ms', tasks.length === 0 ? 'none' : formatStats(tasks));
     await page.evaluate(`Object.defineProperty(document, 'hidden', { value: true }); document.dispatchEvent(new Event('visibilitychange'))`);
-    say('the same while the page is hidden', await share());
+    report('the same while the page is hidden', await share());
     await page.close();
   } finally {
     await lab.stop();
   }
 }
 
-/** From the instant at which \`/api/state\` names another leader until another node wears the crown. */
+/** Measures the time from a new leader in `/api/state` until the web UI shows its crown. */
 async function crown(browser: Browser): Promise<void> {
   const lab = await startLab();
   try {
@@ -113,31 +112,31 @@ async function crown(browser: Browser): Promise<void> {
       };
       new MutationObserver(note).observe(document.querySelector('.nodes'), { childList: true, subtree: true });
     `);
-    /** When the node had its crown, as soon as it has one. */
+    /** Waits until the node has the crown, and returns the time at which it appeared. */
     const crownedAt = (name: string): Promise<number> =>
       page.evaluate(`new Promise((resolve) => {
         const look = () => (crowned_[${JSON.stringify(name)}] === undefined ? setTimeout(look, 10) : resolve(crowned_[${JSON.stringify(name)}]));
         look();
       })`);
-    const late: number[] = [];
+    const delays: number[] = [];
     for (let i = 0; i < trials; i += 1) {
       const before = (await lab.state()).leader ?? '';
       await page.keyboard.press('k');
       let leader: string | null = before;
       while (leader === before || leader === null) {
-        await rest(10);
+        await sleep(10);
         ({ leader } = await lab.state());
       }
-      const told = Date.now();
-      late.push((await crownedAt(leader)) - told);
+      const reportedMs = Date.now();
+      delays.push((await crownedAt(leader)) - reportedMs);
       await lab.command('restart', before);
-      while ((await lab.state()).leader !== before) await rest(100);
+      while ((await lab.state()).leader !== before) await sleep(100);
       await crownedAt(before);
-      await rest(1_000);
+      await sleep(1_000);
     }
-    say(
+    report(
       'crown after /api/state, leader killed from the page',
-      `${ms(late)}; within 500 ms: ${late.filter((one) => one <= 500).length} of ${late.length}`,
+      `${formatStats(delays)}; within 500 ms: ${delays.filter((one) => one <= 500).length} of ${delays.length}`,
     );
     await page.close();
   } finally {
@@ -157,16 +156,16 @@ async function crowd(browser: Browser): Promise<void> {
     const middle = [strip.x + strip.width / 2, strip.y + strip.height / 2] as const;
     await page.keyboard.press(' ');
     for (let i = 0; i < 2; i += 1) await page.keyboard.press('-');
-    await rest(1_000);
+    await sleep(1_000);
     await frames(page);
     await page.keyboard.press('+');
     await page.keyboard.press('-');
-    await rest(1_500);
-    say('10,000 messages: all tiles painted anew', ms([Math.max(...(await frames(page)))]));
+    await sleep(1_500);
+    report('10,000 messages: all tiles repainted', formatStats([Math.max(...(await frames(page)))]));
     await page.mouse.move(...middle);
     for (let i = 0; i < 60; i += 1) await page.mouse.wheel(i % 20 < 10 ? -40 : 40, 0);
-    await rest(500);
-    say('... panned, each frame', ms((await frames(page)).filter((one) => one > 0.2)));
+    await sleep(500);
+    report('... panned, each frame', formatStats((await frames(page)).filter((one) => one > 0.2)));
     const hits = await page.evaluate<readonly number[]>(`
       Array.from({ length: 100 }, (_, i) => {
         const canvas = document.querySelector('.diagram .picture');
@@ -174,13 +173,13 @@ async function crowd(browser: Browser): Promise<void> {
         canvas.dispatchEvent(new PointerEvent('pointermove', { clientX: ${strip.x} + 5 * i, clientY: ${strip.y} + i, bubbles: true }));
         return performance.now() - began;
       })`);
-    say('... what is under the pointer', ms(hits));
+    report('... hit test under the pointer', formatStats(hits));
     const cones: number[] = [];
     for (let i = 0; i < trials; i += 1) {
-      // The control room keeps some seconds of so busy a cluster.
+      // The console retains only a few seconds of such a busy cluster, so return to live first.
       await page.mouse.move(0, 0);
       await page.keyboard.press('End');
-      await rest(1_000);
+      await sleep(1_000);
       await page.keyboard.press(' ');
       for (let x = strip.width * 0.93; (await page.locator('.tip').count()) === 0; x -= 1) await page.mouse.move(strip.x + x, middle[1]);
       await page.mouse.down();
@@ -189,14 +188,14 @@ async function crowd(browser: Browser): Promise<void> {
       cones.push(await page.evaluate<number>('cone_'));
       await page.keyboard.press('Escape');
     }
-    say('... a cone, from its last event fetched until it is told', ms(cones));
+    report('... a causal cone, from last event fetched until shown', formatStats(cones));
     await page.close();
   } finally {
     await lab.stop();
   }
 }
 
-/** Notes how long it took from the last answer of the control room until a cone was told. */
+/** A script that records the time from the console's last response until a causal cone is shown. */
 const coneWatch = `{
   let answered = 0;
   const { json } = Response.prototype;
@@ -204,22 +203,22 @@ const coneWatch = `{
   new MutationObserver(() => { globalThis.cone_ = performance.now() - answered; }).observe(document.querySelector('.diagram'), { childList: true });
 }`;
 
-/** A page remembers ten minutes: how much that takes, and whether it takes more afterwards. */
+/** The web UI retains ten minutes. Measures how much memory that takes, and whether it keeps growing afterwards. */
 async function heap(browser: Browser): Promise<void> {
   const lab = await startSimulated({ members: 10 });
   try {
     const page = await open(browser, lab.url);
     const used: string[] = [];
     for (const events of [0, 360_000, 360_000, 360_000, 360_000])
-      used.push(`${(await heapAfter(events, lab, page)).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`);
-    say('heap at first, and after each 360,000 events', used.join(', '));
+      used.push(`${(await measureHeapAfter(events, lab, page)).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`);
+    report('heap at first, and after each 360,000 events', used.join(', '));
     await page.close();
   } finally {
     await lab.stop();
   }
 }
 
-/** The lab in a tab: how soon a cluster moves on a machine four times as slow, and how soon the page shows what was done at the thirtieth second. */
+/** Measures how soon the static site shows a message on a CPU slowed four times, and how soon it shows a change made 30 s into a run. */
 async function tab(browser: Browser): Promise<void> {
   const site = await serveSite();
   try {
@@ -229,37 +228,37 @@ async function tab(browser: Browser): Promise<void> {
       await page.addInitScript(firstMessage);
       await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
       await page.goto(site.url, { waitUntil: 'commit' });
-      // Whatever is asked of the page meanwhile would delay it.
-      await rest(3_000);
+      // Any call into the page during this time would delay it.
+      await sleep(3_000);
       first.push(await page.evaluate<number>('first_'));
       await page.context().close();
     }
-    say('a tab shows a message, processor four times as slow', ms(first));
+    report('first message in a tab, CPU slowed four times', formatStats(first));
 
     const page = await open(browser, `${site.url}#view=lab&at=30000000`);
     const [done, undone]: [number[], number[]] = [[], []];
-    const after = (does: string, shown: string): Promise<number> =>
-      page.evaluate<number>(`${once} { const began = performance.now(); ${does}; once(() => ${shown}).then((at) => at - began); }`);
+    const after = (action: string, shown: string): Promise<number> =>
+      page.evaluate<number>(`${once} { const began = performance.now(); ${action}; once(() => ${shown}).then((at) => at - began); }`);
     const isDown = `document.querySelector('.node.down') !== null`;
     for (let i = 0; i < trials; i += 1) {
       await page.getByText('Result', { exact: true }).waitFor();
-      await rest(1_000);
+      await sleep(1_000);
       done.push(await after(`document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'k', bubbles: true }))`, isDown));
       await page.getByText('Result', { exact: true }).waitFor();
-      await rest(1_000);
+      await sleep(1_000);
       undone.push(
         await after(`[...document.querySelectorAll('.bench button')].find(({ textContent }) => textContent === 'Undo').click()`, `!(${isDown})`),
       );
     }
-    say('... a node killed at 30 s is shown as down', ms(done));
-    say('... and as up, once that is taken back', ms(undone));
+    report('... a node killed at 30 s is shown as down', formatStats(done));
+    report('... and as up after Undo', formatStats(undone));
     await page.close();
   } finally {
     await site.stop();
   }
 }
 
-/** Notes when the first message is shown, in milliseconds since the page was asked for; none is shown until then. */
+/** A script that records when the first message is shown, in milliseconds since navigation. The value is infinite until then. */
 const firstMessage = `
   globalThis.first_ = Infinity;
   new MutationObserver(() => {
@@ -267,7 +266,7 @@ const firstMessage = `
   }).observe(document, { childList: true, subtree: true });
 `;
 
-/** When something is first so, in the page's own time. */
+/** A script that defines `once`, which resolves with the page's time when a condition first holds. */
 const once = `
   const once = (holds) => new Promise((resolve) => {
     const look = () => (holds() ? resolve(performance.now()) : requestAnimationFrame(look));
@@ -282,7 +281,7 @@ console.log(
 );
 const browser = await startChromium();
 try {
-  for (const measure of [tab, calm, apart, crowd, heap, crown]) if (asked.length === 0 || asked.includes(measure.name)) await measure(browser);
+  for (const measure of [tab, calm, apart, crowd, heap, crown]) if (selected.length === 0 || selected.includes(measure.name)) await measure(browser);
 } finally {
   await browser.close();
 }

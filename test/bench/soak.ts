@@ -1,10 +1,10 @@
 /**
- * What a cluster holds in memory and on the disk while it runs and is watched: `npm run bench:soak`. Among those who watch is one who never
- * reads, and every program is asked for its metrics as often as Prometheus does. Nothing here can fail.
+ * Measures the memory and disk use of a running cluster with many viewers. One viewer never reads its socket, and every process is scraped as often
+ * as by Prometheus. It asserts nothing.
  *
  *     npm run bench:soak -- --minutes 10 --members 5 --viewers 50
  *
- * A node keeps its last four megabytes of history. An everyday cluster fills that in ten minutes, and one that is `--busy` sooner.
+ * A node retains its last four megabytes of history. A normal cluster fills that in ten minutes, and a `--busy` one sooner.
  */
 import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -42,25 +42,25 @@ async function watch(): Promise<WebSocket> {
   await once(socket, 'open');
   socket.send('{"type":"auth"}');
   socket.on('message', () => undefined);
-  // The console cuts off who does not read.
+  // The console disconnects a viewer that does not read.
   socket.on('error', () => undefined);
   return socket;
 }
-const crowd: WebSocket[] = [];
-while (crowd.length < viewers) crowd.push(...(await Promise.all(Array.from({ length: Math.min(10, viewers - crowd.length) }, watch))));
-crowd[0]?.pause();
+const sockets: WebSocket[] = [];
+while (sockets.length < viewers) sockets.push(...(await Promise.all(Array.from({ length: Math.min(10, viewers - sockets.length) }, watch))));
+sockets[0]?.pause();
 
-/** In megabytes, as are all that follow. */
+/** Resident memory. This and all sizes below are in megabytes. */
 const resident = (name: string): number =>
   Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${launcher.pidOf(name)}/status`, 'utf8'))?.[1] ?? Number.NaN) / 1_024;
-/** A file may be gone before it is looked at. */
+/** A file may be deleted between the listing and `statSync`. */
 const onDisk = (folder: string): number =>
   readdirSync(folder, { recursive: true, withFileTypes: true }).reduce(
     (sum, file) => sum + (statSync(join(file.parentPath, file.name), { throwIfNoEntry: false })?.size ?? 0),
     0,
   ) / 1e6;
-/** What each program holds on its heap: the least within a minute is what no collection frees. */
-const held = async (): Promise<readonly number[]> =>
+/** The heap use of each process. The minimum over a minute approximates the memory that garbage collection cannot free. */
+const heapSizes = async (): Promise<readonly number[]> =>
   Promise.all(
     scraped.map(async (url) => {
       const metrics = await (await fetch(url)).text();
@@ -69,24 +69,24 @@ const held = async (): Promise<readonly number[]> =>
   );
 const meanOf = (all: readonly number[]): number => all.reduce((sum, one) => sum + one, 0) / all.length;
 
-console.log('minute  console MB, heap  nodes MB, mean and most, heap  files MB  watching');
-let least = await held();
+console.log('minute  console MB, heap  nodes MB, mean and max,  heap  files MB  watching');
+let minHeaps = await heapSizes();
 for (let minute = 0; minute <= minutes; minute += 1) {
-  const [room = Number.NaN, ...nodes] = names.map(resident);
-  const [roomHeap = Number.NaN, ...heaps] = least;
-  const open = crowd.filter(({ readyState }) => readyState === WebSocket.OPEN).length;
+  const [consoleRss = Number.NaN, ...nodes] = names.map(resident);
+  const [consoleHeap = Number.NaN, ...heaps] = minHeaps;
+  const open = sockets.filter(({ readyState }) => readyState === WebSocket.OPEN).length;
   const row = [
-    `${room.toFixed(0)} ${roomHeap.toFixed(1)}`.padStart(16),
+    `${consoleRss.toFixed(0)} ${consoleHeap.toFixed(1)}`.padStart(16),
     `${meanOf(nodes).toFixed(1)} ${Math.max(...nodes).toFixed(1)} ${meanOf(heaps).toFixed(2)}`.padStart(29),
   ];
   console.log([String(minute).padStart(6), ...row, onDisk(launcher.workspace.folder).toFixed(2).padStart(8), open].join('  '));
-  least = await held();
+  minHeaps = await heapSizes();
   for (const until = performance.now() + 60_000; minute < minutes && performance.now() < until; await pause(scrapeMs)) {
-    const now = await held();
-    least = least.map((one, i) => Math.min(one, now[i] ?? one));
+    const now = await heapSizes();
+    minHeaps = minHeaps.map((one, i) => Math.min(one, now[i] ?? one));
   }
 }
 const { verdicts } = (await (await fetch(`http://127.0.0.1:${port}/api/state`)).json()) as StateView;
 for (const { rule, verdict, detail } of verdicts) console.log(`${verdict.padEnd(18)} ${rule}: ${detail}`);
-for (const socket of crowd) socket.terminate();
+for (const socket of sockets) socket.terminate();
 await launcher.stop();

@@ -1,4 +1,4 @@
-/** A headless Chromium, and pages that remember everything they complained of. */
+/** Starts a headless Chromium, and opens pages that record their errors. */
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 
 export const startChromium = (): Promise<Browser> =>
@@ -7,26 +7,26 @@ export const startChromium = (): Promise<Browser> =>
     args: ['--no-sandbox', '--disable-background-networking'],
   });
 
-export interface Watched {
+export interface ObservedPage {
   readonly page: Page;
-  /** Errors on the console, exceptions that nobody caught, breaches of the content security policy, failed requests. */
-  readonly complaints: readonly string[];
+  /** Console errors and warnings, uncaught exceptions, Content Security Policy violations and failed requests. */
+  readonly errors: readonly string[];
 }
 
-export async function openPage(browser: Browser, options: BrowserContextOptions): Promise<Watched> {
+export async function openPage(browser: Browser, options: BrowserContextOptions): Promise<ObservedPage> {
   const page = await browser.newPage(options);
-  const complaints: string[] = [];
+  const errors: string[] = [];
   page.on('console', (message) => {
-    if (message.type() === 'error' || message.type() === 'warning') complaints.push(message.text());
+    if (message.type() === 'error' || message.type() === 'warning') errors.push(message.text());
   });
-  page.on('pageerror', (error) => complaints.push(String(error)));
+  page.on('pageerror', (error) => errors.push(String(error)));
   page.on('requestfailed', (request) => {
-    const complaint = `${request.url()}: ${request.failure()?.errorText}`;
-    // The browser fetches the icon by itself, and gives that up when the page is left.
-    if (!/favicon\.svg: net::ERR_ABORTED$/.test(complaint)) complaints.push(complaint);
+    const failure = `${request.url()}: ${request.failure()?.errorText}`;
+    // The browser requests the icon by itself, and aborts that request on navigation.
+    if (!/favicon\.svg: net::ERR_ABORTED$/.test(failure)) errors.push(failure);
   });
   page.on('response', (response) => {
-    if (response.status() >= 400) complaints.push(`${response.url()}: ${response.status()}`);
+    if (response.status() >= 400) errors.push(`${response.url()}: ${response.status()}`);
   });
-  return { page, complaints };
+  return { page, errors };
 }

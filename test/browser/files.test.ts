@@ -11,7 +11,7 @@ import { startLab } from './lab.ts';
 import { serveSite } from './site.ts';
 
 const released = (name) => join(import.meta.dirname, '../fixtures/released', name);
-const patient = { timeout: 60_000 };
+const longTimeout = { timeout: 60_000 };
 
 let site;
 let browser;
@@ -24,10 +24,10 @@ afterAll(async () => {
 });
 
 async function open(url) {
-  const { page, complaints } = await openPage(browser, { viewport: { width: 1280, height: 720 } });
-  page.setDefaultTimeout(patient.timeout);
+  const { page, errors } = await openPage(browser, { viewport: { width: 1280, height: 720 } });
+  page.setDefaultTimeout(longTimeout.timeout);
   onTestFinished(async () => {
-    const seen = [...complaints];
+    const seen = [...errors];
     await page.close();
     expect(seen).toEqual([]);
   });
@@ -58,7 +58,7 @@ it('opens the histories of both releases, also in UTF-16', async () => {
   }
 });
 
-it('says which version recorded a URL or a saved run of 0.1.0', async () => {
+it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   const page = await open(site.url + readFileSync(released('86be207/share-address.txt'), 'utf8').trim());
   const notice = page.locator('.share .soft', { hasText: 'recorded with 0.1.0, run with this version' });
   await notice.waitFor();
@@ -80,13 +80,13 @@ it('explains a URL of a later version, and leaves it in the address bar', async 
     .waitFor();
   await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await page.getByRole('navigation').getByText('History').click();
-  await expect.poll(() => page.url(), patient).toContain('view=history');
+  await expect.poll(() => page.url(), longTimeout).toContain('view=history');
   expect(page.url()).toContain('run=3.abc');
   await page.goto(`${site.url}#run=4.abc`);
   await page.getByRole('alert').getByText('format version 4').waitFor();
 });
 
-it('shows why a URL cannot be played above any view, until that is dismissed', async () => {
+it('shows why a URL cannot be run above any view, until the error is dismissed', async () => {
   const page = await open(`${site.url}#run=${await encodeSharedRun({ scenario: 'no-such-scenario', edits: [] })}&view=clocks`);
   await page.getByRole('alert').getByText('no-such-scenario').waitFor();
   await page.locator('.fact.leader', { hasText: 'master' }).waitFor();

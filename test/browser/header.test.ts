@@ -1,4 +1,4 @@
-/** Whatever the header has to say, it leaves nothing outside the screen: a projector shows no scroll bar, and nobody finds what is cut off. */
+/** The header must fit the screen in every state. A projector shows no scroll bar, so content that overflows cannot be found. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startChromium } from './chromium.ts';
@@ -11,7 +11,7 @@ let browser: Browser;
 let page: Page;
 beforeAll(async () => {
   [lab, browser] = await Promise.all([startSimulated({}, 5), startChromium()]);
-  // As in containers, where Grafana runs as well.
+  // In containers Grafana runs too, which adds a link.
   Object.assign(lab.hello, { grafana: 'http://127.0.0.1:3000' });
   page = await browser.newPage();
   page.setDefaultTimeout(60_000);
@@ -24,20 +24,20 @@ afterAll(async () => {
   await lab?.stop();
 });
 
-/** How far the page, and the last of the header's buttons, reach beyond the right edge. */
-async function beyond(width: number): Promise<number> {
+/** How many pixels the page or the header's last button extends past the right edge. */
+async function overflowAt(width: number): Promise<number> {
   await page.setViewportSize({ width, height: 720 });
   const help = await page.getByRole('button', { name: 'Help', exact: true }).boundingBox();
-  const wide = await page.locator('html').evaluate((html) => html.scrollWidth);
-  return Math.max(wide, (help?.x ?? 0) + (help?.width ?? 0)) - width;
+  const scrollWidth = await page.locator('html').evaluate((html) => html.scrollWidth);
+  return Math.max(scrollWidth, (help?.x ?? 0) + (help?.width ?? 0)) - width;
 }
 
-it.each(widths)('while it is live, at a width of %i', async (width) => expect(await beyond(width)).toBeLessThanOrEqual(0));
+it.each(widths)('fits a width of %i while connected', async (width) => expect(await overflowAt(width)).toBeLessThanOrEqual(0));
 
-it('and once the control room is not heard any more, which is said', async () => {
+it('reports a lost connection to the console, and still fits', async () => {
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
   await page.locator('.now .sentence', { hasText: 'The connection to the console is lost' }).waitFor();
   await page.locator('.instant', { hasText: /last update \d.* ago/ }).waitFor();
-  for (const width of widths) expect(await beyond(width), `${width}`).toBeLessThanOrEqual(0);
+  for (const width of widths) expect(await overflowAt(width), `${width}`).toBeLessThanOrEqual(0);
 });

@@ -1,13 +1,14 @@
-/** How much memory a page holds after a cluster has told it so much. */
+/** Measures the memory of the web UI after it has received a number of events. */
 import type { Page } from 'playwright-core';
 import type { SimulatedLab } from './simulated.ts';
 
-/** Lets the cluster tell `events` more as fast as the page takes them. Answers the megabytes of its JavaScript heap and its buffers together. */
-export async function heapAfter(events: number, lab: SimulatedLab, page: Page): Promise<number> {
+/** Sends `events` more events, as fast as the page can process them. Returns the size of its JavaScript heap and buffers, in megabytes. */
+export async function measureHeapAfter(events: number, lab: SimulatedLab, page: Page): Promise<number> {
   const { history } = lab.room;
-  for (const until = history.newest + events; history.newest < until; await page.evaluate('new Promise((done) => setTimeout(done))')) lab.hurry(0.8);
+  for (const until = history.newest + events; history.newest < until; await page.evaluate('new Promise((done) => setTimeout(done))'))
+    lab.fastForward(0.8);
   const session = await page.context().newCDPSession(page);
-  // The page goes on between a collection and the reading, and what it allocates then is garbage: the least of several has least of that.
+  // The page allocates garbage between a collection and the reading. The minimum of several readings includes the least garbage.
   const used: number[] = [];
   while (used.length < 5) {
     await session.send('HeapProfiler.collectGarbage');

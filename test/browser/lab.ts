@@ -1,15 +1,15 @@
-/** A real cluster for the browser to look at: what `npm start` starts, on ports of its own, and stopped at the end. */
+/** Starts a real cluster for a browser test: the cluster of `npm start`, on free ports. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ConsoleEvent, StateView } from '../../services/console/protocol/live-frames.ts';
 
 export interface Lab {
-  /** The control room's address, with the operator's token. */
+  /** The URL of the web UI, with the operator token. */
   readonly url: string;
   readonly token: string;
   state(): Promise<StateView>;
-  /** As `GET /api/history` answers. */
+  /** The events that `GET /api/history` returns. */
   history(asked: { readonly since: number; readonly limit: number }): Promise<readonly ConsoleEvent[]>;
   command(verb: string, ...args: readonly string[]): Promise<void>;
   stop(): Promise<void>;
@@ -22,19 +22,19 @@ interface Started {
   readonly token: string;
 }
 
-/** `options` as `lockstep up` takes them. */
+/** `options` are passed to `lockstep up`. */
 export async function startLab(...options: readonly string[]): Promise<Lab> {
-  const usual = ['--json', '--port-base', '0', '--console-port', '0', '--seed', '7'];
-  const program = spawn(process.execPath, ['services/lab/lockstep.cjs', 'up', ...usual, ...options], {
+  const defaults = ['--json', '--port-base', '0', '--console-port', '0', '--seed', '7'];
+  const child = spawn(process.execPath, ['services/lab/lockstep.cjs', 'up', ...defaults, ...options], {
     stdio: ['ignore', 'pipe', 'pipe'],
-    // The test runner sets MODE to something of its own.
+    // Vitest sets MODE to its own value.
     env: { ...process.env, MODE: 'classic' },
   });
   const errors: string[] = [];
-  program.stderr.setEncoding('utf8').on('data', (text: string) => errors.push(text));
-  const ended = once(program, 'exit');
-  const first = once(createInterface(program.stdout), 'line');
-  const outcome = await Promise.race([first, ended.then(() => undefined)]);
+  child.stderr.setEncoding('utf8').on('data', (text: string) => errors.push(text));
+  const exited = once(child, 'exit');
+  const first = once(createInterface(child.stdout), 'line');
+  const outcome = await Promise.race([first, exited.then(() => undefined)]);
   if (outcome === undefined) throw new Error(`the cluster did not start: ${errors.join('')}`);
   const started = JSON.parse(String(outcome[0])) as Started | { readonly ok: false; readonly error: string };
   if (!started.ok) throw new Error(`the cluster did not start: ${started.error}`);
@@ -47,19 +47,19 @@ export async function startLab(...options: readonly string[]): Promise<Lab> {
     token,
     state: async () => (await (await fetch(`${consoleUrl}/api/state`, { headers })).json()) as StateView,
     async history({ since, limit }) {
-      const answer = await fetch(`${consoleUrl}/api/history?since=${since}&limit=${limit}`, { headers });
-      return ((await answer.json()) as { readonly events: readonly ConsoleEvent[] }).events;
+      const response = await fetch(`${consoleUrl}/api/history?since=${since}&limit=${limit}`, { headers });
+      return ((await response.json()) as { readonly events: readonly ConsoleEvent[] }).events;
     },
     async command(verb, ...args) {
       commands += 1;
       const body = JSON.stringify({ id: `browser-${commands}`, verb, args });
-      const answer = await fetch(`${consoleUrl}/api/commands`, { method: 'POST', headers, body });
-      const { ok, error } = (await answer.json()) as { ok: boolean; error?: string };
+      const response = await fetch(`${consoleUrl}/api/commands`, { method: 'POST', headers, body });
+      const { ok, error } = (await response.json()) as { ok: boolean; error?: string };
       if (!ok) throw new Error(`${verb} ${args.join(' ')}: ${error}`);
     },
     async stop() {
-      program.kill('SIGTERM');
-      await ended;
+      child.kill('SIGTERM');
+      await exited;
     },
   };
 }

@@ -1,25 +1,22 @@
-/**
- * The cluster in the hands of an operator, by the keyboard alone: one story over real processes. Whoever has no token finds nothing to
- * press.
- */
+/** Operates a cluster of real processes from the keyboard. The tests run in order and share the cluster. */
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
-import { openPage, startChromium, type Watched } from './chromium.ts';
+import { seriousViolationsOn } from './accessibility.ts';
+import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
-import { seriousIn } from './serious.ts';
 
-const patient = { timeout: 60_000 };
+const longTimeout = { timeout: 60_000 };
 
 let lab: Lab;
 let browser: Browser;
-let watched: Watched;
+let observed: ObservedPage;
 let page: Page;
 beforeAll(async () => {
   [lab, browser] = await Promise.all([startLab(), startChromium()]);
-  watched = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
-  page = watched.page;
-  page.setDefaultTimeout(patient.timeout);
+  observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
+  page = observed.page;
+  page.setDefaultTimeout(longTimeout.timeout);
   await page.goto(lab.url);
   await page.locator('.line.live').waitFor();
   await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
@@ -29,23 +26,23 @@ afterAll(async () => {
   await lab?.stop();
 });
 
-const until = (is: (state: StateView) => boolean) => expect.poll(async () => is(await lab.state()), patient).toBe(true);
+const until = (predicate: (state: StateView) => boolean) => expect.poll(async () => predicate(await lab.state()), longTimeout).toBe(true);
 const toast = (text: string) => page.locator('.toasts li', { hasText: text });
 const press = async (name: string | RegExp): Promise<void> => {
   await page.getByRole('button', { name }).first().focus();
   await page.keyboard.press('Enter');
 };
 
-it('nobody is offered a command without the token', async () => {
-  const stranger = await openPage(browser, {});
-  await stranger.page.goto(lab.url.replace(/#.*/, ''));
-  await stranger.page.locator('.line.live').waitFor();
-  await stranger.page.keyboard.press('k');
-  expect(await stranger.page.locator('.operate-switch, .operate, .toasts').count()).toBe(0);
-  await stranger.page.close();
+it('offers no commands without the operator token', async () => {
+  const viewer = await openPage(browser, {});
+  await viewer.page.goto(lab.url.replace(/#.*/, ''));
+  await viewer.page.locator('.line.live').waitFor();
+  await viewer.page.keyboard.press('k');
+  expect(await viewer.page.locator('.operate-switch, .operate, .toasts').count()).toBe(0);
+  await viewer.page.close();
 });
 
-it('a key does nothing until the switch is on', async () => {
+it('ignores the command keys until the switch is on', async () => {
   await page.keyboard.press('k');
   await page.getByRole('switch', { name: 'Operate' }).focus();
   await page.keyboard.press('Enter');
@@ -53,7 +50,7 @@ it('a key does nothing until the switch is on', async () => {
   await until((state) => state.nodes.every(({ up, role, leader }) => up && (role === 'ledger' || leader === 'master')));
 });
 
-it('k kills the leader, the crown moves, and the toast brings it back', async () => {
+it('k kills the leader, the crown moves, and the toast restarts the node', async () => {
   await page.keyboard.press('k');
   await toast('master was killed').waitFor();
   await page.locator('.fact.leader', { hasText: 'sols' }).waitFor();
@@ -62,12 +59,12 @@ it('k kills the leader, the crown moves, and the toast brings it back', async ()
   await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
 });
 
-it('p divides the nodes by two lists, and b heals and resumes everything', async () => {
-  const stage = await page.locator('.stage').boundingBox();
+it('p partitions the nodes, and b undoes all faults', async () => {
+  const topology = await page.locator('.stage').boundingBox();
   await page.keyboard.press('p');
   await page.getByRole('dialog', { name: 'Partition' }).waitFor();
-  expect(await seriousIn(page)).toEqual([]);
-  // The first node goes over to the other side.
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  // Move the first node to the other side.
   await page.keyboard.press(' ');
   await page.keyboard.press('Enter');
   await toast('cut off from').waitFor();
@@ -77,14 +74,14 @@ it('p divides the nodes by two lists, and b heals and resumes everything', async
   await press('Pause');
   await until(({ faults }) => faults.some(({ verb, args }) => verb === 'pause' && args[0] === 'mit'));
   await page.locator('.in-force', { hasText: 'mit paused' }).waitFor();
-  expect(await page.locator('.stage').boundingBox(), 'no node has moved').toEqual(stage);
-  expect(await seriousIn(page)).toEqual([]);
+  expect(await page.locator('.stage').boundingBox(), 'no node has moved').toEqual(topology);
+  expect(await seriousViolationsOn(page)).toEqual([]);
   await page.keyboard.press('b');
   await until(({ faults, leader, nodes }) => faults.length === 0 && leader === 'master' && nodes.every(({ up }) => up));
 });
 
-it('n and e reach the chosen node, and a line across the stage asks for a partition', async () => {
-  // What is meant for another term than runs is refused, and after a partition the last election may be yet to come.
+it('n and e act on the selected node, and a line across the topology opens the partition dialog', async () => {
+  // A command for an old term is refused, and the last election after a partition may not have run yet. So wait for a stable term.
   let [term, since] = ['', performance.now()];
   await until((state) => {
     if (state.term !== term) [term, since] = [state.term ?? '', performance.now()];
@@ -98,11 +95,11 @@ it('n and e reach the chosen node, and a line across the stage asks for a partit
   await toast('kmc requests the lock').waitFor();
   await page.keyboard.press('e');
   await toast('kmc starts an election').waitFor();
-  const stage = await page.locator('.stage').boundingBox();
-  if (stage === null) throw new Error('there is no stage');
-  await page.mouse.move(stage.x + stage.width * 0.3, stage.y + 8);
+  const topology = await page.locator('.stage').boundingBox();
+  if (topology === null) throw new Error('the topology is not visible');
+  await page.mouse.move(topology.x + topology.width * 0.3, topology.y + 8);
   await page.mouse.down();
-  await page.mouse.move(stage.x + stage.width * 0.62, stage.y + stage.height * 0.8, { steps: 4 });
+  await page.mouse.move(topology.x + topology.width * 0.62, topology.y + topology.height * 0.8, { steps: 4 });
   await page.mouse.up();
   const sides = page.getByRole('dialog', { name: 'Partition' });
   await sides.waitFor();
@@ -111,4 +108,4 @@ it('n and e reach the chosen node, and a line across the stage asks for a partit
   await sides.waitFor({ state: 'hidden' });
 });
 
-it('the page complains of nothing', () => expect(watched.complaints).toEqual([]));
+it('logs no errors', () => expect(observed.errors).toEqual([]));

@@ -1,39 +1,39 @@
 /**
- * The page over a real cluster of local processes, as a student sees it: clocks that tick, fall into step, and are told
- * apart when one is killed. Every page also remembers what it complained of, and the last test reads that.
+ * The web UI of a cluster of real processes: its clocks tick and synchronise, and a killed node is shown as down. Every page records its errors, and
+ * the last test checks them.
  */
 import type { Browser, BrowserContextOptions, Page, WebSocketRoute } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { openPage, startChromium, type Watched } from './chromium.ts';
+import { seriousViolationsOn } from './accessibility.ts';
+import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
-import { seriousIn } from './serious.ts';
 
-const patient = { timeout: 60_000 };
+const longTimeout = { timeout: 60_000 };
 const projector = { width: 1280, height: 720 };
 const clocks = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 
 let lab: Lab;
 let browser: Browser;
-const opened: Watched[] = [];
+const opened: ObservedPage[] = [];
 
 async function open(
   options: BrowserContextOptions = {},
   prepare: (page: Page) => Promise<void> = async () => undefined,
   view = 'clocks',
 ): Promise<Page> {
-  const watched = await openPage(browser, { viewport: projector, colorScheme: 'dark', ...options });
-  opened.push(watched);
-  watched.page.setDefaultTimeout(60_000);
-  await prepare(watched.page);
-  await watched.page.goto(`${lab.url}&view=${view}`);
-  await watched.page.locator('.line.live').waitFor();
+  const observed = await openPage(browser, { viewport: projector, colorScheme: 'dark', ...options });
+  opened.push(observed);
+  observed.page.setDefaultTimeout(60_000);
+  await prepare(observed.page);
+  await observed.page.goto(`${lab.url}&view=${view}`);
+  await observed.page.locator('.line.live').waitFor();
   // A view is fetched when it is first opened.
-  await watched.page.locator('main > :not(.waiting)').first().waitFor();
-  return watched.page;
+  await observed.page.locator('main > :not(.waiting)').first().waitFor();
+  return observed.page;
 }
-/** A page of one test: closed with it, since each one that is open takes its share of the processor. */
-async function visit(...how: Parameters<typeof open>): Promise<Page> {
-  const page = await open(...how);
+/** Opens a page that closes with the test, because every open page uses CPU time. */
+async function openForTest(...args: Parameters<typeof open>): Promise<Page> {
+  const page = await open(...args);
   onTestFinished(() => page.close());
   return page;
 }
@@ -46,18 +46,18 @@ const allSynchronized = (page: Page) =>
     .locator('.card .standing.good')
     .nth(clocks.length - 1)
     .waitFor();
-/** Waits until an element says something else. */
-async function changes(page: Page, selector: string): Promise<void> {
-  const said = () => page.locator(selector).first().textContent();
-  await expect.poll(said, patient).not.toBe(await said());
+/** Waits until the text of an element changes. */
+async function waitForChange(page: Page, selector: string): Promise<void> {
+  const text = () => page.locator(selector).first().textContent();
+  await expect.poll(text, longTimeout).not.toBe(await text());
 }
 
-/** Between which errors the chart says that the clocks were in the last minute, and are now, in milliseconds. */
-async function course(page: Page): Promise<{ readonly before: readonly [number, number]; readonly now: readonly [number, number] }> {
+/** Reads the range of clock errors from the chart's label, in milliseconds: over the last minute, and now. */
+async function errorRanges(page: Page): Promise<{ readonly before: readonly [number, number]; readonly now: readonly [number, number] }> {
   const chart = page.getByRole('img', { name: /true error of every clock.*now between/ });
-  const said = (await chart.getAttribute('aria-label')) ?? '';
-  const [a, b, c, d] = [...said.matchAll(/([+−]?)([\d.]+)\sms/g)].map(([, sign, digits]) => Number(digits) * (sign === '−' ? -1 : 1));
-  if (a === undefined || b === undefined || c === undefined || d === undefined) throw new Error(`the chart says: ${said}`);
+  const text = (await chart.getAttribute('aria-label')) ?? '';
+  const [a, b, c, d] = [...text.matchAll(/([+−]?)([\d.]+)\sms/g)].map(([, sign, digits]) => Number(digits) * (sign === '−' ? -1 : 1));
+  if (a === undefined || b === undefined || c === undefined || d === undefined) throw new Error(`unexpected chart label: ${text}`);
   return { before: [a, b], now: [c, d] };
 }
 
@@ -72,37 +72,37 @@ afterAll(async () => {
   await lab?.stop();
 });
 
-describe('the control room', () => {
+describe('the web UI', () => {
   let page: Page;
   beforeAll(async () => {
     page = await open();
   });
   afterAll(() => page.close());
 
-  it('shows every clock, members first, and all of them fall into step', async () => {
+  it('shows every clock, members first, and all of them synchronise', async () => {
     const titles = async () =>
       (await page.locator('.card h2 button').allTextContents()).map((title) => title.replace(', inside the critical section', ''));
     // The page can open before the first election is over.
-    await expect.poll(titles, patient).toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
+    await expect.poll(titles, longTimeout).toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
     await page.locator('.spread.calm').waitFor();
     expect(await page.locator('.top .mood').textContent()).toBe('within the error bounds');
     expect(await page.locator('.fact.leader').textContent()).toMatch(/master term \d+$/);
   });
 
-  it('shows a page that is opened later how they did: the fall is in its chart from the first', async () => {
+  it('shows the initial convergence in a page that is opened later', async () => {
     const at = async () => (await lab.state()).nodes[0]?.clock.clockUs ?? 0;
     const synchronized = await at();
-    await expect.poll(async () => (await at()) - synchronized, patient).toBeGreaterThan(5_000_000);
-    const late = await visit();
-    const { before, now } = await course(late);
+    await expect.poll(async () => (await at()) - synchronized, longTimeout).toBeGreaterThan(5_000_000);
+    const late = await openForTest();
+    const { before, now } = await errorRanges(late);
     expect(before[0]).toBeLessThan(-300);
     expect(before[1]).toBeGreaterThan(300);
     expect(now[1] - now[0]).toBeLessThan(50);
     expect(await late.getByRole('button', { name: 'fit all' }).getAttribute('aria-pressed')).toBe('true');
   });
 
-  it('keeps the token of the address for itself', async () => {
+  it('moves the token from the URL to session storage', async () => {
     expect(page.url()).not.toContain(lab.token);
     expect(await page.evaluate(() => sessionStorage.getItem('lockstep.token'))).toBe(lab.token);
   });
@@ -111,10 +111,10 @@ describe('the control room', () => {
     const angle = () => page.locator('.card .face .second').first().getAttribute('transform');
     const before = await angle();
     expect(before).toMatch(/^rotate\(/);
-    await expect.poll(angle, patient).not.toBe(before);
+    await expect.poll(angle, longTimeout).not.toBe(before);
   });
 
-  it('draws a curve for every clock, and the band that the selected one claims', async () => {
+  it('draws a curve for every clock, and the error bound of the selected one', async () => {
     for (const panel of ['.errors', '.claim']) {
       const coloured = () =>
         page.locator(`${panel} canvas`).evaluate((canvas) => {
@@ -126,7 +126,7 @@ describe('the control room', () => {
           }
           return found;
         });
-      await expect.poll(coloured, patient).toBeGreaterThan(100);
+      await expect.poll(coloured, longTimeout).toBeGreaterThan(100);
     }
     expect(await page.locator('.legend li').count()).toBe(clocks.length);
   });
@@ -139,7 +139,7 @@ describe('the control room', () => {
     }
   });
 
-  it('says the numbers of the charts in a table, and what was judged and counted', async () => {
+  it('shows the numbers of the charts in a table, the verdicts and the message counts', async () => {
     const rows = page.locator('.numbers tbody tr');
     expect(await rows.count()).toBe(clocks.length);
     expect(await rows.first().textContent()).toMatch(/^kmc[+−]?[\d.]+\sms/);
@@ -157,7 +157,7 @@ describe('the control room', () => {
     ]);
   });
 
-  it('says who is inside the critical section, and what they make of the ledger', async () => {
+  it('shows which node is in the critical section, and the value of the ledger', async () => {
     await show(page, 'Lock');
     const panel = page.locator('.mutex');
     expect(await panel.locator('h2').textContent()).toMatch(/algorithm: central-lease$/);
@@ -166,10 +166,10 @@ describe('the control room', () => {
       .locator('tbody tr', { hasText: /inside, token/ })
       .first()
       .waitFor();
-    const holds = async (): Promise<number> =>
+    const ledgerValue = async (): Promise<number> =>
       Number(/The ledger holds ([\d,.\s]+): /.exec((await panel.textContent()) ?? '')?.[1]?.replace(/\D/g, ''));
-    const value = await expect.poll(holds, patient).toBeGreaterThan(0).then(holds);
-    await expect.poll(holds, patient).toBeGreaterThan(value);
+    const value = await expect.poll(ledgerValue, longTimeout).toBeGreaterThan(0).then(ledgerValue);
+    await expect.poll(ledgerValue, longTimeout).toBeGreaterThan(value);
     expect(await panel.textContent()).toMatch(/writes accepted, 0 rejected\. Overlaps: 0\./);
   });
 });
@@ -188,7 +188,7 @@ describe('the keyboard', () => {
     expect(await page.locator('.copy-line code').textContent()).toBe('npx lockstep kill tapmi');
   });
 
-  it('opens help, which has the keys to itself until Esc closes it', async () => {
+  it('opens the help, which blocks other keys until Esc closes it', async () => {
     const help = page.getByRole('dialog');
     await page.keyboard.press('?');
     await help.waitFor();
@@ -198,7 +198,7 @@ describe('the keyboard', () => {
     expect(await page.locator('#claim-title').textContent()).toContain('tapmi');
   });
 
-  it('pauses the view and lets it go on', async () => {
+  it('pauses and resumes the view', async () => {
     await page.keyboard.press(' ');
     await page.locator('.line.paused').waitFor();
     const shown = await page.locator('.reading').allTextContents();
@@ -207,51 +207,51 @@ describe('the keyboard', () => {
     expect(await page.locator('.reading').allTextContents()).toEqual(shown);
     await page.keyboard.press(' ');
     await page.locator('.line.live').waitFor();
-    await changes(page, '.reading');
+    await waitForChange(page, '.reading');
   });
 
   it('keeps its focus while the numbers change', async () => {
     await cardButton(page, 'sols').focus();
-    await changes(page, '.reading');
-    await changes(page, '.reading');
+    await waitForChange(page, '.reading');
+    await waitForChange(page, '.reading');
     expect(await page.locator(':focus').textContent()).toBe('sols');
   });
 });
 
-describe('a lost line', () => {
-  it('is said, tried again and resumed', async () => {
-    const lines: WebSocketRoute[] = [];
+describe('a lost connection', () => {
+  it('is shown, retried and restored', async () => {
+    const sockets: WebSocketRoute[] = [];
     let cut = false;
-    const page = await visit({}, (p) =>
-      p.routeWebSocket('**/live*', (line) => {
+    const page = await openForTest({}, (p) =>
+      p.routeWebSocket('**/live*', (socket) => {
         if (cut) {
-          void line.close();
+          void socket.close();
           return;
         }
-        line.connectToServer();
-        lines.push(line);
+        socket.connectToServer();
+        sockets.push(socket);
       }),
     );
     await page.locator('.reading').first().waitFor();
     cut = true;
-    await lines.at(-1)?.close();
+    await sockets.at(-1)?.close();
     await page.locator('.line.reconnecting').waitFor();
     cut = false;
     await page.locator('.line.live').waitFor();
-    await changes(page, '.reading');
+    await waitForChange(page, '.reading');
   });
 });
 
-describe('everyone', () => {
-  it('can read how to read it: axe finds nothing serious in the help', async () => {
-    const page = await visit({ colorScheme: 'light' });
+describe('accessibility', () => {
+  it('axe finds no serious problem in the help', async () => {
+    const page = await openForTest({ colorScheme: 'light' });
     await page.keyboard.press('?');
     await page.getByRole('dialog').waitFor();
-    expect(await seriousIn(page)).toEqual([]);
+    expect(await seriousViolationsOn(page)).toEqual([]);
   });
 
-  it('is spared motion where they ask for it: the second hand rests on whole seconds', async () => {
-    const page = await visit({ reducedMotion: 'reduce' });
+  it('with reduced motion, the second hand stops only on whole seconds', async () => {
+    const page = await openForTest({ reducedMotion: 'reduce' });
     const angles: readonly number[] = await page
       .locator('.card .face .second')
       .first()
@@ -272,8 +272,8 @@ describe('everyone', () => {
 });
 
 describe('a node that is killed', () => {
-  it('is shown and announced, and so is its return, far off at first and then in step', async () => {
-    const page = await visit();
+  it('is shown and announced as down; after a restart its clock is wrong, then synchronised', async () => {
+    const page = await openForTest();
     await allSynchronized(page);
     await page.keyboard.press('2');
     await lab.command('kill', 'mit');
@@ -284,30 +284,30 @@ describe('a node that is killed', () => {
     expect(await page.locator('.copy-line code').textContent()).toBe('npx lockstep restart mit');
     await page.locator('.top .fact', { hasText: '7 of 8' }).waitFor();
 
-    // It comes back with the raw clock that it had, half a second slow, and is set right in one step.
+    // The node restarts with its old raw clock, half a second behind, and is corrected in one step.
     const steps = page.locator('.log li.warn .text', { hasText: 'mit stepped its clock' });
     await lab.command('restart', 'mit');
-    // The newest line stands first: the step that stands above the end of it is the one that came after.
-    const lines = (): Promise<string[]> => page.locator('.log li .text').allTextContents();
-    const since = (all: readonly string[], what: string): number => {
-      const at = all.findIndex((text) => text.includes(what));
+    // The log lists the newest entry first, so a step above the "down" entry happened after the restart.
+    const entries = (): Promise<string[]> => page.locator('.log li .text').allTextContents();
+    const indexOf = (all: readonly string[], fragment: string): number => {
+      const at = all.findIndex((text) => text.includes(fragment));
       return at < 0 ? all.length : at;
     };
     await expect
       .poll(async () => {
-        const all = await lines();
-        return since(all, 'mit stepped its clock') < since(all, 'mit is down');
-      }, patient)
+        const all = await entries();
+        return indexOf(all, 'mit stepped its clock') < indexOf(all, 'mit is down');
+      }, longTimeout)
       .toBe(true);
     expect(await steps.first().textContent()).toMatch(/by \+[45]\d\d\.\d\sms/);
-    await expect.poll(spread(page), patient).toBeLessThan(50);
+    await expect.poll(spread(page), longTimeout).toBeLessThan(50);
     await page.locator('.log li.good', { hasText: 'mit is up' }).waitFor();
     await allSynchronized(page);
     await page.locator('.spread.calm').waitFor();
   });
 });
 
-it('complains of nothing: no error, no breach of the content security policy, nothing that was not found', () => {
+it('logs no errors, Content Security Policy violations or failed requests', () => {
   expect(opened.length).toBeGreaterThan(5);
-  expect(opened.flatMap(({ complaints }) => complaints)).toEqual([]);
+  expect(opened.flatMap(({ errors }) => errors)).toEqual([]);
 });

@@ -1,8 +1,8 @@
 /**
- * Makes the pictures of the README from real runs: `npm run pictures`. A cluster starts, its leader is killed, and its network is cut;
- * every picture waits for what it is to show.
+ * Takes the screenshots in docs/pictures from real runs: `npm run pictures`. The script starts a cluster, kills its leader and partitions its
+ * network. Each screenshot waits for the state that it shows.
  *
- * `npm run pictures -- FOLDER` makes a picture of everything that is to be looked at after a change, in two sizes, dark and light.
+ * `npm run pictures -- FOLDER` takes screenshots of many more states, for review after a change: in two sizes, dark and light.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ import { type Lab, startLab } from './lab.ts';
 import { serveSite } from './site.ts';
 
 const folder = process.argv[2];
-const inReadme = ['overview', 'election', 'lab'];
+const inDocs = ['overview', 'election', 'lab'];
 const projector = { width: 1280, height: 720 };
 const screens = [{ width: 1920, height: 1080 }, projector];
 const phones = [{ width: 390, height: 844 }];
@@ -22,21 +22,21 @@ page.setDefaultTimeout(60_000);
 
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
-const underWay = (kind: RegExp, nth = 0) =>
+const waitForMessage = (kind: RegExp, nth = 0) =>
   page.getByRole('list', { name: 'Messages in transit' }).getByText(kind).nth(nth).waitFor({ state: 'attached' });
 
 async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-async function view(name: string): Promise<void> {
+async function showView(name: string): Promise<void> {
   await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
   await page.locator('p.waiting').waitFor({ state: 'detached' });
   await page.evaluate('document.activeElement.blur()');
 }
 
-/** Moves the pointer to a place of an element, given in parts of its width and height. */
-async function point(selector: string, across: number, down: number): Promise<void> {
+/** Moves the pointer to a position in an element, given as fractions of its width and height. */
+async function movePointer(selector: string, across: number, down: number): Promise<void> {
   const { x = 0, y = 0, width = 0, height = 0 } = (await page.locator(selector).boundingBox()) ?? {};
   await page.mouse.move(x + width * across, y + height * down, { steps: 2 });
 }
@@ -46,16 +46,16 @@ async function save(path: string): Promise<void> {
   process.stdout.write(`${path}\n`);
 }
 
-/** `around` does what has to be done anew in each size. */
-async function picture(name: string, sizes = screens, around = (take: () => Promise<void>) => take()): Promise<void> {
+/** `around` wraps the screenshots of each size, for steps that must be repeated after a resize. */
+async function screenshot(name: string, sizes = screens, around = (take: () => Promise<void>) => take()): Promise<void> {
   await page.mouse.move(0, 0);
-  if (folder === undefined) return inReadme.includes(name) ? save(`docs/pictures/${name}.png`) : undefined;
+  if (folder === undefined) return inDocs.includes(name) ? save(`docs/pictures/${name}.png`) : undefined;
   for (const size of sizes) {
     await page.setViewportSize(size);
     await around(async () => {
       for (const colorScheme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme });
-        // Colours fade, and canvases are painted with a later frame.
+        // Wait for colour transitions and for the canvases to be repainted.
         await page.waitForTimeout(500);
         await save(join(folder, `${name}-${size.width}-${colorScheme}.png`));
       }
@@ -64,33 +64,33 @@ async function picture(name: string, sizes = screens, around = (take: () => Prom
   await page.setViewportSize(projector);
 }
 
-async function entries(lab: Lab, least: number): Promise<void> {
-  while (((await lab.state()).mutex?.entries ?? 0) < least) await page.waitForTimeout(500);
+async function waitForEntries(lab: Lab, min: number): Promise<void> {
+  while (((await lab.state()).mutex?.entries ?? 0) < min) await page.waitForTimeout(500);
 }
 
 async function calm(lab: Lab): Promise<void> {
   await node('master').locator('.crown').waitFor();
-  await entries(lab, 10);
+  await waitForEntries(lab, 10);
   await press('.');
-  await picture('own-seconds');
+  await screenshot('own-seconds');
   await press('End');
-  await view('Clocks');
+  await showView('Clocks');
   await page.locator('.spread.calm').waitFor();
-  await picture('clocks');
-  await view('Overview');
-  // Until the strip is full of what happened after the start.
-  await entries(lab, 40);
+  await screenshot('clocks');
+  await showView('Overview');
+  // Wait until the start-up has scrolled out of the space-time diagram.
+  await waitForEntries(lab, 40);
   await page.locator('.now .sentence.good').waitFor();
-  await underWay(/berkeley\.poll from/, 2);
-  await picture('overview', [...phones, ...screens]);
+  await waitForMessage(/berkeley\.poll from/, 2);
+  await screenshot('overview', [...phones, ...screens]);
   for (const [name, key] of Object.entries({ predict: 'q', lecturer: 'l' })) {
     await press(key);
-    await picture(name);
+    await screenshot(name);
     await press(key);
   }
 }
 
-/** Of a message whose cone is wider by heartbeats. */
+/** Shows the causal cone of a message for which heartbeats make the cone wider. */
 async function cone(): Promise<void> {
   await press('.', '+', '+');
   const toggled = async (): Promise<string | null> => {
@@ -98,37 +98,37 @@ async function cone(): Promise<void> {
     return page.locator('.caused').textContent();
   };
   for (let at = 0.7; at > 0; at -= 0.004) {
-    await point('.diagram .picture', at, 0.7);
+    await movePointer('.diagram .picture', at, 0.7);
     if ((await page.locator('.tip').count()) === 0) continue;
     await page.mouse.down();
     await page.mouse.up();
     const drawnOnly = await toggled();
     if ((await toggled()) !== drawnOnly) break;
   }
-  await picture('cone');
+  await screenshot('cone');
   await press('Escape', '-', '-', 'End');
 }
 
 async function election(lab: Lab): Promise<void> {
   await lab.command('kill', 'master');
   await page.locator('.now li', { hasText: 'sols won' }).getByRole('button').click();
-  await underWay(/bully\.\w+ from \w+ to \w+: \d+ %/, 1);
+  await waitForMessage(/bully\.\w+ from \w+ to \w+: \d+ %/, 1);
   await press('.');
-  await picture('election');
+  await screenshot('election');
   await press('End');
-  await view('Elections');
-  await picture('elections');
-  await view('Overview');
+  await showView('Elections');
+  await screenshot('elections');
+  await showView('Overview');
   await lab.command('restart', 'master');
   await node('master').locator('.crown').waitFor();
 }
 
 async function split(lab: Lab): Promise<void> {
   await page.getByRole('switch', { name: 'Operate' }).click();
-  await picture('dividing-line', screens, async (take) => {
-    await point('.stage', 0.38, 0.03);
+  await screenshot('dividing-line', screens, async (take) => {
+    await movePointer('.stage', 0.38, 0.03);
     await page.mouse.down();
-    await point('.stage', 0.56, 0.7);
+    await movePointer('.stage', 0.56, 0.7);
     await take();
     await page.mouse.up();
     await page.getByRole('dialog').waitFor();
@@ -136,28 +136,28 @@ async function split(lab: Lab): Promise<void> {
   });
   await lab.command('partition', 'kmc,mit,mobile/tapmi,sols,master,laptop,ledger', '60s');
   await page.locator('.node .crown').nth(1).waitFor();
-  await underWay(/: cut$/);
-  await picture('split');
+  await waitForMessage(/: cut$/);
+  await screenshot('split');
   for (const name of ['Verdicts', 'History']) {
-    await view(name);
-    await picture(name.toLowerCase(), [...phones, ...screens]);
+    await showView(name);
+    await screenshot(name.toLowerCase(), [...phones, ...screens]);
   }
-  await view('Overview');
+  await showView('Overview');
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
-  await picture('lost-line');
+  await screenshot('lost-line');
 }
 
-/** Everybody wants to enter all the time. */
+/** All members request the lock all the time. */
 const crowded = { MUTEX: 'ricart-agrawala', MUTEX_THINK_MS: '1', MUTEX_HOLD_MS: '1:2', MUTEX_YIELDS: 'off' };
 async function crowd(lab: Lab): Promise<void> {
-  await entries(lab, 900);
+  await waitForEntries(lab, 900);
   await press('-', '-');
-  await picture('zoomed-out');
+  await screenshot('zoomed-out');
   await lab.command('switch', 'mutex=maekawa');
-  await view('Lock');
+  await showView('Lock');
   await page.getByRole('heading', { name: /wait in a cycle/ }).waitFor();
-  await picture('wait-circle');
+  await screenshot('wait-circle');
 }
 
 async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Promise<void> {
@@ -175,7 +175,7 @@ async function inSite(): Promise<void> {
   try {
     await page.goto(site.url);
     await button('Partition the network').waitFor();
-    await picture('landing', [...phones, ...screens]);
+    await screenshot('landing', [...phones, ...screens]);
     await page.goto('about:blank');
     await page.goto(`${site.url}#view=lab`);
     await page.getByText('Compare a broken algorithm with a correct one').click();
@@ -183,7 +183,7 @@ async function inSite(): Promise<void> {
     await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
     await node('tapmi').locator('.crown').waitFor();
     await page.locator('.transport .play').click();
-    await picture('lab');
+    await screenshot('lab');
   } finally {
     await site.stop();
   }

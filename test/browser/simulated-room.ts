@@ -1,4 +1,4 @@
-/** The control room over a simulated cluster: its nodes tell what they do as real ones would, and obey commands. No sockets, and no time of its own. */
+/** A console for a simulated cluster. Its nodes report events and execute commands as real nodes do. It has no sockets and no timers. */
 
 import { parseNodeCommand } from '../../services/common/control/commands.ts';
 import { type CommandRouter, createCommandRouter } from '../../services/console/control/commands.ts';
@@ -25,7 +25,7 @@ import { awaitedBy, structureOf } from '../../shared/view.ts';
 
 export const tickMs = 100;
 
-/** What is other than in the cluster of `npm start`. */
+/** Differences from the cluster of `npm start`. */
 export type Other = Partial<Pick<Scenario, 'clock' | 'election' | 'mutex' | 'timeline' | 'seed'>> & { readonly members?: number };
 
 export interface SimulatedRoom {
@@ -34,11 +34,11 @@ export interface SimulatedRoom {
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
   /** In microseconds of true time. */
   nowUs(): number;
-  /** So many seconds pass at once; `each` is called for every picture. */
+  /** Simulates `s` seconds at once, and calls `each` after every snapshot. */
   advance(s: number, each?: () => void): void;
 }
 
-export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom {
+export function simulatedRoom({ members, ...overrides }: Other = {}): SimulatedRoom {
   const cluster = clusterOf(members).map((node) => ({
     ...node,
     id: nodeId(node.id),
@@ -58,37 +58,37 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     span: seconds(1),
     timeline: [],
     expectations: [],
-    ...other,
+    ...overrides,
   };
   const mutex = mutexConfigOf({ ...configOf(scenario, 'member').mutex });
   const room = new Monitor(cluster, 'simulator', { rho: ppm(200) }, { ...electionDefaults, ...scenario.election }, { ...mutex, fencing: true });
-  const untold: HistoryEvent[] = [];
-  const sim = createScenarioSimulator(scenario, { seed: scenario.seed, vectors: true, observe: (event) => untold.push(event) });
+  const unreported: HistoryEvent[] = [];
+  const sim = createScenarioSimulator(scenario, { seed: scenario.seed, vectors: true, observe: (event) => unreported.push(event) });
   const awaits = awaitedBy(mutex);
   const nowUs = (): number => sim.now();
-  /** By node and start, how many events it has told. */
-  const numbers = new Map<string, number>();
-  /** Who was paused says nothing. */
-  const still = new Set<NodeId>();
+  /** The number of events reported, by node and incarnation. */
+  const eventCounts = new Map<string, number>();
+  /** Paused nodes, which report nothing. */
+  const paused = new Set<NodeId>();
 
-  function tell(): void {
-    const events = untold.splice(0).map((event) => {
+  function reportEvents(): void {
+    const events = unreported.splice(0).map((event) => {
       const key = `${event.node} ${event.incarnation}`;
-      numbers.set(key, (numbers.get(key) ?? 0) + 1);
-      return { ...event, seq: numbers.get(key) } as unknown as ConsoleEvent;
+      eventCounts.set(key, (eventCounts.get(key) ?? 0) + 1);
+      return { ...event, seq: eventCounts.get(key) } as unknown as ConsoleEvent;
     });
     for (const node of room.nodes) {
       const { up, incarnation, state } = sim.process(node.id);
-      const said = events.filter((event) => event.node === node.id && event.kind !== 'node.stopped');
+      const nodeEvents = events.filter((event) => event.node === node.id && event.kind !== 'node.stopped');
       if (up && node.incarnation !== incarnation)
         room.handleFrame(
           node,
           { type: 'hello', bootId: 'b', name: node.name, role: node.role, incarnation, trueUs: nowUs(), ...setupOf(state) },
           nowUs(),
         );
-      if (said.length > 0) room.handleFrame(node, { type: 'events', events: said }, nowUs());
+      if (nodeEvents.length > 0) room.handleFrame(node, { type: 'events', events: nodeEvents }, nowUs());
       node.connected = up;
-      if (state !== undefined && !still.has(node.id))
+      if (state !== undefined && !paused.has(node.id))
         room.handleFrame(
           node,
           { type: 'upto', trueUs: nowUs(), messages: node === room.nodes[0] ? Object.fromEntries(sim.counts) : {}, awaits: awaits(state) },
@@ -98,34 +98,34 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     room.tick(nowUs());
   }
 
-  const order: SendCommand = async ({ id }, verb, args) => {
+  const sendCommand: SendCommand = async ({ id }, verb, args) => {
     const parsed = parseNodeCommand(verb, args, cluster);
     if (!parsed.ok) return parsed;
     if (parsed.request.kind === 'command') sim.process(id).deliver(parsed.request);
     else if (parsed.request.kind === 'fault') injectFault(sim, { ...parsed.request.fault, node: id });
-    // Each node judges what it sends; the simulator's links judge for all of them.
+    // A real node applies link faults to its own messages. The simulator applies them for all nodes, so inject the fault only once.
     else if (parsed.request.kind === 'links' && id === cluster[0]?.id) injectFault(sim, parsed.request.fault);
     return { ok: true };
   };
-  const act: Parameters<typeof createProcessControl>[3] = async (verb, name, lasts) => {
+  const act: Parameters<typeof createProcessControl>[3] = async (verb, name, duration) => {
     const node = cluster.find((one) => one.name === name)?.id ?? nodeId(1);
-    const suffer = (what: typeof verb): void => {
-      injectFault(sim, { verb: what, node });
-      if (what === 'pause') still.add(node);
-      else still.delete(node);
+    const inject = (command: typeof verb): void => {
+      injectFault(sim, { verb: command, node });
+      if (command === 'pause') paused.add(node);
+      else paused.delete(node);
     };
-    suffer(verb);
-    const end = undoCommands[verb];
-    if (lasts !== undefined && end !== undefined) sim.at(later(sim.now(), lasts), () => suffer(end));
+    inject(verb);
+    const undo = undoCommands[verb];
+    if (duration !== undefined && undo !== undefined) sim.at(later(sim.now(), duration), () => inject(undo));
     return { ok: true };
   };
-  const links = new LinkFaults(room, order, nowUs);
+  const links = new LinkFaults(room, sendCommand, nowUs);
   return {
     room,
     operates: createCommandRouter(
       room,
-      createProcessControl(room, nowUs, order, act, () => undefined),
-      order,
+      createProcessControl(room, nowUs, sendCommand, act, () => undefined),
+      sendCommand,
       (verb, args) => links.execute(verb, args),
       nowUs,
     ),
@@ -143,14 +143,14 @@ export function simulatedRoom({ members, ...other }: Other = {}): SimulatedRoom 
     advance(s, each = () => undefined) {
       for (let i = 0; i < Math.round((s * 1_000) / tickMs); i += 1) {
         sim.run(milliseconds(tickMs));
-        tell();
+        reportEvents();
         each();
       }
     },
   };
 }
 
-/** What a member runs, as it says when it is greeted. */
+/** The algorithms of a member, as it reports them in its `hello` frame. */
 function setupOf(state: State | undefined): { readonly setup?: SetupView } {
   if (state?.role !== 'member') return {};
   const { number, election, mode, clock, discipline, mutex } = state.setup;

@@ -1,6 +1,6 @@
 /**
- * The page over a simulated cluster: real pictures, verdicts, frames and commands, of a cluster that costs next to no processor. For what is about the
- * page and not about processes: every algorithm in turn, a given instant, a crowd of messages.
+ * Serves the web UI for a simulated cluster, with real snapshots, verdicts, frames and commands, at almost no CPU cost. Use it for tests of the web
+ * UI that need no processes: a particular algorithm, a given instant, or very many messages.
  */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
@@ -15,18 +15,18 @@ import { type Other, type SimulatedRoom, simulatedRoom, tickMs } from './simulat
 const token = 'operator';
 
 export interface SimulatedLab extends SimulatedRoom {
-  /** With the operator's token. */
+  /** Includes the operator token. */
   readonly url: string;
-  /** Lets so many seconds pass at once, of which pages are told as usual. */
-  hurry(seconds: number): void;
+  /** Simulates this many seconds at once. Open pages receive the frames as usual. */
+  fastForward(seconds: number): void;
   stop(): Promise<void>;
 }
 
-/** `past` seconds have gone by when the first page opens; from then on true time passes as it does. */
-export async function startSimulated(other: Other = {}, past = 10): Promise<SimulatedLab> {
-  const simulated = simulatedRoom(other);
+/** Simulates `past` seconds before the first page opens. After that the simulation runs in real time. */
+export async function startSimulated(overrides: Other = {}, pastS = 10): Promise<SimulatedLab> {
+  const simulated = simulatedRoom(overrides);
   const { room, operates, hello, nowUs, advance } = simulated;
-  advance(past);
+  advance(pastS);
   const wallUs = Date.now() * 1_000 - nowUs();
   const access: Access = { hosts: new Set(['127.0.0.1']), origins: new Set(), basePath: '', operatorToken: token, viewerToken: undefined };
   const port = createHttpPort(createApp(access, room, operates));
@@ -34,19 +34,19 @@ export async function startSimulated(other: Other = {}, past = 10): Promise<Simu
   routeWebSockets(port.server, access, { '/live': live });
   port.server.listen(0, '127.0.0.1');
   await once(port.server, 'listening');
-  let beganMs = performance.now() - nowUs() / 1_000;
+  let startedMs = performance.now() - nowUs() / 1_000;
   const ticking = setInterval(() => {
-    const behindMs = performance.now() - beganMs - nowUs() / 1_000;
+    const behindMs = performance.now() - startedMs - nowUs() / 1_000;
     if (behindMs < tickMs) return;
-    // On a machine that has no time for it, the cluster lives more slowly.
-    beganMs += Math.max(0, behindMs - 2 * tickMs);
+    // On an overloaded machine the simulation slows down instead of catching up.
+    startedMs += Math.max(0, behindMs - 2 * tickMs);
     advance(Math.min(behindMs, 2 * tickMs) / 1_000, live.tick);
   }, tickMs / 4);
   return {
     ...simulated,
     url: `http://127.0.0.1:${(port.server.address() as AddressInfo).port}/#token=${token}`,
-    hurry(seconds) {
-      beganMs -= seconds * 1_000;
+    fastForward(seconds) {
+      startedMs -= seconds * 1_000;
       advance(seconds, live.tick);
     },
     async stop() {
@@ -65,9 +65,9 @@ export interface Visit {
   end(): Promise<void>;
 }
 
-/** One page over such a lab, in a browser of its own and as large as a small projector. */
-export async function visitSimulated(other: Other = {}, past?: number): Promise<Visit> {
-  const [lab, browser] = await Promise.all([startSimulated(other, past), startChromium()]);
+/** Starts a simulated cluster and opens its web UI in a new browser, at the size of a small projector. */
+export async function visitSimulated(overrides: Other = {}, pastS?: number): Promise<Visit> {
+  const [lab, browser] = await Promise.all([startSimulated(overrides, pastS), startChromium()]);
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   page.setDefaultTimeout(60_000);
   await page.goto(lab.url);

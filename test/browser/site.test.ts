@@ -1,7 +1,4 @@
-/**
- * The page with a cluster of its own, from files alone: whether it is the same cluster as elsewhere, and whether whoever is sent an address
- * sees what whoever sent it saw.
- */
+/** The static site, which simulates its own cluster. Its runs must equal those in Node, and a shared URL must show the same run as the original. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -15,14 +12,14 @@ import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 import { digestOf } from '../../shared/sim/digest.ts';
 import { runScenario } from '../../shared/sim/run-scenario.ts';
+import { seriousViolationsOn } from './accessibility.ts';
 import { scriptsLoadedFirst, withStaticImports } from './bundle.ts';
-import { openPage, startChromium, type Watched } from './chromium.ts';
-import { seriousIn } from './serious.ts';
+import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { folder, type Site, serveSite } from './site.ts';
 
 let site: Site;
 let browser: Browser;
-const opened: Watched[] = [];
+const opened: ObservedPage[] = [];
 
 beforeAll(async () => {
   [site, browser] = await Promise.all([serveSite(), startChromium()]);
@@ -33,31 +30,31 @@ afterAll(async () => {
 });
 
 async function open(hash = '', options: Parameters<typeof openPage>[1] = {}): Promise<Page> {
-  const watched = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark', ...options });
-  opened.push(watched);
-  watched.page.setDefaultTimeout(60_000);
-  await watched.page.goto(site.url + hash);
-  return watched.page;
+  const observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark', ...options });
+  opened.push(observed);
+  observed.page.setDefaultTimeout(60_000);
+  await observed.page.goto(site.url + hash);
+  return observed.page;
 }
 
 const assets = readdirSync(join(folder, 'assets'));
 const workerFile = assets.find((name) => name.startsWith('worker')) ?? '';
 
-type Found = Pick<RunResult, 'digest' | 'verdicts' | 'expectations'>;
+type Outcome = Pick<RunResult, 'digest' | 'verdicts' | 'expectations'>;
 
-/** What comes out of each experiment in the worker of the site, whose answer is `told`. */
+/** A script that runs each experiment in the site's worker and returns the results. `startWorker` defines `nextMessage`. */
 const inWorker = (experiments: readonly Experiment[]): string => `(async () => {
   const found = [];
   for (const [run, experiment] of ${JSON.stringify(experiments)}.entries()) {
     worker.postMessage({ is: 'run', run, experiment, showUs: 1e12, untilUs: 1e12, eastMinutes: 0 });
-    const { digest, verdicts, expectations } = await told((data) => data.is === 'over' && data.run === run && data.outcome);
+    const { digest, verdicts, expectations } = await nextMessage((data) => data.is === 'over' && data.run === run && data.outcome);
     found.push({ digest, verdicts, expectations });
   }
   return found;
 })()`;
 const startWorker = `
   globalThis.worker = new Worker('assets/${workerFile}', { type: 'module' });
-  globalThis.told = (wanted) => new Promise((resolve, reject) => {
+  globalThis.nextMessage = (wanted) => new Promise((resolve, reject) => {
     worker.onerror = ({ message }) => reject(new Error(message));
     worker.onmessage = ({ data }) => {
       if (data.is === 'wrong') reject(new Error(data.errors.join()));
@@ -66,17 +63,17 @@ const startWorker = `
     };
   });
   worker.postMessage({ is: 'hello' });
-  told(({ is }) => is === 'ready');
+  nextMessage(({ is }) => is === 'ready');
 `;
 
-/** The same here; what is as it was written, by the simulator alone. */
-function here(experiment: Experiment): Found {
+/** Runs an experiment in Node. An unchanged built-in scenario uses the simulator directly. */
+function runInNode(experiment: Experiment): Outcome {
   const named = scenarios.find(({ name }) => name === experiment.scenario && experiment.edits.length === 0);
-  const run = named === undefined ? played(experiment) : runScenario(named);
+  const run = named === undefined ? runEdited(experiment) : runScenario(named);
   return { digest: digestOf(run.history), ...checkRun(run) };
 }
 
-function played(experiment: Experiment): Run {
+function runEdited(experiment: Experiment): Run {
   const found = prepareExperiment(experiment, scenarios);
   if (!found.ok) throw new Error(found.errors.join());
   const cluster = new SimulatedCluster(found);
@@ -84,32 +81,32 @@ function played(experiment: Experiment): Run {
   return cluster.run;
 }
 
-/** As the other side sees it: without what JSON has no word for. */
-const plain = ({ digest, verdicts, expectations }: Found): unknown => JSON.parse(JSON.stringify({ digest, verdicts, expectations }));
+/** Drops the values that JSON cannot represent, so that results from the browser and from Node can be compared. */
+const toJson = ({ digest, verdicts, expectations }: Outcome): unknown => JSON.parse(JSON.stringify({ digest, verdicts, expectations }));
 
-/** Plays all of them on both sides at once, and demands the same of each. */
-async function expectTheSame(experiments: Readonly<Record<string, Experiment>>): Promise<void> {
-  // A page of the site that has nothing to draw meanwhile.
-  const watched = await openPage(browser, {});
-  opened.push(watched);
-  const { page } = watched;
+/** Runs all experiments in the browser and in Node at the same time, and expects equal results. */
+async function expectSameResults(experiments: Readonly<Record<string, Experiment>>): Promise<void> {
+  // An empty page on the site's origin, so that drawing takes no CPU time.
+  const observed = await openPage(browser, {});
+  opened.push(observed);
+  const { page } = observed;
   await page.route('**/empty', (route) => route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }));
   await page.goto(`${site.url}empty`);
   await page.evaluate(startWorker);
-  const theirs = page.evaluate<readonly Found[]>(inWorker(Object.values(experiments)));
-  // It is on its way before this side is busy.
+  const browserResults = page.evaluate<readonly Outcome[]>(inWorker(Object.values(experiments)));
+  // Let the request reach the browser before this process blocks.
   await new Promise(setImmediate);
-  const ours = Object.entries(experiments).map(([name, experiment]) => [name, plain(here(experiment))]);
-  const found = (await theirs).map(plain);
-  expect(Object.fromEntries(Object.keys(experiments).map((name, i) => [name, found[i]]))).toEqual(Object.fromEntries(ours));
+  const nodeResults = Object.entries(experiments).map(([name, experiment]) => [name, toJson(runInNode(experiment))]);
+  const found = (await browserResults).map(toJson);
+  expect(Object.fromEntries(Object.keys(experiments).map((name, i) => [name, found[i]]))).toEqual(Object.fromEntries(nodeResults));
   await page.close();
 }
 
-describe('the cluster in the page', () => {
-  it('plays every scenario as Node does, to the last digit', () =>
-    expectTheSame(Object.fromEntries(scenarios.map(({ name }) => [name, { scenario: name, edits: [] }]))));
+describe('the simulation in the browser', () => {
+  it('runs every scenario exactly as Node does', () =>
+    expectSameResults(Object.fromEntries(scenarios.map(({ name }) => [name, { scenario: name, edits: [] }]))));
 
-  it('plays random misfortunes as Node does', () => {
+  it('runs random faults exactly as Node does', () => {
     const elections = ['bully', 'ring', 'chang-roberts', 'hirschberg-sinclair'] as const;
     const locks = ['central-lease', 'lamport', 'maekawa', 'raymond', 'suzuki-kasami', 'token-ring'] as const;
     const plan = (seed: number): Experiment => ({
@@ -118,19 +115,19 @@ describe('the cluster in the page', () => {
       instead: { election: elections[seed % 4] ?? 'bully', mutex: locks[seed % 6] ?? null },
       edits: [`1s nemesis ${seed} 8s`],
     });
-    return expectTheSame(Object.fromEntries(Array.from({ length: Number(process.env.PLANS ?? 12) }, (_, seed) => [`seed ${seed}`, plan(seed)])));
+    return expectSameResults(Object.fromEntries(Array.from({ length: Number(process.env.PLANS ?? 12) }, (_, seed) => [`seed ${seed}`, plan(seed)])));
   });
 });
 
 describe('the site', () => {
-  it('shows a cluster at work at once, and one button that cuts its network', async () => {
+  it('shows a running cluster at once, and one button that partitions its network', async () => {
     const page = await open();
     await page
       .getByText(/master is the leader|All is well/)
       .first()
       .waitFor();
     expect(await page.locator('.act > button').allTextContents()).toEqual(['Partition the network']);
-    expect(await seriousIn(page)).toEqual([]);
+    expect(await seriousViolationsOn(page)).toEqual([]);
     await page.getByRole('button', { name: 'Partition the network' }).click();
     await page
       .getByText(/each believe that they are the leader/)
@@ -141,7 +138,7 @@ describe('the site', () => {
     await page.close();
   });
 
-  it.each([5, 12])('has a header of one row, also while the longest of %i names leads, and beside a scroll bar', async (nodes) => {
+  it.each([5, 12])('keeps the header in one row beside a scroll bar, also if the leader has the longest of %i names', async (nodes) => {
     const run = await encodeSharedRun({ scenario: { nodes, spanS: 5 }, edits: nodes === 5 ? [] : ['100ms kill jim', '100ms kill nancy'] });
     const page = await open(`#run=${run}&view=lab`);
     await page.evaluate(`document.documentElement.style.paddingRight = '15px'`);
@@ -152,7 +149,7 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('has its choices beside the stage, where there is room', async () => {
+  it('shows the settings beside the topology on a wide screen', async () => {
     const page = await open('#view=lab');
     const stage = await page.locator('.stage').boundingBox();
     const choices = await page.locator('.lab aside').boundingBox();
@@ -160,27 +157,27 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('opens an address that is pasted into the front page, and again by Back and Forward', async () => {
+  it('opens a URL that is pasted into the landing page, and follows Back and Forward', async () => {
     const page = await open();
     await page.getByRole('button', { name: 'Partition the network' }).waitFor();
     const run = await encodeSharedRun({ scenario: 'split-classic', edits: ['2s kill sols'] });
     await page.evaluate(`location.hash = 'run=${run}&view=lab&at=3000000'`);
-    const done = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill sols');
-    await done.waitFor();
+    const change = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill sols');
+    await change.waitFor();
     expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
     await page.goBack();
-    await done.waitFor({ state: 'detached' });
+    await change.waitFor({ state: 'detached' });
     await page.goForward();
-    await done.waitFor();
+    await change.waitFor();
     await page.close();
   });
 
-  it('ends a guided run where another run is opened', async () => {
+  it('ends a guided run if another run is opened', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: 'Split brain' }).click();
     await page.getByRole('button', { name: 'two', exact: true }).click();
     await page.getByText('The network is partitioned.', { exact: true }).waitFor();
-    // Whoever plays on from a station does so as time passes.
+    // After a step, playback resumes at normal speed.
     await page.getByRole('button', { name: 'Resume' }).waitFor();
     await expect.poll(() => page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed'), { timeout: 30_000 }).toBe('true');
     const run = await encodeSharedRun({ scenario: 'split-safe', edits: [] });
@@ -189,7 +186,7 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('has what was done in its address before it is known what comes of it', async () => {
+  it('writes a change to the URL before the simulation has finished', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     // No worker answers from now on.
@@ -209,31 +206,31 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('leaves the focus where one goes on, where what was pressed goes away', async () => {
+  it('moves the focus to the next control if the pressed button disappears', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-    const goesTo = (text: string) => expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe(text);
+    const expectFocusOn = (text: string) => expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe(text);
     const press = async (name: string): Promise<void> => {
       await page.getByRole('button', { name, exact: true }).focus();
       await page.keyboard.press('Enter');
     };
     await press('Split brain');
-    await goesTo('none');
+    await expectFocusOn('none');
     await page.keyboard.press('Enter');
-    await goesTo('Next');
+    await expectFocusOn('Next');
     await press('Close');
-    const choice = () => expect.poll(() => page.evaluate(`document.activeElement.tagName`), { timeout: 30_000 }).toBe('SELECT');
-    await choice();
+    const expectFocusOnSelect = () => expect.poll(() => page.evaluate(`document.activeElement.tagName`), { timeout: 30_000 }).toBe('SELECT');
+    await expectFocusOnSelect();
     await page.keyboard.press('a');
-    await goesTo('Back to one run');
+    await expectFocusOn('Back to one run');
     // Leaving removes the frame of the second run, which would abort its request if it were still loading.
     await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
     await page.keyboard.press('Enter');
-    await choice();
+    await expectFocusOnSelect();
     await page.close();
   });
 
-  it('sends a whole run in its address, and says that it is the same', async () => {
+  it('shares a whole run in its URL, and confirms that it is the same run', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const untouched = await page.locator('.share span').textContent();
@@ -250,47 +247,47 @@ describe('the site', () => {
     await other.getByText(/kill master/).waitFor();
     expect(await other.locator('.instant time').textContent()).toBe(await page.locator('.instant time').textContent());
     await other.close();
-    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo' }).click();
+    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo', exact: true }).click();
     await page.locator('.share span', { hasText: untouched?.trim() ?? '' }).waitFor();
     await page.close();
   });
 
-  it('drops a message that is clicked in the diagram, and takes that back', async () => {
+  it('drops a message that is clicked in the diagram, and undoes that', async () => {
     const page = await open('#view=lab&at=12000000');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const { x, y, width } = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0 };
-    /** What the page says of what is at a place of the diagram. */
-    const said = async (px: number): Promise<string> => {
+    /** The tooltip at a horizontal position of the diagram. */
+    const tooltipAt = async (px: number): Promise<string> => {
       await page.mouse.move(x, y - 100);
       await page.mouse.move(px, y + 60);
       return (await page.locator('.tip').allTextContents()).join();
     };
     let place = x + width / 4;
-    while (!(await said(place)).endsWith('ms')) place += 3;
-    const arrived = await said(place);
+    while (!(await tooltipAt(place)).endsWith('ms')) place += 3;
+    const arrived = await tooltipAt(place);
     const [, kind, from, to] = /^(\S+) (\S+) → (\S+),/.exec(arrived) ?? [];
     await page.mouse.click(place, y + 60);
     await page.getByRole('button', { name: 'Drop it' }).press('Enter');
     await page.getByRole('region', { name: 'Your changes' }).getByText(`drop ${kind} ${from}:${to}`).waitFor();
-    // By the keyboard one goes on from there.
+    // The focus moves to the next useful button.
     await expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe('Undo');
-    await expect.poll(() => said(place), { timeout: 30_000 }).toBe(`${kind} ${from} → ${to}, lost`);
-    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo' }).click();
-    await expect.poll(() => said(place), { timeout: 30_000 }).toBe(arrived);
+    await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(`${kind} ${from} → ${to}, lost`);
+    await page.getByRole('region', { name: 'Your changes' }).getByRole('button', { name: 'Undo', exact: true }).click();
+    await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(arrived);
     await page.close();
   });
 
-  it('can be read by everyone', async () => {
-    // Colours change at once then.
+  it('has no serious accessibility problem', async () => {
+    // With reduced motion, colours change without a transition.
     const page = await open('#view=lab', { reducedMotion: 'reduce' });
-    const inBoth = async (): Promise<void> => {
+    const checkBothSchemes = async (): Promise<void> => {
       for (const colorScheme of ['dark', 'light'] as const) {
         await page.emulateMedia({ colorScheme });
-        expect(await seriousIn(page)).toEqual([]);
+        expect(await seriousViolationsOn(page)).toEqual([]);
       }
     };
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-    await inBoth();
+    await checkBothSchemes();
     await page.getByRole('button', { name: 'Split brain' }).click();
     const instant = () => page.locator('.instant time').textContent();
     const before = await instant();
@@ -299,18 +296,18 @@ describe('the site', () => {
     await expect.poll(instant, { timeout: 30_000 }).not.toBe(before);
     await page.getByRole('button', { name: 'Next', exact: true }).click();
     await page.getByText('The larger side suspects that the leader has crashed.', { exact: true }).waitFor();
-    await inBoth();
+    await checkBothSchemes();
     await page.close();
   });
 
-  it('opens a history that was recorded, and says what is none', async () => {
+  it('opens a recorded history, and rejects a file that is not one', async () => {
     const page = await open('#view=lab&at=9000000');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const file = page.locator('input[type="file"]');
     const notes = { name: 'notes.jsonl', mimeType: 'text/plain', buffer: Buffer.from('hello') };
     await file.setInputFiles(notes);
     await page.getByText(/notes.jsonl, line 1: this is not a history event/).waitFor();
-    // What was shown stands where it stood.
+    // The playhead has not moved.
     expect(await page.locator('.instant time').textContent()).toBe('00:00:09.000');
     const { history } = runScenario(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
     const text = history.map((event) => JSON.stringify(event)).join('\n');
@@ -328,13 +325,13 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('lays two runs beside each other', async () => {
+  it('compares two runs side by side', async () => {
     const page = await open('#view=lab');
     await page.getByText('Compare a broken algorithm with a correct one').click();
     await page.getByRole('button', { name: /^A network partition/ }).click();
     const row = (name: RegExp) => page.getByRole('row', { name }).getByRole('cell').allTextContents();
     await page.getByRole('row', { name: /^election.one-leader/ }).waitFor();
-    // With votes nobody promises more than one lease, and that holds.
+    // Safe mode guarantees a single lease instead of a single leader, and that invariant holds.
     expect(await Promise.all([row(/^election.one-leader/), row(/^election.one-lease/)])).toEqual([
       ['expected-violation', '-'],
       ['-', 'holds'],
@@ -342,7 +339,7 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('does to both of two runs what is done to one', async () => {
+  it('applies a change to both compared runs', async () => {
     const page = await open('#view=lab');
     await page.getByLabel('Compare with').selectOption('a ring election');
     await page.getByRole('row', { name: /^messages delivered/ }).waitFor();
@@ -355,7 +352,7 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('finds two leaders by a search, and plays the way there', async () => {
+  it('finds two leaders by model checking, and plays the counterexample', async () => {
     const page = await open('#view=lab');
     await page.getByText('Model checking').click();
     await page.getByRole('button', { name: 'Search', exact: true }).click();
@@ -382,14 +379,14 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('asks for nothing but its own files, and complains of nothing', () => {
-    expect(opened.flatMap(({ complaints }) => complaints)).toEqual([]);
+  it('requests only its own files, and logs no errors', () => {
+    expect(opened.flatMap(({ errors }) => errors)).toEqual([]);
     expect(site.requests.filter((path) => !path.startsWith('/lockstep/'))).toEqual([]);
   });
 
-  it('names no address that only a control room has', () => expect(readFileSync(join(folder, 'index.html'), 'utf8')).not.toContain('api/'));
+  it('does not mention the API of the console', () => expect(readFileSync(join(folder, 'index.html'), 'utf8')).not.toContain('api/'));
 
-  it('starts its worker by a script that waits for no other', () => {
+  it('starts its worker from a script that imports nothing', () => {
     const [, script = ''] = /<script[^>]* async [^>]*src="\.\/([^"]+)"/.exec(readFileSync(join(folder, 'index.html'), 'utf8')) ?? [];
     const text = readFileSync(join(folder, script), 'utf8');
     expect(text).toContain(workerFile);

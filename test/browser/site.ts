@@ -1,4 +1,4 @@
-/** The site behind a plain server of files, below a path of its own, as GitHub Pages has it. */
+/** Serves the static site from a plain file server, under a path prefix, as GitHub Pages does. */
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -10,7 +10,7 @@ const types: Readonly<Record<string, string>> = { '.html': 'text/html', '.js': '
 
 export interface Site {
   readonly url: string;
-  /** What was asked for, the oldest first. */
+  /** The requested paths, oldest first. */
   readonly requests: readonly string[];
   stop(): Promise<void>;
 }

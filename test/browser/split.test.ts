@@ -1,4 +1,4 @@
-/** What the views say of a network in two halves, each of which has a leader of its own, and in which all want the lock without end. */
+/** The views during a partition. Each side has its own leader, and all members request the lock continuously. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { mutexDefaults } from '../../shared/locks/config.ts';
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => visit?.end());
 
-it('crowns both leaders among the clocks, and says of each that it leads', async () => {
+it('shows both leaders in the Clocks view', async () => {
   await show('Clocks');
   await page.locator('.card.leads').first().waitFor();
   const crowned = await page
@@ -37,15 +37,15 @@ it('crowns both leaders among the clocks, and says of each that it leads', async
   }
 });
 
-it('gives the reason where an election took more or fewer messages than theory allows', async () => {
+it('gives the reason if an election used more or fewer messages than theory allows', async () => {
   await show('Elections');
   await page
     .locator('.messages .sum', { hasText: /violated, as expected .*; bully\.election from mit to master was dropped on a cut link$/ })
     .waitFor();
 });
 
-/** Who waits, as the table and as the queue say it, frame by frame until the table has said eight different things. */
-const waiting = `new Promise((resolve) => {
+/** A script that reads the waiting nodes from the table and from the queue in every frame, until the table has shown eight different sets. */
+const sampleWaitingNodes = `new Promise((resolve) => {
   const said = [];
   const look = () => {
     const rows = [...document.querySelectorAll('.mutex tbody tr')].filter(({ textContent }) => textContent.includes('wants to enter'));
@@ -57,9 +57,9 @@ const waiting = `new Promise((resolve) => {
   look();
 })`;
 
-it('says the same of who waits in every part of the view', async () => {
+it('shows the same waiting nodes in the table and in the queue', async () => {
   await show('Lock');
   await page.locator('.mutex td', { hasText: 'wants to enter' }).first().waitFor();
-  const said = await page.evaluate<readonly (readonly [string, string])[]>(waiting);
-  expect(said.filter(([table, queue]) => table !== queue)).toEqual([]);
+  const samples = await page.evaluate<readonly (readonly [string, string])[]>(sampleWaitingNodes);
+  expect(samples.filter(([table, queue]) => table !== queue)).toEqual([]);
 });

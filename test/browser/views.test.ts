@@ -1,4 +1,4 @@
-/** What single views show, over a simulated cluster in which just that happens: five processes wait for each other for good. */
+/** The views of a simulated cluster whose five members are deadlocked. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { mutexDefaults } from '../../shared/locks/config.ts';
@@ -9,21 +9,21 @@ let visit: Visit;
 let page: Page;
 let show: Visit['show'];
 beforeAll(async () => {
-  // Arbiters that do not ask their grants back, and members who all want to enter at once.
+  // Maekawa's lock deadlocks if arbiters never ask for their votes back and all members request it at once.
   const mutex = { algorithm: 'maekawa', yields: false, workload: { ...mutexDefaults.workload, think: milliseconds(50) } } as const;
   visit = await visitSimulated({ mutex }, 15);
   ({ page, show } = visit);
 });
 afterAll(() => visit?.end());
 
-it('does not say that all is well while processes wait in a circle', async () => {
+it('reports a deadlock and marks its cycle', async () => {
   await page.locator('.now .sentence.warn', { hasText: /Deadlock: .* are waiting for each other/ }).waitFor();
   await show('Lock');
   await page.getByRole('heading', { name: /^Wait-for graph .* wait in a cycle/ }).waitFor();
   expect(await page.locator('.waits line.circle').count()).toBeGreaterThan(2);
 });
 
-it('marks the row that was chosen, and says why it happened', async () => {
+it('marks the selected row, and explains its event', async () => {
   await show('History');
   await page.getByLabel('Filter').fill('mutex.requested');
   await page.locator('.rows td button').first().click();

@@ -1,4 +1,4 @@
-/** What axe finds on a page that keeps somebody from reading or using it. */
+/** Runs axe on a page, and lists the serious and critical accessibility violations. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { AxeResults } from 'axe-core';
@@ -6,8 +6,8 @@ import type { Page } from 'playwright-core';
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-export async function seriousIn(page: Page): Promise<readonly string[]> {
-  // Colours that are still changing are those of neither look.
+export async function seriousViolationsOn(page: Page): Promise<readonly string[]> {
+  // Wait for transitions: a colour that is still changing belongs to neither colour scheme.
   await page.evaluate(
     'Promise.allSettled(document.getAnimations().filter((a) => a.effect.getComputedTiming().endTime < Infinity).map((a) => a.finished))',
   );

@@ -1,6 +1,6 @@
 /**
- * The room over a real cluster of local processes: what is drawn happened, the numbers are those of one instant, and a leader that is
- * killed can be seen to be replaced, slowly, again.
+ * The Overview of a cluster of real processes: every drawn message is in the history, all numbers are from one instant, and an election can be
+ * replayed slowly.
  */
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -8,21 +8,21 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ConsoleEvent } from '../../services/console/protocol/live-frames.ts';
 import { formatSigned } from '../../services/web/text/format.ts';
+import { seriousViolationsOn } from './accessibility.ts';
 import { scriptsLoadedFirst } from './bundle.ts';
-import { openPage, startChromium, type Watched } from './chromium.ts';
+import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
-import { seriousIn } from './serious.ts';
 
-const patient = { timeout: 60_000 };
+const longTimeout = { timeout: 60_000 };
 let lab: Lab;
 let browser: Browser;
-let watched: Watched;
+let observed: ObservedPage;
 let page: Page;
 
 beforeAll(async () => {
   [lab, browser] = await Promise.all([startLab(), startChromium()]);
-  watched = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
-  ({ page } = watched);
+  observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
+  ({ page } = observed);
   page.setDefaultTimeout(60_000);
   await page.goto(lab.url);
   await page.locator('.line.live').waitFor();
@@ -33,26 +33,26 @@ afterAll(async () => {
   await lab?.stop();
 });
 
-const go = (place: string) => page.evaluate(`location.hash = ${JSON.stringify(place)}`);
-const live = () => page.keyboard.press('End');
+const navigate = (fragment: string) => page.evaluate(`location.hash = ${JSON.stringify(fragment)}`);
+const goLive = () => page.keyboard.press('End');
 const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
 const show = (view: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
 
-/** The messages that the stage draws at this instant. */
+/** The messages that the topology draws at this instant. */
 const drawn = () =>
   page
     .getByRole('list', { name: 'Messages in transit' })
     .getByRole('listitem')
     .evaluateAll((items) => items.map(({ dataset }) => ({ id: Number(dataset.id), part: Number(dataset.part), at: Number(dataset.at) })));
 
-describe('the stage', () => {
-  it('shows every node at a place of its own, who leads, and that all fall into step', async () => {
+describe('the topology', () => {
+  it('shows every node, the leader, and that the clocks synchronise', async () => {
     expect(await page.locator('.node .name').allTextContents()).toEqual(['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger']);
     expect(await page.locator('.node .crown').count()).toBe(1);
     await page.locator('.now .good', { hasText: 'All is well: master is the leader' }).waitFor();
   });
 
-  it('draws no message without an event in the history, and each at the very part of its way', async () => {
+  it('draws only messages from the history, each at its true position', async () => {
     await page.keyboard.press(' ');
     await page.locator('.line.paused').waitFor();
     let seen = 0;
@@ -67,33 +67,35 @@ describe('the stage', () => {
       }
     }
     expect(seen).toBeGreaterThanOrEqual(30);
-    await live();
+    await goLive();
   });
 });
 
-it('shows the numbers that the control room answers for the same instant', async () => {
+it('shows the same numbers as the API for the same instant', async () => {
   const { nodes } = await lab.state();
   const known = nodes.filter(({ role }) => role !== 'ledger');
   const { clockUs, errorUs } = known[0]?.clock ?? {};
   const atUs = (clockUs ?? 0) - (errorUs ?? 0);
-  // The page shows everything a moment later.
+  // The page lags slightly behind the console.
   await page.locator('.line.live').waitFor();
-  await expect.poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - (clockUs ?? 0), patient).toBeGreaterThan(1_000_000);
-  await go(`view=clocks&at=${atUs}`);
+  await expect.poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - (clockUs ?? 0), longTimeout).toBeGreaterThan(1_000_000);
+  await navigate(`view=clocks&at=${atUs}`);
   await page.locator('.line.paused').waitFor();
-  await expect.poll(() => page.locator('.card .strong dd').allTextContents(), patient).toEqual(known.map(({ clock }) => formatSigned(clock.errorUs)));
-  await live();
-  await go('view=overview');
+  await expect
+    .poll(() => page.locator('.card .strong dd').allTextContents(), longTimeout)
+    .toEqual(known.map(({ clock }) => formatSigned(clock.errorUs)));
+  await goLive();
+  await navigate('view=overview');
 });
 
-it('says that its numbers are later ones at an instant before it was opened', async () => {
-  await go('view=overview&at=1');
+it('warns that its numbers are from a later time, at an instant before the page was opened', async () => {
+  await navigate('view=overview&at=1');
   await page.locator('.now .sentence', { hasText: 'The numbers are from a later time' }).waitFor();
-  await live();
+  await goLive();
   await page.locator('.now .sentence', { hasText: 'master is the leader' }).waitFor();
 });
 
-it('tells what a message that is clicked has to do with others, or that it cannot', async () => {
+it('shows the causal past and future of a clicked message, or that they are unavailable', async () => {
   const click = async (): Promise<void> => {
     await page.mouse.move(0, 0);
     await page.locator('.tip').waitFor({ state: 'detached' });
@@ -104,7 +106,7 @@ it('tells what a message that is clicked has to do with others, or that it canno
   };
   await page.keyboard.press(' ');
   await page.locator('.line.paused').waitFor();
-  // Pages that end early, as those of large events do.
+  // Make the history API return short pages, as it does for large events.
   await page.route('**/api/history?*', (route) => route.continue({ url: route.request().url().replace('limit=1000', 'limit=200') }));
   await click();
   await page.locator('.caused', { hasText: /\d events happened before it/ }).waitFor();
@@ -121,25 +123,25 @@ it('tells what a message that is clicked has to do with others, or that it canno
   await page.unrouteAll();
   await page.keyboard.press('Escape');
   await page.mouse.move(0, 0);
-  await live();
+  await goLive();
 });
 
-it('says how far a playhead that stands still has fallen behind', async () => {
+it('shows how far a paused playhead is behind', async () => {
   await page.keyboard.press('.');
   await page.locator('.to-live', { hasText: /^(?:[2-9]|\d\d)[\d.]*\ss behind/ }).waitFor();
-  await live();
+  await goLive();
 });
 
-it('tells what a node did from its very microsecond on, between two pictures', async () => {
-  const told = await lab.history({ since: 0, limit: 1_000 });
-  const { trueUs } = told.find(({ kind, node }) => kind === 'election.elected' && node === 1) ?? expect.fail();
-  const said = page.locator('.deeds li', { hasText: /kmc (?:follows|won)/ });
+it('shows an event of a node from its exact microsecond, also between two snapshots', async () => {
+  const events = await lab.history({ since: 0, limit: 1_000 });
+  const { trueUs } = events.find(({ kind, node }) => kind === 'election.elected' && node === 1) ?? expect.fail();
+  const entries = page.locator('.deeds li', { hasText: /kmc (?:follows|won)/ });
   await page.evaluate(`location.hash = 'node=kmc&at=${trueUs - 1}'`);
   await page.locator('.line.paused').waitFor();
-  await expect.poll(() => said.count(), { timeout: 30_000 }).toBe(0);
+  await expect.poll(() => entries.count(), { timeout: 30_000 }).toBe(0);
   await page.keyboard.press('/');
-  await said.first().waitFor();
-  await live();
+  await entries.first().waitFor();
+  await goLive();
 });
 
 it('draws no frame while it is hidden', async () => {
@@ -154,11 +156,11 @@ it('draws no frame while it is hidden', async () => {
     hide(false);
     return asked;
   })()`);
-  // One may have been put off until then.
+  // One frame may have been scheduled before the page was hidden.
   expect(frames).toBeLessThanOrEqual(1);
 });
 
-it('moves the crown when the leader is killed, and shows slowly, again, how that came about', async () => {
+it('moves the crown when the leader is killed, and replays the election slowly', async () => {
   await lab.command('kill', 'master');
   await node('sols').locator('.crown').waitFor();
   await node('master').and(page.locator('.down')).waitFor();
@@ -178,60 +180,60 @@ it('moves the crown when the leader is killed, and shows slowly, again, how that
   await node('master').locator('.crown').waitFor();
 });
 
-describe('everyone can read it: axe finds nothing serious', () => {
-  // The last is a laptop whose owner has zoomed in to 200 %.
+describe('axe finds no serious problem, and no view overflows', () => {
+  // The last size is a laptop at 200 % zoom.
   const sizes = [
     { width: 1280, height: 720 },
     { width: 1920, height: 1080 },
     { width: 390, height: 844 },
     { width: 640, height: 360 },
   ];
-  const looks = sizes.flatMap((size) => (['dark', 'light'] as const).map((colorScheme) => ({ ...size, colorScheme })));
-  it.each(looks)('at $width x $height, $colorScheme', async ({ width, height, colorScheme }) => {
+  const variants = sizes.flatMap((size) => (['dark', 'light'] as const).map((colorScheme) => ({ ...size, colorScheme })));
+  it.each(variants)('at $width x $height, $colorScheme', async ({ width, height, colorScheme }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
     for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
       await show(view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
-      expect(await seriousIn(page), view).toEqual([]);
+      expect(await seriousViolationsOn(page), view).toEqual([]);
       expect(await page.locator('html').evaluate((html) => html.scrollWidth), view).toBeLessThanOrEqual(width);
     }
   });
 });
 
-it('turns the diagram on a phone: time runs downwards, and a touch goes to its instant', async () => {
+it('rotates the diagram on a phone: time runs downwards, and a tap moves the playhead', async () => {
   await page.setViewportSize({ width: 390, height: 844 });
   await show('Overview');
   const { width, height } = (await page.locator('.diagram .picture').boundingBox()) ?? { width: 0, height: 0 };
   const shown: string[] = [];
   for (const part of [0.25, 0.5, 0.75]) {
-    // Beside the last lane there are no messages, which would be chosen instead.
+    // Click beside the last lane, because a click on a message would select that message.
     await page.locator('.diagram .picture').click({ position: { x: width - 4, y: height * part } });
     await page.locator('.instant .to-live').waitFor();
     await expect.poll(() => page.locator('.instant time').textContent()).not.toBe(shown.at(-1));
     shown.push((await page.locator('.instant time').textContent()) ?? '');
   }
   expect(shown).toEqual(shown.toSorted());
-  await live();
+  await goLive();
 });
 
 it('loads the first view at once, and the other views on demand', () => {
   const folder = new URL('../../dist/page/', import.meta.url);
-  expect(scriptsLoadedFirst(fileURLToPath(folder)).filter((name) => /^(?:further|soon|worker|on-demand)-/.test(name))).toEqual([]);
-  expect(readdirSync(new URL('assets/', folder)).filter((name) => /^(?:index|further|soon)-.*\.js$/.test(name))).toHaveLength(3);
+  expect(scriptsLoadedFirst(fileURLToPath(folder)).filter((name) => /^(?:lazy-views|prefetched|worker|on-demand)-/.test(name))).toEqual([]);
+  expect(readdirSync(new URL('assets/', folder)).filter((name) => /^(?:index|lazy-views|prefetched)-.*\.js$/.test(name))).toHaveLength(3);
 });
 
-it('leads to a simulated cluster like it, where anything can be done', async () => {
+it('links to a simulation of the same cluster', async () => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await show('Lab');
-  const ofLab: string[] = [];
+  const labLogs: string[] = [];
   const [tab] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Open it in the lab' }).click()]);
-  tab.on('console', (message) => ofLab.push(message.text()));
+  tab.on('console', (message) => labLogs.push(message.text()));
   await tab.locator('.line', { hasText: 'simulated' }).waitFor();
   await tab.locator('.node', { hasText: 'laptop' }).waitFor();
   await tab.getByRole('button', { name: /Copy the URL/ }).waitFor();
   await tab.close();
-  expect(ofLab).toEqual([]);
+  expect(labLogs).toEqual([]);
 });
 
-it('complains of nothing', () => expect(watched.complaints).toEqual([]));
+it('logs no errors', () => expect(observed.errors).toEqual([]));
