@@ -16,10 +16,11 @@ export interface Decision {
 export function decideRound(config: Config, state: State, readings: readonly PeerReading[], adopting: boolean, now: Reading): Decision {
   const eligible = eligibleClocks(config, state, readings);
   const voters = adopting ? withGroupVote(config, state, eligible.voters) : eligible.voters;
-  const decision = averageVotes(config, voters, readings.length + 1, eligible.isFallback);
+  const isFallback = eligible.isFallback || isStuckSinceElection(config, state, now);
+  const decision = averageVotes(config, voters, readings.length + 1, isFallback);
   if (decision.agreement.kind === 'refused') return withoutJumpedClocks(config, state, decision, now);
   const own: Voter = { of: state.member.self, offset: none };
-  const isRegular = !eligible.isFallback && voters.some(({ of }) => of === own.of);
+  const isRegular = !isFallback && voters.some(({ of }) => of === own.of);
   return wouldLag(config, state, decision.agreement.average, isRegular ? readings : undefined, now)
     ? { voters: [own], rule: config.average, agreement: { kind: 'agreed', average: none, agreeing: 1 } }
     : decision;
@@ -48,6 +49,15 @@ function withGroupVote({ gamma }: Config, { member }: State, voters: readonly Vo
 
 /** The number of consecutive refused rounds after which clocks that jumped lose their vote. */
 const refusalsUntilRecovery = 2;
+
+/**
+ * Whether a new coordinator has had only refused rounds. It cannot know which clocks jumped before its term, so it treats the group as one that was
+ * never in sync. The discipline `offset` follows the paper, and keeps refusing.
+ */
+function isStuckSinceElection({ discipline, period }: Config, { completed, holdover }: State, now: Reading): boolean {
+  if (discipline === 'offset' || completed !== undefined || holdover === undefined) return false;
+  return elapsed(holdover.began, now.raw) >= (refusalsUntilRecovery + 0.5) * period;
+}
 
 /** If rounds keep failing because clocks have jumped, the other clocks decide. Otherwise the group would never converge. */
 function withoutJumpedClocks(config: Config, { followed, completed }: State, refused: Decision, now: Reading): Decision {

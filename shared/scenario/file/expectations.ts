@@ -21,7 +21,9 @@ export const expectationsOf = ({ leader, leaders, entries }: Expected): readonly
     : [
         { says: leader === null ? 'there is no leader at the end' : `all members follow ${leader.name} at the end`, met: endsWithLeader(leader?.id) },
       ]),
-  ...(entries === undefined ? [] : [{ says: `the critical section is entered at least ${entries} times`, met: hasMinEntries(entries) }]),
+  ...(entries === undefined
+    ? []
+    : [{ says: `the critical section is entered at least ${entries === 1 ? 'once' : `${entries} times`}`, met: hasMinEntries(entries) }]),
 ];
 
 /** Keys the expected verdicts by the exact name of their invariant. Reports each unknown invariant. */
