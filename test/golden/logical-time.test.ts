@@ -8,5 +8,5 @@ import { runScenario } from '../../shared/sim/run-scenario.ts';
 it('the textbook average is printed as before, with its logical time', async () => {
   const run = runScenario(scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail());
   const printed = formatRunReport(run, checkRun(run), { withTranscript: true, stamps: true }).join('\n');
-  await expect(`${printed}\n`).toMatchFileSnapshot('logical-time.txt');
+  await expect(`${printed}\n`).toMatchFileSnapshot('transcripts/logical-time.txt');
 });

@@ -13,7 +13,7 @@ describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario)
   const judgement = checkRun(run);
 
   it('is printed as before', async () => {
-    await expect(`${formatRunReport(run, judgement, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`${name}.txt`);
+    await expect(`${formatRunReport(run, judgement, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`transcripts/${name}.txt`);
   });
 
   it('ends as it should', () => {
