@@ -1,6 +1,6 @@
 /**
- * The transcripts of the named scenarios, line by line. A change of behaviour shows here as a change of text: read it aloud,
- * and where it is right, let `npx vitest run --project golden --update` write the new one.
+ * The transcripts of the built-in scenarios. A change of behaviour appears here as a change of text. Review the difference; if it is correct, update
+ * the transcripts with `npx vitest run --project golden --update`.
  */
 import { describe, expect, it } from 'vitest';
 import { formatRunReport } from '../../shared/report/report.ts';
@@ -10,18 +10,18 @@ import { runScenario } from '../../shared/sim/run-scenario.ts';
 
 describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario) => {
   const run = runScenario(scenario);
-  const judgement = checkRun(run);
+  const result = checkRun(run);
 
-  it('is printed as before', async () => {
-    await expect(`${formatRunReport(run, judgement, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`transcripts/${name}.txt`);
+  it('matches its transcript', async () => {
+    await expect(`${formatRunReport(run, result, { withTranscript: true }).join('\n')}\n`).toMatchFileSnapshot(`transcripts/${name}.txt`);
   });
 
-  it('ends as it should', () => {
-    expect(judgement).toMatchObject({ held: true });
-    expect(judgement.verdicts.map((v) => v.verdict)).not.toContain('bug');
+  it('passes without a bug', () => {
+    expect(result).toMatchObject({ held: true });
+    expect(result.verdicts.map((v) => v.verdict)).not.toContain('bug');
   });
 
-  it('gives the same bytes with the same seed, and others with another where chance has a part', () => {
+  it('is identical for the same seed, and differs for another seed if delays are random', () => {
     const bytes = (seed: number): string => JSON.stringify(runScenario(scenario, seed).history);
     expect(bytes(7)).toBe(bytes(7));
     expect(bytes(7) === bytes(8)).toBe(scenario.delay.distribution === 'constant');

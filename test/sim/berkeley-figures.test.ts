@@ -1,4 +1,4 @@
-/** Berkeley's algorithm in numbers: the lab sheet's example, wild clocks, majorities, convergence, and the cost of a round. */
+/** Berkeley's algorithm in numbers: the lab sheet's example, outliers, majorities, convergence, and the message cost of a round. */
 import { describe, expect, it } from 'vitest';
 import type { Average } from '../../shared/clocks/agreement.ts';
 import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
@@ -8,7 +8,7 @@ import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { Cluster, delayed } from './cluster.ts';
 
 const minutes = (n: number) => seconds(60 * n);
-const total = (cluster: Cluster): number => [...cluster.sim.counts.values()].reduce((n, c) => n + c.delivered, 0);
+const deliveredCount = (cluster: Cluster): number => [...cluster.sim.counts.values()].reduce((n, c) => n + c.delivered, 0);
 
 describe('the clocks of the lab sheet: 3:00 at the coordinator, 2:50 and 3:25', () => {
   const cluster = new Cluster({
@@ -28,36 +28,36 @@ describe('the clocks of the lab sheet: 3:00 at the coordinator, 2:50 and 3:25', 
     expect(cluster.members.map((id) => cluster.clock(id).errorUs)).toEqual([minutes(5), minutes(5), minutes(5)]);
   });
 
-  it('cost six messages for two clients', () => expect(total(cluster)).toBe(6));
+  it('cost six messages for two clients', () => expect(deliveredCount(cluster)).toBe(6));
 });
 
-/** A group in step, without delays or drift, whose clocks are then put wrong by so many milliseconds; the leader is the last. */
-function disturbed(average: Average, offsets: readonly number[]): Cluster {
+/** A synchronised group without delay or drift, whose clocks are then stepped by `offsets` milliseconds. The last member leads. */
+function steppedCluster(average: Average, offsets: readonly number[]): Cluster {
   const cluster = new Cluster({ rule: 'berkeley', members: [...offsets, 0].map(() => ({})), rules: [], berkeley: { average } });
   cluster.run(seconds(3));
   for (const [i, ms] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).applyClockFault({ fault: 'step', by: milliseconds(ms) });
   return cluster.run(seconds(2));
 }
-const lastMoves = (cluster: Cluster): readonly number[] =>
+const lastAdjustments = (cluster: Cluster): readonly number[] =>
   cluster.members.map((id) => cluster.events('berkeley.adjusted', id).at(-1)?.by ?? Number.NaN);
 
-describe('a group in step of which one clock is a minute wrong', () => {
-  it('by the rule gamma is moved by a third of a millisecond, and the wild clock by its minute', () => {
-    expect(lastMoves(disturbed('gamma', [3, -4, 60_000]))).toEqual([-3_333, 3_667, -60_000_333, -333]);
+describe('a synchronised group in which one clock is wrong by a minute', () => {
+  it('moves by a third of a millisecond with the gamma average, and the outlier moves by a minute', () => {
+    expect(lastAdjustments(steppedCluster('gamma', [3, -4, 60_000]))).toEqual([-3_333, 3_667, -60_000_333, -333]);
   });
 
-  it('by the plain mean is moved by a quarter of a minute', () => {
-    expect(lastMoves(disturbed('mean', [3, -4, 60_000])).at(-1)).toBe(14_999_750);
+  it('moves by a quarter of a minute with the plain mean', () => {
+    expect(lastAdjustments(steppedCluster('mean', [3, -4, 60_000])).at(-1)).toBe(14_999_750);
   });
 });
 
-describe('clocks of which no majority agrees', () => {
+describe('if no majority of the clocks agrees', () => {
   it.each([
     [[500, 1_000], 'no majority of clocks agree (1 of 3)'],
     [[1, 100, 101], 'no majority of clocks agree (2 of 4)'],
     [[1, 200, 300, 400], 'no majority of clocks agree (2 of 5)'],
-  ])('0 and %j ms are not moved at all, and the refusal is said', (offsets, reason) => {
-    const cluster = disturbed('gamma', offsets);
+  ])('clocks at 0 and %j ms are not adjusted, and the round is reported as refused', (offsets, reason) => {
+    const cluster = steppedCluster('gamma', offsets);
     expect(cluster.events('berkeley.round-refused').map((e) => e.reason)).toEqual([reason]);
     expect(cluster.members.map((id) => cluster.clock(id).errorUs)).toEqual([...offsets.map((ms) => ms * 1_000), 0]);
   });
@@ -65,22 +65,22 @@ describe('clocks of which no majority agrees', () => {
 
 describe('five clocks within half a second of each other, drifting by up to 50 ppm', () => {
   const [rho, period] = [ppm(50), seconds(10)];
-  const chance = stream(10, 'clocks');
-  const members = Array.from({ length: 5 }, () => ({ offset: milliseconds(between(chance, -500, 500)), drift: ppm(between(chance, -50, 50)) }));
+  const random = stream(10, 'clocks');
+  const members = Array.from({ length: 5 }, () => ({ offset: milliseconds(between(random, -500, 500)), drift: ppm(between(random, -50, 50)) }));
   const cluster = new Cluster({ rule: 'berkeley', rho, members, berkeley: { period } });
 
-  it('differ by no more than they claim from the second round on, at every instant between slews and the next adjustment', () => {
+  it('differ by at most their error bounds from the second round on, whenever no clock is slewing', () => {
     cluster.run(seconds(20));
-    const [misread, slewing] = [new Map<number, number>(), new Map<number, boolean>()];
+    const [readingError, slewing] = [new Map<number, number>(), new Map<number, boolean>()];
     const slack: number[] = [];
-    for (let heard = 0; cluster.sim.now() < seconds(600); heard = cluster.history.length) {
+    for (let seen = 0; cluster.sim.now() < seconds(600); seen = cluster.history.length) {
       cluster.run(milliseconds(500));
-      for (const event of cluster.history.slice(heard)) {
-        if (event.kind === 'berkeley.sampled') misread.set(event.of, event.error);
+      for (const event of cluster.history.slice(seen)) {
+        if (event.kind === 'berkeley.sampled') readingError.set(event.of, event.error);
         if (event.kind === 'clock.line') slewing.set(event.node, event.slewing);
       }
       if ([...slewing.values()].includes(true)) continue;
-      const clocks = cluster.members.map((id) => ({ error: cluster.clock(id).errorUs, misread: misread.get(id) ?? 0 }));
+      const clocks = cluster.members.map((id) => ({ error: cluster.clock(id).errorUs, misread: readingError.get(id) ?? 0 }));
       for (const a of clocks)
         for (const b of clocks.filter((c) => c.error < a.error)) slack.push(a.misread + b.misread + (2 * rho * period) / 1e6 - (a.error - b.error));
     }
@@ -91,12 +91,12 @@ describe('five clocks within half a second of each other, drifting by up to 50 p
 
   it('cost 2ms + s = 44 messages a round, exactly', () => {
     expect(cluster.events('berkeley.round-finished').length).toBeGreaterThanOrEqual(60);
-    expect(new Set(costs(cluster))).toEqual(new Set([44]));
+    expect(new Set(roundCosts(cluster))).toEqual(new Set([44]));
   });
 });
 
-/** How many messages were sent from the end of each round to that of the next. */
-function costs(cluster: Cluster): readonly number[] {
+/** The number of messages sent between the end of each round and the end of the next. */
+function roundCosts(cluster: Cluster): readonly number[] {
   const ends = cluster.history.flatMap(({ kind }, i) => (kind === 'berkeley.round-finished' ? [i] : []));
   const sent = (from: number, to: number): number => cluster.history.slice(from, to).filter(({ kind }) => kind === 'message.sent').length;
   return ends.slice(1).map((end, i) => sent(ends[i] ?? 0, end));
@@ -108,11 +108,11 @@ describe('the cost of a round', () => {
     [4, 1, 'strip'],
     [4, 3, 'offset'],
     [6, 5, 'strip'],
-  ] as const)('for %d peers with %d probes each is 2ms + s, by %s', (s, m, discipline) => {
+  ] as const)('for %d peers with %d probes each is 2ms + s, with the discipline %s', (s, m, discipline) => {
     const members = Array.from({ length: s + 1 }, () => ({}));
     const cluster = new Cluster({ rule: 'berkeley', members, berkeley: { probes: m, discipline } }).run(seconds(8.9));
     const each = 2 * m * s + s;
-    expect(costs(cluster).slice(0, 3)).toEqual([each, each, each]);
+    expect(roundCosts(cluster).slice(0, 3)).toEqual([each, each, each]);
   });
 });
 

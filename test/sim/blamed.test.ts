@@ -1,4 +1,7 @@
-/** Who is to blame where two are inside: whoever stood still inside, and not somebody who had stood still idle a while before. */
+/**
+ * A violation of mutual exclusion is attributed to the node that was paused inside the critical section, not to one that was paused earlier while
+ * idle.
+ */
 import { expect, it } from 'vitest';
 import { uniformDelay } from '../../shared/faults/delay.ts';
 import { mutexDefaults } from '../../shared/locks/config.ts';
@@ -9,17 +12,17 @@ import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
-const right = { offset: milliseconds(0), drift: ppm(0) };
-const does = (at: number, verb: 'pause' | 'resume' | 'enter', node: string): TimelineEntry => ({ at: seconds(at), verb, node });
+const exactClock = { offset: milliseconds(0), drift: ppm(0) };
+const action = (at: number, verb: 'pause' | 'resume' | 'enter', node: string): TimelineEntry => ({ at: seconds(at), verb, node });
 
 const verdictsOf = (span: number, timeline: readonly TimelineEntry[], other: Partial<Scenario> = {}) => {
   const scenario: Scenario = {
     name: 'blamed',
-    title: 'Somebody stands still.',
+    title: 'A node is paused.',
     seed: 1,
     nodes: [
-      ...names.map((name, i) => ({ ...right, id: nodeId(i + 1), name, role: 'member' as const })),
-      { ...right, id: nodeId(103), name: 'ledger', role: 'ledger' },
+      ...names.map((name, i) => ({ ...exactClock, id: nodeId(i + 1), name, role: 'member' as const })),
+      { ...exactClock, id: nodeId(103), name: 'ledger', role: 'ledger' },
     ],
     clock: 'berkeley',
     election: {},
@@ -33,16 +36,16 @@ const verdictsOf = (span: number, timeline: readonly TimelineEntry[], other: Par
   };
   return checkRun(runScenario(scenario)).verdicts;
 };
-const played = (span: number, timeline: readonly TimelineEntry[]) => {
+const verdictLookup = (span: number, timeline: readonly TimelineEntry[]) => {
   const verdicts = verdictsOf(span, timeline);
   return (rule: string) => verdicts.find((v) => v.rule === rule);
 };
 
-const idle = [does(5, 'pause', 'kmc'), does(8, 'resume', 'kmc')];
+const idle = [action(5, 'pause', 'kmc'), action(8, 'resume', 'kmc')];
 
-it('blames the holder that stood still inside, by name, and not the one that was idle', () => {
-  const inside = [does(20, 'enter', 'mit'), does(20.5, 'pause', 'mit'), does(21, 'enter', 'sols'), does(23.5, 'resume', 'mit')];
-  const found = played(30, [...idle, ...inside]);
+it('names the holder that was paused in the critical section, not the node that was paused while idle', () => {
+  const inside = [action(20, 'enter', 'mit'), action(20.5, 'pause', 'mit'), action(21, 'enter', 'sols'), action(23.5, 'resume', 'mit')];
+  const found = verdictLookup(30, [...idle, ...inside]);
   expect(found('mutex.exclusion')).toMatchObject({
     verdict: 'expected-violation',
     detail: expect.stringMatching(/sols entered, and mit was inside for \S+ ms by then; mit stood still for \S+ ms$/),
@@ -55,18 +58,18 @@ it('blames the holder that stood still inside, by name, and not the one that was
   expect(found('mutex.fencing')?.verdict).toBe('holds');
 });
 
-it('is at risk after a pause, and not for ever', () => {
-  expect(played(9, [...idle, does(8.5, 'enter', 'sols')])('mutex.exclusion')?.verdict).toBe('at-risk');
-  expect(played(20, [...idle, does(12, 'enter', 'sols')])('mutex.exclusion')?.verdict).toBe('holds');
+it('mutual exclusion is at risk for a limited time after a pause', () => {
+  expect(verdictLookup(9, [...idle, action(8.5, 'enter', 'sols')])('mutex.exclusion')?.verdict).toBe('at-risk');
+  expect(verdictLookup(20, [...idle, action(12, 'enter', 'sols')])('mutex.exclusion')?.verdict).toBe('holds');
 });
 
-const divisions = [
+const partitions = [
   [names.slice(0, 3), names.slice(3)],
   [names.slice(0, 2), [...names.slice(2), 'ledger']],
 ];
-it.each(lockNames)('names the cut in every verdict that a partition brings about, under %s', (algorithm) => {
+it.each(lockNames)('names the cut link in every verdict that a partition causes, under %s', (algorithm) => {
   const mutex = { algorithm, workload: { ...mutexDefaults.workload, think: milliseconds(300) } };
-  const found = divisions
+  const found = partitions
     .flatMap((sides) =>
       (['classic', 'safe'] as const).flatMap((mode) => verdictsOf(13, [{ at: seconds(6), verb: 'partition', sides }], { mutex, election: { mode } })),
     )

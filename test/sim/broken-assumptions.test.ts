@@ -1,4 +1,4 @@
-/** A sound algorithm whose assumption is broken gets a verdict that names the assumption, and never `bug`. */
+/** If an assumption of a correct algorithm is broken, the verdict names the assumption and is never `bug`. */
 import { describe, expect, it } from 'vitest';
 import { readScenario } from '../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
@@ -10,16 +10,18 @@ function verdictOn(invariant: string, fields: object) {
   expect(verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   return verdicts.find(({ rule }) => rule === invariant);
 }
-const found = (verdict: string, cause: RegExp) => ({ verdict, detail: expect.stringMatching(cause) });
+const verdictMatching = (verdict: string, cause: RegExp) => ({ verdict, detail: expect.stringMatching(cause) });
 const stopped = { drift: '-999999ppm' };
 
-it('blames election.agreement on a clock that almost stands still', () => {
-  expect(verdictOn('election.agreement', { election: 'bully', nodes: { kmc: stopped } })).toMatchObject(found('expected-violation', /drifts by/));
+it('explains election.agreement by a clock that is almost frozen', () => {
+  expect(verdictOn('election.agreement', { election: 'bully', nodes: { kmc: stopped } })).toMatchObject(
+    verdictMatching('expected-violation', /drifts by/),
+  );
 });
 
-it('blames detector.suspicions on a clock that almost stands still', () => {
+it('explains detector.suspicions by a clock that is almost frozen', () => {
   expect(verdictOn('detector.suspicions', { election: 'bully', clock: 'cristian', nodes: { kmc: stopped, mit: {} } })).toMatchObject(
-    found('at-risk', /drifts by/),
+    verdictMatching('at-risk', /drifts by/),
   );
 });
 
@@ -33,7 +35,7 @@ describe('over fair-loss links', () => {
     ['mutex.votes', 'maekawa', jitter, /not FIFO/],
   ])('expects %s of %s to be violated with %j', (invariant, algorithm, fields, cause) => {
     const mutex = { algorithm, links: 'fair-loss', think: '20ms', hold: '5ms:20ms' };
-    expect(verdictOn(invariant, { span: '5s', mutex, ...fields })).toMatchObject(found('expected-violation', cause));
+    expect(verdictOn(invariant, { span: '5s', mutex, ...fields })).toMatchObject(verdictMatching('expected-violation', cause));
   });
 
   it('roucairol-carvalho keeps mutual exclusion when messages overtake each other', () => {
@@ -43,7 +45,7 @@ describe('over fair-loss links', () => {
 
   it('lamport serves members that request it before the first heartbeat', () => {
     const mutex = { algorithm: 'lamport', links: 'fair-loss', think: 'saturated', hold: '20ms' };
-    // Each link keeps the order, and kmc meets the others long before they meet kmc.
+    // Each link is FIFO. kmc receives the others' heartbeats long before they receive its own.
     const fields = { span: '12s', delay: 'constant:2ms', links: ['delay kmc:all constant:30ms'], mutex };
     expect(verdictOn('mutex.progress', fields)).toMatchObject({ verdict: 'holds' });
   });
@@ -52,7 +54,9 @@ describe('over fair-loss links', () => {
 it('expects a second Maekawa grant after the arbiter suspected the holder', () => {
   const mutex = { algorithm: 'maekawa', onCrash: 'suspect', hold: '3s', quorums: [['kmc', 'tapmi'], ['mit', 'tapmi'], ['tapmi']] };
   const timeline = ['2s enter kmc', '2.1s partition kmc / tapmi', '2.2s enter mit', '3.5s heal'];
-  expect(verdictOn('mutex.votes', { span: '8s', mutex, timeline })).toMatchObject(found('expected-violation', /tapmi granted mit.+suspected/));
+  expect(verdictOn('mutex.votes', { span: '8s', mutex, timeline })).toMatchObject(
+    verdictMatching('expected-violation', /tapmi granted mit.+suspected/),
+  );
 });
 
 it('refuses a mistyped invariant with a suggestion', () => {
@@ -65,6 +69,6 @@ it('refuses a mistyped invariant with a suggestion', () => {
 it.each([
   [{ timeline: ['1s pause mit'] }, /mit is paused/],
   [{ clock: 'cristian', loss: 1 }, /every link loses heartbeats/],
-])('blames detector.suspicions on a fault that the history does not record: %j', (fields, cause) => {
-  expect(verdictOn('detector.suspicions', { election: 'bully', ...fields })).toMatchObject(found('at-risk', cause));
+])('explains detector.suspicions by a fault that the history does not record: %j', (fields, cause) => {
+  expect(verdictOn('detector.suspicions', { election: 'bully', ...fields })).toMatchObject(verdictMatching('at-risk', cause));
 });

@@ -1,6 +1,6 @@
 /**
- * A simulated cluster with its judge attached, for the suites of this room: the checkers hear of everything as it happens,
- * and judge every claim at regular instants as well, so that no claim escapes between two bends or at the end of a run.
+ * A simulated cluster with a clock checker. The checker observes every event, and also checks every error bound at regular intervals, so that it
+ * misses no violation between two clock segments or at the end of a run.
  */
 import { ClockChecker } from '../../shared/checkers/clock.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
@@ -29,12 +29,12 @@ export interface Setup {
   readonly devices?: readonly Clock[];
   readonly berkeley?: Partial<NodeConfig['berkeley']>;
   readonly cristian?: Partial<NodeConfig['cristian']>;
-  /** Whom devices ask: the leader alone, or every member. */
+  /** The servers that devices read: only the leader, or every member. */
   readonly servers?: 'leader' | 'all';
   readonly rules?: readonly LinkRule[];
   /** Replaces the protocol of a node, for example by one with a bug. */
   readonly mutate?: (protocol: Protocol<Node>, id: NodeId) => Protocol<Node>;
-  /** Replaces an event before it is judged. */
+  /** Replaces an event before the checker sees it. */
   readonly report?: (event: HistoryEvent) => HistoryEvent;
   readonly rho?: Ppm;
 }
@@ -47,11 +47,11 @@ export class Cluster {
   readonly history: HistoryEvent[] = [];
   readonly ids: readonly NodeId[];
   readonly members: readonly NodeId[];
-  readonly #judge: ClockChecker;
+  readonly #checker: ClockChecker;
 
   constructor(setup: Setup) {
     const rho = setup.rho ?? ppm(200);
-    this.#judge = new ClockChecker({
+    this.#checker = new ClockChecker({
       rho,
       average: setup.berkeley?.average ?? berkeleyDefaults.average,
       gamma: setup.berkeley?.gamma ?? berkeleyDefaults.gamma,
@@ -81,7 +81,7 @@ export class Cluster {
       vectors: true,
       observe: (event) => {
         this.history.push(event);
-        this.#judge.observe(report(event));
+        this.#checker.observe(report(event));
       },
     });
   }
@@ -90,11 +90,11 @@ export class Cluster {
     return this.members.at(-1) as NodeId;
   }
 
-  /** Runs for `span`, and judges every claim each `every` on the way. */
+  /** Runs for `span`, and checks all error bounds at intervals of `every`. */
   run(span: Duration, every: Duration = milliseconds(100)): this {
-    for (let left = span; left > 0; left = (left - every) as Duration) {
-      this.sim.run(Math.min(every, left) as Duration);
-      this.#judge.bound.check(this.sim.now());
+    for (let remaining = span; remaining > 0; remaining = (remaining - every) as Duration) {
+      this.sim.run(Math.min(every, remaining) as Duration);
+      this.#checker.bound.check(this.sim.now());
     }
     return this;
   }
@@ -105,21 +105,21 @@ export class Cluster {
   }
 
   clock(id: NodeId): ClockAt {
-    const clock = this.#judge.bound.at(id, this.sim.now());
+    const clock = this.#checker.bound.at(id, this.sim.now());
     if (clock === undefined) throw new Error(`node ${id} is down`);
     return clock;
   }
 
   verdicts(): readonly Verdict[] {
-    return this.#judge.verdicts();
+    return this.#checker.verdicts();
   }
 
-  /** What was found of one rule. */
+  /** The verdict on one invariant. */
   finding(rule: string): Verdict['verdict'] | undefined {
     return this.verdicts().find((v) => v.rule === rule)?.verdict;
   }
 
-  /** The verdicts other than that a rule holds. */
+  /** All verdicts other than `holds`. */
   failed(): readonly Verdict[] {
     return this.verdicts().filter((v) => v.verdict !== 'holds');
   }

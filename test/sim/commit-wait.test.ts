@@ -1,4 +1,4 @@
-/** Commit wait: timestamps that tell the order of transactions across nodes, at the price of twice the bound (S12). */
+/** Commit wait: timestamps reflect the order of transactions across nodes, at the cost of waiting twice the error bound. */
 import { describe, expect, it } from 'vitest';
 import { node } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
@@ -9,8 +9,8 @@ import { Simulator } from '../../shared/sim/simulator.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { nodeConfig } from '../../shared/tuning.ts';
 
-/** Five nodes in step, whose clocks are then disturbed, and 2,000 transactions on them in turn. */
-function commits(wait: boolean, disturb?: (sim: Simulator) => void): CommitWaitFigures {
+/** Synchronises five nodes, applies `disturb`, and runs 2,000 transactions on the nodes in turn. */
+function runTransactions(wait: boolean, disturb?: (sim: Simulator) => void): CommitWaitFigures {
   const sim = new Simulator({
     seed: 1,
     processes: convergence.nodes.map((n) => ({ ...n, protocol: node(nodeConfig(n.role, 'berkeley')) })),
@@ -24,14 +24,14 @@ function commits(wait: boolean, disturb?: (sim: Simulator) => void): CommitWaitF
 
 describe('commit wait', () => {
   it('keeps 2,000 transactions in order, and waits for twice the bound', () => {
-    const { inversions, waitedUs, twiceBoundUs } = commits(true);
+    const { inversions, waitedUs, twiceBoundUs } = runTransactions(true);
     expect(inversions).toBe(0);
     expect(waitedUs / twiceBoundUs).toBeGreaterThan(0.9);
     expect(waitedUs / twiceBoundUs).toBeLessThan(1.1);
   });
 
-  it('is what keeps them in order: without it, a clock that is 50 ms off shows', () => {
-    const off = (sim: Simulator): void => sim.process(nodeId(1)).applyClockFault({ fault: 'step', by: milliseconds(50) });
-    expect(commits(false, off).inversions).toBeGreaterThan(0);
+  it('is necessary: without it, a clock error of 50 ms reorders transactions', () => {
+    const stepClock = (sim: Simulator): void => sim.process(nodeId(1)).applyClockFault({ fault: 'step', by: milliseconds(50) });
+    expect(runTransactions(false, stepClock).inversions).toBeGreaterThan(0);
   });
 });

@@ -1,4 +1,4 @@
-/** Elections that cost something else than their closed form, and were once called bugs for it: each is blamed on what brought it about. */
+/** Elections whose message cost differs from the closed form. The verdict must name the cause and must not be `bug`. */
 import { expect, it } from 'vitest';
 import { aBug, costsIn } from './election-cost.ts';
 

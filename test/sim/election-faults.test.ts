@@ -1,4 +1,4 @@
-/** What happens to a cluster all day: the leader is killed, paused, cut off, and comes back. */
+/** Elections under common faults: the leader is killed, paused or cut off, and returns. */
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '../../shared/elections/config.ts';
 import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
@@ -11,14 +11,14 @@ const modes: readonly Mode[] = ['classic', 'safe'];
 describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const), ['bully', 'safe'] as const])('%s, %s', (algorithm, mode) => {
   const started = (): Electorate => new Electorate({ size: 5, election: { algorithm, mode } });
 
-  it('names the highest at the start, and nobody disturbs it', () => {
+  it('elects the highest node at the start, and keeps it as leader', () => {
     const cluster = started().run(seconds(20));
     expect(cluster.ids.map((id) => cluster.follows(id))).toEqual([5, 5, 5, 5, 5]);
     expect(cluster.verdicts().filter((v) => v.verdict !== 'holds')).toEqual([]);
     expect(cluster.events('election.stepped-down')).toEqual([]);
   });
 
-  it('elects another when the leader is killed, and hands back when it returns; clock rounds go on under both', () => {
+  it('replaces a killed leader and re-elects it when it returns; clock rounds continue under both leaders', () => {
     const cluster = started()
       .at(seconds(6), () => cluster.process(5).crash())
       .at(seconds(14), () => cluster.process(5).start());
@@ -32,12 +32,12 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
     expect(cluster.events('berkeley.round-finished', 4).length).toBeLessThan(rounds + 4);
     expect(cluster.events('berkeley.round-finished', 5).filter((e) => e.incarnation === 2).length).toBeGreaterThanOrEqual(2);
     expect(cluster.found('bug')).toEqual([]);
-    // No member but the one that came back, whose clock is new, is moved by more than it would be under one leader.
+    // A change of leader moves no clock further than a normal round does. The restarted member is an exception, because its clock is new.
     const jumps = cluster.events('berkeley.adjusted').filter((e) => e.incarnation === 1 && Math.abs(e.by) > milliseconds(20));
     expect(jumps).toEqual([]);
   });
 
-  it('notices a leader that is paused for ten seconds, and obeys nothing that it says late', () => {
+  it('replaces a leader that is paused for ten seconds, and accepts no stale command from it', () => {
     const cluster = started()
       .at(seconds(6), () => cluster.process(5).pause())
       .at(seconds(16), () => cluster.process(5).resume());
@@ -45,10 +45,10 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
     expect(cluster.follows(1)).toBe(4);
     cluster.run(seconds(7.6));
     const [stepped] = cluster.events('election.stepped-down', 5);
-    const woken = cluster.events('heartbeat.stalled', 5)[0];
-    expect(woken?.trueUs).toBe(seconds(16));
+    const stall = cluster.events('heartbeat.stalled', 5)[0];
+    expect(stall?.trueUs).toBe(seconds(16));
     expect(stepped?.trueUs).toBe(seconds(16));
-    // Not one message of its old term after it woke.
+    // After it resumes, it sends no Berkeley message of its old term.
     const late = cluster.events('message.sent', 5).filter((e) => e.trueUs >= seconds(16) && 'term' in e.message && e.message.term?.number === 1);
     expect(late.filter((e) => e.message.kind.startsWith('berkeley.'))).toEqual([]);
     cluster.run(seconds(10));
@@ -57,7 +57,7 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
     expect(cluster.found('bug')).toEqual([]);
   });
 
-  it('does nothing about a pause that is short enough', () => {
+  it('starts no election after a short pause', () => {
     const cluster = started()
       .at(seconds(6), () => cluster.process(5).pause())
       .at(seconds(6.375), () => cluster.process(5).resume());
@@ -66,7 +66,7 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
     expect(cluster.leaders()).toEqual([5]);
   });
 
-  it('notices a leader that starts anew faster than it could be suspected', () => {
+  it('detects a leader that restarts before it can be suspected', () => {
     const cluster = started().at(seconds(6), () => {
       cluster.process(5).crash();
       cluster.process(5).start();
@@ -87,7 +87,7 @@ describe('a partition of three and seven', () => {
       .at(seconds(15), () => cluster.sim.setLinkRules(links));
   };
 
-  it('has two leaders in the classic variant, which is what the algorithm does', () => {
+  it('has two leaders in the classic variant, as expected', () => {
     const cluster = split('classic').run(seconds(14));
     expect(cluster.leaders()).toEqual([7, 10]);
     cluster.run(seconds(26));
@@ -111,16 +111,16 @@ describe('a partition of three and seven', () => {
 });
 
 describe.each(modes)('%s', (mode) => {
-  it('makes no storm of a link that is open in one direction only', () => {
+  it('limits the number of elections that a one-way link causes', () => {
     const cluster = new Electorate({ size: 5, election: { mode } });
     const cut = { from: [cluster.ids[4] as never], to: [cluster.ids[0] as never], does: 'cut' } as const;
     cluster.at(seconds(5), () => cluster.sim.setLinkRules([cut, ...links])).run(seconds(65));
-    const calls = cluster.events('election.started', 1).filter((e) => e.trueUs > seconds(5));
-    expect(calls.length).toBeLessThanOrEqual(15);
+    const starts = cluster.events('election.started', 1).filter((e) => e.trueUs > seconds(5));
+    expect(starts.length).toBeLessThanOrEqual(15);
     expect(cluster.verdict('election.calm').verdict).toBe('at-risk');
   });
 
-  it('never lets a term fall, whatever order the terms come in', () => {
+  it('never lowers a term, in whatever order the terms arrive', () => {
     const cluster = new Electorate({ size: 4, election: { mode } });
     for (const s of [5, 8, 11]) cluster.at(seconds(s), () => cluster.process(4).crash()).at(seconds(s + 1.5), () => cluster.process(4).start());
     cluster.run(seconds(25));
@@ -132,7 +132,7 @@ describe.each(modes)('%s', (mode) => {
   });
 });
 
-it('a leader of the safe variant that has lost its disk does not vote before its grants would have run out', () => {
+it('a leader of the safe variant that has lost its disk does not vote before its grants would have expired', () => {
   const cluster = new Electorate({ size: 3, election: { mode: 'safe' } }).at(seconds(6), () => {
     cluster.process(2).crash();
     cluster.process(2).wipe();
@@ -144,22 +144,22 @@ it('a leader of the safe variant that has lost its disk does not vote before its
   expect(cluster.leaders()).toEqual([3]);
 });
 
-it.each(modes)('%s Bully starts again where the winner dies between its OK and its announcement', (mode) => {
-  const ids = ['bully.ok', 'bully.coordinator'];
+it.each(modes)('%s Bully starts again if the winner crashes between its OK and its announcement', (mode) => {
+  const kinds = ['bully.ok', 'bully.coordinator'];
   const cluster = new Electorate({ size: 5, election: { mode, begins: 'when-told' }, down: [5] });
   cluster.at(seconds(1), () => cluster.call(2)).at(seconds(1.02), () => cluster.process(4).crash());
   cluster.run(seconds(5));
-  const told = cluster.events('message.sent', 4).map((e) => e.message.kind);
-  expect(ids.map((kind) => told.includes(kind as never))).toEqual([true, false]);
+  const sentKinds = cluster.events('message.sent', 4).map((e) => e.message.kind);
+  expect(kinds.map((kind) => sentKinds.includes(kind as never))).toEqual([true, false]);
   expect([1, 2, 3].map((id) => cluster.follows(id))).toEqual([3, 3, 3]);
   expect(cluster.events('election.started').some((e) => e.why === 'nobody announced itself')).toBe(true);
   expect(cluster.found('bug')).toEqual([]);
 });
 
-it('by votes, nobody calls again and again at a cold start, while nobody has a vote yet', () => {
+it('in safe mode, no node starts elections repeatedly at a cold start, while no node may vote yet', () => {
   for (let seed = 1; seed <= 10; seed++) {
     const cluster = new Electorate({ seed, size: 5, election: { mode: 'safe' }, down: [1, 2, 3, 4, 5] });
-    // Real programs cannot tell a disk that is new from one that was lost.
+    // A real node cannot distinguish a new disk from a lost one.
     for (const [id, at] of [
       [5, 1],
       [3, 668],
@@ -175,13 +175,13 @@ it('by votes, nobody calls again and again at a cold start, while nobody has a v
     cluster.run(seconds(10));
     expect(cluster.ids.map((id) => cluster.follows(id))).toEqual([5, 5, 5, 5, 5]);
     expect(new Set(cluster.events('election.elected').map((e) => e.term.number)).size).toBe(1);
-    const calls = cluster.ids.map((id) => cluster.events('election.started', id).length);
-    expect(Math.max(...calls), `seed ${seed}: ${calls.join(', ')}`).toBeLessThanOrEqual(2);
+    const starts = cluster.ids.map((id) => cluster.events('election.started', id).length);
+    expect(Math.max(...starts), `seed ${seed}: ${starts.join(', ')}`).toBeLessThanOrEqual(2);
     expect(cluster.found('bug')).toEqual([]);
   }
 });
 
-it('a candidate that stood still until its votes were worth nothing any more does not lead by them', () => {
+it('a candidate that was paused until its votes expired does not lead with them', () => {
   const cluster = new Electorate({ size: 5, election: { mode: 'safe' } });
   cluster.run(seconds(8));
   cluster.call(5);
@@ -194,7 +194,7 @@ it('a candidate that stood still until its votes were worth nothing any more doe
   expect(cluster.found('bug')).toEqual([]);
 });
 
-it('a process whose own call came to nothing, and was put off, does not stay without a leader that it believes', () => {
+it('a node whose own election failed and was postponed follows a leader again', () => {
   const cluster = new Electorate({ size: 5, election: { mode: 'safe' } });
   const [, , , four, five] = cluster.ids as [NodeId, NodeId, NodeId, NodeId, NodeId];
   cluster.run(seconds(8));

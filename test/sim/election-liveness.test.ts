@@ -1,4 +1,4 @@
-/** Elections end with a leader when calls collide, and when a high process can send but not receive. */
+/** Elections end with a leader when several start at once, and when a high node can send but not receive. */
 import { describe, expect, it } from 'vitest';
 import { constantDelay } from '../../shared/faults/delay.ts';
 import { nodeId } from '../../shared/protocol.ts';
@@ -9,7 +9,7 @@ import { Electorate } from './electorate.ts';
 it.each([
   { seed: 13, runs: 1 },
   { seed: 1, runs: 200 },
-])('a postponed call of the timed election is made although the dead leader is still followed (seed $seed)', (draws) => {
+])('a postponed timed election starts although the crashed leader is still followed (seed $seed)', (draws) => {
   const cluster = { nodes: 5, down: [5], initiators: [1, 2, 3, 4], delay: constantDelay(milliseconds(10)), loss: 0, span: undefined };
   const { leader, verdicts } = measureElection({ algorithm: 'timed', mode: 'classic', ...cluster, ...draws });
   expect(leader).not.toBeNull();

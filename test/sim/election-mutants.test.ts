@@ -1,4 +1,4 @@
-/** Bugs planted into elections, each of them one that somebody has written: a checker that never failed has proven nothing. */
+/** Mutation tests of the election checker, with common implementation mistakes. They show that the checker can fail. */
 import { describe, expect, it } from 'vitest';
 import { constantDelay } from '../../shared/faults/delay.ts';
 import type { Node } from '../../shared/node.ts';
@@ -10,12 +10,12 @@ import { Electorate } from './electorate.ts';
 type Mutation = (protocol: Protocol<Node>) => Protocol<Node>;
 const correct: Mutation = (protocol) => protocol;
 
-/** Changes what the protocol is told before each step. */
-const misled =
+/** Changes the protocol's state and input before each step. */
+const withChangedInput =
   (change: (state: Node['state'], input: Input<Node>) => readonly [Node['state'], Input<Node>]): Mutation =>
   (protocol) => ({ ...protocol, step: (state, input, now) => protocol.step(...change(state, input), now) });
 
-const measured = (experiment: Partial<ElectionExperiment>) => {
+const measure = (experiment: Partial<ElectionExperiment>) => {
   const elected: number[] = [];
   const base = {
     algorithm: 'bully',
@@ -33,7 +33,7 @@ const measured = (experiment: Partial<ElectionExperiment>) => {
 };
 
 describe('ids compared as strings', () => {
-  /** The same algorithm, on numbers that stand in the order of the ids as strings. */
+  /** The same algorithm, with the nodes renumbered in the string order of their ids. */
   const asStrings: Mutation = (protocol) => {
     let order: readonly number[] = [];
     const rank = (id: number): number => order.indexOf(id) + 1;
@@ -69,29 +69,29 @@ describe('ids compared as strings', () => {
   it.each([
     [[], 10, 9],
     [[9], 10, 8],
-  ] as const)('with %j down, %i should win, and %i does: nobody agrees on the highest', (down, right, wrong) => {
-    expect(measured({ down, initiators: [5] })).toMatchObject({ elected: [right], bugs: [] });
-    const mutant = measured({ down, initiators: [5], mutate: asStrings });
+  ] as const)('with %j down, %i should win, but %i does, which violates agreement', (down, right, wrong) => {
+    expect(measure({ down, initiators: [5] })).toMatchObject({ elected: [right], bugs: [] });
+    const mutant = measure({ down, initiators: [5], mutate: asStrings });
     expect(mutant.elected).toEqual([wrong]);
     expect(mutant.bugs).toContain('election.agreement');
   });
 });
 
 describe('rings', () => {
-  it('without a hop counter let the frame of a crashed initiator go round for ever', () => {
-    const uncounted = misled((state, input) => [
+  it('without a hop counter forward the message of a crashed initiator for ever', () => {
+    const withoutHopCount = withChangedInput((state, input) => [
       state,
       input.kind === 'message' && 'hops' in input.message ? { ...input, message: { ...input.message, hops: 0 } } : input,
     ]);
-    const orphan = (mutate: Mutation): Electorate => {
+    const crashInitiator = (mutate: Mutation): Electorate => {
       const cluster = new Electorate({ size: 5, election: { algorithm: 'ring', begins: 'when-told' }, mutate });
       return cluster
         .at(milliseconds(100), () => cluster.call(2))
         .at(milliseconds(101), () => cluster.process(2).crash())
         .run(seconds(2));
     };
-    expect(orphan(correct).verdict('ring.hops').verdict).toBe('holds');
-    expect(orphan(correct).events('election.orphan').length).toBe(1);
-    expect(orphan(uncounted).verdict('ring.hops').verdict).toBe('bug');
+    expect(crashInitiator(correct).verdict('ring.hops').verdict).toBe('holds');
+    expect(crashInitiator(correct).events('election.orphan').length).toBe(1);
+    expect(crashInitiator(withoutHopCount).verdict('ring.hops').verdict).toBe('bug');
   });
 });

@@ -1,4 +1,4 @@
-/** A simulated cluster that elects its leader, with the judge of elections attached, for the suites of this room. */
+/** A simulated cluster that elects its leader, with an election checker. */
 import { ElectionChecker } from '../../shared/checkers/election.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
@@ -22,34 +22,34 @@ export interface Setup {
   readonly driftOf?: (id: NodeId) => number;
   readonly offsetOf?: (id: NodeId) => Duration;
   readonly down?: readonly number[];
-  /** The members' clock rule, Berkeley's where nothing is said. */
+  /** The members' clock algorithm. The default is Berkeley. */
   readonly clock?: ClockAlgorithmName;
-  /** Clients of the leader's clock, which vote on nothing. */
+  /** Clients of the leader's clock. They take no part in elections. */
   readonly devices?: readonly NodeId[];
-  /** Whether frames wait with a sender that stands still, as between real nodes. */
+  /** If true, messages wait in a paused sender, as they do between real nodes. */
   readonly delayedBySender?: boolean;
-  /** Hears of everything, as the judge does. */
+  /** Receives every event, as the checker does. */
   readonly observe?: (event: HistoryEvent) => void;
   /** Replaces the protocol, for example by one with a bug. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
 }
 
-/** Those by which the highest who lives leads in the end. */
+/** The election algorithms in which the highest live node eventually leads. */
 export const algorithms = electionNames.filter((name) => electionDescriptorOf(name, 'classic').anyLeads !== true);
 
-/** The live default. */
+/** The default link delays of a live cluster. */
 export const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
 
 export class Electorate {
   readonly sim: Simulator;
   readonly history: HistoryEvent[] = [];
   readonly ids: readonly NodeId[];
-  readonly #judge: ElectionChecker;
+  readonly #checker: ElectionChecker;
 
   constructor({ seed = 1, size, election, rules = links, down = [], devices = [], delayedBySender = false, ...setup }: Setup) {
     const { driftOf = () => 0, offsetOf = () => none, clock = 'berkeley', mutate = (protocol) => protocol, observe } = setup;
     const config = { ...electionDefaults, ...election };
-    this.#judge = new ElectionChecker(config);
+    this.#checker = new ElectionChecker(config);
     this.ids = Array.from({ length: size }, (_, i) => nodeId(i + 1));
     const process = (role: Role) => {
       const protocol = mutate(node({ role, election: config, clock, cristian, berkeley }));
@@ -70,7 +70,7 @@ export class Electorate {
       processes: [...this.ids.map(process('member')), ...devices.map(process('device'))],
       observe: (event) => {
         this.history.push(event);
-        this.#judge.observe(event);
+        this.#checker.observe(event);
         observe?.(event);
       },
     });
@@ -80,12 +80,12 @@ export class Electorate {
     return this.sim.process(nodeId(id));
   }
 
-  /** Has `id` call for an election. */
+  /** Makes node `id` start an election. */
   call(id: number): void {
     this.process(id).deliver({ kind: 'command', command: { kind: 'election.call' } });
   }
 
-  /** Tells `id` to change what the cluster runs, which it does if it leads. */
+  /** Sends node `id` the command to switch algorithms. Only a leader accepts it. */
   order(id: number, choice: Partial<Choice>): void {
     this.process(id).deliver({ kind: 'command', command: { kind: 'node.switch', ...choice } });
   }
@@ -100,19 +100,19 @@ export class Electorate {
     return this;
   }
 
-  /** Those who live and believe that they lead. */
+  /** The live nodes that consider themselves leader. */
   leaders(): readonly NodeId[] {
     return this.ids.filter((id) => this.follows(id) === id);
   }
 
-  /** Whom a process follows. */
+  /** The leader that a node follows. */
   follows(id: number): NodeId | undefined {
     const { state } = this.process(id);
     return state?.role === 'member' ? state.election.leadership.leader : undefined;
   }
 
   verdicts(): readonly Verdict[] {
-    return this.#judge.verdicts(this.sim.now());
+    return this.#checker.verdicts(this.sim.now());
   }
 
   verdict(rule: string): Verdict {
@@ -121,9 +121,9 @@ export class Electorate {
     return found;
   }
 
-  /** The rules that were found to be `finding`. */
-  found(finding: Verdict['verdict']): readonly string[] {
-    return this.verdicts().flatMap((v) => (v.verdict === finding ? [v.rule] : []));
+  /** The names of the invariants that have this verdict. */
+  found(kind: Verdict['verdict']): readonly string[] {
+    return this.verdicts().flatMap((v) => (v.verdict === kind ? [v.rule] : []));
   }
 
   events<K extends HistoryEvent['kind']>(kind: K, of?: number): readonly Extract<HistoryEvent, { kind: K }>[] {

@@ -1,4 +1,4 @@
-/** One reading of Cristian's, measured over many runs: what the tests of measurements begin with. */
+/** The base experiment of the measurement tests: one Cristian reading, repeated over many runs. */
 import type { ClockExperiment } from '../../shared/sim/measure-clocks.ts';
 import { milliseconds, none, ppm } from '../../shared/time.ts';
 import { lan } from './cluster.ts';

@@ -1,6 +1,6 @@
 /**
- * One simulated cluster, observed from two hosts whose clocks differ by a known error, of which they say only within what it lies. Whether
- * its claims are true is known exactly; whoever sees it across hosts may doubt that, and must never be wrong about it.
+ * One simulated cluster, observed from two hosts whose clocks differ by a known error. The hosts report only a bound on that error. The true verdicts
+ * are known exactly. A check across hosts may be inconclusive, but must never be wrong.
  */
 import { describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../shared/checkers/clock.ts';
@@ -14,32 +14,32 @@ import { type Duration, later, milliseconds, minus, none, ppm, sum } from '../..
 const { history } = runScenario(scenarios.find(({ name }) => name === 'convergence') ?? expect.fail());
 const leader = history.findLast((event) => event.kind === 'clock.line')?.leader ?? expect.fail();
 
-/** Half of the nodes, and with them the leader or not, are observed by a clock that is ahead by `error`. */
-const isThere = (node: number): boolean => node % 2 === 0;
-function seen(event: HistoryEvent, error: Duration): HistoryEvent {
-  const by = isThere(event.node) ? error : none;
+/** Nodes with an even id run on the remote host, whose clock is ahead by `error`. */
+const isRemote = (node: number): boolean => node % 2 === 0;
+function asObserved(event: HistoryEvent, error: Duration): HistoryEvent {
+  const by = isRemote(event.node) ? error : none;
   const shown = { ...event, trueUs: later(event.trueUs, by) };
   if (shown.kind === 'clock.line') return { ...shown, errorUs: minus(shown.errorUs, by) };
-  if (shown.kind === 'message.received') return { ...shown, delayUs: shown.delayUs + by - (isThere(shown.from) ? error : none) };
+  if (shown.kind === 'message.received') return { ...shown, delayUs: shown.delayUs + by - (isRemote(shown.from) ? error : none) };
   return shown;
 }
 
-/** Whoever follows says that its offset is another by `lie` than it believes. */
-const told = (event: HistoryEvent, lie: Duration): HistoryEvent =>
+/** Makes every follower report an offset that is wrong by `lie`. */
+const withFalseOffset = (event: HistoryEvent, lie: Duration): HistoryEvent =>
   event.kind === 'clock.line' && event.offsetUs !== null && event.node !== leader ? { ...event, offsetUs: sum(event.offsetUs, lie) } : event;
 
 function verdicts(lie: Duration, error: Duration, within: Duration): Readonly<Record<string, VerdictKind>> {
-  const judge = new ClockChecker({ rho: ppm(200) });
-  for (const { node } of history) judge.hosts.setHost(nodeId(node), { host: isThere(node) ? 'there' : 'here', within });
-  const observed = history.map((event) => seen(told(event, lie), error)).toSorted((a, b) => a.trueUs - b.trueUs);
-  for (const event of observed) judge.observe(event);
-  return Object.fromEntries(judge.verdicts().map(({ rule, verdict }) => [rule, verdict]));
+  const checker = new ClockChecker({ rho: ppm(200) });
+  for (const { node } of history) checker.hosts.setHost(nodeId(node), { host: isRemote(node) ? 'there' : 'here', within });
+  const observed = history.map((event) => asObserved(withFalseOffset(event, lie), error)).toSorted((a, b) => a.trueUs - b.trueUs);
+  for (const event of observed) checker.observe(event);
+  return Object.fromEntries(checker.verdicts().map(({ rule, verdict }) => [rule, verdict]));
 }
 
 const ms = [0, 0.5, 2, 5, 12, 40, 200].map(milliseconds);
 
 describe('hosts whose clocks differ', () => {
-  it('make no claim true or false that is not', () => {
+  it('never cause a wrong verdict on an error bound', () => {
     const found = new Set<string>();
     for (const lie of ms) {
       const { 'clock.bound': truth } = verdicts(lie, none, none);
@@ -50,16 +50,16 @@ describe('hosts whose clocks differ', () => {
           found.add(verdict);
         }
     }
-    // Both are still said where the claims are clearer than the clocks.
+    // A verdict is still conclusive if its margin exceeds the uncertainty of the host clocks.
     expect([...found].toSorted()).toEqual(['bug', 'holds', 'inconclusive']);
   });
 
-  it('never find a round of Berkeley guilty, nor a clock that ran back', () => {
+  it('never cause a bug verdict on a Berkeley round or on monotonicity', () => {
     for (const error of ms)
       expect(verdicts(none, error, error)).toMatchObject({ 'clock.monotonic': 'holds', 'berkeley.average': expect.not.stringMatching('bug') });
   });
 
-  it('that vouch for nothing leave every comparison open, and no clock by itself', () => {
+  it('by an unknown amount make comparisons inconclusive, but not the check of a single clock', () => {
     const unknown = Number.POSITIVE_INFINITY as Duration;
     expect(verdicts(none, milliseconds(3), unknown)).toEqual({
       'clock.bound': 'inconclusive',

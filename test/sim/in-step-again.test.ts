@@ -1,4 +1,4 @@
-/** A group whose clocks came apart while nobody was to blame is brought together by its next leader. */
+/** If the clocks of a group diverge without a clock fault, the next leader synchronises them again. */
 import { describe, expect, it } from 'vitest';
 import { constantDelay } from '../../shared/faults/delay.ts';
 import { type LinkRule, partitionRulesOf } from '../../shared/faults/link-rules.ts';
@@ -6,8 +6,8 @@ import { nodeId } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import { Electorate, links } from './electorate.ts';
 
-describe('a group', () => {
-  it('of which a busy leader read two clocks badly before it was lost', () => {
+describe('a group converges again', () => {
+  it('after a busy leader misread two clocks and crashed', () => {
     const late: LinkRule = { does: 'delay', from: [nodeId(2), nodeId(3)], to: [nodeId(5)], delay: constantDelay(milliseconds(70)) };
     const cluster = new Electorate({ size: 5, rules: [late, ...links], driftOf: (id) => 20 * id });
     cluster.run(seconds(8));
@@ -19,7 +19,7 @@ describe('a group', () => {
     expect(spread(cluster, [1, 2, 3, 4])).toBeLessThan(10_000);
   });
 
-  it('of which a minority was left without a leader for a quarter of an hour', () => {
+  it('after a minority had no leader for 15 minutes', () => {
     const cluster = new Electorate({ size: 5, election: { mode: 'safe' }, driftOf: (id) => 60 * (id - 3) });
     cluster.run(seconds(8));
     for (const id of [3, 4, 5]) cluster.process(id).crash();
@@ -33,7 +33,7 @@ describe('a group', () => {
     expect(spread(cluster, [1, 2, 3, 4, 5])).toBeLessThan(10_000);
   });
 
-  it.each([150, 600])('that was split into two halves, each with a leader of its own, for %d s', (span) => {
+  it.each([150, 600])('after it was split into two halves, each with its own leader, for %d s', (span) => {
     const cluster = new Electorate({ size: 4, driftOf: (id) => 80 * (id % 2) - 40 });
     cluster.run(seconds(8));
     cluster.sim.setLinkRules([
@@ -46,14 +46,14 @@ describe('a group', () => {
     cluster.run(seconds(span));
     expect(cluster.leaders()).toEqual([3, 4]);
     cluster.sim.setLinkRules(links);
-    // A leader that others follow is slewed slowly: by 500 ppm.
+    // A leader with followers slews slowly, at 500 ppm.
     cluster.run(seconds(100));
     expect(cluster.leaders()).toEqual([4]);
     expect(rounds(cluster, seconds(span + 10))).toBeGreaterThan(3);
     expect(spread(cluster, [1, 2, 3, 4])).toBeLessThan(10_000);
   });
 
-  it('of which most stood still for a quarter of an hour, while its leader went on', () => {
+  it('after most members were paused for 15 minutes while the leader ran', () => {
     const cluster = new Electorate({ size: 5, driftOf: (id) => 50 * (id - 2) });
     cluster.run(seconds(8));
     for (const id of [1, 2, 3]) cluster.process(id).pause();
@@ -67,11 +67,11 @@ describe('a group', () => {
   });
 });
 
-/** How many rounds came to an average after `since`. */
+/** The number of rounds that computed an average after `since`. */
 const rounds = (cluster: Electorate, since: number): number =>
   cluster.events('berkeley.round-finished').filter(({ trueUs }) => trueUs > since).length;
 
-/** How far the clocks of `ids` are apart. */
+/** The largest difference between the clocks of `ids`. */
 function spread(cluster: Electorate, ids: readonly number[]): number {
   const clocks = ids.map((id) => cluster.process(id).clock.clockTime(cluster.sim.now()));
   return Math.max(...clocks) - Math.min(...clocks);

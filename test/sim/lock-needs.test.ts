@@ -1,4 +1,4 @@
-/** What papers need links that keep the order for, and what Maekawa's lock needs its later corrections for. */
+/** Why some lock algorithms need FIFO links, and why Maekawa's algorithm needs its later corrections. */
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
 import type { LockMutator } from '../../shared/locks/options.ts';
@@ -6,8 +6,8 @@ import { incarnation, nodeId } from '../../shared/protocol.ts';
 import { milliseconds } from '../../shared/time.ts';
 import { equal, Locks, onDemand, type Setup } from './mutex-harness.ts';
 
-describe("Lamport's lock over links that keep no order", () => {
-  /** Both ask at the same time, and the request of 1 travels 100 times as long as anything else. */
+describe("Lamport's lock over non-FIFO links", () => {
+  /** Both nodes request at the same time. The request of node 1 takes 100 times as long as any other message. */
   const scripted = (links: MutexConfig['links']): Locks => {
     const delay: NonNullable<Setup['delay']> = (from, _, message) => (from === 1 && message.kind === 'lamport.request' ? 100 : 1);
     const locks = new Locks({ config: { algorithm: 'lamport', workload: onDemand(200), links }, size: 2, delay, fifo: false });
@@ -18,7 +18,7 @@ describe("Lamport's lock over links that keep no order", () => {
     return locks.run();
   };
 
-  it('lets two in at once: an ACK overtakes an earlier REQUEST', () => {
+  it('violates mutual exclusion when an ACK overtakes an earlier REQUEST', () => {
     const { overlaps, entries } = scripted('fair-loss');
     expect(overlaps).toBe(1);
     expect(entries.map(({ node, entered }) => [node, entered])).toEqual([
@@ -27,7 +27,7 @@ describe("Lamport's lock over links that keep no order", () => {
     ]);
   });
 
-  it('lets one in after the other over sessions', () => {
+  it('keeps mutual exclusion over sessions', () => {
     const { overlaps, entries } = scripted('perfect');
     expect(overlaps).toBe(0);
     expect(entries.map(({ node }) => node)).toEqual([1, 2]);
@@ -37,21 +37,24 @@ describe("Lamport's lock over links that keep no order", () => {
 describe.each(['maekawa', 'lamport', 'ricart-agrawala', 'roucairol-carvalho'] as const)('%s over fair-loss links', (algorithm) => {
   // Both nodes request the lock at 0 ms and again after a minute. A message takes 5 ms.
   const times = [1, 7, 12, 30];
-  it.each(times.flatMap((first) => times.map((second) => [first, second])))('works when the first heartbeats arrive at %d and %d ms', (...heard) => {
-    const locks = new Locks({ config: { algorithm, workload: onDemand(), links: 'fair-loss' }, size: 2, delay: equal(5), hears: () => false });
-    for (const id of [1, 2]) {
-      locks.enter(id);
-      locks.at(heard[id - 1], () => locks.signal(id, { kind: 'trusted', peer: nodeId(3 - id), incarnation: incarnation(1) }));
-      locks.at(60_000, () => locks.enter(id));
-    }
-    const { entries, overlaps, waiting } = locks.run();
-    expect({ entries: entries.length, overlaps, waiting }).toEqual({ entries: 4, overlaps: 0, waiting: [] });
-  });
+  it.each(times.flatMap((first) => times.map((second) => [first, second])))(
+    'works when the first heartbeats arrive at %d and %d ms',
+    (...arrivals) => {
+      const locks = new Locks({ config: { algorithm, workload: onDemand(), links: 'fair-loss' }, size: 2, delay: equal(5), hears: () => false });
+      for (const id of [1, 2]) {
+        locks.enter(id);
+        locks.at(arrivals[id - 1], () => locks.signal(id, { kind: 'trusted', peer: nodeId(3 - id), incarnation: incarnation(1) }));
+        locks.at(60_000, () => locks.enter(id));
+      }
+      const { entries, overlaps, waiting } = locks.run();
+      expect({ entries: entries.length, overlaps, waiting }).toEqual({ entries: 4, overlaps: 0, waiting: [] });
+    },
+  );
 });
 
 describe("Maekawa's lock", () => {
   const [a, b, c] = [nodeId(1), nodeId(2), nodeId(3)];
-  const circle = (yields: boolean): Locks => {
+  const runCycle = (yields: boolean): Locks => {
     const quorums = [
       [a, b],
       [b, c],
@@ -64,31 +67,31 @@ describe("Maekawa's lock", () => {
     return locks.run();
   };
 
-  it('stands still without INQUIRE and YIELD: each waits for the next, in a circle', () => {
-    const locks = circle(false);
+  it('deadlocks without INQUIRE and YIELD: the nodes wait for each other in a cycle', () => {
+    const locks = runCycle(false);
     expect(locks.entries).toEqual([]);
     expect([a, b, c].map((id) => locks.awaits(id))).toEqual([[b], [c], [a]]);
-    expect(circle(true).entries).toHaveLength(3);
+    expect(runCycle(true).entries).toHaveLength(3);
   });
 
-  it("stands still now and then without Sanders' correction, in a moderate load", () => {
-    /** Nobody is told of a FAILED but the one that asks. */
-    const uncorrected: LockMutator = (_, paper) => ({
-      ...paper,
+  it("sometimes deadlocks under moderate load without Sanders' correction", () => {
+    /** Sends FAILED only to the node whose request is being handled. */
+    const uncorrected: LockMutator = (_, algorithm) => ({
+      ...algorithm,
       receive(s, from, message, here) {
-        const [next, ...sends] = paper.receive(s, from, message, here);
-        const isTold = (effect: (typeof sends)[number]): boolean =>
+        const [next, ...sends] = algorithm.receive(s, from, message, here);
+        const isKept = (effect: (typeof sends)[number]): boolean =>
           !('to' in effect) || effect.to === from || (effect.message as { readonly kind: string }).kind !== 'maekawa.failed';
-        return [next, ...sends.filter(isTold)];
+        return [next, ...sends.filter(isKept)];
       },
     });
     const workload: Workload = { think: milliseconds(30), shortest: milliseconds(1), longest: milliseconds(3) };
-    const stuck = (plant?: LockMutator): number =>
+    const countDeadlocks = (plant?: LockMutator): number =>
       Array.from(
         { length: 60 },
         (_, seed) => new Locks({ config: { algorithm: 'maekawa', workload, ...(plant && { plant }) }, size: 4, each: 20, delay: equal(5), seed }),
       ).filter((locks) => locks.run().waiting.length > 0).length;
-    expect(stuck()).toBe(0);
-    expect(stuck(uncorrected)).toBeGreaterThan(0);
+    expect(countDeadlocks()).toBe(0);
+    expect(countDeadlocks(uncorrected)).toBeGreaterThan(0);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Troubles in which a sound lock was called a bug, or in which one had a bug, each cut down to what it takes: five members, sections that last
- * long, and links that are cut, processes that crash or stand still at the wrong moment.
+ * Regression cases in which a lock had a bug, or a correct lock got the verdict `bug`. Each is reduced to five members, long critical sections, and a
+ * few partitions, crashes or pauses at critical moments.
  */
 import { expect, it } from 'vitest';
 import type { Algorithm } from '../../shared/elections/config.ts';
@@ -11,12 +11,12 @@ import { Checkers, type Scenario, type TimelineEntry } from '../../shared/scenar
 import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 
-interface Trouble {
+interface RegressionCase {
   readonly lock: MutexAlgorithm;
   readonly election?: Algorithm;
   readonly seed: number;
   readonly loss?: number;
-  /** In milliseconds: how long a process waits on average before it wants to enter again, and how long it stays inside. */
+  /** In milliseconds: the mean time before a node requests the lock again (`think`), and the time that it holds the lock (`stay`). */
   readonly think: number;
   readonly stay: readonly [shortest: number, longest: number];
   readonly span: number;
@@ -24,14 +24,14 @@ interface Trouble {
 }
 
 const names = ['p1', 'p2', 'p3', 'p4', 'p5'];
-const right = { offset: none, drift: ppm(0) };
+const exactClock = { offset: none, drift: ppm(0) };
 
-const spell = (from: number, to: number) => ({ at: milliseconds(from), lasts: milliseconds(to - from) });
-const crash = (node: string, from: number, to: number): TimelineEntry => ({ ...spell(from, to), verb: 'kill', node });
-const pause = (node: string, from: number, to: number): TimelineEntry => ({ ...spell(from, to), verb: 'pause', node });
-/** The ledger stays with the others. */
+const interval = (from: number, to: number) => ({ at: milliseconds(from), lasts: milliseconds(to - from) });
+const crash = (node: string, from: number, to: number): TimelineEntry => ({ ...interval(from, to), verb: 'kill', node });
+const pause = (node: string, from: number, to: number): TimelineEntry => ({ ...interval(from, to), verb: 'pause', node });
+/** Cuts `side` off from the other members and the ledger. */
 const cut = (side: readonly string[], from: number, to: number): TimelineEntry => ({
-  ...spell(from, to),
+  ...interval(from, to),
   verb: 'partition',
   sides: [side, [...names.filter((name) => !side.includes(name)), 'ledger']],
 });
@@ -45,15 +45,15 @@ function bugsOf({
   stay: [shortest, longest],
   span,
   timeline,
-}: Trouble): readonly string[] {
+}: RegressionCase): readonly string[] {
   const workload = { think: milliseconds(think), shortest: milliseconds(shortest), longest: milliseconds(longest) };
   const scenario: Scenario = {
     name: 'trouble',
-    title: 'A lock in trouble.',
+    title: 'A lock under faults.',
     seed,
     nodes: [
-      ...names.map((name, i) => ({ ...right, id: nodeId(i + 1), name, role: 'member' as const })),
-      { ...right, id: nodeId(103), name: 'ledger', role: 'ledger' },
+      ...names.map((name, i) => ({ ...exactClock, id: nodeId(i + 1), name, role: 'member' as const })),
+      { ...exactClock, id: nodeId(103), name: 'ledger', role: 'ledger' },
     ],
     clock: 'berkeley',
     election: { algorithm: election },
@@ -70,9 +70,9 @@ function bugsOf({
   return judges.verdicts(sim.now()).flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
 }
 
-it.each<readonly [string, Trouble]>([
+it.each<readonly [string, RegressionCase]>([
   [
-    'a token whose epoch only a process knew that has crashed: the ledger has seen it, and the lock begins above it',
+    'only a crashed node and the ledger have seen the latest epoch: the new token gets a higher one',
     {
       lock: 'raymond',
       seed: 1_000_350,
@@ -83,7 +83,7 @@ it.each<readonly [string, Trouble]>([
     },
   ],
   [
-    'a neighbour that starts anew and is heard, but not met yet: it gets no token',
+    'a restarted neighbour gets no token before the session handshake',
     {
       lock: 'raymond',
       seed: 1_002_748,
@@ -95,7 +95,7 @@ it.each<readonly [string, Trouble]>([
     },
   ],
   [
-    'a process that starts anew among strangers and makes a token of a lower term, later',
+    'a node restarts in a partition and later creates a token of a lower term',
     {
       lock: 'token-ring',
       seed: 1_000_693,
@@ -106,7 +106,7 @@ it.each<readonly [string, Trouble]>([
     },
   ],
   [
-    'two who are inside by the word of two coordinators, and a third one that hears of both',
+    'two coordinators each grant the lock, and a third coordinator learns of both holders',
     {
       lock: 'central',
       election: 'timed',
@@ -119,7 +119,7 @@ it.each<readonly [string, Trouble]>([
     },
   ],
   [
-    'a grant for a start that was over, of which the arbiter had not heard',
+    'an arbiter that has missed a restart grants the request of the previous incarnation',
     {
       lock: 'maekawa',
       seed: 1_000_412,
@@ -130,7 +130,7 @@ it.each<readonly [string, Trouble]>([
     },
   ],
   [
-    'a grant of an arbiter that has started anew, found by a process that stood still',
+    'a paused node resumes and receives a grant from an arbiter that has since restarted',
     {
       lock: 'maekawa',
       seed: 1_000_593,
@@ -140,6 +140,6 @@ it.each<readonly [string, Trouble]>([
       timeline: [pause('p5', 3_877, 6_402), crash('p2', 4_860, 5_078)],
     },
   ],
-])('%s', (_, trouble) => {
-  expect(bugsOf(trouble)).toEqual([]);
+])('%s', (_, regression) => {
+  expect(bugsOf(regression)).toEqual([]);
 });

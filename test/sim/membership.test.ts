@@ -66,7 +66,7 @@ function deploy(deployment: Deployment, disks: Disks, round: number, seed: numbe
   };
 
   const rejected = new Set<string>();
-  const gated = (protocol: Protocol<Node>): Protocol<Node> => ({
+  const withTransportChecks = (protocol: Protocol<Node>): Protocol<Node> => ({
     start: protocol.start,
     step(state, input, now) {
       if (input.kind !== 'message') return protocol.step(state, input, now);
@@ -78,7 +78,7 @@ function deploy(deployment: Deployment, disks: Disks, round: number, seed: numbe
     },
   });
   const history: HistoryEvent[] = [];
-  const sim = createScenarioSimulator(scenario, { seed, vectors: false, mutate: gated, observe: (event) => history.push(event) });
+  const sim = createScenarioSimulator(scenario, { seed, vectors: false, mutate: withTransportChecks, observe: (event) => history.push(event) });
   const stateOf = (id: number) => sim.process(nodeId(id)).state as MemberState;
 
   let register = disks.get(ledger)?.register ?? { value: 0, generation: 0, highest: null };
@@ -109,14 +109,14 @@ function deploy(deployment: Deployment, disks: Disks, round: number, seed: numbe
   runUntilAllWrite();
   expect(register.value, context).toBeGreaterThan(first.value);
 
-  const judges = new Checkers(scenario);
+  const checkers = new Checkers(scenario);
   for (const event of history) {
     const read = readEvent(event, { node: event.node, cluster: roles, wallUs, isNewer: false });
-    if (read.ok) judges.observe(event);
+    if (read.ok) checkers.observe(event);
     else rejected.add(`event ${read.kind}: ${read.why}`);
   }
   expect([...rejected], context).toEqual([]);
-  const bugs = judges.verdicts(sim.now()).filter(({ verdict }) => verdict === 'bug');
+  const bugs = checkers.verdicts(sim.now()).filter(({ verdict }) => verdict === 'bug');
   expect(bugs, context).toEqual([]);
   for (const id of roles.keys()) disks.set(id, sim.process(nodeId(id)).disk);
 }
@@ -145,8 +145,8 @@ describe.each([
   };
 
   it.each(changes)('after a restart with $name, under every lock', ({ name: _, wiped, ...nodes }) => {
-    const kept = [...afterSwitches()].filter(([id]) => !wiped.includes(id));
-    for (const lock of lockNames) deploy({ ...nodes, lock, election }, new Map(kept), 1, 1);
+    const surviving = [...afterSwitches()].filter(([id]) => !wiped.includes(id));
+    for (const lock of lockNames) deploy({ ...nodes, lock, election }, new Map(surviving), 1, 1);
   });
 });
 

@@ -1,6 +1,6 @@
 /**
- * The lock alone, of a whole cluster, in virtual time: nothing but `mutex(config)` on links with seeded delays. Sections are
- * judged in true time, messages counted at hand-over, and processes crash and return when they are told to.
+ * Runs only the lock protocol, `mutex(config)`, of a cluster in virtual time, over links with seeded delays. Critical sections are checked in true
+ * time, and messages are counted when they are sent. The test decides when nodes crash and restart.
  */
 import TinyQueue from 'tinyqueue';
 import { type MutexConfig, mutexDefaults, type Workload } from '../../shared/locks/config.ts';
@@ -11,7 +11,7 @@ import { between, type Random, stream } from '../../shared/random.ts';
 import { type ClockTime, type MonoTime, milliseconds, none, ppm, type RawTime } from '../../shared/time.ts';
 
 type Message = MutexTypes['message'];
-/** How long a message takes, in milliseconds; `undefined` where it is lost. */
+/** The delay of a message in milliseconds, or `undefined` if it is lost. */
 export type Delay = (from: number, to: number, message: Message, random: Random) => number | undefined;
 
 export const lan: Delay = (_, __, ___, random) => between(random, 5, 25);
@@ -30,9 +30,9 @@ export interface Setup {
   readonly seed?: number;
   readonly delay?: Delay;
   readonly fifo?: boolean;
-  /** How often each process enters before it wants no more. */
+  /** How many times each node enters the critical section. */
   readonly each?: number;
-  /** Whether one process can hear of another's start at this moment. */
+  /** Whether node `by` can currently learn that node `of` has started. */
   readonly hears?: (by: number, of: number) => boolean;
   readonly mutate?: (protocol: MutexProtocol) => MutexProtocol;
 }
@@ -50,7 +50,7 @@ interface Site {
   readonly id: NodeId;
   start: number;
   up: boolean;
-  /** What a process that stands still has yet to take. */
+  /** The inputs that are queued while the node is paused. */
   paused: (() => void)[] | undefined;
   lamport: number;
   state: MutexState;
@@ -60,7 +60,7 @@ interface Site {
   inside: number | undefined;
 }
 
-interface Due {
+interface ScheduledTask {
   readonly at: number;
   readonly order: number;
   readonly run: () => void;
@@ -76,7 +76,7 @@ export class Locks {
   readonly #protocol: MutexProtocol;
   readonly #setup: Setup;
   readonly #members: readonly NodeId[];
-  readonly #queue = new TinyQueue<Due>([], (a, b) => a.at - b.at || a.order - b.order);
+  readonly #queue = new TinyQueue<ScheduledTask>([], (a, b) => a.at - b.at || a.order - b.order);
   readonly #random: Random;
   readonly #last = new Map<string, number>();
   #order = 0;
@@ -87,11 +87,11 @@ export class Locks {
     this.#random = stream(seed, 'locks');
     this.#protocol = mutate(mutex({ ...mutexDefaults, ...config }));
     this.#members = Array.from({ length: size }, (_, i) => nodeId(i + firstId));
-    this.sites = new Map(this.#members.map((id) => [id, this.#fresh(id)]));
+    this.sites = new Map(this.#members.map((id) => [id, this.#createSite(id)]));
     for (const id of this.#members) this.start(id);
   }
 
-  #fresh(id: NodeId): Site {
+  #createSite(id: NodeId): Site {
     const state = undefined as never;
     return { id, start: 0, up: false, paused: undefined, lamport: 0, state, timers: new Map(), entries: 0, wanting: undefined, inside: undefined };
   }
@@ -102,7 +102,7 @@ export class Locks {
     return site;
   }
 
-  /** Starts a process, and lets it and those who are up hear of each other. */
+  /** Starts a node. It and the running nodes that it can reach then trust each other. */
   start(id: number): void {
     const site = this.site(id);
     site.start += 1;
@@ -123,7 +123,7 @@ export class Locks {
 
   crash(id: number): void {
     const site = this.site(id);
-    if (site.inside !== undefined) this.#left(site);
+    if (site.inside !== undefined) this.#recordExit(site);
     site.up = false;
     site.paused = undefined;
     site.wanting = undefined;
@@ -135,24 +135,24 @@ export class Locks {
     if (site.up) site.paused ??= [];
   }
 
-  /** It finds all at once whatever came in the meantime. */
+  /** Resumes a node, which handles all its queued inputs at once. */
   resume(id: number): void {
     const site = this.site(id);
     const missed = site.paused ?? [];
     site.paused = undefined;
-    for (const take of missed) take();
+    for (const handle of missed) handle();
   }
 
   signal(id: number, input: Input<MutexTypes>): void {
     this.#input(this.site(id), input);
   }
 
-  /** The leader may be the last to hear of its leadership, so much later than the others. */
+  /** Announces a leader to all nodes. The leader itself learns of it `lagMs` later than the others. */
   lead(leader: number, number = 1, lagMs = 0): void {
     const term: Term = { number, node: nodeId(leader), incarnation: incarnation(1) };
-    const hears = (site: Site): void => this.#input(site, { kind: 'leader', leader: nodeId(leader), term });
-    for (const site of this.sites.values()) if (site.up && (lagMs === 0 || site.id !== leader)) hears(site);
-    if (lagMs > 0) this.at(this.now + lagMs, () => hears(this.site(leader)));
+    const notify = (site: Site): void => this.#input(site, { kind: 'leader', leader: nodeId(leader), term });
+    for (const site of this.sites.values()) if (site.up && (lagMs === 0 || site.id !== leader)) notify(site);
+    if (lagMs > 0) this.at(this.now + lagMs, () => notify(this.site(leader)));
   }
 
   enter(id: number): void {
@@ -163,7 +163,7 @@ export class Locks {
     this.#queue.push({ at: ms, order: this.#order++, run });
   }
 
-  /** Until the time is up, or until nothing is left to happen. */
+  /** Runs until `untilMs`, or until no event is left. */
   run(untilMs = Number.POSITIVE_INFINITY): this {
     for (let next = this.#queue.peek(); next !== undefined && next.at <= untilMs; next = this.#queue.peek()) {
       this.#queue.pop();
@@ -179,7 +179,7 @@ export class Locks {
   get perEntry(): number {
     return this.messages / this.entries.length;
   }
-  /** Who wants to enter and cannot. */
+  /** The nodes that have requested the lock and have not entered. */
   get waiting(): readonly number[] {
     return [...this.sites.values()].filter((s) => s.up && s.state.contender.phase === 'wanted').map((s) => s.id);
   }
@@ -218,10 +218,10 @@ export class Locks {
     const departed = this.#reading(site).raw;
     this.sent.set(message.kind, (this.sent.get(message.kind) ?? 0) + 1);
     const { delay = lan, fifo = true } = this.#setup;
-    const takes = delay(site.id, to, message, this.#random);
-    if (takes === undefined) return;
+    const delayMs = delay(site.id, to, message, this.#random);
+    if (delayMs === undefined) return;
     const link = `${site.id}/${to}`;
-    const at = Math.max(this.now + takes, fifo ? (this.#last.get(link) ?? 0) : 0);
+    const at = Math.max(this.now + delayMs, fifo ? (this.#last.get(link) ?? 0) : 0);
     this.#last.set(link, at);
     this.at(at, () => {
       const receiver = this.site(to);
@@ -235,17 +235,17 @@ export class Locks {
     if (timer === 'mutex.want' && site.entries >= (this.#setup.each ?? Number.POSITIVE_INFINITY)) return;
     const armed = Symbol(timer);
     site.timers.set(timer, armed);
-    const ring = (): void => {
+    const fire = (): void => {
       if (site.timers.get(timer) !== armed) return;
-      // What it takes before this, once it goes on, may clear the timer or set it anew.
+      // An input that was queued before this timer may clear or reset it after the node resumes.
       if (site.paused !== undefined) {
-        site.paused.push(ring);
+        site.paused.push(fire);
         return;
       }
       site.timers.delete(timer);
       this.#input(site, { kind: 'timer', timer });
     };
-    this.at(this.now + afterMs, ring);
+    this.at(this.now + afterMs, fire);
   }
 
   #observe(site: Site, event: MutexTypes['event']): void {
@@ -257,10 +257,10 @@ export class Locks {
       site.inside = this.now;
       site.entries += 1;
     }
-    if (event.kind === 'mutex.exited') this.#left(site);
+    if (event.kind === 'mutex.exited') this.#recordExit(site);
   }
 
-  #left(site: Site): void {
+  #recordExit(site: Site): void {
     if (site.wanting !== undefined && site.inside !== undefined) {
       this.entries.push({ node: site.id, ...site.wanting, entered: site.inside, left: this.now });
     }

@@ -1,6 +1,6 @@
 /**
- * What was promised outlives a crash: whatever any part of a node keeps is on its disk before a word of that step is sent. A world
- * writes before it performs the effects that follow, so that their order is all that it takes.
+ * Promises survive a crash: a node persists its state before it sends any message of the same step. A runtime completes a write before it performs
+ * later effects, so it is enough to check the order of the effects.
  */
 import { expect, it } from 'vitest';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
@@ -13,36 +13,36 @@ import { Simulator } from '../../shared/sim/simulator.ts';
 import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 
 const ledger = nodeId(103);
-/** How sessions begin: it says who is there, and rests on nothing that is kept. */
-const greeting = 'session.hello';
-/** Votes, for oneself and for others: each is of a new term, and kept in the very step in which it is given. */
+/** The session handshake. It only identifies the sender, and depends on no persisted state. */
+const handshake = 'session.hello';
+/** Votes for the node itself and for others. Each has a new term, and is persisted in the step that sends it. */
 const votes: readonly string[] = ['bully.propose', 'bully.accept'];
 
-it.each(['classic', 'safe'] satisfies Mode[])('nothing is sent before what it rests on is kept, in an election that is %s', (mode) => {
-  const kept = new Set<string>();
+it.each(['classic', 'safe'] satisfies Mode[])('a node persists its state before it sends a message that depends on it, in %s mode', (mode) => {
+  const persisted = new Set<string>();
   const early: string[] = [];
   const voted = new Set<string>();
-  const watched = (protocol: Protocol<Node>, role: Role): Protocol<Node> => {
-    const look = (effects: readonly Effect<Node>[]): void => {
+  const withOrderCheck = (protocol: Protocol<Node>, role: Role): Protocol<Node> => {
+    const checkOrder = (effects: readonly Effect<Node>[]): void => {
       const last = effects.findLastIndex(({ kind }) => kind === 'persist');
-      if (last >= 0) kept.add(role);
+      if (last >= 0) persisted.add(role);
       for (const effect of effects)
         if (effect.kind === 'send' && votes.includes(effect.message.kind)) {
           voted.add(effect.message.kind);
-          if (last < 0) early.push(`${effect.message.kind}, which is never kept`);
+          if (last < 0) early.push(`${effect.message.kind}, which is never persisted`);
         }
       for (const effect of effects.slice(0, Math.max(0, last)))
-        if (effect.kind === 'send' && effect.message.kind !== greeting) early.push(`${role}: ${effect.message.kind}`);
+        if (effect.kind === 'send' && effect.message.kind !== handshake) early.push(`${role}: ${effect.message.kind}`);
     };
     return {
-      start(...given) {
-        const step = protocol.start(...given);
-        look(step.effects);
+      start(...args) {
+        const step = protocol.start(...args);
+        checkOrder(step.effects);
         return step;
       },
-      step(...given) {
-        const step = protocol.step(...given);
-        look(step.effects);
+      step(...args) {
+        const step = protocol.step(...args);
+        checkOrder(step.effects);
         return step;
       },
     };
@@ -56,7 +56,7 @@ it.each(['classic', 'safe'] satisfies Mode[])('nothing is sent before what it re
     rules: [{ does: 'delay', delay: { distribution: 'constant', value: milliseconds(5) } }],
     processes: ([1, 2, 3, 103] as const).map((id) => {
       const role = id === 103 ? 'ledger' : 'member';
-      return { id: nodeId(id), name: `p${id}`, role, protocol: watched(node({ role, ...config }), role), offset: none, drift: ppm(0) };
+      return { id: nodeId(id), name: `p${id}`, role, protocol: withOrderCheck(node({ role, ...config }), role), offset: none, drift: ppm(0) };
     }),
   });
   sim.run(seconds(4));
@@ -65,12 +65,12 @@ it.each(['classic', 'safe'] satisfies Mode[])('nothing is sent before what it re
   sim.process(nodeId(3)).start();
   sim.run(seconds(4));
   expect([...new Set(early)]).toEqual([]);
-  expect([...kept].sort()).toEqual(['ledger', 'member']);
+  expect([...persisted].sort()).toEqual(['ledger', 'member']);
   expect([...voted].sort()).toEqual(mode === 'safe' ? votes.toSorted() : []);
 });
 
-it('a process crashes where it is told to, for the time that it is told', () => {
-  const crashes = (nth: number): number => {
+it('a node crashes at the given occurrence of a fail point', () => {
+  const sentBeforeCrash = (nth: number): number => {
     let sent = 0;
     const sim = new Simulator({
       observe: ({ kind, node: of }) => {
@@ -92,5 +92,5 @@ it('a process crashes where it is told to, for the time that it is told', () => 
     expect(sim.process(nodeId(1)).up).toBe(false);
     return sent;
   };
-  expect(crashes(5) - crashes(4)).toBe(1);
+  expect(sentBeforeCrash(5) - sentBeforeCrash(4)).toBe(1);
 });

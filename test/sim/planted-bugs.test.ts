@@ -1,4 +1,4 @@
-/** Every planted bug is named by its rule, in a whole cluster, and nothing is found in the same cluster without it. */
+/** In a whole cluster, every mutant is caught by its invariant. The same cluster without the mutant shows no bug. */
 import { expect, it } from 'vitest';
 import { mutants } from '../../services/lab/mutants/index.ts';
 import { runMutant } from '../../services/lab/mutants/mutant.ts';
@@ -11,7 +11,7 @@ it.each(mutants)('$name: $says', (mutant) => {
   expect(caughtBy.map(({ rule }) => rule)).toContain(mutant.rule);
 });
 
-it('there are three or more of each clock rule, election and lock', () => {
+it('each clock algorithm, election and lock has at least three mutants', () => {
   const parts = mutants.map(({ name }) => name.split('/')[0]);
   const few = ['cristian', 'berkeley', 'marzullo', 'safe-bully', ...electionNames, ...lockNames].filter(
     (name) => parts.filter((part) => part === name).length < 3,

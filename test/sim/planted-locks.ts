@@ -1,11 +1,11 @@
-/** A bug for each lock that lets two in at once, whatever happens to the cluster. */
+/** For each lock, a mutant that violates mutual exclusion with or without faults. */
 
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
 import { lockMutants, mutateLock } from '../../shared/locks/mutants.ts';
 import type { LockMutator } from '../../shared/locks/options.ts';
 
-/** Plants the first bug of each lock, also where another lock is switched on. */
-export const planted: LockMutator = (name, paper) => {
+/** Applies the first mutant of each lock, including a lock that the cluster switches to. */
+export const planted: LockMutator = (name, algorithm) => {
   const [bug] = lockMutants[name as MutexAlgorithm];
-  return bug === undefined ? paper : mutateLock(name as MutexAlgorithm, bug)(name, paper);
+  return bug === undefined ? algorithm : mutateLock(name as MutexAlgorithm, bug)(name, algorithm);
 };

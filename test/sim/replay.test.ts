@@ -16,8 +16,8 @@ it.each(scenarios.map(({ name }) => name))('replay gives the verdicts and the ex
   const path = join(temporaryFolder(), 'history.jsonl');
   const ran = await lockstep('run', name, '--history', path, '--json');
   const replayed = await lockstep('replay', path, '--json');
-  const { scenario, world, seed, ...judgement } = JSON.parse(ran.out);
-  expect([replayed.code, JSON.parse(replayed.out)]).toEqual([ran.code, judgement]);
+  const { scenario, world, seed, ...result } = JSON.parse(ran.out);
+  expect([replayed.code, JSON.parse(replayed.out)]).toEqual([ran.code, result]);
 });
 
 it.each(['timeline: [1s pause mit]', 'links: [lose mit/all 1]'])('replay knows of a fault that leaves no event: %s', async (fault) => {
@@ -38,31 +38,30 @@ it('replay fails if run failed', async () => {
   expect(await lockstep('replay', history)).toMatchObject({ code: 1, out: expect.stringContaining('NOT MET all follow kmc') });
 });
 
-function playToEnd(experiment) {
+function runToEnd(experiment) {
   const cluster = new SimulatedCluster(experiment);
   while (!cluster.isOver) cluster.tick();
   return cluster;
 }
 
-/** As the History view saves it. */
-function save(played, fromUs, untilUs) {
-  const events = played.between(fromUs, untilUs).toSorted((a, b) => a.trueUs - b.trueUs);
-  return writeHistorySpan({ header: played.header, events, untilUs });
+/** Saves a span as the History view does. */
+function save(source, fromUs, untilUs) {
+  const events = source.between(fromUs, untilUs).toSorted((a, b) => a.trueUs - b.trueUs);
+  return writeHistorySpan({ header: source.header, events, untilUs });
 }
 const check = (text) => checkReplay(replayOf(historyIn(text)));
-const findings = ({ verdicts }) => verdicts.map(({ rule, verdict }) => `${rule} ${verdict}`);
+const verdictLines = ({ verdicts }) => verdicts.map(({ rule, verdict }) => `${rule} ${verdict}`);
 const bugsIn = (text) => check(text).verdicts.filter(({ verdict }) => verdict === 'bug');
 
 describe('a history that the web UI saves', () => {
   const edits = ['2s switch mode=safe', '4s switch mutex=raymond', '11s pause kmc 1s'];
-  const switched = () =>
-    playToEnd(prepareExperiment({ scenario: { nodes: 3, thinkMs: 300, spanS: 14 }, instead: { mutex: null }, edits }, scenarios));
+  const switched = () => runToEnd(prepareExperiment({ scenario: { nodes: 3, thinkMs: 300, spanS: 14 }, instead: { mutex: null }, edits }, scenarios));
 
   it('has the verdicts of its run, also for a lock that was switched on', () => {
     const cluster = switched();
     const saved = check(save(cluster, 0, cluster.uptoUs));
-    expect(findings(saved)).toEqual(findings(cluster.check()));
-    expect(findings(saved)).toEqual(expect.arrayContaining(['mutex.census holds', 'election.one-lease holds']));
+    expect(verdictLines(saved)).toEqual(verdictLines(cluster.check()));
+    expect(verdictLines(saved)).toEqual(expect.arrayContaining(['mutex.census holds', 'election.one-lease holds']));
   });
 
   it('records the switches before its first event, and is checked under them', () => {
@@ -71,7 +70,7 @@ describe('a history that the web UI saves', () => {
       { mode: 'safe', mutex: null },
       { mode: 'safe', mutex: 'raymond' },
     ]);
-    expect(findings(check(text))).toEqual(expect.arrayContaining(['mutex.exclusion holds', 'election.one-lease holds']));
+    expect(verdictLines(check(text))).toEqual(expect.arrayContaining(['mutex.exclusion holds', 'election.one-lease holds']));
   });
 
   it('opens in the web UI again, and can be saved from there', () => {
@@ -90,7 +89,7 @@ describe('a history that the web UI saves', () => {
   });
 
   it('has every event, however many', () => {
-    const cluster = playToEnd(
+    const cluster = runToEnd(
       prepareExperiment({ scenario: { nodes: 7, thinkMs: 50, spanS: 30 }, instead: { mutex: 'lamport' }, edits: [] }, scenarios),
     );
     expect(cluster.history.length).toBeGreaterThan(10_000);
@@ -98,9 +97,9 @@ describe('a history that the web UI saves', () => {
   });
 
   it('shows no bug if it ends during an election', () => {
-    const cluster = playToEnd(prepareExperiment({ scenario: 'bully-10-crashed', edits: [] }, scenarios));
-    const calledUs = cluster.history.find(({ kind }) => kind === 'election.started').trueUs;
-    for (const afterMs of [0, 1, 20, 60, 90, 150]) expect(bugsIn(save(cluster, 0, calledUs + afterMs * 1_000)), `after ${afterMs} ms`).toEqual([]);
+    const cluster = runToEnd(prepareExperiment({ scenario: 'bully-10-crashed', edits: [] }, scenarios));
+    const startedUs = cluster.history.find(({ kind }) => kind === 'election.started').trueUs;
+    for (const afterMs of [0, 1, 20, 60, 90, 150]) expect(bugsIn(save(cluster, 0, startedUs + afterMs * 1_000)), `after ${afterMs} ms`).toEqual([]);
   });
 
   const seeds = Array.from({ length: 4 }, (_, i) => i + 1);
@@ -108,7 +107,7 @@ describe('a history that the web UI saves', () => {
     const random = stream(seed, 'spans');
     const scenario = { ...randomCluster(seed), span: 20e6 };
     const change = pick(random, ['mutex=maekawa', 'mutex=central-lease', 'election=ring mode=classic', 'election=bully mode=safe', 'clock=cristian']);
-    const cluster = playToEnd({ scenario, edits: [parseEdit(`3s switch ${change}`, scenario)] });
+    const cluster = runToEnd({ scenario, edits: [parseEdit(`3s switch ${change}`, scenario)] });
     for (const isFromStart of [true, true, false, false]) {
       const fromUs = isFromStart ? 0 : Math.round(between(random, 0, 15e6));
       const untilUs = Math.round(between(random, fromUs + 2e6, 20e6));

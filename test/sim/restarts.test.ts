@@ -1,4 +1,4 @@
-/** A group stays in step, or comes back into step, whichever of its members starts anew and whatever it averages by. */
+/** A Berkeley group is synchronised after any member restarts, with every kind of average. */
 import { describe, expect, it } from 'vitest';
 import { averages, minClocksFor } from '../../shared/clocks/agreement.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
@@ -6,13 +6,13 @@ import { nodeId } from '../../shared/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
 import { Cluster, delayed } from './cluster.ts';
 
-/** Median and trimmed mean cannot do with fewer than three clocks. */
+/** The median and the trimmed mean need at least three clocks. */
 const cases = averages.flatMap((average) =>
   [2, 3, 5].filter((size) => size >= minClocksFor(average)).flatMap((size) => [1, size].map((restarted) => ({ average, size, restarted }))),
 );
 
-describe.each(cases)('a group of $size by the rule $average', ({ average, size, restarted }) => {
-  it(`is in step again after member ${restarted} has started anew`, () => {
+describe.each(cases)('a group of $size with the average $average', ({ average, size, restarted }) => {
+  it(`is synchronised again after member ${restarted} restarts`, () => {
     const members = Array.from({ length: size }, (_, i) => ({ offset: milliseconds(90 * (i - 1)), drift: ppm(100 - 50 * i) }));
     const cluster = new Cluster({ rule: 'berkeley', members, berkeley: { average } });
     const process = cluster.sim.process(nodeId(restarted));
@@ -28,8 +28,8 @@ describe.each(cases)('a group of $size by the rule $average', ({ average, size, 
   });
 });
 
-it('a member whose disk is lost reads another raw clock, and what was heard of the one before says nothing of it', () => {
-  // The two are 4 ms apart after a minute at 80 ppm, no more than exchanges leave open.
+it('a member that loses its disk has a new raw clock, and samples of its old clock are not used', () => {
+  // The old and the new raw clock differ by 4 ms after a minute at 80 ppm, which is within the uncertainty of an exchange.
   const members = [80, 0, -20, 40, 10].map((drift) => ({ offset: milliseconds(0), drift: ppm(drift) }));
   const cluster = new Cluster({ rule: 'berkeley', members, rules: delayed(uniformDelay(milliseconds(2), milliseconds(8))) });
   const process = cluster.sim.process(nodeId(1));

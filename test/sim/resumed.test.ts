@@ -1,4 +1,4 @@
-/** A leader stands still, is not succeeded, and goes on in its own term: everything that it does for others goes on too. */
+/** A leader is paused, is not replaced, and continues in the same term. Its lock and clock services must continue too. */
 import { expect, it } from 'vitest';
 import { autoElectionScenario, typicalScenario } from '../../services/lab/mutants/clusters.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
@@ -7,7 +7,7 @@ import { checkRun } from '../../shared/scenario/scenario.ts';
 import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { later, milliseconds, seconds, type TrueTime } from '../../shared/time.ts';
 
-it.each(lockNames)('under %s', (algorithm) => {
+it.each(lockNames)('a resumed leader continues to serve the lock %s', (algorithm) => {
   const pauses = [6, 9, 12].flatMap(
     (at) =>
       [
@@ -15,20 +15,20 @@ it.each(lockNames)('under %s', (algorithm) => {
         { at: seconds(at + 0.9), verb: 'resume', node: 'p5' },
       ] as const,
   );
-  // Beats that are late now and then make the others patient: nobody suspects the leader, which notices by itself that it stood still.
+  // Late heartbeats lengthen the others' timeouts. So no node suspects the leader, and only the leader itself detects the pause.
   const base = typicalScenario({ timeline: pauses, span: seconds(30), delay: uniformDelay(milliseconds(5), milliseconds(250)) });
   const workload = { think: milliseconds(300), shortest: milliseconds(5), longest: milliseconds(40) };
   const run = runScenario({ ...base, mutex: { algorithm, workload } });
   const after = run.history.filter(({ trueUs }) => trueUs > later(0 as TrueTime, seconds(16)));
   const led = run.history.flatMap((e) => (e.kind === 'election.elected' && e.leader === e.node ? [e.term.number] : []));
-  expect(led.filter((term, i) => term === led[i - 1]).length, 'times that a leader went on in its term').toBeGreaterThan(0);
+  expect(led.filter((term, i) => term === led[i - 1]).length, 'times that a leader resumed its term').toBeGreaterThan(0);
   const entered = after.flatMap((e) => (e.kind === 'mutex.entered' ? [e.node] : []));
   expect(entered.length).toBeGreaterThan(10);
   expect(new Set(entered).size).toBe(5);
   expect(checkRun(run).verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
 });
 
-it('in keeping time: its next round is later than all that its peers have heard of', () => {
+it('a resumed leader continues its clock rounds, with a higher round number than its peers have seen', () => {
   const pauses = [6, 30].flatMap((at) => [
     { at: seconds(at), verb: 'pause', node: 'p5' } as const,
     { at: seconds(at + 0.9), verb: 'resume', node: 'p5' } as const,

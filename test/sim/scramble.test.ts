@@ -20,20 +20,20 @@ function start(fields, seed = 1) {
   const read = readScenario({ lockstep: 1, name: 'test', election: 'bully', delay: 'uniform:2ms:8ms', span: '100s', nodes, ...fields });
   if (!read.ok) throw new Error(read.error);
   const { scenario } = read;
-  const judges = new Checkers(scenario);
-  const lines = new Map();
+  const checkers = new Checkers(scenario);
+  const segments = new Map();
   const observe = (event) => {
-    judges.observe(event);
-    if (event.kind === 'clock.line') lines.set(scenario.nodes.find(({ id }) => id === event.node).name, event);
+    checkers.observe(event);
+    if (event.kind === 'clock.line') segments.set(scenario.nodes.find(({ id }) => id === event.node).name, event);
   };
   const sim = createScenarioSimulator(scenario, { seed, vectors: false, observe });
   /** Runs until that second, and returns each clock's distance from the reference node in milliseconds. */
   const offsetsAt = (second, reference = 'master') => {
     sim.run(second * 1e6 - sim.now());
-    const errorOf = (name) => errorAt(lines.get(name), sim.now()) / 1_000;
-    return Object.fromEntries([...lines.keys()].map((name) => [name, errorOf(name) - errorOf(reference)]));
+    const errorOf = (name) => errorAt(segments.get(name), sim.now()) / 1_000;
+    return Object.fromEntries([...segments.keys()].map((name) => [name, errorOf(name) - errorOf(reference)]));
   };
-  return { offsetsAt, verdicts: () => judges.verdicts(sim.now()) };
+  return { offsetsAt, verdicts: () => checkers.verdicts(sim.now()) };
 }
 
 const apart = (offsets) => Object.keys(offsets).filter((name) => Math.abs(offsets[name]) > 20);
@@ -52,7 +52,7 @@ describe.each(['berkeley', 'cristian'])('under %s', (clock) => {
   });
 });
 
-it('spares the node that leads at that time', () => {
+it('does not move the clock of the current leader', () => {
   const offsets = start({ timeline: ['20s kill master', '30s scramble'] }).offsetsAt(30.001, 'sols');
   expect(['kmc', 'mit', 'tapmi', 'mobile', 'laptop'].map((name) => Math.round(offsets[name] / 20) * 20)).toEqual([480, -480, 240, -240, 360]);
 });

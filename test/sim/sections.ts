@@ -1,4 +1,4 @@
-/** Critical sections of a whole simulated cluster, with the judge of mutual exclusion attached, for the suites of this room. */
+/** Runs critical sections in a whole simulated cluster, with a mutual exclusion checker. */
 
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
@@ -9,17 +9,17 @@ import { type MeasuredMutex, type MutexExperiment, measureMutex } from '../../sh
 import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { milliseconds } from '../../shared/time.ts';
 
-type Asked = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;
+type Options = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;
 
 export interface Found extends MeasuredMutex {
-  /** The rules that were found to be a bug. */
+  /** The invariants that have the verdict `bug`. */
   readonly bugs: readonly string[];
   finding(rule: string): Verdict['verdict'] | undefined;
 }
 
-export function sections(asked: Asked, observe?: (event: HistoryEvent) => void): Found {
+export function sections(options: Options, observe?: (event: HistoryEvent) => void): Found {
   const delay = uniformDelay(milliseconds(5), milliseconds(25));
-  const measured = measureMutex({ down: [], delay, loss: 0, runs: 1, seed: 1, ...asked }, observe);
+  const measured = measureMutex({ down: [], delay, loss: 0, runs: 1, seed: 1, ...options }, observe);
   return {
     ...measured,
     bugs: measured.verdicts.flatMap(({ rule, verdict }) => (verdict === 'bug' ? [rule] : [])),

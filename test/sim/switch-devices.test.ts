@@ -1,4 +1,4 @@
-/** Devices remember more than members that all start anew: they find back to them, and read their leader's clock again. */
+/** If all members restart, devices hold newer state than the members. The devices must still find the leader and read its clock again. */
 import { describe, expect, it } from 'vitest';
 import { ElectionChecker } from '../../shared/checkers/election.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
@@ -12,7 +12,7 @@ import { later, none, ppm, seconds, type TrueTime } from '../../shared/time.ts';
 import { links } from './electorate.ts';
 
 const members = [1, 2, 3, 4, 5].map(nodeId);
-const [ofLeader, ofAll] = [nodeId(101), nodeId(102)];
+const [leaderClient, allClient] = [nodeId(101), nodeId(102)];
 
 class Cluster {
   readonly history: HistoryEvent[] = [];
@@ -30,7 +30,7 @@ class Cluster {
     this.sim = new Simulator({
       seed: 1,
       rules: links,
-      processes: [...members.map((id) => process(id, 'member')), process(ofLeader, 'device'), process(ofAll, 'device', 'all')],
+      processes: [...members.map((id) => process(id, 'member')), process(leaderClient, 'device'), process(allClient, 'device', 'all')],
       observe: (event) => this.history.push(event),
     });
   }
@@ -39,7 +39,7 @@ class Cluster {
     this.sim.at(later(0 as TrueTime, seconds(s)), run);
     return this;
   }
-  tell(s: number, of: number, command: Parameters<ReturnType<Simulator['process']>['deliver']>[0]): this {
+  deliverAt(s: number, of: number, command: Parameters<ReturnType<Simulator['process']>['deliver']>[0]): this {
     return this.at(s, () => this.sim.process(nodeId(of)).deliver(command));
   }
   restart(s: number, wiped: boolean): this {
@@ -55,18 +55,18 @@ class Cluster {
     });
   }
 
-  /** What devices read in the last ten seconds of so many. */
+  /** Runs until second `until`, and counts each device's readings in the last ten seconds. */
   readings(until: number): readonly number[] {
     this.sim.run(seconds(until));
     const since = seconds(until - 10);
-    return [ofLeader, ofAll].map((id) => this.history.filter((e) => e.node === id && e.trueUs > since && reading.has(e.kind)).length);
+    return [leaderClient, allClient].map((id) => this.history.filter((e) => e.node === id && e.trueUs > since && readingKinds.has(e.kind)).length);
   }
 }
-const reading = new Set(['cristian.read', 'marzullo.selected']);
+const readingKinds = new Set(['cristian.read', 'marzullo.selected']);
 
-describe.each(['classic', 'safe'] as const)('devices of a cluster that elects by %s Bully read on', (mode) => {
-  it('where the clock rule was changed and all members start anew, as they were configured', () => {
-    const cluster = new Cluster(mode).tell(8, 5, { kind: 'command', command: { kind: 'node.switch', clock: 'cristian' } });
+describe.each(['classic', 'safe'] as const)('under %s Bully, devices continue to read the time', (mode) => {
+  it('if the clock algorithm was switched and all members restart with their original configuration', () => {
+    const cluster = new Cluster(mode).deliverAt(8, 5, { kind: 'command', command: { kind: 'node.switch', clock: 'cristian' } });
     expect(
       cluster
         .restart(20, false)
@@ -74,21 +74,21 @@ describe.each(['classic', 'safe'] as const)('devices of a cluster that elects by
         .filter((n) => n < 2),
     ).toEqual([]);
   });
-  it('where all members lose their disks, and elect by lower terms than before', () => {
+  it('if all members lose their disks and elect with lower terms than before', () => {
     const cluster = new Cluster(mode);
-    for (const s of [6, 9, 12]) cluster.tell(s, 1, { kind: 'command', command: { kind: 'election.call' } });
+    for (const s of [6, 9, 12]) cluster.deliverAt(s, 1, { kind: 'command', command: { kind: 'election.call' } });
     expect(
       cluster
         .restart(20, true)
         .readings(60)
         .filter((n) => n < 2),
     ).toEqual([]);
-    expect(new Set(cluster.history.filter((e) => e.kind === 'election.forgotten').map((e) => e.node))).toEqual(new Set([ofLeader, ofAll]));
-    const judge = new ElectionChecker({ ...electionDefaults, mode });
-    for (const event of cluster.history) judge.observe(event);
-    expect(judge.verdicts(cluster.sim.now()).find(({ rule }) => rule === 'election.term-order')).toMatchObject({ verdict: 'holds' });
+    expect(new Set(cluster.history.filter((e) => e.kind === 'election.forgotten').map((e) => e.node))).toEqual(new Set([leaderClient, allClient]));
+    const checker = new ElectionChecker({ ...electionDefaults, mode });
+    for (const event of cluster.history) checker.observe(event);
+    expect(checker.verdicts(cluster.sim.now()).find(({ rule }) => rule === 'election.term-order')).toMatchObject({ verdict: 'holds' });
   });
-  it('and remember what they know while one leader after the other is killed', () => {
+  it('and keep the latest term while the leader is killed repeatedly', () => {
     const cluster = new Cluster(mode);
     for (const s of [6, 16, 26]) cluster.at(s, () => cluster.sim.process(nodeId(5)).crash()).at(s + 5, () => cluster.sim.process(nodeId(5)).start());
     expect(cluster.readings(45).filter((n) => n < 2)).toEqual([]);

@@ -1,4 +1,4 @@
-/** A cluster that runs is told to run something else: nobody jumps, nobody loses its leader, and no two are inside together. */
+/** A running cluster switches algorithms. No clock jumps, no node loses its leader, and mutual exclusion holds. */
 import { describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../shared/checkers/clock.ts';
 import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
@@ -17,7 +17,7 @@ const ledger = nodeId(103);
 const device = nodeId(101);
 const members = [1, 2, 3, 4, 5].map(nodeId);
 const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
-const started = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' } as const satisfies Choice;
+const initialChoice = { election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'central' } as const satisfies Choice;
 
 class Cluster {
   readonly history: HistoryEvent[] = [];
@@ -25,8 +25,8 @@ class Cluster {
   readonly sim: Simulator;
 
   constructor(seed = 1) {
-    const mutex = { ...mutexDefaults, algorithm: started.mutex, ledger };
-    const config = { election: electionDefaults, clock: started.clock, cristian, berkeley, mutex };
+    const mutex = { ...mutexDefaults, algorithm: initialChoice.mutex, ledger };
+    const config = { election: electionDefaults, clock: initialChoice.clock, cristian, berkeley, mutex };
     const process = (id: typeof ledger, role: Role) => ({
       id,
       name: `n${id}`,
@@ -47,7 +47,7 @@ class Cluster {
     this.sim.run(seconds(12));
   }
 
-  order(choice: Partial<Choice>, of = 5): this {
+  requestSwitch(choice: Partial<Choice>, of = 5): this {
     this.history.length = 0;
     this.sim.process(nodeId(of)).deliver({ kind: 'command', command: { kind: 'node.switch', ...choice } });
     return this;
@@ -66,12 +66,12 @@ class Cluster {
     return this.history.filter((e): e is Extract<HistoryEvent, { kind: K }> => e.kind === kind);
   }
 
-  /** Kinds that were sent, without what keeps the cluster together. */
+  /** The kinds of the recorded messages that were sent. */
   sent(): ReadonlySet<string> {
     return new Set(this.of('message.sent').map((e) => e.message.kind));
   }
 
-  /** Sections that began before an earlier one had ended. */
+  /** The number of critical sections that began before an earlier one had ended. */
   overlaps(): number {
     const inside = new Set<number>();
     let overlaps = 0;
@@ -87,25 +87,25 @@ class Cluster {
 
 const kindsOf = (sent: ReadonlySet<string>, name: string): readonly string[] => [...sent].filter((kind) => kind.startsWith(`${name}.`));
 
-describe('a clock rule', () => {
-  const cluster = new Cluster().order({ clock: 'cristian' }).run(30);
+describe('a switch of the clock algorithm', () => {
+  const cluster = new Cluster().requestSwitch({ clock: 'cristian' }).run(30);
 
-  it('is another one at every member, in order of the same number', () => {
+  it('reaches every member', () => {
     expect(cluster.of('node.switched').map((e) => [e.node, e.number, e.clock])).toHaveLength(5);
     expect(members.map((id) => cluster.state(id).clock.rule)).toEqual(members.map(() => 'cristian'));
     expect(kindsOf(cluster.sent(), 'berkeley')).toEqual([]);
   });
-  it('goes on where the clocks are: nothing steps, every claim is true, and all are synchronized again', () => {
+  it('steps no clock, keeps every error bound correct, and synchronises all members again', () => {
     expect(cluster.of('cristian.read').filter((e) => e.how === 'step')).toEqual([]);
     expect(cluster.clocks.verdicts().map(({ rule, verdict }) => [rule, verdict])).toContainEqual(['clock.bound', 'holds']);
     expect(members.map((id) => cluster.state(id).clock.state.sync.status)).toEqual(members.map(() => 'synchronized'));
   });
-  it('leaves devices what they ask, under the new number', () => {
+  it('lets devices continue to read the time', () => {
     const read = cluster.of('cristian.read').filter((e) => e.node === device);
     expect(read.length).toBeGreaterThan(10);
   });
-  it('may be the first one again', () => {
-    const back = cluster.order({ clock: 'berkeley' }).run(20);
+  it('can be reversed', () => {
+    const back = cluster.requestSwitch({ clock: 'berkeley' }).run(20);
     expect(back.of('berkeley.round-finished').length).toBeGreaterThan(7);
     expect(members.map((id) => back.state(id).setup.number)).toEqual(members.map(() => 2));
     expect(kindsOf(back.sent(), 'cristian').length).toBe(2);
@@ -113,9 +113,9 @@ describe('a clock rule', () => {
   });
 });
 
-describe('an election', () => {
-  it.each(['ring', 'chang-roberts', 'hirschberg-sinclair'] as const)('is held as %s from then on, under the same leader until then', (name) => {
-    const cluster = new Cluster().order({ election: name }).run(3);
+describe('a switch of the election', () => {
+  it.each(['ring', 'chang-roberts', 'hirschberg-sinclair'] as const)('to %s keeps the leader, and applies to the next election', (name) => {
+    const cluster = new Cluster().requestSwitch({ election: name }).run(3);
     expect(cluster.of('election.elected')).toEqual([]);
     expect(members.map((id) => cluster.state(id).election.leadership.leader)).toEqual(members.map(() => 5));
     cluster.sim.process(nodeId(5)).crash();
@@ -124,17 +124,17 @@ describe('an election', () => {
     expect(kindsOf(cluster.sent(), 'bully')).toEqual([]);
     expect([1, 2, 3, 4].map((id) => cluster.state(id).election.leadership.leader)).toEqual([4, 4, 4, 4]);
   });
-  it('becomes safe: the leader asks for votes before it leads on', () => {
-    const cluster = new Cluster().order({ mode: 'safe' }).run(10);
+  it('to safe mode makes the leader ask for votes before it continues', () => {
+    const cluster = new Cluster().requestSwitch({ mode: 'safe' }).run(10);
     expect(kindsOf(cluster.sent(), 'bully')).toContain('bully.propose');
     expect(members.map((id) => cluster.state(id).election.leadership.leader)).toEqual(members.map(() => 5));
     expect(cluster.of('election.lease').length).toBeGreaterThan(10);
   });
 });
 
-describe('a lock', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8])('is changed only once everybody has left the old one (seed %i)', (seed) => {
-    const cluster = new Cluster(seed).order({ mutex: 'ricart-agrawala' }).run(20);
+describe('a switch of the lock', () => {
+  it.each([1, 2, 3, 4, 5, 6, 7, 8])('opens the new lock only after every member has left the old one (seed %i)', (seed) => {
+    const cluster = new Cluster(seed).requestSwitch({ mutex: 'ricart-agrawala' }).run(20);
     expect(cluster.overlaps()).toBe(0);
     const left = Math.max(...cluster.of('node.switched').map((e) => e.trueUs));
     expect(Math.min(...cluster.of('node.opened').map((e) => e.trueUs))).toBeGreaterThan(left);
@@ -145,7 +145,7 @@ describe('a lock', () => {
   it('does not wait for a member that is suspected', () => {
     const cluster = new Cluster();
     cluster.sim.process(nodeId(2)).crash();
-    cluster.run(3).order({ mutex: 'central-lease' }).run(10);
+    cluster.run(3).requestSwitch({ mutex: 'central-lease' }).run(10);
     expect(
       cluster
         .of('node.opened')
@@ -154,10 +154,10 @@ describe('a lock', () => {
     ).toEqual([1, 3, 4, 5]);
     expect(cluster.of('mutex.entered').length).toBeGreaterThan(10);
   });
-  it('is changed also where the leader dies on the way', () => {
+  it('completes if the leader crashes during the switch', () => {
     const cluster = new Cluster();
     cluster.sim.setLinkRules([...partitionRulesOf([[nodeId(5)], [nodeId(1)]]), ...links]);
-    cluster.order({ mutex: 'central-lease' });
+    cluster.requestSwitch({ mutex: 'central-lease' });
     cluster.sim.run(milliseconds(20));
     cluster.sim.process(nodeId(5)).crash();
     cluster.sim.setLinkRules(links);
@@ -166,10 +166,10 @@ describe('a lock', () => {
     expect(cluster.overlaps()).toBe(0);
     expect(cluster.of('mutex.entered').filter((e) => e.generation === 1).length).toBeGreaterThan(10);
   });
-  it('is changed also where the leader starts anew on the way, and has never heard of it', () => {
+  it('completes if the leader restarts during the switch and has forgotten it', () => {
     const cluster = new Cluster();
     cluster.sim.process(nodeId(2)).crash();
-    cluster.order({ mutex: 'maekawa' });
+    cluster.requestSwitch({ mutex: 'maekawa' });
     cluster.sim.run(milliseconds(150));
     cluster.sim.process(nodeId(5)).crash();
     expect(cluster.of('node.opened')).toEqual([]);
@@ -181,17 +181,17 @@ describe('a lock', () => {
     expect(cluster.overlaps()).toBe(0);
     expect(new Set(cluster.of('mutex.entered').flatMap((e) => (e.generation === 1 ? [e.node] : [])))).toEqual(new Set(members));
   });
-  it('refuses at the ledger what was granted under the old one', () => {
-    const cluster = new Cluster().order({ mutex: 'central-lease' }).run(10);
+  it('lets the ledger accept the fencing tokens of the new lock', () => {
+    const cluster = new Cluster().requestSwitch({ mutex: 'central-lease' }).run(10);
     const writes = cluster.of('ledger.accepted').filter((e) => e.token !== null);
     expect(writes.length).toBeGreaterThan(10);
     expect(cluster.of('ledger.refused')).toEqual([]);
   });
 });
 
-describe('another discipline', () => {
-  it.each(['offset', 'kalman', 'regression'] as const)('%s runs every clock from then on, and no claim turns false', (discipline) => {
-    const cluster = new Cluster().order({ discipline }).run(20).order({ clock: 'cristian' }).run(20);
+describe('a switch of the discipline', () => {
+  it.each(['offset', 'kalman', 'regression'] as const)('to %s applies to every clock, and keeps every error bound correct', (discipline) => {
+    const cluster = new Cluster().requestSwitch({ discipline }).run(20).requestSwitch({ clock: 'cristian' }).run(20);
     expect(members.map((id) => cluster.state(id).setup.discipline)).toEqual(members.map(() => discipline));
     expect(cluster.sim.process(device).state).toMatchObject({ discipline, clock: { state: { sync: { status: 'synchronized' } } } });
     const frequencies = [1, 2, 3].map((id) => cluster.sim.process(nodeId(id)).reading().frequency);
@@ -200,21 +200,21 @@ describe('another discipline', () => {
   });
 });
 
-describe('whoever missed a change', () => {
-  it('is told when it starts again, and runs what the others run', () => {
+describe('a member that missed a switch', () => {
+  it('adopts the current setup when it restarts', () => {
     const cluster = new Cluster();
     cluster.sim.process(nodeId(2)).crash();
-    cluster.run(3).order({ clock: 'cristian', mutex: 'ricart-agrawala', election: 'ring' }).run(5);
+    cluster.run(3).requestSwitch({ clock: 'cristian', mutex: 'ricart-agrawala', election: 'ring' }).run(5);
     cluster.sim.process(nodeId(2)).start();
     cluster.run(10);
     expect(cluster.state(2).setup).toEqual(cluster.state(5).setup);
     expect(cluster.state(2).clock.state.sync.status).toBe('synchronized');
     expect(cluster.of('mutex.entered').filter((e) => e.node === 2).length).toBeGreaterThan(0);
   });
-  it('is told when it leads the others, as the one that was killed and came back', () => {
+  it('adopts the current setup when it returns as leader', () => {
     const cluster = new Cluster();
     cluster.sim.process(nodeId(5)).crash();
-    cluster.run(4).order({ clock: 'cristian', mutex: 'central-lease' }, 4).run(5);
+    cluster.run(4).requestSwitch({ clock: 'cristian', mutex: 'central-lease' }, 4).run(5);
     cluster.sim.process(nodeId(5)).start();
     cluster.run(15);
     expect(members.map((id) => cluster.state(id).setup)).toEqual(members.map(() => cluster.state(4).setup));
@@ -222,25 +222,25 @@ describe('whoever missed a change', () => {
     expect(cluster.overlaps()).toBe(0);
     expect(cluster.clocks.verdicts().filter((v) => v.verdict === 'bug')).toEqual([]);
   });
-  it('follows the later order, where two leaders of a partition gave different ones', () => {
+  it('adopts the later setup if two leaders switched during a partition', () => {
     const cluster = new Cluster();
     cluster.sim.setLinkRules([...partitionRulesOf([members.slice(0, 3), members.slice(3)]), ...links]);
-    cluster.run(5).order({ clock: 'cristian' }).order({ clock: 'berkeley', election: 'ring' }, 3).run(3);
+    cluster.run(5).requestSwitch({ clock: 'cristian' }).requestSwitch({ clock: 'berkeley', election: 'ring' }, 3).run(3);
     cluster.sim.setLinkRules(links);
     cluster.run(15);
     expect(members.map((id) => cluster.state(id).setup)).toEqual(members.map(() => cluster.state(5).setup));
   });
 });
 
-describe('an order', () => {
-  const refused = (choice: Partial<Choice>, of = 5): readonly string[] =>
+describe('a switch command', () => {
+  const refusalReasons = (choice: Partial<Choice>, of = 5): readonly string[] =>
     new Cluster()
-      .order(choice, of)
+      .requestSwitch(choice, of)
       .run(1)
       .of('node.unswitched')
       .map((e) => e.why);
 
-  it('is the leader’s', () => expect(refused({ clock: 'cristian' }, 3)).toEqual(['only the leader switches']));
-  it('must be possible', () => expect(refused({ mode: 'safe', election: 'ring' })).toEqual(['only bully has a safe variant']));
-  it('must change something', () => expect(refused(started)).toEqual(['that is what runs already']));
+  it('must go to the leader', () => expect(refusalReasons({ clock: 'cristian' }, 3)).toEqual(['only the leader switches']));
+  it('must be possible', () => expect(refusalReasons({ mode: 'safe', election: 'ring' })).toEqual(['only bully has a safe variant']));
+  it('must change something', () => expect(refusalReasons(initialChoice)).toEqual(['that is what runs already']));
 });

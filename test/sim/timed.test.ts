@@ -1,4 +1,4 @@
-/** The election of timed: whoever stands first leads, and leads on; of two who lead after a partition, one quits. */
+/** The election of the BSD `timed` daemon: the first candidate becomes leader and stays leader. If two nodes lead after a partition, one quits. */
 import { describe, expect, it } from 'vitest';
 import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { seconds } from '../../shared/time.ts';
@@ -6,16 +6,16 @@ import { Electorate, links } from './electorate.ts';
 
 const cluster = (seed: number): Electorate => new Electorate({ seed, size: 5, election: { algorithm: 'timed' } });
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
-const messages = (of: Electorate, kind: string): number => of.events('message.received').filter(({ message }) => message.kind === kind).length;
+const countReceived = (of: Electorate, kind: string): number => of.events('message.received').filter(({ message }) => message.kind === kind).length;
 
-describe('who leads by the election of timed', () => {
-  it('is whoever stood first, not the highest', () => {
+describe('the timed election', () => {
+  it('elects the first candidate, not the highest node', () => {
     const first = seeds.map((seed) => cluster(seed).run(seconds(10)).leaders());
     expect(first.every((leaders) => leaders.length === 1)).toBe(true);
     expect(new Set(first.flat()).size).toBeGreaterThan(2);
   });
 
-  it('leads on when a higher one comes back, and when somebody calls although nothing is wrong', () => {
+  it('keeps the leader when the previous leader returns, and when a node starts a needless election', () => {
     for (const seed of seeds) {
       const running = cluster(seed).run(seconds(8));
       const [before = expect.fail()] = running.leaders();
@@ -28,12 +28,12 @@ describe('who leads by the election of timed', () => {
       running.call(running.ids.find((id) => id !== after) ?? expect.fail());
       running.run(seconds(5));
       expect(running.ids.map((id) => running.follows(id))).toEqual(running.ids.map(() => after));
-      expect(messages(running, 'timed.quit')).toBe(1);
+      expect(countReceived(running, 'timed.quit')).toBe(1);
       expect(running.found('bug')).toEqual([]);
     }
   });
 
-  it('is one again after a partition: a follower tells its leader of the other, and that one quits', () => {
+  it('ends with one leader after a partition: a follower reports the conflict, and one leader quits', () => {
     let conflicts = 0;
     for (const seed of seeds) {
       const running = cluster(seed).run(seconds(8));
@@ -44,15 +44,15 @@ describe('who leads by the election of timed', () => {
       running.run(seconds(2));
       expect(running.leaders()).toHaveLength(1);
       expect(new Set(running.ids.map((id) => running.follows(id)))).toEqual(new Set(running.leaders()));
-      expect(messages(running, 'timed.masterack')).toBeGreaterThan(0);
-      conflicts += messages(running, 'timed.conflict');
+      expect(countReceived(running, 'timed.masterack')).toBeGreaterThan(0);
+      conflicts += countReceived(running, 'timed.conflict');
       running.run(seconds(20));
       expect(running.found('bug')).toEqual([]);
     }
     expect(conflicts).toBeGreaterThan(0);
   });
 
-  it('is the highest soon after another election is switched on', () => {
+  it('gives way to the highest node soon after a switch to another election', () => {
     const running = cluster(seeds.find((seed) => cluster(seed).run(seconds(8)).leaders()[0] !== 5) ?? expect.fail()).run(seconds(8));
     for (const id of running.ids) running.order(id, { election: 'ring' });
     running.run(seconds(8));

@@ -1,4 +1,4 @@
-/** Cristian's algorithm in numbers: what theory says of its bounds and errors, measured over thousands of simulated readings. */
+/** Cristian's algorithm in numbers: its theoretical bounds and errors, measured over thousands of simulated readings. */
 import { describe, expect, it } from 'vitest';
 import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
 import type { LinkRule } from '../../shared/faults/link-rules.ts';
@@ -14,7 +14,7 @@ const readings = amount(2_000, 10_000);
 const oneReading = { ...usual, runs: readings };
 const mean = (xs: readonly number[]): number => xs.reduce((a, x) => a + x, 0) / xs.length;
 
-/** The estimate minus the truth, as it stands at the end of each second, in milliseconds. */
+/** The estimated offset minus the true offset at the end of each second, in milliseconds. */
 function errors(cluster: Cluster, readings: number, of: NodeId = client): readonly number[] {
   return Array.from({ length: readings }, () => {
     const { offsetUs, trueOffsetUs } = cluster.run(seconds(1), seconds(1)).clock(of);
@@ -25,18 +25,18 @@ function errors(cluster: Cluster, readings: number, of: NodeId = client): readon
 describe('the smallest round trip of eight, under delays of 5 to 25 ms', () => {
   const measured = measureClocks(oneReading);
 
-  it('bounds the truth in each of thousands of readings', () => {
+  it('bounds the true offset in each of thousands of readings', () => {
     expect(measured.clock.samples).toBe(readings);
     expect(measured.clock.contained).toBe(readings);
     expect(measured.verdicts.map((v) => v.verdict)).toEqual(['holds', 'holds']);
   });
 
-  it('is as sure, and as right, as theory says', () => {
+  it('has the error bound and the error that theory predicts', () => {
     expect(Math.abs(measured.clock.boundMeanUs / 9_230 - 1)).toBeLessThan(0.02);
     expect(Math.abs(measured.clock.errorRmsUs / 2_720 - 1)).toBeLessThan(0.05);
   });
 
-  it('is surer by the minimum delay, where that is known', () => {
+  it('has a tighter bound if the minimum delay is known', () => {
     const known = measureClocks({ ...oneReading, leastDelay: milliseconds(5) });
     expect(known.clock.contained).toBe(readings);
     expect(Math.abs(known.clock.boundMeanUs / 4_230 - 1)).toBeLessThan(amount(0.04, 0.02));
@@ -66,7 +66,7 @@ describe('paths that take 5 to 25 ms out and 25 to 45 ms back', () => {
     ['single', 1_500],
     ['min-rtt', 700],
     ['intersection', 700],
-  ] as const)('put %s wrong by 10 ms, which its bound allows for', (estimator, readings) => {
+  ] as const)('bias the %s estimator by 10 ms, within its bound', (estimator, readings) => {
     const skewed = cluster(estimator);
     skewed.run(seconds(2));
     expect(Math.abs(Math.abs(mean(errors(skewed, readings))) - 10)).toBeLessThan(0.3);
@@ -85,27 +85,27 @@ describe('paths that take 5 to 25 ms out and 25 to 45 ms back', () => {
 });
 
 describe('a device that accepts round trips of at most 20 ms', () => {
-  it('needs eight attempts for a reading, and is then sure to 5 ms', () => {
-    const picky = new Cluster({
+  it('needs eight attempts for a reading, and then has an error bound of 5 ms', () => {
+    const cluster = new Cluster({
       rule: 'cristian',
       members: [{}, {}],
       cristian: { samples: 1, attempts: 100, acceptWithin: milliseconds(20), leastDelay: milliseconds(5), period: seconds(5), discipline: 'offset' },
     });
-    const some = amount(1_000, 2_500);
-    picky.run(seconds(5 * some), seconds(100));
-    const readings = picky.events('cristian.read');
-    expect(readings.length).toBeGreaterThan(0.98 * some);
+    const wanted = amount(1_000, 2_500);
+    cluster.run(seconds(5 * wanted), seconds(100));
+    const readings = cluster.events('cristian.read');
+    expect(readings.length).toBeGreaterThan(0.98 * wanted);
     expect(Math.abs(mean(readings.map((r) => r.attempts)) / 8 - 1)).toBeLessThan(0.05);
     expect(readings.filter((r) => r.attempts <= 35).length / readings.length).toBeGreaterThan(0.985);
     expect(Math.max(...readings.map((r) => r.error))).toBeLessThanOrEqual(5_008);
-    expect(picky.failed()).toEqual([]);
+    expect(cluster.failed()).toEqual([]);
   });
 });
 
 describe('a client that is cut off', () => {
   const cut: readonly LinkRule[] = [{ does: 'cut' }];
   const rho = ppm(50);
-  const lonely = () =>
+  const createCluster = () =>
     new Cluster({
       rule: 'cristian',
       rho,
@@ -113,8 +113,8 @@ describe('a client that is cut off', () => {
       cristian: { voidAfter: seconds(90), discipline: 'offset' },
     });
 
-  it('claims 6 ms more a minute later, and is right', () => {
-    const cluster = lonely().run(seconds(10));
+  it('widens its error bound by 6 ms in a minute, and the bound stays correct', () => {
+    const cluster = createCluster().run(seconds(10));
     cluster.sim.setLinkRules(cut);
     cluster.run(seconds(1));
     const before = cluster.clock(client).boundUs ?? Number.NaN;
@@ -125,8 +125,8 @@ describe('a client that is cut off', () => {
     expect(cluster.failed()).toEqual([]);
   });
 
-  it('runs free after three periods, and claims nothing after the time that is set for it', () => {
-    const cluster = lonely().run(seconds(10));
+  it('runs free after three periods, and reports no bound after `voidAfter`', () => {
+    const cluster = createCluster().run(seconds(10));
     cluster.sim.setLinkRules(cut);
     cluster.run(seconds(120));
     expect(cluster.events('clock.status', client).map((e) => e.status)).toEqual(['synchronized', 'free-running', 'unknown']);
@@ -137,7 +137,7 @@ describe('a client that is cut off', () => {
   });
 
   it('is synchronized again by the next reading', () => {
-    const cluster = lonely().run(seconds(10));
+    const cluster = createCluster().run(seconds(10));
     cluster.sim.setLinkRules(cut);
     cluster.run(seconds(20));
     cluster.sim.setLinkRules(delayed(lan));
@@ -150,16 +150,16 @@ describe('a correction', () => {
   it.each<[string, Duration]>([
     ['by a step', milliseconds(-420)],
     ['by a slew', milliseconds(80)],
-  ])('really reaches the clock: %s', (_, offset) => {
+  ])('is applied to the clock: %s', (_, offset) => {
     const cluster = new Cluster({ rule: 'cristian', members: [{ offset }, {}], rules: delayed(constantDelay(milliseconds(10))) });
     const apart = () => cluster.clock(client).errorUs - cluster.clock(server).errorUs;
     cluster.run(milliseconds(400));
     expect(apart()).toBe(offset);
     cluster.run(seconds(5));
-    // Half of what two clocks may drift apart over the round trip is part of the estimate, whether they do or not.
+    // The estimate includes half of the possible drift during the round trip, even if the clocks do not drift.
     expect(Math.abs(apart())).toBeLessThanOrEqual(5);
     const { clock, raw, pending } = cluster.sim.process(client).reading();
-    const told = cluster.events('cristian.read', client).reduce((sum, e) => sum + e.by, 0);
-    expect(clock - raw + pending).toBe(microseconds(told));
+    const corrected = cluster.events('cristian.read', client).reduce((sum, e) => sum + e.by, 0);
+    expect(clock - raw + pending).toBe(microseconds(corrected));
   });
 });

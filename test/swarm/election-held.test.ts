@@ -1,6 +1,6 @@
 /**
- * Elections of a running cluster, laid beside the closed forms: told to, after a crash, and when the highest comes back,
- * over links whose delays are random.
+ * Compares elections of a running cluster with the closed forms, over links with random delays: on command, after a crash, and when the highest node
+ * returns.
  */
 import { describe, expect, it } from 'vitest';
 import type { FinishedElection } from '../../shared/checkers/election/tracker.ts';
@@ -13,53 +13,53 @@ import { algorithms, Electorate } from '../sim/electorate.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const), ['bully', 'safe'] as const])('%s, %s', (algorithm, mode) => {
-  function held(seed: number, story: (cluster: Electorate) => void): FinishedElection {
+  function lastElection(seed: number, schedule: (cluster: Electorate) => void): FinishedElection {
     const cluster = new Electorate({ seed, size: 5, election: { algorithm, mode } });
-    story(cluster);
+    schedule(cluster);
     cluster.run(seconds(28));
     const elections = new ElectionChecker({ ...electionDefaults, algorithm, mode }, { equalDelays: false, members: cluster.ids });
     for (const event of cluster.history) elections.observe(event);
-    return elections.last(cluster.sim.now()) ?? expect.fail('no election was over');
+    return elections.last(cluster.sim.now()) ?? expect.fail('no election finished');
   }
 
-  it.each([1, 3, 5])('%i is told to call: within the forms', (caller) => {
+  it.each([1, 3, 5])('an election that node %i starts on command matches the closed form', (initiator) => {
     swarm(3, (seed) => {
-      const found = held(seed, (cluster) => cluster.at(seconds(8), () => cluster.call(caller)));
+      const found = lastElection(seed, (cluster) => cluster.at(seconds(8), () => cluster.call(initiator)));
       expect(found.verdict).toMatchObject({ verdict: 'holds' });
-      expect(found).toMatchObject({ members: [1, 2, 3, 4, 5], crashed: [], initiators: [caller], term: { node: 5 } });
+      expect(found).toMatchObject({ members: [1, 2, 3, 4, 5], crashed: [], initiators: [initiator], term: { node: 5 } });
       expect(found.began).toBe(seconds(8));
     });
   });
 
-  it('the leader crashes, and several notice: within the forms, or it says why they do not apply', () => {
+  it('an election after the leader crashes matches the closed form, or the verdict says why not', () => {
     const found = swarm(8, (seed) => {
-      const { crashed, term, initiators, verdict } = held(seed, (cluster) => cluster.at(seconds(8.1), () => cluster.process(5).crash()));
+      const { crashed, term, initiators, verdict } = lastElection(seed, (cluster) => cluster.at(seconds(8.1), () => cluster.process(5).crash()));
       expect(crashed).toEqual([5]);
       expect(term?.node).toBe(4);
       expect(initiators).not.toContain(5);
-      if (verdict.verdict !== 'holds') expect(verdict).toEqual({ ...verdict, verdict: expect.not.stringMatching('bug'), detail: excuse });
+      if (verdict.verdict !== 'holds') expect(verdict).toEqual({ ...verdict, verdict: expect.not.stringMatching('bug'), detail: explanation });
       if (algorithm === 'bully' && mode === 'classic') expect(verdict.verdict).toBe('holds');
       return verdict.verdict;
     });
     if (!isReplay) expect(found).toContain('holds');
   });
 
-  it('the highest comes back, and calls', () => {
-    const { crashed, initiators, term, verdict } = held(1, (cluster) => {
+  it('the highest node starts an election when it returns', () => {
+    const { crashed, initiators, term, verdict } = lastElection(1, (cluster) => {
       cluster.at(seconds(6), () => cluster.process(5).crash());
       cluster.at(seconds(14), () => cluster.process(5).start());
     });
     expect({ crashed, initiators, term }).toMatchObject({ crashed: [], initiators: [5], term: { node: 5, incarnation: 2 } });
-    // Who suspects it still passes it over on a ring, and grants to another still run.
-    if (verdict.verdict !== 'holds') expect(verdict).toEqual({ ...verdict, verdict: expect.not.stringMatching('bug'), detail: excuse });
+    // On a ring, a node that still suspects it skips it. In safe mode, votes for another node have not expired yet.
+    if (verdict.verdict !== 'holds') expect(verdict).toEqual({ ...verdict, verdict: expect.not.stringMatching('bug'), detail: explanation });
     if (algorithm === 'bully' && mode === 'classic') expect(verdict).toMatchObject({ verdict: 'holds', detail: '4 delivered, expected 4' });
   });
 });
 
-const excuse: unknown = expect.stringMatching(
+const explanation: unknown = expect.stringMatching(
   /; (?:votes were refused|elections overlapped|somebody called more than once|p\d suspected p\d, which lives|p5 was not known to live)$/,
 );
 
-it.each(electionNames)('under a nemesis no election by %s costs what nothing explains', (algorithm) => {
+it.each(electionNames)('under a nemesis, no %s election has an unexplained message cost', (algorithm) => {
   swarm(4, (seed) => expect(costsIn(algorithm, seed).filter((cost) => aBug.test(cost))).toEqual([]));
 });

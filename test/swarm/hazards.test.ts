@@ -1,7 +1,7 @@
 /**
- * What algorithms are hardened against, each once without the hardening and once with it, under the same misfortune: without it the rule is
- * broken every time, and the verdict names the true cause; with it never. What no option turns off is taken out of the node, and where no
- * misfortune excuses what comes of that, it is planted as a bug (`lockstep mutants`).
+ * Runs each hardening of an algorithm twice under the same fault: without it and with it. Without it, the invariant is violated every time and the
+ * verdict names the cause. With it, the invariant holds. If no option disables a hardening, a mutation removes it. If no fault explains the resulting
+ * violation, the case is a mutant instead (`lockstep mutants`).
  */
 import { expect, it } from 'vitest';
 import { singleElectionScenario } from '../../services/lab/mutants/clusters.ts';
@@ -21,23 +21,23 @@ interface Hazard {
   readonly without: Scenario;
   readonly hardened: Scenario;
   readonly rule: string;
-  /** Takes the hardening out, where no option does. */
+  /** Removes the hardening, if no option disables it. */
   readonly mutate?: Mutation;
-  /** What the verdict blames. */
+  /** The cause that the verdict must name. */
   readonly cause: RegExp;
 }
 
-const known = (name: string): Scenario => scenarios.find((scenario) => scenario.name === name) ?? expect.fail(`no scenario ${name}`);
-const of = (without: string, hardened: string, rule: string, cause: RegExp): Hazard => ({
-  without: known(without),
-  hardened: known(hardened),
+const scenarioNamed = (name: string): Scenario => scenarios.find((scenario) => scenario.name === name) ?? expect.fail(`no scenario ${name}`);
+const hazardOf = (without: string, hardened: string, rule: string, cause: RegExp): Hazard => ({
+  without: scenarioNamed(without),
+  hardened: scenarioNamed(hardened),
   rule,
   cause,
 });
 
-const five = (timeline: readonly TimelineEntry[], more: Partial<Scenario>): Scenario => ({
+const fiveMembers = (timeline: readonly TimelineEntry[], overrides: Partial<Scenario>): Scenario => ({
   name: 'hazard',
-  title: 'Five members, and one misfortune.',
+  title: 'Five members, and one fault.',
   seed: 1,
   nodes: mutexNodes(),
   clock: 'berkeley',
@@ -47,21 +47,21 @@ const five = (timeline: readonly TimelineEntry[], more: Partial<Scenario>): Scen
   span: seconds(14),
   timeline,
   expectations: [],
-  ...more,
+  ...overrides,
 });
 const pausedLeader: readonly TimelineEntry[] = [{ at: seconds(5), verb: 'pause', node: 'master', lasts: seconds(6) }];
-const calledFor: readonly TimelineEntry[] = [
+const manualElection: readonly TimelineEntry[] = [
   { at: seconds(5), verb: 'kill', node: 'master' },
   { at: seconds(7), verb: 'elect', node: 'kmc' },
 ];
-/** An answer takes 40 ms. A failure detector, where there is one, knows that whoever has not answered lives. */
+/** An answer takes 40 ms. A failure detector, if there is one, knows that a node that has not answered yet is up. */
 const twentyEachWay = constantDelay(milliseconds(20));
 const pausedHolder: readonly TimelineEntry[] = [
   ...requestsAt(3, 'kmc'),
   { at: seconds(3.2), verb: 'pause', node: 'kmc', lasts: seconds(5) },
   ...requestsAt(3.5, 'mit'),
 ];
-/** The request of kmc travels for as long as both sections take, and everything else overtakes it. */
+/** The request of kmc takes as long as both critical sections, so every other message overtakes it. */
 const overtaken: readonly TimelineEntry[] = [
   {
     at: seconds(2.9),
@@ -73,12 +73,12 @@ const overtaken: readonly TimelineEntry[] = [
   },
   ...requestsAt(3, 'kmc', 'mit'),
 ];
-/** The token of the leader is lost on its way to kmc. */
-const lost: readonly TimelineEntry[] = [
+/** The leader's token is lost on its way to kmc. */
+const lostToken: readonly TimelineEntry[] = [
   { at: seconds(2.9), verb: 'lose', links: {}, message: 'suzuki-kasami.token', nth: 1, probability: 1 },
   ...requestsAt(3, 'kmc'),
 ];
-/** The second highest has answered those below it, and is gone before it announces itself. */
+/** The second highest node answers the lower nodes, and crashes before it announces itself. */
 const winnerCrashes: Scenario = {
   ...singleElectionScenario({ answerWithin: milliseconds(60), coordinatorWithin: milliseconds(130) }, 5),
   delay: uniformDelay(milliseconds(5), milliseconds(25)),
@@ -88,78 +88,78 @@ const winnerCrashes: Scenario = {
     { at: seconds(2.158), verb: 'kill', node: 'p4' },
   ],
 };
-/** One who cannot hear the highest elects another, to whom that one objects. */
-const deaf: Scenario = five([{ at: seconds(5), verb: 'partition', sides: [['master'], ['kmc']], oneWay: true, lasts: seconds(12) }], {
+/** A node that receives nothing from the highest node elects another leader, and the highest node objects. */
+const oneWayCut: Scenario = fiveMembers([{ at: seconds(5), verb: 'partition', sides: [['master'], ['kmc']], oneWay: true, lasts: seconds(12) }], {
   span: seconds(18),
 });
-const locked = (timeline: readonly TimelineEntry[], mutex: Partial<MutexConfig>): Scenario => five(timeline, { mutex, span: seconds(20) });
+const withLock = (timeline: readonly TimelineEntry[], mutex: Partial<MutexConfig>): Scenario => fiveMembers(timeline, { mutex, span: seconds(20) });
 
 const hazards: Readonly<Record<string, Hazard>> = {
-  'a network that is split': of('split-classic', 'split-safe', 'election.one-leader', /is cut/),
-  'a leader that stands still': {
-    without: five(pausedLeader, { election: { mode: 'classic' } }),
-    hardened: five(pausedLeader, { election: { mode: 'safe' } }),
+  'a partition': hazardOf('split-classic', 'split-safe', 'election.one-leader', /is cut/),
+  'a paused leader': {
+    without: fiveMembers(pausedLeader, { election: { mode: 'classic' } }),
+    hardened: fiveMembers(pausedLeader, { election: { mode: 'safe' } }),
     rule: 'election.one-leader',
     cause: /stood still|which lives/,
   },
-  'answers that come after the time-out': {
-    without: five(calledFor, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'when-told' } }),
-    hardened: five(calledFor, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'by-itself' } }),
+  'answers that arrive after the timeout': {
+    without: fiveMembers(manualElection, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'when-told' } }),
+    hardened: fiveMembers(manualElection, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'by-itself' } }),
     rule: 'election.counts',
     cause: /took 20.0 ms, more than the 15.0 ms allowed for/,
   },
-  'a winner that crashes before it says that it has won': {
+  'a winner that crashes before it announces itself': {
     without: winnerCrashes,
     hardened: winnerCrashes,
     rule: 'election.agreement',
     mutate: mutateInputs((input) => (isTimer(input, 'bully.coordinator') ? undefined : input)),
     cause: /p4 crashed/,
   },
-  'a link that is open in one direction only': {
-    without: deaf,
-    hardened: deaf,
+  'a one-way link': {
+    without: oneWayCut,
+    hardened: oneWayCut,
     rule: 'election.calm',
     mutate: mutateState((state) =>
       updateMemberState(state, ({ election }) => ({ election: { ...election, backoff: { ...election.backoff, streak: 0 } } })),
     ),
     cause: /is cut/,
   },
-  'a late write': of('holder-paused-unfenced', 'holder-paused', 'ledger.value', /fencing is off/),
-  'a holder that is taken for crashed': {
-    without: locked(pausedHolder, { ...manualMutex('ricart-agrawala', 600), onCrash: 'suspect' }),
-    hardened: locked(pausedHolder, { ...manualMutex('ricart-agrawala', 600), onCrash: 'block' }),
+  'a late write': hazardOf('holder-paused-unfenced', 'holder-paused', 'ledger.value', /fencing is off/),
+  'a holder that is falsely suspected': {
+    without: withLock(pausedHolder, { ...manualMutex('ricart-agrawala', 600), onCrash: 'suspect' }),
+    hardened: withLock(pausedHolder, { ...manualMutex('ricart-agrawala', 600), onCrash: 'block' }),
     rule: 'mutex.exclusion',
     cause: /kmc/,
   },
   'messages that overtake others': {
-    without: locked(overtaken, { ...manualMutex('lamport', 500), links: 'fair-loss' }),
-    hardened: locked(overtaken, manualMutex('lamport', 500)),
+    without: withLock(overtaken, { ...manualMutex('lamport', 500), links: 'fair-loss' }),
+    hardened: withLock(overtaken, manualMutex('lamport', 500)),
     rule: 'mutex.exclusion',
     cause: /overt/,
   },
   'a token that is lost on its way': {
-    without: locked(lost, { ...manualMutex('suzuki-kasami'), links: 'fair-loss' }),
-    hardened: locked(lost, manualMutex('suzuki-kasami')),
+    without: withLock(lostToken, { ...manualMutex('suzuki-kasami'), links: 'fair-loss' }),
+    hardened: withLock(lostToken, manualMutex('suzuki-kasami')),
     rule: 'mutex.progress',
     cause: /lost/,
   },
-  'three who wait in a circle': of('maekawa-deadlock', 'maekawa-yields', 'mutex.votes', /do not ask their grants back/),
-  'clocks without a majority': of('majority-gate-off', 'majority-gate', 'berkeley.average', /has no guard/),
-  'a clock that is a minute ahead': of('outlier-by-mean', 'outlier', 'berkeley.average', /has no guard/),
-  'samples that age': of('no-widening', 'intersection', 'clock.bound', /drifts by/),
-  'a smallest delay that is guessed': of('asymmetry-assumed', 'asymmetry', 'clock.bound', /less than the 15.0 ms assumed/),
+  'a deadlock of three nodes': hazardOf('maekawa-deadlock', 'maekawa-yields', 'mutex.votes', /do not ask their grants back/),
+  'clocks without a majority': hazardOf('majority-gate-off', 'majority-gate', 'berkeley.average', /has no guard/),
+  'a clock that is a minute ahead': hazardOf('outlier-by-mean', 'outlier', 'berkeley.average', /has no guard/),
+  'samples that age': hazardOf('no-widening', 'intersection', 'clock.bound', /drifts by/),
+  'a minimum delay that is guessed': hazardOf('asymmetry-assumed', 'asymmetry', 'clock.bound', /less than the 15.0 ms assumed/),
 };
 
-const broken = (scenario: Scenario, seed: number, mutate?: Mutation): readonly string[] =>
+const violationsOf = (scenario: Scenario, seed: number, mutate?: Mutation): readonly string[] =>
   checkRun(runScenario(scenario, seed, mutate)).verdicts.flatMap(({ rule, verdict, detail }) =>
     verdict === 'expected-violation' || verdict === 'bug' ? [`${verdict} ${rule}: ${detail}`] : [],
   );
 
 it.each(Object.entries(hazards))('%s', (_, { without, hardened, rule, mutate, cause }) => {
   swarm(1, (seed) => {
-    const found = broken(without, seed, mutate).filter((one) => one.startsWith(`expected-violation ${rule}: `));
+    const found = violationsOf(without, seed, mutate).filter((violation) => violation.startsWith(`expected-violation ${rule}: `));
     expect(found).toEqual([expect.stringMatching(cause)]);
-    expect(broken(hardened, seed).filter((one) => one.includes(` ${rule}: `) || one.startsWith('bug'))).toEqual([]);
+    expect(violationsOf(hardened, seed).filter((violation) => violation.includes(` ${rule}: `) || violation.startsWith('bug'))).toEqual([]);
   });
 });
 

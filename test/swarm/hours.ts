@@ -1,6 +1,6 @@
 /**
- * Many random clusters at the lab's own pace, on every core. This file is also what each thread runs: it takes the next seed from a counter that
- * all share, so that a thread that gets less of the processor plays fewer clusters.
+ * Runs many random clusters at the default pace, on every core. Each worker thread also runs this file. It takes the next seed from a shared counter,
+ * so a thread with less CPU time runs fewer clusters.
  */
 import { once } from 'node:events';
 import { availableParallelism } from 'node:os';
@@ -10,61 +10,61 @@ import { randomCluster } from '../../shared/sim/random-cluster.ts';
 import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import type { Reached } from './marks.ts';
 
-/** The bugs that checkers find in a run, by their rules. */
+/** The bugs that the checkers find in a run, by invariant. */
 export function bugsIn(scenario: Scenario, reached?: Reached): ReadonlyMap<string, string> {
-  const judges = new Checkers(scenario);
+  const checkers = new Checkers(scenario);
   reached?.anew();
   const sim = createScenarioSimulator(scenario, {
     seed: scenario.seed,
     vectors: false,
     observe(event) {
-      judges.observe(event);
+      checkers.observe(event);
       reached?.observe(event);
     },
   });
   sim.run(scenario.span);
-  return new Map(judges.verdicts(sim.now()).flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [[rule, detail] as const] : [])));
+  return new Map(checkers.verdicts(sim.now()).flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [[rule, detail] as const] : [])));
 }
 
 interface Work {
   readonly seeds: number;
-  /** One number: how many seeds have been taken. */
+  /** A single counter: the number of seeds taken. */
   readonly taken: Int32Array;
 }
 
-interface Played {
+interface HoursResult {
   readonly hours: number;
-  /** The seeds of the runs in which a bug was found or something was thrown, in rising order. */
+  /** The seeds of the runs that found a bug or threw an error, in ascending order. */
   readonly failed: readonly number[];
 }
 
 const hourUs = 3_600e6;
 
-/** Plays seed 1 and so on, until the clusters have lived so many hours together. */
-export async function playHours(hours: number): Promise<Played> {
+/** Runs seeds 1, 2, ... until the clusters have run for `hours` of simulated time in total. */
+export async function playHours(hours: number): Promise<HoursResult> {
   const work: Work = { seeds: Math.ceil((hours * hourUs) / randomCluster(1).span), taken: new Int32Array(new SharedArrayBuffer(4)) };
   const threads = Array.from({ length: availableParallelism() }, () => new Worker(new URL(import.meta.url), { workerData: { work }, execArgv: [] }));
-  const shares = (await Promise.all(threads.map((thread) => once(thread, 'message')))).flat() as ReturnType<typeof playShare>[];
+  const shares = (await Promise.all(threads.map((thread) => once(thread, 'message')))).flat() as ReturnType<typeof runShare>[];
   return {
-    hours: shares.reduce((sum, { livedUs }) => sum + livedUs, 0) / hourUs,
+    hours: shares.reduce((sum, { simulatedUs }) => sum + simulatedUs, 0) / hourUs,
     failed: shares.flatMap(({ failed }) => failed).toSorted((a, b) => a - b),
   };
 }
 
-function playShare({ seeds, taken }: Work) {
+function runShare({ seeds, taken }: Work) {
   const next = (): number => Atomics.add(taken, 0, 1) + 1;
   const failed: number[] = [];
-  let livedUs = 0;
+  let simulatedUs = 0;
   for (let seed = next(); seed <= seeds; seed = next()) {
     const scenario = randomCluster(seed);
-    livedUs += scenario.span;
+    simulatedUs += scenario.span;
     try {
       if (bugsIn(scenario).size > 0) failed.push(seed);
     } catch {
       failed.push(seed);
     }
   }
-  return { livedUs, failed };
+  return { simulatedUs, failed };
 }
 
-if (workerData?.work !== undefined) parentPort?.postMessage(playShare(workerData.work));
+if (workerData?.work !== undefined) parentPort?.postMessage(runShare(workerData.work));

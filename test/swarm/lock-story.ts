@@ -1,8 +1,7 @@
 /**
- * Random stories of a whole cluster that takes turns: failure detectors, elections and locks as they are, five members and a
- * ledger, and a few misfortunes at random: crashes with quick and late returns, pauses, partitions, some too short to be
- * noticed, the ledger's absence, and another lock in the middle of it all. Then everything is healed, and time passes in
- * which everyone should get on.
+ * A whole cluster that competes for a lock under random faults: five members and a ledger, with the real failure detector, election and lock. The
+ * faults are short and long crashes, pauses, partitions (some too short to be detected), a crash of the ledger, and a switch to another lock. Then
+ * all faults end, and every member must be able to enter again.
  */
 import { MutexChecker } from '../../shared/checkers/mutex.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
@@ -25,9 +24,9 @@ export interface Story {
   readonly lock: MutexAlgorithm;
   readonly election: Algorithm;
   readonly mode: Mode;
-  /** The share of frames that every link loses, none by default. */
+  /** The fraction of messages that every link loses. The default is zero. */
   readonly loss?: number;
-  /** Plants a bug into each lock. */
+  /** Applies a mutant to each lock. */
   readonly plant?: LockMutator;
 }
 
@@ -36,21 +35,21 @@ const members = [1, 2, 3, 4, 5].map(nodeId);
 const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
 const workload = { think: milliseconds(300), shortest: milliseconds(20), longest: milliseconds(100) };
 
-/** Trouble comes between these; after `healed` there is none, and from `calm` on all should be well. */
+/** Faults start between `first` and `last`, and have ended at `healed`. Every member must enter between `calm` and `end`. */
 const [first, last, healed, calm, end] = [3, 16, 20, 38, 46].map(seconds) as unknown as readonly [Duration, Duration, Duration, Duration, Duration];
 
-/** What went wrong of a story, in words that name it; nothing where all is well. */
+/** Runs the cluster and returns its problems, each with the seed and the faults. Returns an empty list if there are none. */
 export function told(story: Story): readonly string[] {
   const { seed, lock, election, mode } = story;
   const cluster = new Contended(story);
-  const wrong = cluster.play();
-  return wrong.map((what) => `seed ${seed} (${lock}, ${election}, ${mode}): ${what}; ${cluster.story.join(', ')}`);
+  const problems = cluster.play();
+  return problems.map((what) => `seed ${seed} (${lock}, ${election}, ${mode}): ${what}; ${cluster.story.join(', ')}`);
 }
 
 export class Contended {
   readonly story: string[] = [];
   readonly #random: Random;
-  readonly #judge: MutexChecker;
+  readonly #checker: MutexChecker;
   readonly #sim: Simulator;
   readonly #entered = new Set<NodeId>();
   readonly #links: readonly LinkRule[];
@@ -65,29 +64,29 @@ export class Contended {
       const protocol = node({ role, ...config });
       return { id, name: `p${id}`, role, protocol, offset: none, drift: ppm(0) };
     };
-    this.#judge = new MutexChecker(mutex);
+    this.#checker = new MutexChecker(mutex);
     this.#sim = new Simulator({
       seed,
       rules: this.#links,
       delayedBySender: true,
       processes: [...members.map((id) => process(id, 'member')), process(ledger, 'ledger')],
       observe: (event) => {
-        this.#judge.observe(event);
+        this.#checker.observe(event);
         if (event.kind === 'mutex.entered' && event.trueUs > calm) this.#entered.add(event.node);
       },
     });
   }
 
   get overlaps(): number {
-    return this.#judge.overlaps;
+    return this.#checker.overlaps;
   }
 
   verdicts(): readonly Verdict[] {
-    return this.#judge.verdicts(this.#sim.now());
+    return this.#checker.verdicts(this.#sim.now());
   }
 
   play(): readonly string[] {
-    for (let left = 1 + Math.floor(this.#random() * 6); left > 0; left--) this.#misfortune();
+    for (let left = 1 + Math.floor(this.#random() * 6); left > 0; left--) this.#injectFault();
     this.#at(healed, () => {
       this.#sim.setLinkRules(links);
       for (const id of [...members, ledger]) this.#process(id).start();
@@ -98,25 +97,25 @@ export class Contended {
     return stuck.length === 0 ? bugs : [...bugs, `${stuck.join(', ')} never entered again`];
   }
 
-  #misfortune(): void {
+  #injectFault(): void {
     const from = Math.round(between(this.#random, first, last)) as Duration;
     const over = sum(from, Math.round(between(this.#random, 0, seconds(this.#random() < 0.5 ? 1.2 : 4))) as Duration);
-    const one = members[Math.floor(this.#random() * members.length)] ?? ledger;
+    const target = members[Math.floor(this.#random() * members.length)] ?? ledger;
     const what = ['crash', 'crash', 'pause', 'pause', 'split', 'split', 'switch', 'silence'][Math.floor(this.#random() * 8)];
     const when = `${(from / 1e6).toFixed(2)} s to ${(over / 1e6).toFixed(2)} s`;
     switch (what) {
       case 'crash':
-        this.#tell(`crash ${one} ${when}`).#crash(one, from, over);
+        this.#log(`crash ${target} ${when}`).#crash(target, from, over);
         break;
       case 'silence':
-        this.#tell(`crash the ledger ${when}`).#crash(ledger, from, over);
+        this.#log(`crash the ledger ${when}`).#crash(ledger, from, over);
         break;
       case 'pause':
-        this.#tell(`pause ${one} ${when}`);
+        this.#log(`pause ${target} ${when}`);
         this.#at(from, () => {
-          if (this.#process(one).up) this.#process(one).pause();
+          if (this.#process(target).up) this.#process(target).pause();
         });
-        this.#at(over, () => this.#process(one).resume());
+        this.#at(over, () => this.#process(target).resume());
         break;
       case 'split':
         this.#split(from, over, when);
@@ -134,7 +133,7 @@ export class Contended {
   #split(from: Duration, over: Duration, when: string): void {
     const side = members.filter(() => this.#random() < 0.5);
     const rest = members.filter((id) => !side.includes(id));
-    this.#tell(`split ${side.join('+')} off ${when}`);
+    this.#log(`split ${side.join('+')} off ${when}`);
     this.#at(from, () => {
       this.#cuts += 1;
       this.#sim.setLinkRules([...partitionRulesOf([[...rest, ledger], side]), ...this.#links]);
@@ -145,16 +144,16 @@ export class Contended {
     });
   }
 
-  /** Whoever leads does so. */
+  /** Sends the switch command to every member. Only a leader accepts it. */
   #switch(at: Duration): void {
     const mutex = lockNames[Math.floor(this.#random() * lockNames.length)] ?? 'central';
-    this.#tell(`switch to ${mutex} at ${(at / 1e6).toFixed(2)} s`);
+    this.#log(`switch to ${mutex} at ${(at / 1e6).toFixed(2)} s`);
     this.#at(at, () => {
       for (const id of members) this.#process(id).deliver({ kind: 'command', command: { kind: 'node.switch', mutex } });
     });
   }
 
-  #tell(what: string): this {
+  #log(what: string): this {
     this.story.push(what);
     return this;
   }

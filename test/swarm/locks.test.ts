@@ -1,6 +1,6 @@
 /**
- * Whole clusters through random stories, every lock over every way to elect: nothing that happens is a bug, and once all is
- * healed everyone enters. A failure tells its story.
+ * Every lock with every election, in whole clusters under random faults. No checker finds a bug, and every member enters after the faults end. A
+ * failure lists the injected faults.
  */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
@@ -15,8 +15,8 @@ const elections = [
   ['hirschberg-sinclair', 'classic'],
 ] as const;
 
-describe.each(elections)('under a leader of %s (%s)', (election, mode) => {
-  it.each(lockNames)('%s gets over whatever happens', (lock) => {
+describe.each(elections)('with the election %s (%s)', (election, mode) => {
+  it.each(lockNames)('%s recovers from random faults', (lock) => {
     swarm(1, (seed) => expect(told({ seed, lock, election, mode })).toEqual([]));
   });
 });

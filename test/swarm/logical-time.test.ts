@@ -1,7 +1,6 @@
 /**
- * Logical time, laid beside what it stands for. The order of events is worked out anew from the frames alone, by following
- * every event back through its process and through what it received: no clock has a part in that. Then every event is compared
- * with every other one of more than ten thousand (in `npm test`, every tenth event with every other one).
+ * Compares logical clocks with the happened-before relation. The relation is computed independently of any clock, from process order and message
+ * deliveries. Then all pairs of more than ten thousand events are compared (with a small budget, every tenth event is compared with all others).
  */
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../shared/history.ts';
@@ -14,12 +13,12 @@ import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from
 import { Cluster, lan } from '../sim/cluster.ts';
 import { amount } from './swarm.ts';
 
-/** Five clocks up to half a second apart. Frames are lost and come late, and nothing travels that the history does not tell. */
+/** Five clocks with offsets of up to half a second. Messages are lost and delayed, and the history records every message. */
 const cluster = new Cluster({
   seed: 25,
   rule: 'berkeley',
   members: [-500, -130, 40, 310, 0].map((offset, i) => ({ offset: milliseconds(offset), drift: ppm(40 * i - 80) })),
-  // Clocks that drift apart between two corrections, by more than messages take to travel now and then.
+  // Between two corrections, the clocks sometimes drift apart by more than a message delay.
   berkeley: { period: milliseconds(500), discipline: 'offset' },
   rules: [
     { does: 'lose', probability: 0.05 },
@@ -27,14 +26,14 @@ const cluster = new Cluster({
   ],
 }).run(seconds(60));
 
-/** A start comes before everything that is stamped. */
+/** A start event precedes all timestamped events. */
 const events = cluster.history.filter(({ kind }) => kind !== 'node.started');
 const past = pastsOf(events);
 
-/** For each event a row of bits, one for each event that happened before it. */
+/** For each event, a bit set of the events that happened before it. */
 function pastsOf(all: readonly HistoryEvent[]): readonly Uint32Array[] {
   const last = new Map<NodeId, number>();
-  /** By the frame itself, and whom it was sent to. */
+  /** The index of each send event, by message object and receiver. */
   const sendings = new Map<object, Map<NodeId, number>>();
   const rows: Uint32Array[] = [];
   for (const [i, event] of all.entries()) {
@@ -53,7 +52,7 @@ function pastsOf(all: readonly HistoryEvent[]): readonly Uint32Array[] {
     }
     if (event.kind === 'message.received') {
       const sending = sendings.get(event.message)?.get(event.node);
-      if (sending === undefined) throw new Error('a frame was received that nobody sent');
+      if (sending === undefined) throw new Error('a frame was received that was never sent');
       follow(sending);
     }
     rows.push(row);
@@ -63,7 +62,7 @@ function pastsOf(all: readonly HistoryEvent[]): readonly Uint32Array[] {
 
 const every = amount(10, 1);
 
-/** How many pairs happened one before the other, and how many of these or of the others `wrong` finds fault with. */
+/** Counts the pairs that are ordered by happened-before, and the pairs, ordered or not, for which `wrong` returns true. */
 function count(wrong: (i: number, j: number, happenedBefore: boolean) => boolean): { readonly before: number; readonly wrong: number } {
   const found = { before: 0, wrong: 0 };
   for (const [j, row] of past.entries()) {
@@ -78,7 +77,7 @@ function count(wrong: (i: number, j: number, happenedBefore: boolean) => boolean
 }
 
 describe('in a run of ten thousand events', () => {
-  it('everything that ticks is told', () => {
+  it('every tick of a vector clock is recorded', () => {
     expect(events.length).toBeGreaterThanOrEqual(10_000);
     for (const id of cluster.ids) {
       const own = events.filter(({ node }) => node === id);
@@ -86,8 +85,8 @@ describe('in a run of ten thousand events', () => {
     }
   });
 
-  it('one vector is before another exactly if the one event happened before the other, for all pairs', () => {
-    // Spread out, because a hundred million comparisons of records would take minutes.
+  it('vector order is the same as happened-before, for all pairs', () => {
+    // Typed arrays, because a hundred million comparisons of records would take minutes.
     const flat = events.map((event) => Int32Array.from(cluster.ids, (id) => event.vector[id] ?? 0));
     const width = cluster.ids.length;
     const isBefore = (i: number, j: number): boolean => {
@@ -104,10 +103,10 @@ describe('in a run of ten thousand events', () => {
     expect(found.before).toBeGreaterThan(10_000_000 / every);
   });
 
-  it("and so says the library's own comparison, for a hundred thousand pairs drawn at random", () => {
+  it("the library's vector comparison agrees, for a hundred thousand pairs drawn at random", () => {
     const random = stream(25, 'pairs');
-    const any = () => Math.floor(random() * events.length);
-    const pairs = Array.from({ length: 100_000 }, () => [any(), any()] as const);
+    const randomIndex = () => Math.floor(random() * events.length);
+    const pairs = Array.from({ length: 100_000 }, () => [randomIndex(), randomIndex()] as const);
     const wrong = pairs.filter(([i, j]) => {
       const before = (((past[j]?.[i >> 5] ?? 0) >>> (i & 31)) & 1) === 1;
       return vector.happenedBefore(events[i]?.vector ?? {}, events[j]?.vector ?? {}) !== before;
@@ -115,7 +114,7 @@ describe('in a run of ten thousand events', () => {
     expect(wrong).toEqual([]);
   });
 
-  it('what happened before has the smaller Lamport time, and the earlier hybrid time', () => {
+  it('an event that happened before another has a smaller Lamport time and an earlier hybrid time', () => {
     const lamport = events.map((event) => event.lamport);
     expect(count((i, j, before) => before && (lamport[i] as number) >= (lamport[j] as number)).wrong).toBe(0);
     const order = [...events.keys()].sort((i, j) => compare((events[i] as HistoryEvent).hybrid, (events[j] as HistoryEvent).hybrid));
@@ -130,16 +129,16 @@ describe('in a run of ten thousand events', () => {
 });
 
 describe('a hybrid time', () => {
-  /** How far each is ahead of its event's own clock, how far the clock that is furthest ahead is at that instant, and how far all lie apart. */
+  /** For each event: the lead of its hybrid time over its own clock, the lead of the clock that is furthest ahead, and the spread of all clocks. */
   const leads = (() => {
-    const lines = new Map<NodeId, ClockSegment>();
+    const segments = new Map<NodeId, ClockSegment>();
     return events.flatMap((event) => {
-      if (event.kind === 'clock.line') lines.set(event.node, event);
-      if (lines.size < cluster.ids.length) return [];
-      const errors = [...lines.values()].map((line) => errorAt(line, event.trueUs));
+      if (event.kind === 'clock.line') segments.set(event.node, event);
+      if (segments.size < cluster.ids.length) return [];
+      const errors = [...segments.values()].map((segment) => errorAt(segment, event.trueUs));
       const own = elapsed(event.trueUs, event.clockUs as number as TrueTime);
-      const [least, most] = [Math.min(...errors), Math.max(...errors)];
-      return [{ at: event.trueUs, lead: elapsed(event.clockUs, event.hybrid.l), ahead: most - own, spread: most - least }];
+      const [min, max] = [Math.min(...errors), Math.max(...errors)];
+      return [{ at: event.trueUs, lead: elapsed(event.clockUs, event.hybrid.l), ahead: max - own, spread: max - min }];
     });
   })();
   const lastStep = Math.max(...cluster.events('berkeley.adjusted').map(({ how, trueUs }) => (how === 'step' ? trueUs : 0)));
@@ -152,18 +151,18 @@ describe('a hybrid time', () => {
   });
 
   it('is no further ahead than another clock is at that very instant, once clocks are not set back any more', () => {
-    // A first correction may be a step; what a clock showed before is caught up with as soon as it has shown it again.
+    // A first correction may step a clock back. Its lead ends once the clock has reached its earlier reading again.
     const settled = leads.filter(({ at }) => at > lastStep + milliseconds(500));
     expect(settled.length).toBeGreaterThan(9_000);
-    // Lines and clocks are each told to the microsecond.
+    // Clock segments and clock readings are each rounded to a microsecond.
     expect(settled.filter(({ lead, ahead }) => lead > ahead + microseconds(2))).toEqual([]);
     expect(settled.some(({ lead }) => lead > 0)).toBe(true);
   });
 
-  it('follows the clocks as they come together', () => {
-    const most = (from: number, to: number): number =>
+  it('has a smaller lead as the clocks converge', () => {
+    const max = (from: number, to: number): number =>
       Math.max(...leads.filter(({ at }) => at >= seconds(from) && at < seconds(to)).map(({ lead }) => lead));
-    expect(most(0, 1)).toBeGreaterThan(milliseconds(500));
-    expect(most(40, 60)).toBeLessThan(milliseconds(20));
+    expect(max(0, 1)).toBeGreaterThan(milliseconds(500));
+    expect(max(40, 60)).toBeLessThan(milliseconds(20));
   });
 });

@@ -1,6 +1,6 @@
 /**
- * Misfortunes for the lock alone: processes crash and return, links are cut until both ends suspect each other, and healed; or
- * they lose frames, and nobody notices.
+ * Fault injection for the lock protocol alone. Nodes crash and restart. Links are cut until both ends suspect each other, and then healed. Links also
+ * lose messages without causing a suspicion.
  */
 import type { MutexConfig } from '../../shared/locks/config.ts';
 import { incarnation, nodeId } from '../../shared/protocol.ts';
@@ -10,20 +10,20 @@ import { Locks, lan, light, type Setup } from '../sim/mutex-harness.ts';
 export interface Misfortunes {
   readonly crashes?: number;
   readonly cuts?: number;
-  /** Processes that stand still for a while, and find all at once what came meanwhile. */
+  /** The number of pauses. A resumed node handles all its queued inputs at once. */
   readonly pauses?: number;
-  /** Moments in which everything is lost between two halves of the cluster, for less long than it takes to suspect anybody. */
+  /** The number of partitions that are too short to cause a suspicion. */
   readonly gaps?: number;
-  /** Of all frames, in the troubled hour. */
+  /** The fraction of messages that are lost during the fault period. */
   readonly loss?: number;
 }
 
-/** When the last misfortune is over, in milliseconds. */
-const quiet = 8_500;
-/** Enough for everyone to have entered as often as they want, and then some. */
-const limit = 240_000;
+/** The end of the fault period, in milliseconds. */
+const faultsEndMs = 8_500;
+/** The run length in milliseconds: more than every node needs for all its entries. */
+const runLengthMs = 240_000;
 
-/** A troubled hour, and a quiet one after it in which everyone who still wants to enter should. */
+/** Runs a period with faults, and then a period without, in which every waiting node should enter. */
 export function troubled(
   config: Partial<MutexConfig>,
   size: number,
@@ -40,30 +40,30 @@ export function troubled(
   };
   let lossy = loss > 0;
   const sides = new Map<number, number>();
-  const isLost = (a: number, b: number, chance: () => number): boolean =>
-    isCut(a, b) || (sides.get(a) ?? 0) !== (sides.get(b) ?? 0) || (lossy && chance() < loss);
-  const someone = (): number => 1 + Math.floor(random() * size);
+  const isLost = (a: number, b: number, draw: () => number): boolean =>
+    isCut(a, b) || (sides.get(a) ?? 0) !== (sides.get(b) ?? 0) || (lossy && draw() < loss);
+  const randomNode = (): number => 1 + Math.floor(random() * size);
   const locks = new Locks({
     config: { workload: light(60, 20), ...config },
     size,
     seed,
     each: 60,
     mutate,
-    delay: (from, to, message, chance) => (isLost(from, to, chance) ? undefined : lan(from, to, message, chance)),
+    delay: (from, to, message, draw) => (isLost(from, to, draw) ? undefined : lan(from, to, message, draw)),
     hears: (by, of) => !isCut(by, of),
   });
-  locks.at(quiet, () => {
+  locks.at(faultsEndMs, () => {
     lossy = false;
   });
   let term = 0;
-  /** The highest who is up leads, in a new term. */
+  /** Makes the highest live node leader, in a new term. */
   const elect = (): void => {
     const up = [...locks.sites.values()].filter((site) => site.up).map((site) => site.id);
     if (up.length > 0) locks.lead(Math.max(...up), ++term);
   };
   elect();
   for (let i = 0; i < crashes; i++) {
-    const id = someone();
+    const id = randomNode();
     const at = between(random, 50, 8_000);
     locks.at(at, () => locks.crash(id));
     locks.at(at + 100, elect);
@@ -73,28 +73,28 @@ export function troubled(
     });
   }
   for (let i = 0; i < cuts; i++) {
-    const a = someone();
+    const a = randomNode();
     const b = 1 + (a % size);
     const at = between(random, 50, 8_000);
-    const hears = (by: number, of: number, kind: 'trusted' | 'suspected'): void => {
+    const notify = (by: number, of: number, kind: 'trusted' | 'suspected'): void => {
       const peer = nodeId(of);
       const start = locks.site(of);
       if (start.up) locks.signal(by, kind === 'suspected' ? { kind, peer } : { kind, peer, incarnation: incarnation(start.start) });
     };
     locks.at(at, () => sever(a, b, 1));
     locks.at(at + 100, () => {
-      hears(a, b, 'suspected');
-      hears(b, a, 'suspected');
+      notify(a, b, 'suspected');
+      notify(b, a, 'suspected');
     });
     locks.at(at + between(random, 150, 400), () => {
       sever(a, b, -1);
       if (isCut(a, b)) return;
-      hears(a, b, 'trusted');
-      hears(b, a, 'trusted');
+      notify(a, b, 'trusted');
+      notify(b, a, 'trusted');
     });
   }
   for (let i = 0; i < pauses; i++) {
-    const id = someone();
+    const id = randomNode();
     const at = between(random, 50, 8_000);
     locks.at(at, () => locks.pause(id));
     locks.at(at + between(random, 10, 500), () => locks.resume(id));
@@ -106,5 +106,5 @@ export function troubled(
     });
     locks.at(at + between(random, 20, 500), () => sides.clear());
   }
-  return locks.run(limit);
+  return locks.run(runLengthMs);
 }

@@ -1,6 +1,6 @@
 /**
- * What an entry costs, and that no two are inside at once: the locks alone, on links with random delays that keep no order,
- * but for the lock of Lamport, which needs it. In a saturated cluster everyone always wants to enter.
+ * Message cost and mutual exclusion of the lock protocols alone. Links have random delays, and are FIFO only for Lamport's algorithm, which requires
+ * it. In a saturated cluster, every node requests the lock again as soon as it leaves.
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
@@ -14,8 +14,8 @@ const run = (algorithm: MutexAlgorithm, size: number, load: 'light' | 'saturated
   return locks.run();
 };
 
-/** How often each process enters, so that each row of the tables below is thousands of entries in two loads. */
-const share = (size: number): number => Math.ceil(amount(2_000, 5_000) / size);
+/** The entries per node, so that each table row below has thousands of entries under each load. */
+const entriesPerNode = (size: number): number => Math.ceil(amount(2_000, 5_000) / size);
 
 type Row = readonly [MutexAlgorithm, number, number, number, number];
 const exact: readonly Row[] = [
@@ -29,28 +29,28 @@ const exact: readonly Row[] = [
   ['ricart-agrawala', 9, 16, 16, 0],
 ];
 const means: readonly Row[] = [
-  // In a light load half of the others have been inside since one's own last entry, on average: 2(n - 1)/2. In a crowd, all.
+  // Under light load, half of the others have entered since a node's last entry, on average: 2(n - 1)/2. Under saturation, all have.
   ['roucairol-carvalho', 4, 3, 6, 0.03],
   ['roucairol-carvalho', 9, 8, 16, 0.04],
   ['maekawa', 4, 6.02, 8, 0.03],
   ['maekawa', 9, 12.07, 16, 0.03],
 ];
 
-describe.each([...exact, ...means])('%s of %i', (algorithm, size, alone, crowded, tolerance) => {
+describe.each([...exact, ...means])('%s of %i', (algorithm, size, lightCost, saturatedCost, tolerance) => {
   it.each([
-    ['light', alone],
-    ['saturated', crowded],
-  ] as const)('costs what it should in a %s load, and lets nobody in beside another', (load, cost) => {
-    const locks = run(algorithm, size, load, share(size));
+    ['light', lightCost],
+    ['saturated', saturatedCost],
+  ] as const)('has the expected message cost under %s load, and keeps mutual exclusion', (load, cost) => {
+    const locks = run(algorithm, size, load, entriesPerNode(size));
     expect(locks.overlaps).toBe(0);
     expect(locks.waiting).toEqual([]);
-    expect(locks.entries).toHaveLength(size * share(size));
+    expect(locks.entries).toHaveLength(size * entriesPerNode(size));
     expect(Math.abs(locks.perEntry / cost - 1)).toBeLessThanOrEqual(tolerance);
   });
 });
 
 describe('one entry', () => {
-  const single = (algorithm: MutexAlgorithm, size: number, id: number): number => {
+  const costOfOneEntry = (algorithm: MutexAlgorithm, size: number, id: number): number => {
     const locks = new Locks({ config: { algorithm, workload: { ...saturated(), think: 'off' } }, size });
     locks.lead(size);
     locks.at(2_000, () => locks.enter(id));
@@ -73,7 +73,7 @@ describe('one entry', () => {
     ['lamport', 9, 5, 24],
     ['ricart-agrawala', 9, 5, 16],
     ['maekawa', 9, 5, 12],
-  ])('%s of %i, process %i: %i messages', (algorithm, size, id, messages) => expect(single(algorithm, size, id)).toBe(messages));
+  ])('%s of %i, process %i: %i messages', (algorithm, size, id, messages) => expect(costOfOneEntry(algorithm, size, id)).toBe(messages));
 });
 
 describe('a lease', () => {
@@ -89,7 +89,7 @@ describe('a lease', () => {
 });
 
 describe.each(['lamport', 'ricart-agrawala'] as const)('%s', (algorithm) => {
-  it.each(['light', 'saturated'] as const)('grants in the order of (timestamp, id) in a %s load', (load) => {
+  it.each(['light', 'saturated'] as const)('grants in the order of (timestamp, id) under %s load', (load) => {
     const { entries } = run(algorithm, 5, load, 200);
     const inOrder = entries.toSorted((a, b) => a.entered - b.entered);
     const inversions = inOrder.filter((entry, i) => {

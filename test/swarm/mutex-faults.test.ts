@@ -1,6 +1,6 @@
 /**
- * The locks alone, while processes crash and return at any moment, and links are cut until both ends suspect each other. No
- * two are inside at once, and everyone who still wants to enter does in the end.
+ * The lock protocols alone, while nodes crash and restart at any time, and links are cut until both ends suspect each other. Mutual exclusion holds,
+ * and no node starves.
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm, MutexConfig } from '../../shared/locks/config.ts';
@@ -10,48 +10,48 @@ import { type Misfortunes, troubled } from './mutex-chaos.ts';
 import { swarm } from './swarm.ts';
 
 const algorithms: readonly MutexAlgorithm[] = ['central', 'central-lease', 'lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'];
-const misfortunes: readonly (readonly [string, Misfortunes])[] = [
+const detectedFaults: readonly (readonly [string, Misfortunes])[] = [
   ['crashes', { crashes: 12 }],
   ['cut links', { cuts: 6 }],
   ['crashes and cut links', { crashes: 8, cuts: 4 }],
-  ['these, pauses, and links that lose a frame in five', { crashes: 5, cuts: 4, pauses: 4, loss: 0.2 }],
+  ['crashes, cut links, pauses and 20% loss', { crashes: 5, cuts: 4, pauses: 4, loss: 0.2 }],
 ];
 
-/** Nobody suspects anybody for these. */
-const unnoticed: readonly (readonly [string, Misfortunes])[] = [
-  ['moments in which half of the frames are lost', { gaps: 4 }],
-  ['links that lose a frame in twenty', { loss: 0.05 }],
-  ['such links, and crashes', { loss: 0.05, crashes: 4 }],
+/** These link faults cause no suspicion. */
+const undetectedFaults: readonly (readonly [string, Misfortunes])[] = [
+  ['short partitions', { gaps: 4 }],
+  ['5% loss', { loss: 0.05 }],
+  ['5% loss and crashes', { loss: 0.05, crashes: 4 }],
 ];
 
-/** Plays clusters of two, three and `most` processes in turn. */
-const endures = (config: Partial<MutexConfig>, most: number, what: Misfortunes, few: number) =>
-  swarm(few, (seed) => {
-    const size = [2, 3, most][seed % 3] ?? most;
-    const { overlaps, waiting, entries } = troubled(config, size, seed, what);
+/** Runs clusters of two, three and `maxSize` nodes in turn. */
+const expectTolerated = (config: Partial<MutexConfig>, maxSize: number, faults: Misfortunes, minSeeds: number) =>
+  swarm(minSeeds, (seed) => {
+    const size = [2, 3, maxSize][seed % 3] ?? maxSize;
+    const { overlaps, waiting, entries } = troubled(config, size, seed, faults);
     expect({ size, overlaps, waiting, finished: entries.length >= size * 30 }).toEqual({ size, overlaps: 0, waiting: [], finished: true });
   });
 
 describe.each(algorithms)('%s', (algorithm) => {
-  it.each(misfortunes)('endures %s', (_, what) => {
-    endures({ algorithm }, 4, what, 12);
+  it.each(detectedFaults)('tolerates %s', (_, faults) => {
+    expectTolerated({ algorithm }, 4, faults, 12);
   });
 });
 
 describe.each([...algorithms, 'token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algorithm) => {
-  it.each(unnoticed)('gets over %s, once the links are sound', (_, what) => {
-    endures({ algorithm }, 5, what, 6);
+  it.each(undetectedFaults)('recovers from %s', (_, faults) => {
+    expectTolerated({ algorithm }, 5, faults, 6);
   });
 });
 
-it('hands no token to a process that it has not met yet: Suzuki and Kasami, seed 95', () => {
+it('sends no token to a node before the session handshake: Suzuki and Kasami, seed 95', () => {
   expect(troubled({ algorithm: 'suzuki-kasami' }, 5, 95, { loss: 0.05 }).entries.length).toBe(300);
 });
 
-describe.each(['central', 'central-lease'] as const)('a leader that is the last to hear that it leads, under %s', (algorithm) => {
-  const led = (leaders: readonly number[], seed: number): Locks => {
+describe.each(['central', 'central-lease'] as const)('a leader that is the last to learn that it leads, under %s', (algorithm) => {
+  const runWithLeaders = (leaders: readonly number[], seed: number): Locks => {
     const locks = new Locks({ config: { algorithm, workload: light(60, 20) }, size: 4, seed, each: 60 });
-    // Requests come to it before that, on a desk that it has from an earlier term, or that it has not.
+    // Requests reach the leader before it knows that it leads. It may or may not have a queue from an earlier term.
     leaders.forEach((leader, i) => {
       locks.at(1 + 1_700 * i, () => locks.lead(leader, i + 1, 60));
     });
@@ -62,16 +62,16 @@ describe.each(['central', 'central-lease'] as const)('a leader that is the last 
     ['for the first time', [4]],
     ['again, in the next terms', [4, 4, 4, 4]],
     ['in turn with others', [4, 3, 4, 2, 3]],
-  ])('%s, forgets nobody who asked', (_, leaders) => {
+  ])('%s, loses no request', (_, leaders) => {
     swarm(6, (seed) => {
-      const { overlaps, waiting, entries } = led(leaders, seed);
+      const { overlaps, waiting, entries } = runWithLeaders(leaders, seed);
       expect({ overlaps, waiting, finished: entries.length >= 240 }).toEqual({ overlaps: 0, waiting: [], finished: true });
     });
   });
 });
 
-describe('on a plane, where two quorums share a single arbiter', () => {
-  it('an arbiter that returns is told who is inside', () => {
+describe('on a projective plane, where two quorums share a single arbiter', () => {
+  it('a restarted arbiter learns which node holds the lock', () => {
     swarm(6, (seed) => {
       const { overlaps, waiting } = troubled({ algorithm: 'maekawa', quorums: 'plane' }, 7, seed, { crashes: 20 });
       expect({ overlaps, waiting }).toEqual({ overlaps: 0, waiting: [] });
@@ -79,20 +79,20 @@ describe('on a plane, where two quorums share a single arbiter', () => {
   });
 });
 
-describe('what is given up', () => {
-  const overlaps = (config: Partial<MutexConfig>, what: Misfortunes): boolean =>
-    Array.from({ length: 40 }, (_, seed) => seed + 1).some((seed) => troubled(config, 4, seed, what).overlaps > 0);
+describe('unsafe settings', () => {
+  const overlaps = (config: Partial<MutexConfig>, faults: Misfortunes): boolean =>
+    Array.from({ length: 40 }, (_, seed) => seed + 1).some((seed) => troubled(config, 4, seed, faults).overlaps > 0);
 
-  it('a false suspicion lets two in at once where suspects are passed over', () =>
+  it('a false suspicion violates mutual exclusion if suspected nodes are skipped', () =>
     expect(overlaps({ algorithm: 'ricart-agrawala', onCrash: 'suspect' }, { crashes: 12, cuts: 4 })).toBe(true));
 
-  it('a coordinator that does not wait for its predecessor lets two in at once', () =>
+  it('a coordinator that does not wait for its predecessor violates mutual exclusion', () =>
     expect(overlaps({ algorithm: 'central', grace: milliseconds(0) }, { crashes: 12 })).toBe(true));
 });
 
 describe('a holder that crashes', () => {
-  /** It enters at 2 s and is gone at 2.1 s; another one wants to enter from then on. */
-  const crashed = (config: Partial<MutexConfig>): Locks => {
+  /** Node 1 enters at 2 s and crashes at 2.1 s. Node 2 then requests the lock. */
+  const crashHolder = (config: Partial<MutexConfig>): Locks => {
     const locks = new Locks({ config: { workload: { ...light(1, 500), think: 'off' }, ...config }, size: 3 });
     locks.lead(3);
     locks.at(2_000, () => locks.enter(1));
@@ -101,13 +101,13 @@ describe('a holder that crashes', () => {
     return locks.run(60_000);
   };
 
-  it('keeps nobody waiting longer than its lease, suspected or not', () => {
-    const entry = crashed({ algorithm: 'central-lease' }).entries.find(({ node }) => node === 2);
+  it('blocks the others only until its lease expires, whether it is suspected or not', () => {
+    const entry = crashHolder({ algorithm: 'central-lease' }).entries.find(({ node }) => node === 2);
     expect(entry?.entered).toBeLessThan(2_100 + 1_100 + 100);
   });
 
-  it.each(['central', 'lamport', 'ricart-agrawala'] as const)('keeps everyone waiting under %s, by design', (algorithm) => {
-    const locks = crashed({ algorithm });
+  it.each(['central', 'lamport', 'ricart-agrawala'] as const)('blocks the others under %s, by design', (algorithm) => {
+    const locks = crashHolder({ algorithm });
     expect(locks.entries.filter((e) => e.node === 2)).toEqual([]);
     expect(locks.waiting).toEqual([2]);
     expect(locks.awaits(2)).toEqual([algorithm === 'central' ? 3 : 1]);

@@ -1,6 +1,6 @@
 /**
- * Random clusters of every election, lock and clock rule, through every misfortune there is: no checker finds a bug, and what should happen
- * sometimes does. Of a run that fails the smallest part that still does is written as a scenario, with the command that plays it.
+ * Random clusters of every election, lock and clock algorithm, under every kind of fault. No checker finds a bug, and every coverage goal is reached.
+ * A failing run is shrunk and written to a scenario file, and the failure message has the command that runs it.
  */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,81 +15,81 @@ import { bugsIn, playHours } from './hours.ts';
 import { aims, Reached } from './marks.ts';
 import { hasBudget, hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
 
-/** Leaves out of the plan what the first of the bugs does without, and tells how to see the rest. */
-function explained(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
+/** Shrinks the timeline to the faults that the first bug needs, and returns a message that says how to reproduce it. */
+function describeFailure(scenario: Scenario, bugs: ReadonlyMap<string, string>): string {
   const [[rule, detail] = ['', '']] = bugs;
   const timeline = shrinkPlan(scenario.timeline, (part) => bugsIn({ ...scenario, timeline: part }).has(rule));
   const file = join(mkdtempSync(join(tmpdir(), 'lockstep-swarm-')), `${scenario.name}.json`);
   const small = { ...scenario, timeline };
   writeFileSync(file, `${JSON.stringify(toScenarioFile(small), undefined, 2)}\n`);
-  const told = bugsIn(small).get(rule) ?? detail;
-  return `${rule}: ${told}\n${timeline.length} of ${scenario.timeline.length} misfortunes are needed: npx lockstep run ${file}`;
+  const shrunkDetail = bugsIn(small).get(rule) ?? detail;
+  return `${rule}: ${shrunkDetail}\n${timeline.length} of ${scenario.timeline.length} faults are needed: npx lockstep run ${file}`;
 }
 
-/** Every deed of a nemesis, by its verb; a clock can be wrong in several ways. */
-const deeds = [...linkCommandNames.filter((verb) => verb !== 'heal'), 'kill', 'wipe', 'pause', 'stall', 'slow', 'lie'];
+/** The command of every nemesis fault. Clock faults are listed by kind below. */
+const faultCommands = [...linkCommandNames.filter((verb) => verb !== 'heal'), 'kill', 'wipe', 'pause', 'stall', 'slow', 'lie'];
 const clockFaults = ['step', 'strobe', 'freeze', 'wander', 'sine', 'flip'];
 
-it('of random clusters finds no bug, whatever befalls them, and sees all that should happen sometimes', () => {
-  const reached = new Reached();
-  const fired = new Set<string>();
-  const play = (scenario: Scenario): void => {
-    for (const deed of scenario.timeline) fired.add(deed.verb === 'clock' ? deed.fault.fault : deed.verb);
-    const bugs = bugsIn(scenario, reached);
-    if (bugs.size > 0) expect.fail(explained(scenario, bugs));
+it('a swarm of random clusters finds no bug under any fault, and reaches every coverage goal', () => {
+  const coverage = new Reached();
+  const injected = new Set<string>();
+  const runAndCheck = (scenario: Scenario): void => {
+    for (const fault of scenario.timeline) injected.add(fault.verb === 'clock' ? fault.fault.fault : fault.verb);
+    const bugs = bugsIn(scenario, coverage);
+    if (bugs.size > 0) expect.fail(describeFailure(scenario, bugs));
   };
-  swarm(isLong ? 16 : 5, (seed) => play(randomCluster(seed)));
+  swarm(isLong ? 16 : 5, (seed) => runAndCheck(randomCluster(seed)));
   if (!isLong || isReplay) return;
-  for (const [mark, { timeline, ...chosen }] of Object.entries(aims))
-    for (let seed = 1; seed <= 30 && reached.missing.includes(mark); seed += 1)
-      play({ ...randomCluster(seed, chosen), ...(timeline === undefined ? {} : { timeline }) });
-  expect(reached.missing).toEqual([]);
-  expect([...deeds, ...clockFaults].filter((deed) => !fired.has(deed))).toEqual([]);
+  for (const [goal, { timeline, ...options }] of Object.entries(aims))
+    for (let seed = 1; seed <= 30 && coverage.missing.includes(goal); seed += 1)
+      runAndCheck({ ...randomCluster(seed, options), ...(timeline === undefined ? {} : { timeline }) });
+  expect(coverage.missing).toEqual([]);
+  expect([...faultCommands, ...clockFaults].filter((fault) => !injected.has(fault))).toEqual([]);
 });
 
-it.runIf(hoursAsked > 0)(`of ${hoursAsked} cluster-hours at the pace of the lab finds no bug`, async () => {
+it.runIf(hoursAsked > 0)(`a swarm of ${hoursAsked} cluster-hours at the default pace finds no bug`, async () => {
   const { hours, failed } = await playHours(hoursAsked);
-  expect(failed, `the first alone, and shrunk: npm run test:swarm -- --seed ${failed[0]} nemesis -t 'of random clusters'`).toEqual([]);
+  expect(failed, `to run and shrink the first failure: npm run test:swarm -- --seed ${failed[0]} nemesis -t 'of random clusters'`).toEqual([]);
   expect(hours).toBeGreaterThanOrEqual(hoursAsked);
 });
 
-/** Seeds in which a checker once found a bug that was none. */
-const kept = [
+/** Regression seeds, in which a checker reported a false bug. */
+const regressionSeeds = [
   [493, 'a lie that is smaller than the delays is remembered for a minute'],
-  [4215, 'so is a small jump'],
-  [573, 'a renewal is answered after its holder has asked anew'],
-  [10299, 'a new coordinator is asked to renew a lease of the one before'],
-  [1918, 'the greeting of a session is lost again and again'],
+  [4215, 'a small jump is remembered for a minute'],
+  [573, 'a renewal is answered after its holder has sent a new request'],
+  [10299, 'a new coordinator is asked to renew a lease of its predecessor'],
+  [1918, 'a session handshake is lost repeatedly'],
   [3742, 'a lie within gamma is averaged'],
   [3817, 'the clock of a coordinator that is left out of its own average jumps'],
   [5056, 'a write without a token arrives after its section'],
 ] as const;
-it.each(kept)('of seed %i finds no bug: %s', (seed) => expect([...bugsIn(randomCluster(seed))]).toEqual([]));
+it.each(regressionSeeds)('seed %i shows no bug: %s', (seed) => expect([...bugsIn(randomCluster(seed))]).toEqual([]));
 
 /**
- * How many times slower than the lab they live, and how many hours are played in all. The lab hurries, since people watch it. Others send a
- * heartbeat every few seconds, and read the clock a few times a minute; or one in a minute, and in eight.
+ * The slowdown relative to the default pace, and the simulated hours in total. The default pace is fast because people watch it. Production systems
+ * send a heartbeat every few seconds and read the clock a few times a minute, or send one every minute and read the clock every eight.
  */
 const paces = [
-  { slower: 20, hours: 60 },
-  { slower: 240, hours: 60 },
+  { slowdown: 20, hours: 60 },
+  { slowdown: 240, hours: 60 },
 ];
 
-it.each(paces)('of clusters that live $slower times slower finds no bug either, in hours of their lives', ({ slower, hours }) => {
-  const clusters = Math.ceil((hours * 3_600e6) / randomCluster(1, { slowdown: slower }).span);
-  const played = swarm(hasBudget ? clusters : 2, (seed) => {
-    const scenario = randomCluster(seed, { slowdown: slower });
+it.each(paces)('a swarm of clusters that run $slowdown times slower finds no bug in hours of simulated time', ({ slowdown, hours }) => {
+  const clusters = Math.ceil((hours * 3_600e6) / randomCluster(1, { slowdown }).span);
+  const spans = swarm(hasBudget ? clusters : 2, (seed) => {
+    const scenario = randomCluster(seed, { slowdown });
     const bugs = bugsIn(scenario);
-    if (bugs.size > 0) expect.fail(explained(scenario, bugs));
+    if (bugs.size > 0) expect.fail(describeFailure(scenario, bugs));
     return scenario.span;
   });
-  if (hasBudget && !isReplay) expect(played.reduce((sum, one) => sum + one, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
+  if (hasBudget && !isReplay) expect(spans.reduce((sum, span) => sum + span, 0)).toBeGreaterThanOrEqual(hours * 3_600e6);
 });
 
-it('of a planted bug leaves only the misfortune that shows it', () => {
+it('shrinking leaves only the faults that a failure needs', () => {
   const needs = ['pause', 'kill'];
   const { timeline } = randomCluster(11, { kinds: ['crash', 'pause', 'slow', 'loss'] });
-  const fails = (part: Scenario['timeline']): boolean => needs.every((verb) => part.some((deed) => deed.verb === verb));
+  const fails = (part: Scenario['timeline']): boolean => needs.every((verb) => part.some((fault) => fault.verb === verb));
   expect(fails(timeline)).toBe(true);
   expect(
     shrinkPlan(timeline, fails)

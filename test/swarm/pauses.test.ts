@@ -1,7 +1,7 @@
 /**
- * Whole clusters whose members are paused, leaders as well, and elect another meanwhile. Delays run in the sender, as between
- * real nodes, so that frames wait with whoever is paused and come seconds late. Every claim must be true at every instant,
- * for whoever knows all, and for a control room that hears nothing of a node as long as it is paused.
+ * Whole clusters whose members, including leaders, are paused while the others elect a new leader. Delays run in the sender, as between real nodes,
+ * so the messages of a paused node arrive seconds late. Every error bound must be correct at every instant: both for a checker that sees every event
+ * at once, and for a console that receives nothing from a paused node.
  */
 import { describe, expect, it } from 'vitest';
 import { Monitor } from '../../services/console/monitor/monitor.ts';
@@ -23,69 +23,70 @@ import { isReplay, swarm } from './swarm.ts';
 const rho = ppm(200);
 const span = seconds(90);
 const members = [1, 2, 3, 4, 5].map(nodeId);
-/** They tell in turn, each every tenth of a second. */
+/** The members report to the console in turn, so each reports every 100 ms. */
 const turn = milliseconds(20);
 
-/** A control room whose nodes tell it what happens to them, as long as they run. */
-class Watch {
-  readonly #room = new Monitor(
+/** A console monitor that receives the events of each node only while the node runs. */
+class ConsoleView {
+  readonly #monitor = new Monitor(
     members.map((id) => ({ id, name: `p${id}`, role: 'member' as const })),
     'processes',
     { rho },
   );
-  readonly #untold = new Map<NodeId, HistoryEvent[]>();
+  readonly #unsent = new Map<NodeId, HistoryEvent[]>();
   readonly #seqs = new Map<NodeId, number>();
 
   constructor() {
-    for (const { id, name, role } of this.#room.nodes) this.#hear(id, { type: 'hello', bootId: 'boot', name, role, incarnation: 1, trueUs: 0 }, 0);
+    for (const { id, name, role } of this.#monitor.nodes)
+      this.#receive(id, { type: 'hello', bootId: 'boot', name, role, incarnation: 1, trueUs: 0 }, 0);
   }
 
   paused(id: NodeId): void {
-    this.#untold.set(id, this.#untold.get(id) ?? []);
+    this.#unsent.set(id, this.#unsent.get(id) ?? []);
   }
 
-  /** Tells first what has happened to its clock while it was paused. */
+  /** First delivers the clock events that occurred while the node was paused. */
   resumed(id: NodeId): void {
-    const untold = this.#untold.get(id) ?? [];
-    this.#untold.delete(id);
-    for (const event of untold) this.happened(event);
+    const unsent = this.#unsent.get(id) ?? [];
+    this.#unsent.delete(id);
+    for (const event of unsent) this.observe(event);
   }
 
-  happened(event: HistoryEvent): void {
-    const untold = this.#untold.get(event.node);
-    if (untold !== undefined) {
-      untold.push(event);
+  observe(event: HistoryEvent): void {
+    const unsent = this.#unsent.get(event.node);
+    if (unsent !== undefined) {
+      unsent.push(event);
       return;
     }
     const seq = (this.#seqs.get(event.node) ?? 0) + 1;
     this.#seqs.set(event.node, seq);
-    this.#hear(event.node, { type: 'events', events: [{ ...event, seq } as unknown as ConsoleEvent] }, event.trueUs);
+    this.#receive(event.node, { type: 'events', events: [{ ...event, seq } as unknown as ConsoleEvent] }, event.trueUs);
   }
 
-  /** Says that it has told everything up to here, if it runs. */
+  /** Reports that the node has sent all its events up to `at`, unless it is paused. */
   upto(id: NodeId, at: TrueTime): void {
-    if (!this.#untold.has(id)) this.#hear(id, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
+    if (!this.#unsent.has(id)) this.#receive(id, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
   }
 
-  judge(at: TrueTime): Verdict | undefined {
-    this.#room.tick(at);
-    return this.#room.snapshot.state.verdicts.find(({ rule }) => rule === 'clock.bound');
+  check(at: TrueTime): Verdict | undefined {
+    this.#monitor.tick(at);
+    return this.#monitor.snapshot.state.verdicts.find(({ rule }) => rule === 'clock.bound');
   }
 
-  #hear(id: NodeId, frame: Parameters<Monitor['handleFrame']>[1], at: number): void {
-    for (const watched of this.#room.nodes) if (watched.id === id) this.#room.handleFrame(watched, frame, at);
+  #receive(id: NodeId, frame: Parameters<Monitor['handleFrame']>[1], at: number): void {
+    for (const record of this.#monitor.nodes) if (record.id === id) this.#monitor.handleFrame(record, frame, at);
   }
 }
 
-interface Played {
+interface RunResult {
   readonly verdicts: readonly Verdict[];
   readonly pauses: number;
   readonly terms: number;
-  /** Frames that came after more than a second. */
+  /** The number of messages that took more than a second. */
   readonly late: number;
 }
 
-function play(seed: number, clock: ClockAlgorithmName, mode: Mode): Played {
+function runWithPauses(seed: number, clock: ClockAlgorithmName, mode: Mode): RunResult {
   const random = stream(seed, 'plan');
   const protocol = node({
     role: 'member',
@@ -94,9 +95,9 @@ function play(seed: number, clock: ClockAlgorithmName, mode: Mode): Played {
     cristian: { ...cristian, rho },
     berkeley: { ...berkeley, rho },
   });
-  const judge = new ClockChecker({ rho });
-  const watch = new Watch();
-  const pauses = new Pauses(watch, random);
+  const checker = new ClockChecker({ rho });
+  const view = new ConsoleView();
+  const pauses = new Pauses(view, random);
   const terms = new Set<number>();
   let late = 0;
   const sim: Simulator = new Simulator({
@@ -112,8 +113,8 @@ function play(seed: number, clock: ClockAlgorithmName, mode: Mode): Played {
       drift: ppm(between(random, -100, 100)),
     })),
     observe: (event) => {
-      judge.observe(event);
-      watch.happened(event);
+      checker.observe(event);
+      view.observe(event);
       if (event.kind === 'message.sent') pauses.sent(sim, event.node);
       if (event.kind === 'election.elected') terms.add(event.term.number);
       if (event.kind === 'message.received' && event.delayUs > seconds(1)) late += 1;
@@ -124,35 +125,35 @@ function play(seed: number, clock: ClockAlgorithmName, mode: Mode): Played {
   while (sim.now() < span) {
     for (const id of members) {
       sim.run(turn);
-      watch.upto(id, sim.now());
+      view.upto(id, sim.now());
     }
-    judge.bound.check(sim.now());
-    live = watch.judge(sim.now());
+    checker.bound.check(sim.now());
+    live = view.check(sim.now());
   }
   return {
-    verdicts: [...judge.verdicts(), ...(live === undefined ? [] : [{ ...live, rule: 'clock.bound, live' }])],
+    verdicts: [...checker.verdicts(), ...(live === undefined ? [] : [{ ...live, rule: 'clock.bound, live' }])],
     pauses: pauses.count,
     terms: terms.size,
     late,
   };
 }
 
-/** Pauses one after the other. Every other one strikes a moment after a member has sent something, which may still be with it. */
+/** Injects one pause after another. Every second pause starts just after the member has sent a message, which may not have left it yet. */
 class Pauses {
-  readonly #watch: Watch;
+  readonly #view: ConsoleView;
   readonly #random: Random;
   #next: NodeId | undefined;
   count = 0;
 
-  constructor(watch: Watch, random: Random) {
-    this.#watch = watch;
+  constructor(view: ConsoleView, random: Random) {
+    this.#view = view;
     this.#random = random;
   }
 
   begin(sim: Simulator, after: Duration): void {
     sim.at(later(sim.now(), after), () => {
       const next = nodeId(1 + Math.floor(this.#random() * members.length));
-      if (this.count % 2 === 0) this.#strike(sim, next);
+      if (this.count % 2 === 0) this.#pause(sim, next);
       else this.#next = next;
     });
   }
@@ -160,18 +161,18 @@ class Pauses {
   sent(sim: Simulator, by: NodeId): void {
     if (by !== this.#next) return;
     this.#next = undefined;
-    sim.at(later(sim.now(), microseconds(between(this.#random, 0, 6_000))), () => this.#strike(sim, by));
+    sim.at(later(sim.now(), microseconds(between(this.#random, 0, 6_000))), () => this.#pause(sim, by));
   }
 
-  #strike(sim: Simulator, id: NodeId): void {
+  #pause(sim: Simulator, id: NodeId): void {
     if (sim.now() > span - seconds(8)) return;
     this.count += 1;
     const random = this.#random;
     sim.process(id).pause();
-    this.#watch.paused(id);
-    const lasts = random() < 0.5 ? seconds(5) : microseconds(between(random, 100_000, 6_000_000));
-    sim.at(later(sim.now(), lasts), () => {
-      this.#watch.resumed(id);
+    this.#view.paused(id);
+    const duration = random() < 0.5 ? seconds(5) : microseconds(between(random, 100_000, 6_000_000));
+    sim.at(later(sim.now(), duration), () => {
+      this.#view.resumed(id);
       sim.process(id).resume();
       this.begin(sim, microseconds(between(random, 100_000, 1_500_000)));
     });
@@ -179,19 +180,19 @@ class Pauses {
 }
 
 describe('members that are paused and resumed', () => {
-  const courses = (['berkeley', 'cristian'] as const).flatMap((clock) => (['classic', 'safe'] as const).map((mode) => [clock, mode] as const));
+  const combinations = (['berkeley', 'cristian'] as const).flatMap((clock) => (['classic', 'safe'] as const).map((mode) => [clock, mode] as const));
 
-  it.each(courses)('claim nothing false of their clocks: %s, %s elections', (clock, mode) => {
-    const played = swarm(3, (seed) => {
-      const found = play(seed, clock, mode);
+  it.each(combinations)('keep their error bounds correct: %s, %s elections', (clock, mode) => {
+    const results = swarm(3, (seed) => {
+      const found = runWithPauses(seed, clock, mode);
       expect(found.verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
       expect(found.verdicts.map(({ rule }) => rule)).toContain('clock.bound, live');
       return found;
     });
     if (isReplay) return;
-    // A swarm in which little happens would prove little.
-    const total = (of: (p: Played) => number): number => played.reduce((n, p) => n + of(p), 0);
+    // The swarm proves little unless these things happen often.
+    const total = (of: (p: RunResult) => number): number => results.reduce((n, p) => n + of(p), 0);
     expect(total((p) => p.pauses)).toBeGreaterThan(25);
-    for (const happened of [total((p) => p.terms), total((p) => p.late)]) expect(happened).toBeGreaterThan(7);
+    for (const count of [total((p) => p.terms), total((p) => p.late)]) expect(count).toBeGreaterThan(7);
   });
 });

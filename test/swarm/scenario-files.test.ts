@@ -1,4 +1,4 @@
-/** Every random scenario file is either played or refused with exit code 2 and a reason. */
+/** Every random scenario file either runs, or is refused with exit code 2 and a reason. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -14,7 +14,7 @@ import { isReplay, swarm } from './swarm.ts';
 /** Far below the real limits, so that a huge run is refused quickly. */
 const limits = { heapBytes: 2e9, steps: 15_000 };
 
-it('plays or refuses a random scenario file', () => {
+it('runs or refuses a random scenario file', () => {
   const path = join(temporaryFolder(), 'random.yaml');
   const outcomes = swarm(150, (seed) => {
     const { text } = randomScenarioFile(seed);
@@ -22,11 +22,11 @@ it('plays or refuses a random scenario file', () => {
     try {
       const scenario = readScenarioFile(path);
       const run = simulateWithinLimits(scenario, scenario.seed, limits);
-      const judgement = checkRun(run);
-      expect(formatRunReport(run, judgement, { withTranscript: true }).length).toBeGreaterThan(0);
-      const bugs = judgement.verdicts.filter(({ verdict }) => verdict === 'bug');
+      const result = checkRun(run);
+      expect(formatRunReport(run, result, { withTranscript: true }).length).toBeGreaterThan(0);
+      const bugs = result.verdicts.filter(({ verdict }) => verdict === 'bug');
       expect(bugs, text).toEqual([]);
-      return 'played';
+      return 'ran';
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       expect(error.exitCode).toBe(2);
@@ -36,5 +36,5 @@ it('plays or refuses a random scenario file', () => {
   });
   if (isReplay) return;
   expect(outcomes).toContain('refused');
-  expect(outcomes.filter((outcome) => outcome === 'played').length).toBeGreaterThan(outcomes.length / 2);
+  expect(outcomes.filter((outcome) => outcome === 'ran').length).toBeGreaterThan(outcomes.length / 2);
 });

@@ -134,7 +134,7 @@ export function randomScenarioFile(seed: number) {
   const node = () => pick(members);
   const link = () => pick(['all', `${node()}:all`, ...members.slice(1, 2).map((other) => `kmc/${other}`)]);
   const faultTime = () => value(['500ms', '2s'], ['1us', '10min'], ['0s', '1h']);
-  const lasts = () => pick(['', ` ${faultTime()}`, ` --for ${faultTime()}`]);
+  const durationSuffix = () => pick(['', ` ${faultTime()}`, ` --for ${faultTime()}`]);
   const linkFaults = [
     () => `delay ${link()} ${delay()}`,
     () => `lose ${link()} ${share()}`,
@@ -166,8 +166,8 @@ export function randomScenarioFile(seed: number) {
     ...(chance(0.2) && { links: value([[pick(linkFaults)()]]) }),
   };
   const commands = [
-    ...linkFaults.map((fault) => () => fault() + lasts()),
-    () => `${pick(['kill', 'wipe', 'pause', 'freeze'])} ${node()}${lasts()}`,
+    ...linkFaults.map((fault) => () => fault() + durationSuffix()),
+    () => `${pick(['kill', 'wipe', 'pause', 'freeze'])} ${node()}${durationSuffix()}`,
     () => `${pick(['stop', 'restart', 'resume', 'thaw', 'crash', 'commit'])} ${node()}`,
     () => `${pick(['step', 'lie'])} ${node()} ${time('300ms', '-1s')}`,
     () => 'heal',

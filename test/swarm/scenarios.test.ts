@@ -1,4 +1,4 @@
-/** Real processes draw other delays than the simulator, and add some of their own: no scenario may rest on its seed, or on delays that are exact. */
+/** Real processes have other delays than the simulator, and add jitter. So no scenario may depend on its seed or on exact delays. */
 import { expect, it } from 'vitest';
 import { maxDelayOf, uniformDelay } from '../../shared/faults/delay.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
@@ -9,17 +9,17 @@ import { swarm } from './swarm.ts';
 
 const jitter = milliseconds(2);
 
-function missed(scenario: Scenario, seed: number): readonly string[] {
+function unmetExpectations(scenario: Scenario, seed: number): readonly string[] {
   const exact = maxDelayOf(scenario.delay);
   const delay = scenario.delay.distribution === 'constant' ? uniformDelay(sum(exact, milliseconds(0.2)), sum(exact, jitter)) : scenario.delay;
   const { expectations, unexpected } = checkRun({ ...runScenario({ ...scenario, delay, seed }), jitter });
   return [...unexpected, ...expectations.flatMap(({ says, met }) => (met ? [] : [says]))].map((what) => `${scenario.name}: ${what}`);
 }
 
-it('every scenario teaches its lesson with any seed', () => {
-  swarm(4, (seed) => expect(scenarios.flatMap((scenario) => missed(scenario, seed))).toEqual([]));
+it('every scenario meets its expectations with any seed', () => {
+  swarm(4, (seed) => expect(scenarios.flatMap((scenario) => unmetExpectations(scenario, seed))).toEqual([]));
 });
 
-it('a biased path shows although the last reading is far from the bias: seed 79', () => {
-  expect(scenarios.filter(({ name }) => name === 'asymmetry').map((scenario) => missed(scenario, 79))).toEqual([[]]);
+it('the bias of an asymmetric path is detected although the last reading is far from it: seed 79', () => {
+  expect(scenarios.filter(({ name }) => name === 'asymmetry').map((scenario) => unmetExpectations(scenario, 79))).toEqual([[]]);
 });

@@ -1,4 +1,4 @@
-/** The nine locks in whole clusters: nobody overlaps, an entry costs what it should, and pauses and crashes do what they must. */
+/** The nine locks in whole clusters: mutual exclusion, message cost, and the effects of pauses and crashes. */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
@@ -7,8 +7,8 @@ import { milliseconds, seconds } from '../../shared/time.ts';
 import { played, sections } from '../sim/sections.ts';
 import { amount, swarm } from './swarm.ts';
 
-const named = (name: string): Scenario => scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
-const thousands = amount(1_000, 10_000);
+const scenarioNamed = (name: string): Scenario => scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
+const entryCount = amount(1_000, 10_000);
 
 describe('thousands of entries', () => {
   it.each(lockNames)('do not overlap: %s', (algorithm) => {
@@ -16,9 +16,9 @@ describe('thousands of entries', () => {
     const { mutex, bugs, verdicts } = sections({
       lock: { algorithm, workload: { think: 'saturated', shortest: stay, longest: stay } },
       nodes: 4,
-      entries: thousands,
+      entries: entryCount,
     });
-    expect(mutex).toMatchObject({ entries: thousands, overlaps: 0 });
+    expect(mutex).toMatchObject({ entries: entryCount, overlaps: 0 });
     expect(bugs).toEqual([]);
     expect(verdicts.map(({ verdict }) => verdict)).not.toContain('expected-violation');
   });
@@ -36,7 +36,7 @@ describe('an entry', () => {
     ['lamport', 9, 24],
     ['ricart-agrawala', 4, 6],
     ['ricart-agrawala', 9, 16],
-  ] as const)('costs exactly, by %s of %i: %i', (algorithm, nodes, cost) => {
+  ] as const)('under %s with %i nodes costs exactly %i messages', (algorithm, nodes, cost) => {
     const { delivered, mutex } = sections({ lock: { algorithm }, nodes, entries: 200 });
     expect(mutex.messagesPerEntry).toBe(cost);
     expect(delivered).toBe(200 * cost);
@@ -56,15 +56,15 @@ describe('an entry', () => {
     ['raymond', 9, 32 / 9, { tree: 'binary' }],
     ['token-ring', 4, 1, {}],
     ['token-ring', 9, 1, {}],
-  ] as const)('costs in a crowd, by %s of %i: %f', (algorithm, nodes, cost, lock) => {
+  ] as const)('under %s with %i saturated nodes costs %f messages', (algorithm, nodes, cost, lock) => {
     expect(Math.abs(perEntry(algorithm, nodes, lock) / cost - 1)).toBeLessThan(0.03);
   });
-  it('costs Maekawa alone three messages to each other member of the quorum', () => {
+  it('under Maekawa without contention costs three messages for each other member of the quorum', () => {
     const workload = { think: seconds(20), shortest: milliseconds(5), longest: milliseconds(5) };
     expect(Math.abs(perEntry('maekawa', 4, { workload }, 25) / 6 - 1)).toBeLessThan(0.03);
     expect(Math.abs(perEntry('maekawa', 9, { workload }, 25) / 12 - 1)).toBeLessThan(0.03);
   });
-  it('is measured alike with the same seed, and otherwise with another', () => {
+  it('has the same measurement for the same seed, and a different one for another seed', () => {
     const bytes = (seed: number): string => JSON.stringify(sections({ lock: { algorithm: 'raymond' }, nodes: 5, entries: 100, seed }));
     expect(bytes(3)).toBe(bytes(3));
     expect(bytes(3)).not.toBe(bytes(4));
@@ -76,47 +76,50 @@ describe('the order of entries', () => {
     const workload = { think: milliseconds(60), shortest: milliseconds(5), longest: milliseconds(20) };
     swarm(2, (seed) => expect(sections({ lock: { algorithm, workload }, nodes: 6, entries: 300, seed }).finding('mutex.order')).toBe('holds'));
   });
-  it('of Suzuki and Kasami passes nobody by more than n - 1 times', () => {
+  it('under Suzuki-Kasami bypasses no node more than n - 1 times', () => {
     expect(sections({ lock: { algorithm: 'suzuki-kasami' }, nodes: 9, entries: amount(500, 2_000) }).finding('mutex.bypass')).toBe('holds');
   });
 });
 
-describe('a holder that stands still past its lease', () => {
-  it('finds its late write refused, every time', () => {
+describe('a holder that is paused past its lease', () => {
+  it('has its late write refused, every time', () => {
     swarm(8, (seed) => {
-      const { held, run, finding } = played(named('holder-paused'), seed);
+      const { held, run, finding } = played(scenarioNamed('holder-paused'), seed);
       expect([held, finding('mutex.fencing'), finding('ledger.value')]).toEqual([true, 'holds', 'holds']);
       expect(run.history.some((e) => e.kind === 'mutex.fenced')).toBe(true);
     });
   });
   it('corrupts the register without fencing, and that is reported', () => {
     swarm(3, (seed) => {
-      const { finding } = played(named('holder-paused-unfenced'), seed);
+      const { finding } = played(scenarioNamed('holder-paused-unfenced'), seed);
       expect([finding('ledger.value'), finding('mutex.fencing')]).toEqual(['expected-violation', 'expected-violation']);
     });
   });
 });
 
-describe('a holder of a token that stands still', () => {
-  it.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('is given up, and its token and its late write are refused: %s', (algorithm) => {
-    const scenario = named('holder-paused');
-    swarm(2, (seed) => {
-      const { run, finding } = played(
-        { ...scenario, mutex: { ...scenario.mutex, algorithm, workload: { think: 'off', shortest: seconds(1), longest: seconds(1) } } },
-        seed,
-      );
-      expect(run.history.filter((e) => e.kind === 'mutex.regenerated' && e.instead !== null)).toHaveLength(1);
-      expect(run.history.filter((e) => e.kind === 'mutex.fenced')).toHaveLength(1);
-      expect(finding('mutex.exclusion')).toBe('expected-violation');
-      expect([finding('mutex.census'), finding('mutex.fencing'), finding('ledger.value')]).toEqual(['holds', 'holds', 'holds']);
-    });
-  });
+describe('a paused token holder', () => {
+  it.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)(
+    'is presumed crashed, and its token and its late write are refused: %s',
+    (algorithm) => {
+      const scenario = scenarioNamed('holder-paused');
+      swarm(2, (seed) => {
+        const { run, finding } = played(
+          { ...scenario, mutex: { ...scenario.mutex, algorithm, workload: { think: 'off', shortest: seconds(1), longest: seconds(1) } } },
+          seed,
+        );
+        expect(run.history.filter((e) => e.kind === 'mutex.regenerated' && e.instead !== null)).toHaveLength(1);
+        expect(run.history.filter((e) => e.kind === 'mutex.fenced')).toHaveLength(1);
+        expect(finding('mutex.exclusion')).toBe('expected-violation');
+        expect([finding('mutex.census'), finding('mutex.fencing'), finding('ledger.value')]).toEqual(['holds', 'holds', 'holds']);
+      });
+    },
+  );
 });
 
 describe('a crash', () => {
   it.each(['token-ring', 'suzuki-kasami', 'raymond'])('of the holder makes exactly one new token: %s', (algorithm) => {
     swarm(3, (seed) => {
-      const { held, finding, run } = played(named(`holder-killed-${algorithm}`), seed);
+      const { held, finding, run } = played(scenarioNamed(`holder-killed-${algorithm}`), seed);
       expect(held).toBe(true);
       expect(finding('mutex.census')).toBe('holds');
       const killed = run.history.find((e) => e.kind === 'node.stopped')?.trueUs ?? 0;
@@ -124,17 +127,17 @@ describe('a crash', () => {
       expect(made - killed).toBeLessThan(seconds(2.5));
     });
   });
-  it.each(['coordinator-killed', 'permission-missing', 'permission-skipped'])('does what it must, whatever the seed: %s', (name) => {
-    swarm(3, (seed) => expect(played(named(name), seed).held).toBe(true));
+  it.each(['coordinator-killed', 'permission-missing', 'permission-skipped'])('has the expected outcome with any seed: %s', (name) => {
+    swarm(3, (seed) => expect(played(scenarioNamed(name), seed).held).toBe(true));
   });
-  it('keeps those waiting who need everyone, and the rule names for whom', () => {
+  it('blocks a lock that needs every permission, and the verdict names the missing node', () => {
     const { mutex, verdicts, finding } = sections({ lock: { algorithm: 'ricart-agrawala' }, nodes: 4, entries: 10, down: [2] });
     expect(mutex.entries).toBe(0);
     expect(finding('mutex.progress')).toBe('expected-violation');
     expect(verdicts.find(({ rule }) => rule === 'mutex.progress')?.detail).toContain('p1 waits for node 2');
     const suspecting = sections({ lock: { algorithm: 'ricart-agrawala', onCrash: 'suspect' }, nodes: 4, entries: 100, down: [2] });
     expect(suspecting.mutex).toMatchObject({ entries: 100, overlaps: 0 });
-    // Whoever was done without was down indeed.
+    // The skipped node really was down.
     expect(suspecting.finding('mutex.exclusion')).toBe('holds');
   });
 });

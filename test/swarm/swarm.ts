@@ -1,45 +1,42 @@
 /**
- * How much a test of random clusters does: a few seeds, always the same, and then more of them for as long as it is given. Where one fails,
- * the command that plays it alone stands below what was wrong.
+ * Decides how much a randomised test runs: a few fixed seeds, and then more seeds until its time is used up. If a seed fails, the error message ends
+ * with the command that runs only that seed.
  */
 import { relative } from 'node:path';
 import { expect } from 'vitest';
 
-/** How long each test may go on, in milliseconds; and the one seed that is to be seen again. Set by `test/swarm/run.ts`. */
+/** The time for each test in milliseconds, the single seed to replay, and the cluster-hours to run. Set by `test/swarm/run.ts`. */
 const { SWARM_SHARE_MS, SWARM_SEED, SWARM_HOURS } = process.env;
 export const isLong = SWARM_SHARE_MS !== undefined;
-/** False with `--budget 0s`, which plays only the fixed seeds. */
+/** False with `--budget 0s`, which runs only the fixed seeds. */
 export const hasBudget = Number(SWARM_SHARE_MS ?? 0) > 0;
-/** How many cluster-hours at the lab's own pace are to be played at least, however long that takes. */
+/** The minimum number of cluster-hours to run at the default pace, however long that takes. */
 export const hoursAsked = Number(SWARM_HOURS ?? 0);
 
-/**
- * Plays seed 1 and so on, `few` of them or, where it `goesOn`, more, as long as another one fits into the time. `play` throws where something
- * is not as it should be.
- */
-export function swarm<T>(few: number, play: (seed: number) => T, goesOn = true): readonly T[] {
-  if (SWARM_SEED !== undefined) return [play(Number(SWARM_SEED))];
+/** Runs seeds 1 to `minSeeds`. With `usesBudget`, it continues while another seed fits into the time. `runSeed` throws if its check fails. */
+export function swarm<T>(minSeeds: number, runSeed: (seed: number) => T, usesBudget = true): readonly T[] {
+  if (SWARM_SEED !== undefined) return [runSeed(Number(SWARM_SEED))];
   const began = performance.now();
-  const played: T[] = [];
-  const fits = (): boolean => ((performance.now() - began) * (played.length + 1)) / played.length < Number(SWARM_SHARE_MS ?? 0);
-  for (let seed = 1; seed <= few || (goesOn && fits()); seed += 1) {
+  const results: T[] = [];
+  const fits = (): boolean => ((performance.now() - began) * (results.length + 1)) / results.length < Number(SWARM_SHARE_MS ?? 0);
+  for (let seed = 1; seed <= minSeeds || (usesBudget && fits()); seed += 1) {
     try {
-      played.push(play(seed));
+      results.push(runSeed(seed));
     } catch (error) {
-      if (error instanceof Error) error.message += `\n\nseed ${seed} alone: ${replay(seed)}\n`;
+      if (error instanceof Error) error.message += `\n\nto run only seed ${seed}: ${replayCommand(seed)}\n`;
       throw error;
     }
   }
-  return played;
+  return results;
 }
 
-/** What is said of all seeds together says nothing of a single one. */
+/** True if only one seed runs. Assertions about totals over all seeds do not apply then. */
 export const isReplay = SWARM_SEED !== undefined;
 
-/** A number of runs, sizes or entries: the larger one where each test has more than a second, as with the budget that nobody has cut. */
+/** Chooses a number of runs, nodes or entries: `many` if each test has more than a second, as with the default budget. */
 export const amount = (few: number, many: number): number => (Number(SWARM_SHARE_MS ?? 0) > 1_000 ? many : few);
 
-function replay(seed: number): string {
+function replayCommand(seed: number): string {
   const { testPath = '', currentTestName = '' } = expect.getState();
   const name = currentTestName.replaceAll(/[^\w ]/g, '.').replaceAll(' . ', '.+');
   return `npm run test:swarm -- --seed ${seed} ${relative(process.cwd(), testPath)} -t '${name}'`;

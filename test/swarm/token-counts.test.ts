@@ -1,4 +1,4 @@
-/** The token algorithms without misfortunes: nobody overlaps, an entry costs what the papers say, and nobody is passed by for long. */
+/** The token algorithms without faults: mutual exclusion, the message costs given in the papers, and bounded bypass. */
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
 import { lockMutants, mutateLock } from '../../shared/locks/mutants.ts';
@@ -13,15 +13,15 @@ function run(config: Partial<MutexConfig>, size: number, workload: Workload, { e
   return locks.run(forMs);
 }
 
-/** So rarely that hardly ever two want to enter at a time. */
-const rarely = light(20_000);
+/** A load so light that two nodes almost never wait at the same time. */
+const rareRequests = light(20_000);
 
-/** The mean over some runs. */
+/** The mean over several seeds. */
 function mean(seeds: number, costs: (seed: number) => number): number {
   return Array.from({ length: seeds }, (_, i) => costs(i + 1)).reduce((a, b) => a + b, 0) / seeds;
 }
 
-const within = (found: number, expected: number): void => {
+const expectNear = (found: number, expected: number): void => {
   expect(found).toBeGreaterThan(expected * 0.97);
   expect(found).toBeLessThan(expected * 1.03);
 };
@@ -48,11 +48,11 @@ describe('thousands of entries', () => {
 });
 
 describe('the token ring', () => {
-  it('costs one message an entry where everybody wants to enter', () => {
-    for (const size of [4, 9]) within(run({ algorithm: 'token-ring' }, size, saturated(), { each: 0, forMs: 30_000 }).perEntry, 1);
+  it('costs one message an entry under saturation', () => {
+    for (const size of [4, 9]) expectNear(run({ algorithm: 'token-ring' }, size, saturated(), { each: 0, forMs: 30_000 }).perEntry, 1);
   });
 
-  it('costs n messages a lap where nobody does', () => {
+  it('costs n messages a lap when idle', () => {
     const pause = 20;
     const locks = new Locks({ config: { algorithm: 'token-ring', workload: onDemand() }, size: 9, delay: () => 5 });
     locks.lead(9);
@@ -67,7 +67,7 @@ describe("Suzuki and Kasami's lock", () => {
   it('costs nothing or n messages an entry', () => {
     for (const size of [4, 9]) {
       const locks = run({ algorithm: 'suzuki-kasami' }, size, onDemand(), { each: 0 });
-      // Each enters twice, one after the other.
+      // The nodes enter one after another, each twice in a row.
       const costs = Array.from({ length: 40 }, (_, i) => {
         const before = locks.messages;
         locks.enter(1 + ((Math.floor(i / 2) * 5) % size));
@@ -78,27 +78,27 @@ describe("Suzuki and Kasami's lock", () => {
     }
   });
 
-  it('costs what it should on the average', () => {
+  it('has the expected mean cost', () => {
     const cost = (size: number, workload: Workload, forMs: number) =>
       mean(4, (seed) => run({ algorithm: 'suzuki-kasami' }, size, workload, { seed, each: 0, forMs }).perEntry);
-    // Once in n times it is the same process that wants to enter again.
-    within(cost(4, rarely, 4e6), 3);
-    within(cost(9, rarely, 4e6), 8);
-    within(cost(4, saturated(), 3e4), 3.99);
-    within(cost(9, saturated(), 3e4), 9);
+    // One request in n comes from the node that already has the token.
+    expectNear(cost(4, rareRequests, 4e6), 3);
+    expectNear(cost(9, rareRequests, 4e6), 8);
+    expectNear(cost(4, saturated(), 3e4), 3.99);
+    expectNear(cost(9, saturated(), 3e4), 9);
   });
 
-  it('passes nobody by more than n - 1 times', () => {
-    // Until everybody has heard of the first token, some ask for it later than others.
+  it('bypasses no node more than n - 1 times', () => {
+    // The first second is skipped: until all nodes know of the first token, some request it later than others.
     for (const size of [4, 9])
-      expect(longestPassing(run({ algorithm: 'suzuki-kasami' }, size, saturated(1), { each: 0, forMs: 60_000 }), 1_000)).toBeLessThan(size);
+      expect(maxBypass(run({ algorithm: 'suzuki-kasami' }, size, saturated(1), { each: 0, forMs: 60_000 }), 1_000)).toBeLessThan(size);
   });
 
-  it('passes someone by for ever where the last to come is served first, and that shows', () => {
+  it('starves a node with the mutant that serves the last request first', () => {
     const plant = mutateLock('suzuki-kasami', lockMutants['suzuki-kasami'].find(({ name }) => name === 'serves-the-last-first') ?? expect.fail());
     const locks = new Locks({ config: { algorithm: 'suzuki-kasami', workload: saturated(40), plant }, size: 9, seed: 1 });
     locks.lead(9);
-    expect(longestPassing(locks.run(60_000))).toBeGreaterThan(100);
+    expect(maxBypass(locks.run(60_000))).toBeGreaterThan(100);
   });
 });
 
@@ -106,26 +106,26 @@ describe("Raymond's lock", () => {
   const cost = (size: number, tree: MutexConfig['tree'], workload: Workload, forMs = 1e7) =>
     mean(4, (seed) => run({ algorithm: 'raymond', tree }, size, workload, { seed, forMs, each: forMs < 1e7 ? 0 : 200 }).perEntry);
 
-  it('costs what it should where few want to enter', () => {
-    // There and back again, between any two processes: 9/4, 256/81, 128/27 and 160/27.
-    within(cost(4, 'star', rarely, 4e6), 2.25);
-    within(cost(9, 'star', rarely, 4e6), 3.16);
-    within(cost(9, 'binary', rarely, 4e6), 4.74);
-    within(cost(9, 'line', rarely, 4e6), 5.93);
+  it('has the expected cost under light load', () => {
+    // Twice the mean distance between two nodes: 9/4, 256/81, 128/27 and 160/27.
+    expectNear(cost(4, 'star', rareRequests, 4e6), 2.25);
+    expectNear(cost(9, 'star', rareRequests, 4e6), 3.16);
+    expectNear(cost(9, 'binary', rareRequests, 4e6), 4.74);
+    expectNear(cost(9, 'line', rareRequests, 4e6), 5.93);
   });
 
-  /** A section shorter than the differences of delays is sometimes entered again before the token is asked for elsewhere. */
-  it('costs what it should where everybody does', () => {
+  /** If a critical section is shorter than the variation of the delays, a node sometimes enters again before another request arrives. */
+  it('has the expected cost under saturation', () => {
     const short: Workload = { think: 'saturated', shortest: microseconds(10_000), longest: microseconds(10_000) };
-    within(cost(4, 'star', short), 2.66);
-    within(cost(9, 'star', short), 3.11);
-    within(cost(9, 'binary', short), 3.21);
-    within(cost(9, 'line', short), 3.25);
+    expectNear(cost(4, 'star', short), 2.66);
+    expectNear(cost(9, 'star', short), 3.11);
+    expectNear(cost(9, 'binary', short), 3.21);
+    expectNear(cost(9, 'line', short), 3.25);
   });
 
-  it('costs each leaf of a star four messages, and the middle none, where sections are longer than that', () => {
-    within(cost(4, 'star', saturated(20)), 3);
-    within(cost(9, 'star', saturated(20)), 32 / 9);
+  it('costs each leaf of a star four messages, and the centre none, if critical sections are longer than the variation of the delays', () => {
+    expectNear(cost(4, 'star', saturated(20)), 3);
+    expectNear(cost(9, 'star', saturated(20)), 32 / 9);
   });
 
   it('costs at most twice the diameter an entry', () => {
@@ -145,12 +145,12 @@ describe("Raymond's lock", () => {
   });
 });
 
-/** The most entries of others while one waits, perhaps to the end, from when its request is known to all. */
-function longestPassing({ entries, sites, now }: Locks, settled = 0): number {
+/** The largest number of entries by others while one node waits, counted from when all nodes know its request. Includes nodes that still wait. */
+function maxBypass({ entries, sites, now }: Locks, settled = 0): number {
   const known = 25;
   const waiting = [...sites.values()].flatMap(({ id, wanting }) => (wanting === undefined ? [] : [{ node: id as number, ...wanting, entered: now }]));
-  const passing = [...entries, ...waiting]
+  const bypasses = [...entries, ...waiting]
     .filter(({ requested }) => requested > settled)
     .map((own) => entries.filter(({ node, entered }) => node !== own.node && entered > own.requested + known && entered < own.entered).length);
-  return Math.max(...passing);
+  return Math.max(...bypasses);
 }

@@ -1,44 +1,44 @@
-/** Watches tokens: how many there are of each epoch, whether one comes twice, and whether two are inside with tokens of one epoch. */
+/** Checks tokens: each epoch has at most one, no transfer is accepted twice, and no two nodes are in the critical section with the same epoch. */
 import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/locks/mutex-protocol.ts';
 import type { RegenerationState } from '../../shared/locks/token/regeneration.ts';
 import { compareTerms, formatTerm, type NodeId, type Step, type Term } from '../../shared/protocol.ts';
 
 export class TokenWatch {
   readonly breaches: string[] = [];
-  /** Of every process, as its last step left it. */
+  /** The state of each node after its last step. */
   readonly states = new Map<NodeId, MutexState>();
   readonly #seen = new Set<string>();
 
-  /** The same protocol, with every step of it watched. */
+  /** Wraps a protocol so that every step is checked. */
   readonly watch = (protocol: MutexProtocol): MutexProtocol => ({
     ...protocol,
-    start: (member, now, found) => this.#stepped(undefined, protocol.start(member, now, found)),
-    step: (state, input, now) => this.#stepped(state, protocol.step(state, input, now)),
+    start: (member, now, found) => this.#checkStep(undefined, protocol.start(member, now, found)),
+    step: (state, input, now) => this.#checkStep(state, protocol.step(state, input, now)),
   });
 
   gone(id: NodeId): void {
     this.states.delete(id);
   }
 
-  /** Who has a token, of any epoch. */
+  /** The nodes that have a token of any epoch. */
   get holders(): readonly NodeId[] {
-    return [...this.states].flatMap(([id, state]) => (heldBy(state) === undefined ? [] : [id]));
+    return [...this.states].flatMap(([id, state]) => (tokenOf(state) === undefined ? [] : [id]));
   }
 
-  #stepped(before: MutexState | undefined, step: Step<MutexTypes>): Step<MutexTypes> {
+  #checkStep(before: MutexState | undefined, step: Step<MutexTypes>): Step<MutexTypes> {
     const { state } = step;
     const { self } = state.contender.member;
-    const held = heldBy(state);
-    const had = before === undefined ? undefined : heldBy(before);
+    const held = tokenOf(state);
+    const had = before === undefined ? undefined : tokenOf(before);
     this.states.set(self, state);
     const others = [...this.states].filter(([id]) => id !== self);
-    // A step may have it come and go again.
+    // A token may arrive and leave within one step.
     const name = held === undefined ? undefined : `${formatTerm(held.epoch)} at hop ${held.hop}`;
     if (held !== undefined && name !== undefined && !(had?.hop === held.hop && compareTerms(had.epoch, held.epoch) === 0)) {
-      if (this.#seen.has(name)) this.breaches.push(`${self} has ${name}, which was there before`);
+      if (this.#seen.has(name)) this.breaches.push(`${self} has ${name}, which was seen before`);
       this.#seen.add(name);
       for (const [id, other] of others) {
-        const theirs = heldBy(other);
+        const theirs = tokenOf(other);
         if (theirs !== undefined && compareTerms(theirs.epoch, held.epoch) === 0) this.breaches.push(`${self} and ${id} have ${name}`);
       }
     }
@@ -53,8 +53,8 @@ export class TokenWatch {
   }
 }
 
-/** The token that a process has, of which epoch and at which hop. */
-function heldBy({ contender, lock }: MutexState): { readonly epoch: Term; readonly hop: number } | undefined {
-  const { epochState: runs, location: place } = lock as RegenerationState<unknown, never>;
-  return runs.epoch !== undefined && place.at === contender.member.self ? { epoch: runs.epoch, hop: place.hop } : undefined;
+/** The epoch and hop of the token that a node has. */
+function tokenOf({ contender, lock }: MutexState): { readonly epoch: Term; readonly hop: number } | undefined {
+  const { epochState, location } = lock as RegenerationState<unknown, never>;
+  return epochState.epoch !== undefined && location.at === contender.member.self ? { epoch: epochState.epoch, hop: location.hop } : undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * A member that holds the cluster's key says anything that the schemas know, then starts anew and is honest: within half a minute all
- * follow one leader, an operator can say again what the cluster runs, and the register goes on. The same as `test/fuzz` does to
- * processes, in virtual time.
+ * A Byzantine member with the cluster's key sends arbitrary well-formed messages, then restarts and behaves correctly. Within half a minute all
+ * members must follow one leader, a switch command must work, and the register must accept writes. `test/fuzz` does the same to real processes; this
+ * test runs in virtual time.
  */
 import { expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
@@ -24,12 +24,12 @@ type MemberState = Extract<Node['state'], { readonly role: 'member' }>;
 const traitor = nodeId(1);
 const wallUs = Date.UTC(2026, 11) * 1_000;
 
-function honest(seed: number): Scenario {
+function randomScenario(seed: number): Scenario {
   const random = stream(seed, 'cluster');
   const algorithm = pick(random, ['bully', ...algorithms] as const);
   return {
     name: 'traitor',
-    title: 'A member that says anything.',
+    title: 'A member that sends arbitrary messages.',
     seed,
     nodes: mutexNodes(pick(random, [3, 4, 5])),
     clock: pick(random, ['berkeley', 'cristian']),
@@ -43,31 +43,31 @@ function honest(seed: number): Scenario {
   };
 }
 
-/** To everybody else a message every few milliseconds, each as the transport would let it pass. */
-function attack(sim: Simulator, { nodes }: Scenario, seed: number): void {
+/** Sends every other node a message every few milliseconds, unless the transport would reject it. */
+function sendArbitraryMessages(sim: Simulator, { nodes }: Scenario, seed: number): void {
   sim.process(traitor).crash();
   const roles = new Map(nodes.map(({ id, role }) => [id as number, role]));
   const from = { id: traitor, incarnation: sim.process(traitor).incarnation + 1 };
-  const says = new Traitor({ cluster: roles, from }, seed, wallUs, 0);
+  const generator = new Traitor({ cluster: roles, from }, seed, wallUs, 0);
   for (let turn = 0; turn < 1_000; turn += 1) {
     for (const { id } of nodes) {
-      const message = says.message() as Node['message'];
-      const stamp = { ...initialStamp(0 as ClockTime), lamport: says.number() };
-      const departed = says.number() as RawTime;
+      const message = generator.message() as Node['message'];
+      const stamp = { ...initialStamp(0 as ClockTime), lamport: generator.number() };
+      const departed = generator.number() as RawTime;
       const frame = { type: 'message', seq: 1, stamp, message, departed, oracle: { sentUs: sim.now() } } as const;
       if (id === traitor || findImplausibility(frame, roles, from, wallUs) !== undefined) continue;
       sim.process(id).host?.receive({ from: traitor, message, recorded: toRecordedMessage(message), stamp, departed, sent: sim.now() });
     }
     sim.run(milliseconds(5));
   }
-  // The start under which it lied is over.
+  // Two restarts, so that the incarnation that the traitor used is over.
   for (const _ of ['as a traitor', 'honest']) {
     sim.process(traitor).crash();
     sim.process(traitor).start();
   }
 }
-function besieged(seed: number): void {
-  const scenario = honest(seed);
+function expectRecovery(seed: number): void {
+  const scenario = randomScenario(seed);
   let written = 0;
   const sim = createScenarioSimulator(scenario, {
     seed,
@@ -81,10 +81,10 @@ function besieged(seed: number): void {
     return [...new Set(led)];
   };
   sim.run(seconds(4));
-  attack(sim, scenario, seed);
+  sendArbitraryMessages(sim, scenario, seed);
   sim.run(seconds(30));
-  // It may have switched them to an election that the highest does not win.
-  expect(leaders(), 'who leads, as everybody sees it').toEqual([expect.any(Number)]);
+  // The traitor may have switched the cluster to an election that the highest node does not win.
+  expect(leaders(), 'the leaders that the members follow').toEqual([expect.any(Number)]);
 
   const { mutex, clock } = scenario;
   const usual = { election: 'bully', mode: 'classic', clock, mutex: mutex?.algorithm ?? null } as const;
@@ -92,10 +92,10 @@ function besieged(seed: number): void {
   sim.run(seconds(5));
   const before = written;
   sim.run(seconds(25));
-  expect(leaders(), 'who leads after the switch').toEqual([sim.members.at(-1)]);
+  expect(leaders(), 'the leaders after the switch').toEqual([sim.members.at(-1)]);
   expect(written, 'critical sections that were written to the register').toBeGreaterThan(before);
 }
 
-it('a member that says anything divides the others, and stops them, for no longer than it speaks', () => {
-  swarm(3, besieged);
+it('a cluster recovers after a member stops sending arbitrary messages', () => {
+  swarm(3, expectRecovery);
 });
