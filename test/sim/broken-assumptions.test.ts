@@ -55,7 +55,7 @@ it('expects a second Maekawa grant after the arbiter suspected the holder', () =
   const mutex = { algorithm: 'maekawa', onCrash: 'suspect', hold: '3s', quorums: [['kmc', 'tapmi'], ['mit', 'tapmi'], ['tapmi']] };
   const timeline = ['2s enter kmc', '2.1s partition kmc / tapmi', '2.2s enter mit', '3.5s heal'];
   expect(verdictOn('mutex.votes', { span: '8s', mutex, timeline })).toMatchObject(
-    verdictMatching('expected-violation', /tapmi granted mit.+suspected/),
+    verdictMatching('expected-violation', /tapmi sent its grant to mit.+suspected/),
   );
 });
 

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { aBug, costsIn } from './election-cost.ts';
 
 it.each([
-  ['bully', 25, 'messages are still on their way'],
+  ['bully', 25, 'messages are still in flight'],
   ['timed', 62, 'messages arrived twice'],
-  ['ring', 251, 'p4 was not known to live'],
+  ['ring', 251, 'p4 was up, but was believed to be down'],
   ['bully', 661, 'p7 started'],
-  ['bully', 598, 'which lives'],
+  ['bully', 598, 'which is alive'],
 ] as const)('%s, seed %i: %s', (algorithm, seed, why) => {
   const costs = costsIn(algorithm, seed);
   expect(costs.filter((cost) => aBug.test(cost))).toEqual([]);

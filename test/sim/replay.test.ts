@@ -35,7 +35,7 @@ it('replay fails if run failed', async () => {
   const [scenario, history] = [join(folder, 'wrong.yaml'), join(folder, 'history.jsonl')];
   writeFileSync(scenario, 'lockstep: 1\nname: wrong\nnodes: 3\nelection: bully\nspan: 3s\nexpect: { leader: kmc }\n');
   expect((await lockstep('run', scenario, '--history', history)).code).toBe(1);
-  expect(await lockstep('replay', history)).toMatchObject({ code: 1, out: expect.stringContaining('NOT MET all follow kmc') });
+  expect(await lockstep('replay', history)).toMatchObject({ code: 1, out: expect.stringContaining('NOT MET all members follow kmc at the end') });
 });
 
 function runToEnd(experiment) {

@@ -18,7 +18,7 @@ async function runStory(story: Story): Promise<readonly StepResult[]> {
   const { room, operates, advance, nowUs } = simulatedRoom();
   // All clocks are synchronised after this time.
   advance(15);
-  const cast = assignRoles(room.snapshot.state) ?? expect.fail('there is no leader');
+  const roles = assignRoles(room.snapshot.state) ?? expect.fail('there is no leader');
   const nameOf = (id: unknown): string => room.nodes.find((node) => node.id === id)?.name ?? '';
   const reached: StepResult[] = [];
   let sinceUs = nowUs();
@@ -27,7 +27,7 @@ async function runStory(story: Story): Promise<readonly StepResult[]> {
   for (const step of story.steps) {
     if (step.commands !== undefined) {
       sinceUs = room.snapshot.atUs;
-      for (const [i, { verb, args }] of step.commands(cast, room.snapshot.state).entries()) {
+      for (const [i, { verb, args }] of step.commands(roles, room.snapshot.state).entries()) {
         const answer = await operates.execute({ id: `${story.name}${reached.length}.${i}`, verb, args });
         expect(answer, `${verb} ${args.join(' ')}`).toMatchObject({ ok: true });
       }
@@ -39,10 +39,10 @@ async function runStory(story: Story): Promise<readonly StepResult[]> {
         events.push(...eventsForViewers(page.events));
         seq = page.next;
       }
-      const now = { cast, now: room.snapshot.state, nowUs: room.snapshot.atUs, nameOf };
+      const now = { roles, now: room.snapshot.state, nowUs: room.snapshot.atUs, nameOf };
       found = step.findResult({ ...now, events: events.filter(({ trueUs }) => trueUs >= sinceUs).sort((a, b) => a.trueUs - b.trueUs) });
     }
-    expect(found, `“${step.preview(cast)}” after ${reached.map(({ text }) => text).join(' ')}`).toBeDefined();
+    expect(found, `“${step.preview(roles)}” after ${reached.map(({ text }) => text).join(' ')}`).toBeDefined();
     reached.push(found as StepResult);
   }
   return reached;

@@ -240,7 +240,7 @@ describe('a switch command', () => {
       .of('node.unswitched')
       .map((e) => e.why);
 
-  it('must go to the leader', () => expect(refusalReasons({ clock: 'cristian' }, 3)).toEqual(['only the leader switches']));
+  it('must go to the leader', () => expect(refusalReasons({ clock: 'cristian' }, 3)).toEqual(['only the leader can switch algorithms']));
   it('must be possible', () => expect(refusalReasons({ mode: 'safe', election: 'ring' })).toEqual(['only bully has a safe variant']));
-  it('must change something', () => expect(refusalReasons(initialChoice)).toEqual(['that is what runs already']));
+  it('must change something', () => expect(refusalReasons(initialChoice)).toEqual(['the cluster already runs these algorithms']));
 });

@@ -57,7 +57,7 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
 });
 
 const explanation: unknown = expect.stringMatching(
-  /; (?:votes were refused|elections overlapped|somebody called more than once|p\d suspected p\d, which lives|p5 was not known to live)$/,
+  /; (?:votes were refused|elections overlapped|a node started more than one election|p\d suspected p\d, which is alive|p5 was up, but was believed to be down)$/,
 );
 
 it.each(electionNames)('under a nemesis, no %s election has an unexplained message cost', (algorithm) => {

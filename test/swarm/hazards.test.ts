@@ -100,13 +100,13 @@ const hazards: Readonly<Record<string, Hazard>> = {
     without: fiveMembers(pausedLeader, { election: { mode: 'classic' } }),
     hardened: fiveMembers(pausedLeader, { election: { mode: 'safe' } }),
     rule: 'election.one-leader',
-    cause: /stood still|which lives/,
+    cause: /was paused|which is alive/,
   },
   'answers that arrive after the timeout': {
     without: fiveMembers(manualElection, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'when-told' } }),
     hardened: fiveMembers(manualElection, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'by-itself' } }),
     rule: 'election.counts',
-    cause: /took 20.0 ms, more than the 15.0 ms allowed for/,
+    cause: /took 20.0 ms, more than the allowed 15.0 ms/,
   },
   'a winner that crashes before it announces itself': {
     without: winnerCrashes,
@@ -143,11 +143,11 @@ const hazards: Readonly<Record<string, Hazard>> = {
     rule: 'mutex.progress',
     cause: /lost/,
   },
-  'a deadlock of three nodes': hazardOf('maekawa-deadlock', 'maekawa-yields', 'mutex.votes', /do not ask their grants back/),
-  'clocks without a majority': hazardOf('majority-gate-off', 'majority-gate', 'berkeley.average', /has no guard/),
-  'a clock that is a minute ahead': hazardOf('outlier-by-mean', 'outlier', 'berkeley.average', /has no guard/),
+  'a deadlock of three nodes': hazardOf('maekawa-deadlock', 'maekawa-yields', 'mutex.votes', /do not send INQUIRE/),
+  'clocks without a majority': hazardOf('majority-gate-off', 'majority-gate', 'berkeley.average', /does not reject outliers/),
+  'a clock that is a minute ahead': hazardOf('outlier-by-mean', 'outlier', 'berkeley.average', /does not reject outliers/),
   'samples that age': hazardOf('no-widening', 'intersection', 'clock.bound', /drifts by/),
-  'a minimum delay that is guessed': hazardOf('asymmetry-assumed', 'asymmetry', 'clock.bound', /less than the 15.0 ms assumed/),
+  'a minimum delay that is guessed': hazardOf('asymmetry-assumed', 'asymmetry', 'clock.bound', /less than the assumed 15.0 ms/),
 };
 
 const violationsOf = (scenario: Scenario, seed: number, mutate?: Mutation): readonly string[] =>

@@ -134,7 +134,7 @@ describe('a crash', () => {
     const { mutex, verdicts, finding } = sections({ lock: { algorithm: 'ricart-agrawala' }, nodes: 4, entries: 10, down: [2] });
     expect(mutex.entries).toBe(0);
     expect(finding('mutex.progress')).toBe('expected-violation');
-    expect(verdicts.find(({ rule }) => rule === 'mutex.progress')?.detail).toContain('p1 waits for node 2');
+    expect(verdicts.find(({ rule }) => rule === 'mutex.progress')?.detail).toContain('p1 is waiting for node 2');
     const suspecting = sections({ lock: { algorithm: 'ricart-agrawala', onCrash: 'suspect' }, nodes: 4, entries: 100, down: [2] });
     expect(suspecting.mutex).toMatchObject({ entries: 100, overlaps: 0 });
     // The skipped node really was down.
