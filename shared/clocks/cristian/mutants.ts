@@ -26,7 +26,7 @@ export const mutants: readonly Mutant<Cristian>[] = [
   },
   {
     name: 'cristian/ignores-the-way-back',
-    says: 'the client ignores the delay of the reply',
+    says: "the client subtracts the round trip from the server's time, instead of adding half of it for the reply",
     rule: 'clock.bound',
     plant: mutateSteps({
       input(input, _, now) {
