@@ -1,6 +1,5 @@
 /**
- * A newer build of Lockstep, made out of this one: it speaks one wire version more, in which every message bears a field that this build has
- * never heard of.
+ * Makes a newer build of Lockstep from this one. It supports one more wire version, in which every message has a field that this build does not know.
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,12 +14,12 @@ const changes: readonly (readonly [file: string, from: string, to: string])[] = 
   ['shared/model/schema.ts', 'setup: count.optional(), ...shape', 'setup: count.optional(), mood: z.string().optional(), ...shape'],
   [
     'shared/host/host.ts',
-    'const message = links.applyLies(from, to, honest);',
-    "const message = { ...links.applyLies(from, to, honest), mood: 'curious' };",
+    'const message = links.applyLies(from, to, original);',
+    "const message = { ...links.applyLies(from, to, original), mood: 'curious' };",
   ],
 ];
 
-/** The folder of the newer build, with `parts` of this one beside its source; it goes when the test is over. */
+/** Returns the folder of the newer build. `parts` are further files and folders to copy. The folder is removed after the test. */
 export function newerBuild(...parts: readonly string[]): string {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-newer-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -36,17 +35,17 @@ export function newerBuild(...parts: readonly string[]): string {
   return folder;
 }
 
-/** The sum of the series that match, over what several nodes answer to Prometheus. */
+/** Sums the matching series over the `/metrics` output of several nodes. */
 export function total(metrics: readonly string[], series: RegExp): number {
   const lines = metrics.flatMap((text) => text.split('\n').filter((line) => series.test(line)));
   expect(lines.length).toBeGreaterThan(0);
   return lines.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
 }
 
-/** What no frame between two builds may be refused for, and the key is the same. */
+/** Series that count refused frames and handshakes. They must stay zero between two builds with the same key. */
 export const refusals = [
   /^lockstep_frames_rejected_total\{reason="(malformed|implausible|unknown_kind|rate|overflow)"\}/,
   /^lockstep_peer_auth_failures_total/,
 ];
-/** Fields that only the newer build knows. */
+/** The series that counts ignored fields, which only the newer build knows. */
 export const ignored = /^lockstep_frame_fields_ignored_total/;

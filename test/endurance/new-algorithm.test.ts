@@ -1,7 +1,7 @@
 /**
- * A lock and an election are added in as many steps as CONTRIBUTING tells, and everything else has them from there. Each is planted into a copy of
- * the sources, a known paper under another name, and is compiled, simulated, chosen on the command line, shown, and caught with its bugs.
- * Every other one gets such a twin as well: whatever knew an algorithm by its name would treat the twin differently.
+ * Adds a lock and an election by the steps in docs/development/extending.md, and checks that no other change is needed. Each is a known algorithm
+ * under a new name, added to a copy of the sources. It must compile, run in the simulator, appear on the command line and in the web UI, and have its
+ * mutants caught. Every other algorithm gets such a twin too, because code that tests for an algorithm's name would treat the twin differently.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -19,44 +19,44 @@ const run = (...args: readonly string[]): string => execFileSync(process.execPat
 const lockstep = (...args: readonly string[]): string => run('services/lab/lockstep.cjs', ...args);
 const exported = (file: string, name: string) => JSON.parse(run('-p', `JSON.stringify(require('./shared/${file}.ts').${name})`));
 
-function change(file: string, by: (text: string) => string): void {
-  writeFileSync(join(copy, file), by(readFileSync(join(copy, file), 'utf8')));
+function change(file: string, edit: (text: string) => string): void {
+  writeFileSync(join(copy, file), edit(readFileSync(join(copy, file), 'utf8')));
 }
 
-/** A folder with the paper, its messages, its descriptor and its planted bugs, and a line in each of the three lists. */
-function plant(room: string, name: string, like: string): void {
+/** Copies the folder of algorithm `like`, with its messages, descriptor and mutants, and adds the copy to each of the three lists. */
+function addTwin(family: string, name: string, like: string): void {
   const descriptor = like.replaceAll(/-(.)/g, (_, letter) => letter.toUpperCase());
-  const folder = `shared/${room}/${name}`;
-  cpSync(join(copy, 'shared', room, like), join(copy, folder), { recursive: true });
+  const folder = `shared/${family}/${name}`;
+  cpSync(join(copy, 'shared', family, like), join(copy, folder), { recursive: true });
   for (const file of readdirSync(join(copy, folder)))
     change(`${folder}/${file}`, (text) =>
       text.replaceAll(new RegExp(`(?<!rule: )'${like}`, 'g'), `'${name}`).replace(/ {2}safe: .*\n|.*safe-bully.*\n/g, ''),
     );
-  change(`shared/${room}/index.ts`, (text) =>
-    text.replace('const all = [', `import { ${descriptor} as ${name} } from './${name}/about.ts';\n$&${name}, `),
+  change(`shared/${family}/index.ts`, (text) =>
+    text.replace('const all = [', `import { ${descriptor} as ${name} } from './${name}/descriptor.ts';\n$&${name}, `),
   );
   change(
-    `shared/${room}/messages.ts`,
+    `shared/${family}/messages.ts`,
     (text) => `import { messages as ${name} } from './${name}/messages.ts';\n${text.replace('} satisfies', `...${name}, $&`)}`,
   );
   change(
-    `shared/${room}/mutants.ts`,
+    `shared/${family}/mutants.ts`,
     (text) => `import { mutants as ${name} } from './${name}/mutants.ts';\n${text.replace('>> = {', `$& ${name},`)}`,
   );
 }
 
-const named: Readonly<Record<string, string>> = { 'ricart-agrawala': 'tenth', 'chang-roberts': 'sixth' };
-const twinOf = (name: string): string => named[name] ?? `twin${name.replaceAll('-', '')}x`;
+const twinNames: Readonly<Record<string, string>> = { 'ricart-agrawala': 'tenth', 'chang-roberts': 'sixth' };
+const twinOf = (name: string): string => twinNames[name] ?? `twin${name.replaceAll('-', '')}x`;
 
 beforeAll(() => {
   for (const part of ['shared', 'services', 'package.json', 'tsconfig.json']) cpSync(join(root, part), join(copy, part), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
-  for (const name of lockNames) plant('locks', twinOf(name), name);
-  for (const name of electionNames) plant('elections', twinOf(name), name);
+  for (const name of lockNames) addTwin('locks', twinOf(name), name);
+  for (const name of electionNames) addTwin('elections', twinOf(name), name);
 });
 afterAll(() => rmSync(copy, { recursive: true }));
 
-it('all compile, and are known to the page and the metrics', () => {
+it('all twins compile, and are known to the web UI and the metrics', () => {
   const tsconfig = { extends: './tsconfig.json', include: ['shared', 'services'], exclude: ['services/web'], files: [] };
   writeFileSync(join(copy, 'tsconfig.copy.json'), JSON.stringify(tsconfig));
   expect(run('node_modules/typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.copy.json')).toBe('');
@@ -68,7 +68,7 @@ it('all compile, and are known to the page and the metrics', () => {
   expect(exported('metrics/kinds', `labelsOf('member', ${running}).kinds`)).toEqual(expect.arrayContaining(['tenth.reply', 'sixth.election']));
 });
 
-it('a sixth election is there wherever the five are', () => {
+it('a sixth election works everywhere that the other five do', () => {
   const simulated = (name: string): string => lockstep('simulate', '--election', name, '--nodes', '8', '--json');
   const [sixth, known] = [simulated('sixth'), simulated('chang-roberts').replaceAll('chang-roberts', 'sixth')].map((text) => JSON.parse(text));
   expect(Object.keys(sixth.messages)).toContain('sixth.election');
@@ -78,7 +78,7 @@ it('a sixth election is there wherever the five are', () => {
   expect(lockstep('up', '--help')).toContain('"sixth"');
 });
 
-it('a tenth lock is there wherever the nine are', () => {
+it('a tenth lock works everywhere that the other nine do', () => {
   const { messages, mutex, verdicts } = JSON.parse(lockstep('simulate', '--mutex', 'tenth', '--nodes', '4', '--entries', '40', '--json'));
   expect(Object.keys(messages)).toEqual(['tenth.request', 'tenth.reply']);
   expect(mutex).toMatchObject({ entries: 40, overlaps: 0, messagesPerEntry: 6, expected: { least: 6, most: 6 } });
@@ -90,25 +90,25 @@ it('a tenth lock is there wherever the nine are', () => {
   expect(lockstep('up', '--help')).toContain('"tenth"');
 });
 
-/** Runs in the copy: verdicts and counts of each algorithm in random clusters under a nemesis. */
-const verdictsOf = `
-  const { Judges } = require('./shared/scenario.ts');
-  const { anyCluster } = require('./shared/sim/any-cluster.ts');
-  const { staged } = require('./shared/sim/play.ts');
+/** A script that runs in the copy. It prints the verdicts and message counts of each algorithm in random clusters under a nemesis. */
+const verdictScript = `
+  const { Checkers } = require('./shared/scenario/scenario.ts');
+  const { randomCluster } = require('./shared/sim/random-cluster.ts');
+  const { createScenarioSimulator } = require('./shared/sim/run-scenario.ts');
   JSON.stringify(JSON.parse(process.argv[1]).map(([seed, mutex, election]) => {
-    const scenario = anyCluster(seed, { mutex, election: [election, 'classic'] });
-    const judges = new Judges(scenario);
-    const sim = staged(scenario, { seed, vectors: false, observe: (event) => judges.observe(event) });
+    const scenario = randomCluster(seed, { mutex, election: [election, 'classic'] });
+    const checkers = new Checkers(scenario);
+    const sim = createScenarioSimulator(scenario, { seed, vectors: false, observe: (event) => checkers.observe(event) });
     sim.run(scenario.span);
-    return [judges.verdicts(sim.now()), Object.fromEntries(sim.counts)];
+    return [checkers.verdicts(sim.now()), Object.fromEntries(sim.counts)];
   }))`;
 
-it('judges every lock and election under another name as under its own', () => {
-  const judged = (nameOf: (name: string) => string): string => {
+it('every lock and election gets the same verdicts under another name', () => {
+  const verdictsUnder = (nameOf: (name: string) => string): string => {
     const runs = [...lockNames, ...lockNames].map((lock, i) => [i + 1, nameOf(lock), nameOf(electionNames[i % electionNames.length] ?? '')]);
-    return run('-p', verdictsOf, JSON.stringify(runs));
+    return run('-p', verdictScript, JSON.stringify(runs));
   };
-  const [known, twins] = [judged((name) => name), judged(twinOf)];
+  const [known, twins] = [verdictsUnder((name) => name), verdictsUnder(twinOf)];
   expect(twins).not.toBe(known);
   const renamed = [...lockNames, ...electionNames].reduce((text, name) => text.replaceAll(twinOf(name), name), twins);
   expect(JSON.parse(renamed)).toEqual(JSON.parse(known));

@@ -1,6 +1,6 @@
 /**
- * Any value that a schema lets pass, with a liking for its limits: read off the schema itself, so that a new message or event is tried
- * from the day it has one.
+ * Generates values that a schema accepts, with a bias towards its limits. The generator is derived from the schema, so it covers each new message or
+ * event automatically.
  */
 import fc from 'fast-check';
 import { z } from 'zod';
@@ -8,16 +8,16 @@ import { anyNodeId, id, senderIncarnation, senderTerm } from '../../shared/model
 import { termText, vector } from '../../shared/wire/event-schema.ts';
 import type { Roles, Sender } from '../../shared/wire/plausible.ts';
 
-/** Who there is, and who speaks; by default ids and starts are any that fit the schema. */
+/** The cluster and the sender. Without them, ids and incarnations are any values that fit the schema. */
 export interface Named {
   readonly cluster: Roles;
   readonly from: Sender;
 }
 
-export function arbitrary(schema: z.core.$ZodType, named?: Named): fc.Arbitrary<unknown> {
-  const of = (part: z.core.$ZodType): fc.Arbitrary<unknown> => arbitrary(part, named);
-  if (named !== undefined) {
-    const { cluster, from } = named;
+export function arbitrary(schema: z.core.$ZodType, context?: Named): fc.Arbitrary<unknown> {
+  const of = (part: z.core.$ZodType): fc.Arbitrary<unknown> => arbitrary(part, context);
+  if (context !== undefined) {
+    const { cluster, from } = context;
     if (schema === id) return fc.constantFrom(...[...cluster].flatMap(([node, role]) => (role === 'member' ? [node] : [])));
     if (schema === anyNodeId) return fc.constantFrom(...cluster.keys());
     if (schema === senderIncarnation) return fc.constant(from.incarnation);
@@ -25,8 +25,8 @@ export function arbitrary(schema: z.core.$ZodType, named?: Named): fc.Arbitrary<
   }
   if (schema === termText) return fc.tuple(fc.nat(), fc.integer({ min: 1, max: 9_999 }), fc.maxSafeNat()).map((parts) => parts.join('.'));
   if (schema === vector) return fc.dictionary(of(anyNodeId).map(String), fc.maxSafeNat(), { maxKeys: 20 }).map((entries) => ({ ...entries }));
-  // Who has a name is to be believed, and so counts no further than anybody could.
-  if (schema instanceof z.ZodNumber) return number(schema, named === undefined ? Number.MAX_SAFE_INTEGER : 2 ** 40);
+  // A known sender must be plausible, so its numbers stay within a realistic range.
+  if (schema instanceof z.ZodNumber) return number(schema, context === undefined ? Number.MAX_SAFE_INTEGER : 2 ** 40);
   if (schema instanceof z.ZodString) return fc.string({ maxLength: schema.maxLength ?? 64 });
   if (schema instanceof z.ZodBoolean) return fc.boolean();
   if (schema instanceof z.ZodNull) return fc.constant(null);
@@ -44,9 +44,9 @@ export function arbitrary(schema: z.core.$ZodType, named?: Named): fc.Arbitrary<
   throw new Error(`no values are known for a schema of type ${schema._zod.def.type}`);
 }
 
-/** Adding nought turns minus nought, which JSON does not have, into nought. */
-function number(schema: z.ZodNumber, most: number): fc.Arbitrary<number> {
-  const [min, max] = [Math.max(schema.minValue ?? -1e9, -most), Math.min(schema.maxValue ?? 1e9, most)];
+/** Adding zero turns negative zero, which JSON lacks, into zero. */
+function number(schema: z.ZodNumber, limit: number): fc.Arbitrary<number> {
+  const [min, max] = [Math.max(schema.minValue ?? -1e9, -limit), Math.min(schema.maxValue ?? 1e9, limit)];
   const any = schema.isInt ? fc.integer({ min, max }) : fc.double({ min, max, noNaN: true });
   return fc.oneof({ weight: 4, arbitrary: any }, { weight: 1, arbitrary: fc.constantFrom(min, max) }).map((n) => n + 0);
 }

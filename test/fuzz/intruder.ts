@@ -1,6 +1,6 @@
 /**
- * A program that holds the cluster's key, takes the place of one node, and says whatever the schemas know, one field at a time at its
- * limits. It dials and is dialled as that node would be, and tells the console a history as false as its messages.
+ * A fake node that has the cluster key and replaces one real node. It sends every kind of message, with one field at a time at its limits. It dials
+ * and accepts connections as that node would, and sends the console an equally false history.
  */
 import { createServer, type Server } from 'node:http';
 import { WebSocket, WebSocketServer } from 'ws';
@@ -8,14 +8,14 @@ import { type Cluster, consoleId, fingerprint, needsConnection, type Peer, roles
 import { createAcceptor, createDialler, type Identity, runHandshake, SeenNonces } from '../../services/common/net/handshake.ts';
 import { Traitor } from './traitor.ts';
 
-/** As many frames a second as a peer may say to one node, less what its pings take. */
+/** A peer's rate limit in frames per second, minus a margin for its pings. */
 const perSecond = 450;
-const turnMs = 20;
-/** Who sends three frames that fit no schema is cut off, and says nothing for a while: most of it is to be heard. */
+const intervalMs = 20;
+/** The fraction of malformed frames. It is small because three of them end the connection, and most frames should be processed. */
 const malformed = 0.002;
 
 export class Intruder {
-  /** Frames and events that were handed to a socket. */
+  /** The number of frames and events written to a socket. */
   sent = 0;
   readonly #self: Peer;
   readonly #cluster: Cluster;
@@ -24,7 +24,7 @@ export class Intruder {
   readonly #seen = new SeenNonces();
   readonly #sockets = new Set<WebSocket>();
   readonly #server: Server;
-  #ended = false;
+  #stopped = false;
 
   constructor(cluster: Cluster, id: number, key: Uint8Array, seed: number) {
     const self = cluster.find((peer) => peer.id === id);
@@ -36,66 +36,66 @@ export class Intruder {
     const sockets = new WebSocketServer({ noServer: true });
     this.#server = createServer().on('upgrade', (request, socket, head) => {
       socket.on('error', () => socket.destroy());
-      sockets.handleUpgrade(request, socket, head, (ws) => this.#welcome(ws, request.url === '/history'));
+      sockets.handleUpgrade(request, socket, head, (ws) => this.#accept(ws, request.url === '/history'));
     });
   }
 
-  /** Listens where the node did, and dials whom it would dial. */
+  /** Listens on the node's port, and dials the peers that the node would dial. */
   async start(): Promise<void> {
     await new Promise<void>((resolve, reject) => this.#server.once('error', reject).listen(this.#self.port, this.#self.host, resolve));
     for (const peer of this.#cluster) if (needsConnection(this.#self, peer) && peer.id > this.#self.id) this.#dial(peer);
   }
 
   async stop(): Promise<void> {
-    this.#ended = true;
+    this.#stopped = true;
     for (const socket of this.#sockets) socket.terminate();
     this.#server.closeAllConnections();
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
   #dial({ id, host, port }: Peer): void {
-    if (this.#ended) return;
-    const socket = this.#keep(new WebSocket(`ws://${host}:${port}/peer`));
+    if (this.#stopped) return;
+    const socket = this.#track(new WebSocket(`ws://${host}:${port}/peer`));
     socket.once('close', () => setTimeout(() => this.#dial({ id, host, port } as Peer), 200));
     runHandshake(socket, createDialler(this.#identity, id, 'peer'), (outcome) => {
-      if (outcome.ok) this.#attack(socket);
+      if (outcome.ok) this.#sendMessages(socket);
     });
   }
 
-  #welcome(socket: WebSocket, history: boolean): void {
-    this.#keep(socket);
+  #accept(socket: WebSocket, history: boolean): void {
+    this.#track(socket);
     runHandshake(
       socket,
       createAcceptor(this.#identity, (from, role) => (role === 'console' ? from === consoleId : from < this.#self.id), this.#seen),
       (outcome) => {
         if (!outcome.ok) return;
-        if (history) this.#tell(socket);
-        else this.#attack(socket);
+        if (history) this.#sendHistory(socket);
+        else this.#sendMessages(socket);
       },
     );
   }
 
-  #keep(socket: WebSocket): WebSocket {
+  #track(socket: WebSocket): WebSocket {
     this.#sockets.add(socket);
     socket.on('error', () => socket.terminate());
     socket.once('close', () => this.#sockets.delete(socket));
     return socket;
   }
 
-  /** Talks to a node for as long as it listens, and answers its pings. */
-  #attack(socket: WebSocket): void {
+  /** Sends frames to a node while the connection is open, and answers its pings. */
+  #sendMessages(socket: WebSocket): void {
     socket.on('message', (data) => String(data) === '{"type":"ping"}' && socket.send('{"type":"pong"}'));
-    this.#repeat(socket, (perSecond * turnMs) / 1_000, () => this.#frame());
+    this.#repeat(socket, (perSecond * intervalMs) / 1_000, () => this.#frame());
   }
 
   #repeat(socket: WebSocket, times: number, text: () => string): void {
-    const turns = setInterval(() => {
+    const timer = setInterval(() => {
       for (let i = 0; i < times && socket.readyState === socket.OPEN; i += 1) {
         socket.send(text());
         this.sent += 1;
       }
-    }, turnMs);
-    socket.once('close', () => clearInterval(turns));
+    }, intervalMs);
+    socket.once('close', () => clearInterval(timer));
   }
 
   #frame(): string {
@@ -105,8 +105,8 @@ export class Intruder {
     return JSON.stringify({ type: 'message', seq: this.sent, stamp, message, departed: this.#traitor.number(), oracle: { sentUs: now } });
   }
 
-  /** A history of this node: who it is, events of every kind, and how far they go. */
-  #tell(socket: WebSocket): void {
+  /** Sends a history of this node: a hello, events of every kind, and watermarks. */
+  #sendHistory(socket: WebSocket): void {
     const { name, role } = this.#self;
     const { incarnation } = this.#identity;
     const now = (): number => Number(process.hrtime.bigint() / 1_000n);
@@ -123,8 +123,8 @@ export class Intruder {
           awaits: [this.#traitor.number()],
         });
       }
-      const at = { node: this.#self.id, incarnation, seq, trueUs: now(), clockUs: now(), lamport: seq, vector: {}, hybrid: { l: now(), c: 0 } };
-      return JSON.stringify({ type: 'events', events: [this.#traitor.event(at)] });
+      const header = { node: this.#self.id, incarnation, seq, trueUs: now(), clockUs: now(), lamport: seq, vector: {}, hybrid: { l: now(), c: 0 } };
+      return JSON.stringify({ type: 'events', events: [this.#traitor.event(header)] });
     });
   }
 }

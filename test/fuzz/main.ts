@@ -1,6 +1,6 @@
 /**
- * `npm run test:fuzz -- --seconds 600 --members 5 --seed 7`: besieges a cluster for so long, and exits 1 if it did not withstand.
- * `--frames 20000` sets a number of frames instead of a time.
+ * `npm run test:fuzz -- --seconds 600 --members 5 --seed 7` fuzzes a cluster for that long, and exits with 1 if the cluster fails. `--frames 20000`
+ * sets a number of frames instead of a time.
  */
 import { parseArgs } from 'node:util';
 import { besiege } from './siege.ts';
@@ -19,11 +19,11 @@ for (const [name, value] of Object.entries(values)) {
   process.exit(2);
 }
 const [members, seed] = [Number(values.members), Number(values.seed)];
-console.log(`a siege of ${values.frames === undefined ? `${values.seconds} s` : `${values.frames} frames`}, ${members} members, --seed ${seed}`);
-// Half of the time the device attacks alone, and half of it the member too.
+console.log(`fuzzing for ${values.frames === undefined ? `${values.seconds} s` : `${values.frames} frames`}, ${members} members, --seed ${seed}`);
+// The device sends alone for the first half. The member joins it for the second half.
 const phase = values.frames === undefined ? { seconds: Number(values.seconds) / 2 } : { frames: Number(values.frames) / 2 };
-const { deaths, memory, bugs, leaders, goesOn, ...rest } = await besiege({ members, phase, seed, say: console.log });
-console.log({ ...rest, memory, leaders, goesOn, bugs, deaths });
-const withstood = deaths.length === 0 && bugs.length === 0 && goesOn && new Set(leaders).size === 1;
-console.log(withstood ? 'the cluster withstood' : 'the cluster did not withstand');
-process.exit(withstood ? 0 : 1);
+const { deaths, memory, bugs, leaders, makesProgress, ...rest } = await besiege({ members, phase, seed, log: console.log });
+console.log({ ...rest, memory, leaders, makesProgress, bugs, deaths });
+const survived = deaths.length === 0 && bugs.length === 0 && makesProgress && new Set(leaders).size === 1;
+console.log(survived ? 'the cluster survived' : 'the cluster failed');
+process.exit(survived ? 0 : 1);

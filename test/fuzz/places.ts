@@ -1,4 +1,4 @@
-/** Every place of a value with the schema that holds there, so that one field at a time can be driven to its limits, or taken away. */
+/** Lists the fields of a value with their schemas, so that one field at a time can be set to a limit or removed. */
 import { z } from 'zod';
 
 export type Path = readonly (string | number)[];
@@ -9,26 +9,26 @@ export interface Place {
   readonly value: unknown;
 }
 
-/** All places of `value`, which fits `schema`: fields, elements of lists, and theirs in turn. */
+/** Returns `value` and all its nested fields and array elements. `value` must fit `schema`. */
 export function places(schema: z.core.$ZodType, value: unknown, path: Path = []): readonly Place[] {
   if (schema instanceof z.ZodOptional) return value === undefined ? [] : places(schema.unwrap(), value, path);
   if (schema instanceof z.ZodUnion) {
     const fitting = schema.options.find((option) => z.safeParse(option, value).success);
     return fitting === undefined ? [] : places(fitting, value, path);
   }
-  const here: Place = { path, schema, value };
-  if (schema instanceof z.ZodArray) return [here, ...(value as readonly unknown[]).flatMap((v, i) => places(schema.element, v, [...path, i]))];
-  if (!(schema instanceof z.ZodObject)) return [here];
+  const self: Place = { path, schema, value };
+  if (schema instanceof z.ZodArray) return [self, ...(value as readonly unknown[]).flatMap((v, i) => places(schema.element, v, [...path, i]))];
+  if (!(schema instanceof z.ZodObject)) return [self];
   const fields = Object.entries<z.core.$ZodType>(schema.shape);
-  return [here, ...fields.flatMap(([name, of]) => places(of, (value as Readonly<Record<string, unknown>>)[name], [...path, name]))];
+  return [self, ...fields.flatMap(([name, fieldSchema]) => places(fieldSchema, (value as Readonly<Record<string, unknown>>)[name], [...path, name]))];
 }
 
-/** `value` with something else at `path`; `undefined` takes the field away. */
-export function put<T>(value: T, path: Path, what: unknown): T {
+/** Returns a copy of `value` with `replacement` at `path`. `undefined` removes the field. */
+export function put<T>(value: T, path: Path, replacement: unknown): T {
   const [first, ...rest] = path;
-  if (first === undefined) return what as T;
+  if (first === undefined) return replacement as T;
   const copy = (Array.isArray(value) ? [...value] : { ...value }) as Record<string | number, unknown>;
-  copy[first] = put(copy[first], rest, what);
+  copy[first] = put(copy[first], rest, replacement);
   if (copy[first] === undefined) delete copy[first];
   return copy as T;
 }

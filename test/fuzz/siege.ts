@@ -1,6 +1,6 @@
 /**
- * A running cluster of processes under siege: one of its devices, then one of its members too, is an intruder that holds the key, and
- * strangers who do not hold it knock all the while. Afterwards everybody must still be there, and at work.
+ * Fuzzes a running cluster of processes. An intruder that has the key replaces a device, and then another replaces a member. Meanwhile, clients
+ * without the key try to connect. Afterwards, every process must still run and the cluster must make progress.
  */
 
 import { randomBytes, randomUUID } from 'node:crypto';
@@ -22,29 +22,29 @@ export interface Siege {
   /** The length of each phase: first the device alone attacks, then the member too. A number of frames is the same work on any machine. */
   readonly phase: { readonly seconds: number } | { readonly frames: number };
   readonly seed: number;
-  readonly say?: (line: string) => void;
+  readonly log?: (line: string) => void;
 }
 
 export interface Outcome {
   readonly sent: number;
-  readonly strangers: number;
+  readonly unauthenticatedAttempts: number;
   readonly deaths: readonly UnexpectedExit[];
-  /** Resident memory of the largest program, in MiB, halfway and at the end of the siege. */
+  /** The resident memory of the largest process in MiB, in the middle and at the end of the second phase. */
   readonly memory: readonly [halfway: number, end: number];
-  /** What the rules found after the device alone, which may say next to nothing, had attacked. */
+  /** The bugs that the checkers reported after the first phase. A device may send very few kinds of message, so it must cause none. */
   readonly bugs: readonly string[];
-  /** After everybody was back: who leads by whom, and whether the register goes on. */
+  /** The leader that each member follows after the real nodes are back. */
   readonly leaders: readonly (string | null)[];
-  readonly goesOn: boolean;
+  readonly makesProgress: boolean;
 }
 
 const member = 'kmc';
 const device = 'mobile';
-const usual = ['election=bully', 'mode=classic', 'clock=berkeley', 'mutex=central-lease'];
-/** The cluster has so long to find back to itself. */
+const defaultSetup = ['election=bully', 'mode=classic', 'clock=berkeley', 'mutex=central-lease'];
+/** The time that the cluster has to recover. */
 const recoveryMs = 30_000;
 
-export async function besiege({ members, phase, seed, say = () => undefined }: Siege): Promise<Outcome> {
+export async function besiege({ members, phase, seed, log = () => undefined }: Siege): Promise<Outcome> {
   const deaths: UnexpectedExit[] = [];
   const launcher = await launch({
     nodes: clusterOf(members),
@@ -61,42 +61,50 @@ export async function besiege({ members, phase, seed, say = () => undefined }: S
       port: portOf(launcher.ports, id),
     }));
     const key = readFileSync(keyFileIn(launcher.workspace.folder));
-    const place = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
-    const state = (): Promise<StateView> => fetchState(place);
-    await until(async () => atWork(await state()), recoveryMs);
+    const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
+    const state = (): Promise<StateView> => fetchState(endpoint);
+    await until(async () => isWriting(await state()), recoveryMs);
 
-    const strangers = knock(cluster);
+    const keylessClients = connectWithoutKey(cluster);
     await launcher.control('kill', device);
     const asDevice = new Intruder(cluster, 101, key, seed);
     await asDevice.start();
     await runPhase(asDevice, phase, 1);
     const bugs = (await state()).verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
-    say(`${asDevice.sent} frames as ${device}: ${bugs.join('; ') || 'no bug'}`);
+    log(`${asDevice.sent} frames as ${device}: ${bugs.join('; ') || 'no bug'}`);
 
     await launcher.control('kill', member);
     const asMember = new Intruder(cluster, 1, key, seed);
     await asMember.start();
     await runPhase(asMember, phase, 0.5);
-    const halfway = largest(launcher);
+    const halfway = maxResidentMemory(launcher);
     await runPhase(asMember, phase, 0.5);
-    const end = largest(launcher);
-    say(`${asMember.sent} frames as ${member}`);
+    const end = maxResidentMemory(launcher);
+    log(`${asMember.sent} frames as ${member}`);
     await Promise.all([asDevice.stop(), asMember.stop()]);
-    const knocked = strangers.stop();
+    const attemptCount = keylessClients.stop();
 
     for (const name of [member, device]) await launcher.control('restart', name);
-    const agreed = await until(async () => agree(await state()), recoveryMs);
-    // A member may pass on a change of what all run, and so a false one may make one up. An operator must be able to take it back.
-    const setBack = await until(async () => {
-      const { ok, error } = await sendCommand(place, { id: randomUUID(), verb: 'switch', args: usual });
+    const agreed = await until(async () => agreeOnLeader(await state()), recoveryMs);
+    // Members forward algorithm switches, so the intruder can invent one. The operator must be able to switch back.
+    const switchedBack = await until(async () => {
+      const { ok, error } = await sendCommand(endpoint, { id: randomUUID(), verb: 'switch', args: defaultSetup });
       return ok || error === 'that is what runs already';
     }, recoveryMs);
     const before = (await state()).ledger?.value ?? 0;
-    const goesOn = agreed && setBack && (await until(async () => ((await state()).ledger?.value ?? 0) > before, recoveryMs));
-    // A busy machine may have suspected somebody just now.
-    await until(async () => agree(await state()), recoveryMs);
+    const makesProgress = agreed && switchedBack && (await until(async () => ((await state()).ledger?.value ?? 0) > before, recoveryMs));
+    // On a busy machine, a node may have just been suspected.
+    await until(async () => agreeOnLeader(await state()), recoveryMs);
     const leaders = (await state()).nodes.filter(({ role }) => role === 'member').map(({ leader }) => leader);
-    return { sent: asDevice.sent + asMember.sent, strangers: knocked, deaths, memory: [halfway, end], bugs, leaders, goesOn };
+    return {
+      sent: asDevice.sent + asMember.sent,
+      unauthenticatedAttempts: attemptCount,
+      deaths,
+      memory: [halfway, end],
+      bugs,
+      leaders,
+      makesProgress,
+    };
   } finally {
     await launcher.stop();
   }
@@ -112,10 +120,10 @@ async function runPhase(intruder: Intruder, phase: Siege['phase'], fraction: num
   }
 }
 
-const agree = ({ leader, nodes }: StateView): boolean =>
+const agreeOnLeader = ({ leader, nodes }: StateView): boolean =>
   leader !== null && nodes.every((node) => node.up && (node.role !== 'member' || node.leader === leader));
 
-const atWork = (state: StateView): boolean => agree(state) && (state.ledger?.value ?? 0) > 0;
+const isWriting = (state: StateView): boolean => agreeOnLeader(state) && (state.ledger?.value ?? 0) > 0;
 
 async function until(holds: () => Promise<boolean>, withinMs: number): Promise<boolean> {
   for (const deadline = performance.now() + withinMs; performance.now() < deadline; await sleep(200))
@@ -125,17 +133,17 @@ async function until(holds: () => Promise<boolean>, withinMs: number): Promise<b
 
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Those who hold no key, or are none of the cluster: they try to shake hands, and talk whatever the answer. */
-function knock(cluster: Cluster): { stop(): number } {
+/** Connects to every node twice a second with a wrong key, and sends a ping whatever the result of the handshake. */
+function connectWithoutKey(cluster: Cluster): { stop(): number } {
   const sockets = new Set<WebSocket>();
-  let knocks = 0;
-  const turns = setInterval(() => {
+  let attempts = 0;
+  const timer = setInterval(() => {
     for (const { id, host, port } of cluster) {
-      knocks += 1;
-      const socket = new WebSocket(`ws://${host}:${port}/${knocks % 3 === 0 ? 'history' : 'peer'}`);
+      attempts += 1;
+      const socket = new WebSocket(`ws://${host}:${port}/${attempts % 3 === 0 ? 'history' : 'peer'}`);
       sockets.add(socket);
       socket.once('close', () => sockets.delete(socket));
-      const from = [1, 77, 100, 101][knocks % 4] as number;
+      const from = [1, 77, 100, 101][attempts % 4] as number;
       runHandshake(
         socket,
         createDialler({ key: randomBytes(32), cluster: fingerprint(cluster), id: from, incarnation: Date.now() * 1_000 }, id, 'peer'),
@@ -148,15 +156,15 @@ function knock(cluster: Cluster): { stop(): number } {
   }, 500);
   return {
     stop() {
-      clearInterval(turns);
+      clearInterval(timer);
       for (const socket of sockets) socket.terminate();
-      return knocks;
+      return attempts;
     },
   };
 }
 
-/** Where the system tells; 0 elsewhere. */
-function largest(launcher: Launcher): number {
+/** Returns the resident memory of the largest process in MiB, or 0 on a system without `/proc`. */
+function maxResidentMemory(launcher: Launcher): number {
   const resident = ['console', ...launcher.nodes.map(({ name }) => name)].map((name) => {
     try {
       const [, kib = '0'] = /VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${launcher.pidOf(name)}/status`, 'utf8')) ?? [];

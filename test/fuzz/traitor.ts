@@ -1,6 +1,6 @@
 /**
- * What a node says that holds to no algorithm, only to the schemas (Lamport, Shostak and Pease 1982, TOPLAS 4(3): a traitor): any message
- * or event, as it is or with one field at its limit, missing, or of another type.
+ * Generates the output of a Byzantine node, which follows the schemas but no algorithm (a traitor in Lamport, Shostak and Pease 1982, TOPLAS 4(3)).
+ * Each message or event is either unchanged, or has one field that is at its limit, missing or of another type.
  */
 import fc from 'fast-check';
 import { type Random, stream } from '../../shared/random.ts';
@@ -21,23 +21,23 @@ export class Traitor {
   readonly #messages: readonly unknown[];
   readonly #events: readonly object[];
 
-  /** `wallUs`: what clocks show, in microseconds since 1970; `malformed`: the share of what fits no schema. */
-  constructor(named: Named, seed: number, wallUs: number, malformed: number) {
-    this.#from = named.from;
-    this.#random = stream(seed, 'traitor', named.from.id);
+  /** `wallUs` is the current clock reading in microseconds since 1970. `malformed` is the fraction of values that fit no schema. */
+  constructor(context: Named, seed: number, wallUs: number, malformed: number) {
+    this.#from = context.from;
+    this.#random = stream(seed, 'traitor', context.from.id);
     this.#wallUs = wallUs;
     this.#malformed = malformed;
-    this.#messages = samplesOf(messages, named, seed);
-    this.#events = samplesOf(events, named, seed) as readonly object[];
+    this.#messages = samplesOf(messages, context, seed);
+    this.#events = samplesOf(events, context, seed) as readonly object[];
   }
 
   message(): unknown {
-    return this.#altered(messages, this.#pick(this.#messages));
+    return this.#alter(messages, this.#pick(this.#messages));
   }
 
-  /** An event with this heading, which says of whom it is and when it happened. */
-  event(heading: object): unknown {
-    return this.#altered(events, { ...this.#pick(this.#events), ...heading });
+  /** Returns an event with this header, which gives its node and its time. */
+  event(header: object): unknown {
+    return this.#alter(events, { ...this.#pick(this.#events), ...header });
   }
 
   number(): number {
@@ -45,7 +45,7 @@ export class Traitor {
     return this.#pick([0, 1, 2, 3, 5, 100, 101, 103, 9_999, 1e6, 1e9, 2 ** 32, 2 ** 52, this.#wallUs, incarnation, Number.MAX_SAFE_INTEGER]);
   }
 
-  #altered(schemas: Schemas, value: unknown): unknown {
+  #alter(schemas: Schemas, value: unknown): unknown {
     const schema = schemas[(value as { readonly kind: string }).kind];
     if (schema === undefined || this.#random() < 0.25) return value;
     if (this.#random() < this.#malformed)
@@ -60,7 +60,7 @@ export class Traitor {
   }
 }
 
-const samplesOf = (schemas: Schemas, named: Named, seed: number): readonly unknown[] =>
+const samplesOf = (schemas: Schemas, context: Named, seed: number): readonly unknown[] =>
   Object.values(schemas).flatMap((schema) =>
-    fc.sample(arbitrary(schema, named), { numRuns: samplesEach, seed }).filter((value) => schema.safeParse(value).success),
+    fc.sample(arbitrary(schema, context), { numRuns: samplesEach, seed }).filter((value) => schema.safeParse(value).success),
   );

@@ -1,30 +1,29 @@
 /**
- * A line to a port of this machine that can go dead without telling either end, as where a cable is pulled or an address changes
- * hands: it takes every byte and passes none on. What was connected then stays dead for good, since bytes are missing; once the
- * line is mended, new connections work.
+ * A TCP proxy to a local port that can fail silently, as when a cable is pulled or an address is reassigned: it accepts every byte and forwards none.
+ * Connections that were open at the failure stay dead, because they lost bytes. After a repair, new connections work.
  */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
 export interface Line {
   readonly port: number;
-  /** Ends that are still open, of the connections that were there when the line went dead. */
+  /** The number of sockets that were open at the failure and are still open. */
   leftOpen(): number;
-  goDead(): void;
-  mend(): void;
+  fail(): void;
+  repair(): void;
   close(): void;
 }
 
-/** `piece`: hands on so many bytes a millisecond, and no more at once. */
+/** With `piece`, the proxy forwards only that many bytes each millisecond. */
 export async function lineTo(port: number, piece?: number): Promise<Line> {
   let isDead = false;
   let cutOff: readonly Socket[] = [];
   const pairs = new Set<{ readonly ends: readonly Socket[]; dead: boolean }>();
-  const server = createServer((near) => {
-    const far = connect(port, '127.0.0.1');
-    for (const end of [near, far]) end.setNoDelay();
-    const pair = { ends: [near, far], dead: isDead };
+  const server = createServer((client) => {
+    const upstream = connect(port, '127.0.0.1');
+    for (const end of [client, upstream]) end.setNoDelay();
+    const pair = { ends: [client, upstream], dead: isDead };
     pairs.add(pair);
-    const pass = (from: Socket, to: Socket): void => {
+    const forward = (from: Socket, to: Socket): void => {
       from.on('data', async (bytes) => {
         if (pair.dead) return;
         if (piece === undefined) return void to.write(bytes);
@@ -36,22 +35,22 @@ export async function lineTo(port: number, piece?: number): Promise<Line> {
         from.resume();
       });
       from.on('error', () => undefined);
-      // An end that goes away while the line is dead is no news to the other.
+      // On a dead connection, one end does not learn that the other end closed.
       from.on('close', () => pair.dead || to.destroy());
     };
-    pass(near, far);
-    pass(far, near);
+    forward(client, upstream);
+    forward(upstream, client);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     port: (server.address() as AddressInfo).port,
     leftOpen: () => cutOff.filter(({ destroyed }) => !destroyed).length,
-    goDead() {
+    fail() {
       isDead = true;
       cutOff = [...pairs].flatMap(({ ends }) => ends);
       for (const pair of pairs) pair.dead = true;
     },
-    mend() {
+    repair() {
       isDead = false;
     },
     close() {

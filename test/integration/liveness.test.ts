@@ -1,6 +1,6 @@
 /**
- * Every connection that stays open, over a line that goes dead without telling either end: both notice, both let go, and once the
- * line is mended they find each other again.
+ * Each kind of long-lived connection, over a network that fails silently. Both ends notice the failure and close the connection, and they reconnect
+ * after the repair.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
@@ -18,51 +18,51 @@ import { type Line, lineTo } from './line.ts';
 import { key, type Lab, lab, until } from './node/lab.ts';
 
 const PING_MS = '40';
-const ends: (() => unknown)[] = [];
+const cleanUps: (() => unknown)[] = [];
 afterEach(async () => {
-  for (const end of ends.splice(0).reverse()) await end();
+  for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();
 });
-const toBeEnded = <T extends { close(): unknown }>(thing: T): T => {
-  ends.push(() => thing.close());
-  return thing;
+const closeAfterTest = <T extends { close(): unknown }>(resource: T): T => {
+  cleanUps.push(() => resource.close());
+  return resource;
 };
 
-/** Goes dead for as long as it takes that both ends have let go, and is mended; then `isUp` must come true again. */
-async function survives(line: Line, isUp: () => unknown | Promise<unknown>): Promise<void> {
+/** Fails the proxy until both ends have closed their sockets, repairs it, and waits until `isUp` is true again. */
+async function expectRecovery(proxy: Line, isUp: () => unknown | Promise<unknown>): Promise<void> {
   await until('connected', async () => (await isUp()) === true);
-  line.goDead();
+  proxy.fail();
   await until('one end has noticed', async () => (await isUp()) === false);
-  await until('nobody holds on to what is dead', () => line.leftOpen() === 0);
-  line.mend();
+  await until('both ends have closed the dead connection', () => proxy.leftOpen() === 0);
+  proxy.repair();
   await until('connected again', async () => (await isUp()) === true);
 }
 
-async function world(...nodes: string[]): Promise<Lab> {
-  return toBeEnded(await lab(...nodes));
+async function createCluster(...nodes: string[]): Promise<Lab> {
+  return closeAfterTest(await lab(...nodes));
 }
 
-describe('over a line that goes dead', () => {
-  it('two peers', async () => {
-    const here = await world('1', '2');
-    const line = toBeEnded(await lineTo(here.port(2)));
-    await here.start(2, { PING_MS });
-    await here.start(1, { PING_MS, CLUSTER: here.cluster.replace(`:${here.port(2)}`, `:${line.port}`) });
-    const up = async (id: number): Promise<boolean | undefined> => (await here.state(id)).peers[0]?.up;
-    await survives(line, async () => {
+describe('after a silent network failure', () => {
+  it('two peers reconnect', async () => {
+    const cluster = await createCluster('1', '2');
+    const proxy = closeAfterTest(await lineTo(cluster.port(2)));
+    await cluster.start(2, { PING_MS });
+    await cluster.start(1, { PING_MS, CLUSTER: cluster.cluster.replace(`:${cluster.port(2)}`, `:${proxy.port}`) });
+    const up = async (id: number): Promise<boolean | undefined> => (await cluster.state(id)).peers[0]?.up;
+    await expectRecovery(proxy, async () => {
       const [one, other] = [await up(1), await up(2)];
       return one === other ? one : undefined;
     });
   });
 
-  it('console and node', async () => {
-    const here = await world('1');
-    const line = toBeEnded(await lineTo(here.port(1)));
-    await here.start(1, { PING_MS });
-    const parsed = parseCluster(here.cluster.replace(`:${here.port(1)}`, `:${line.port}`));
+  it('the console reconnects to a node', async () => {
+    const cluster = await createCluster('1');
+    const proxy = closeAfterTest(await lineTo(cluster.port(1)));
+    await cluster.start(1, { PING_MS });
+    const parsed = parseCluster(cluster.cluster.replace(`:${cluster.port(1)}`, `:${proxy.port}`));
     if (!parsed.ok) return expect.fail(parsed.errors.join());
-    const room = new Monitor(parsed.cluster, 'processes', { rho: ppm(200) });
-    toBeEnded<Collector>(
-      startCollector(parsed.cluster, key, room, {
+    const monitor = new Monitor(parsed.cluster, 'processes', { rho: ppm(200) });
+    closeAfterTest<Collector>(
+      startCollector(parsed.cluster, key, monitor, {
         nowUs: () => performance.now() * 1_000,
         bootId: 'a host of its own',
         usesHostClocks: false,
@@ -72,25 +72,25 @@ describe('over a line that goes dead', () => {
         warn: () => undefined,
       }),
     );
-    await survives(line, () => room.nodes[0]?.connected);
+    await expectRecovery(proxy, () => monitor.nodes[0]?.connected);
   });
 
-  it('page and console', async () => {
-    const served = toBeEnded(await serve({ pingMs: 40 }));
-    steady(served.room, {});
-    served.room.tick(100_000);
-    const line = toBeEnded(await lineTo(served.port));
+  it('the web UI reconnects to the console', async () => {
+    const served = closeAfterTest(await serve({ pingMs: 40 }));
+    steady(served.monitor, {});
+    served.monitor.tick(100_000);
+    const proxy = closeAfterTest(await lineTo(served.port));
     const ticks = setInterval(() => served.live.tick(), 20);
-    ends.push(() => clearInterval(ticks));
+    cleanUps.push(() => clearInterval(ticks));
     const store = createStore();
     const sockets: WebSocket[] = [];
-    ends.push(() => sockets.map((socket) => socket.terminate()));
+    cleanUps.push(() => sockets.map((socket) => socket.terminate()));
     const faster = 20;
     connectLive(store, undefined, {
       dial() {
-        const origin = `http://127.0.0.1:${line.port}`;
+        const origin = `http://127.0.0.1:${proxy.port}`;
         const options = { origin, perMessageDeflate: false, closeTimeout: 100 };
-        const socket = new WebSocket(`ws://127.0.0.1:${line.port}/live`, options);
+        const socket = new WebSocket(`ws://127.0.0.1:${proxy.port}/live`, options);
         socket.on('error', () => undefined);
         sockets.push(socket);
         return socket as unknown as Socket;
@@ -99,26 +99,26 @@ describe('over a line that goes dead', () => {
       random: () => 0,
       after: (ms, run) => {
         const timer = setTimeout(run, ms / faster);
-        ends.push(() => clearTimeout(timer));
+        cleanUps.push(() => clearTimeout(timer));
       },
     });
-    await survives(line, () => store.connection.peek().is === 'live');
+    await expectRecovery(proxy, () => store.connection.peek().is === 'live');
     await expect.poll(() => served.live.viewers()).toBe(1);
   });
 
-  it('command line and console, until the console is gone', async () => {
+  it('the command line reconnects to the console, and exits when the console stops', async () => {
     const served = await serve({ pingMs: 40 });
-    const line = toBeEnded(await lineTo(served.port));
+    const proxy = closeAfterTest(await lineTo(served.port));
     vi.stubEnv('PING_MS', PING_MS);
-    ends.push(() => vi.unstubAllEnvs());
+    cleanUps.push(() => vi.unstubAllEnvs());
     let shownMs = 0;
-    const watched = watchState({ consoleUrl: `http://127.0.0.1:${line.port}` }, () => {
+    const watched = watchState({ consoleUrl: `http://127.0.0.1:${proxy.port}` }, () => {
       shownMs = performance.now();
     });
-    const ended = expect(watched).rejects.toThrow('the cluster has ended');
-    await survives(line, () => performance.now() - shownMs < 1_000);
+    const ended = expect(watched).rejects.toThrow('the cluster has stopped');
+    await expectRecovery(proxy, () => performance.now() - shownMs < 1_000);
     await served.close();
-    line.close();
+    proxy.close();
     await ended;
   });
 });

@@ -23,12 +23,12 @@ it('the ledger accepts writes again after a restart with fewer members, and the 
   const env = { MODE: 'classic', MUTEX: 'central-lease', MUTEX_THINK_MS: '300', LOG_LEVEL: 'warn' };
   const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, env });
   onTestFinished(() => launcher.stop());
-  const place = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
+  const endpoint = { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token };
 
   const state = await until(
     'ten more writes are accepted',
     async () => {
-      const latest = await fetchState(place);
+      const latest = await fetchState(endpoint);
       return (latest.ledger?.value ?? 0) >= before.value + 10 && latest;
     },
     45_000,
@@ -36,7 +36,7 @@ it('the ledger accepts writes again after a restart with fewer members, and the 
   expect(state.verdicts.map(({ rule }) => rule)).toEqual(expect.arrayContaining(['mutex.fencing', 'ledger.value']));
   expect(state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
 
-  const history = await fetchHistory(place);
+  const history = await fetchHistory(endpoint);
   const first = (kind: string) => history.find((event) => event.kind === kind);
   expect(first('ledger.recovered')).toMatchObject({ stored: true, ...before });
   expect(first('ledger.refused')).toMatchObject({ highest: before.highest });

@@ -47,7 +47,7 @@ function describeConsoleVariables(base) {
   const names = new Set();
   readConsoleConfig(new Proxy(base, { get: (env, name) => names.add(name) && env[name] }));
   const values = [...names].flatMap((name) => {
-    const allowed = /allowed is (.*)/.exec(readConsoleConfig({ ...base, [name]: 'no such value' }).errors?.[0] ?? '')?.[1];
+    const allowed = /is invalid: expected (.*)/.exec(readConsoleConfig({ ...base, [name]: 'no such value' }).errors?.[0] ?? '')?.[1];
     return allowed === undefined ? [] : [[name, { allowed }]];
   });
   return { console: [...names], consoleValues: Object.fromEntries(values) };

@@ -1,4 +1,4 @@
-/** A page's end of the control room: what it says and hears, without a browser around it. */
+/** A WebSocket and HTTP client that talks to the console as the web UI does, without a browser. */
 import { request } from 'node:http';
 import { inflateRawSync } from 'node:zlib';
 import { WebSocket } from 'ws';
@@ -8,9 +8,9 @@ export interface Page {
   readonly frames: ServerFrame[];
   readonly closed: Promise<number>;
   readonly socket: WebSocket;
-  say(frame: ViewerFrame | string): void;
-  /** The first frame, past or to come, that is so. */
-  hears(is: (frame: ServerFrame) => boolean): Promise<ServerFrame>;
+  send(frame: ViewerFrame | string): void;
+  /** Resolves with the first frame that matches, whether it has already arrived or arrives later. */
+  waitForFrame(matches: (frame: ServerFrame) => boolean): Promise<ServerFrame>;
 }
 
 export function open(port: number, headers: Readonly<Record<string, string>> = {}, path = '/live'): Page {
@@ -24,29 +24,29 @@ export function open(port: number, headers: Readonly<Record<string, string>> = {
   socket.on('error', () => undefined);
   socket.on('message', (data: Buffer, isPacked) => {
     for (const line of String(isPacked ? inflateRawSync(data) : data).match(/.+/g) ?? []) frames.push(JSON.parse(line));
-    for (const look of waiting) look();
+    for (const check of waiting) check();
   });
   const closed = new Promise<number>((resolve) => socket.once('close', resolve));
   return {
     frames,
     closed,
     socket,
-    say: (frame) => void opened.then(() => socket.send(typeof frame === 'string' ? frame : JSON.stringify(frame))),
-    hears: (is) =>
+    send: (frame) => void opened.then(() => socket.send(typeof frame === 'string' ? frame : JSON.stringify(frame))),
+    waitForFrame: (matches) =>
       new Promise((resolve) => {
-        const look = (): void => {
-          const found = frames.find(is);
+        const check = (): void => {
+          const found = frames.find(matches);
           if (found === undefined) return;
-          waiting.delete(look);
+          waiting.delete(check);
           resolve(found);
         };
-        waiting.add(look);
-        look();
+        waiting.add(check);
+        check();
       }),
   };
 }
 
-/** The status with which an upgrade is refused. */
+/** Resolves with the HTTP status of a refused WebSocket upgrade. */
 export const refused = ({ socket }: Page): Promise<number> =>
   new Promise((resolve) => socket.once('unexpected-response', (_, response) => resolve(response.statusCode ?? 0)));
 
@@ -56,21 +56,21 @@ export interface Answer {
   readonly text: string;
 }
 
-/** Any request whatever, with headers that `fetch` would not let one set. */
+/** Sends an HTTP request. Unlike `fetch`, it can set any header. */
 export function ask(
   port: number,
   path: string,
   { method = 'GET', headers = {}, body }: { method?: string; headers?: Record<string, string>; body?: string } = {},
 ): Promise<Answer> {
   return new Promise((resolve, reject) => {
-    const asked = request({ host: '127.0.0.1', port, path, method, headers }, (response) => {
+    const outgoing = request({ host: '127.0.0.1', port, path, method, headers }, (response) => {
       let text = '';
       response.setEncoding('utf8').on('data', (part: string) => {
         text += part;
       });
       response.on('end', () => resolve({ status: response.statusCode ?? 0, headers: response.headers, text }));
     });
-    asked.on('error', reject);
-    asked.end(body);
+    outgoing.on('error', reject);
+    outgoing.end(body);
   });
 }

@@ -1,4 +1,4 @@
-/** The published port over real HTTP: what it serves, and everything that it refuses. */
+/** The console's published port over real HTTP: what it serves and what it refuses. */
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -9,13 +9,13 @@ import { type Served, serve } from './served.ts';
 let served: Served;
 beforeAll(async () => {
   served = await serve();
-  steady(served.room, { kmc: 700 });
-  served.room.tick(100_000);
+  steady(served.monitor, { kmc: 700 });
+  served.monitor.tick(100_000);
 });
 afterAll(() => served.close());
 
 const json = 'application/json';
-const order = (change: Record<string, string | undefined> = {}, body = '{"id":"a","verb":"kill","args":["kmc"]}') => {
+const postCommand = (change: Record<string, string | undefined> = {}, body = '{"id":"a","verb":"kill","args":["kmc"]}') => {
   const headers: Record<string, string | undefined> = { authorization: `Bearer ${served.token}`, 'content-type': json, ...change };
   const set = Object.entries(headers).filter((header): header is [string, string] => header[1] !== undefined);
   return ask(served.port, '/api/commands', { method: 'POST', headers: Object.fromEntries(set), body });
@@ -28,16 +28,16 @@ describe('GET', () => {
     expect(JSON.parse(text)).toMatchObject({ world: 'processes', leader: 'master', spreadUs: 700, truth: 'one-host' });
   });
 
-  it('answers nobody a hundred times who has asked as often before the first answer', async () => {
+  it('does not answer all of a hundred pipelined requests', async () => {
     const socket = connect(served.port, '127.0.0.1');
     socket.on('error', () => undefined);
-    const asked = (then: string): string => `GET /api/state HTTP/1.1\r\nHost: localhost\r\nConnection: ${then}\r\n\r\n`;
-    socket.write(asked('keep-alive').repeat(99) + asked('close'));
+    const requestText = (connection: string): string => `GET /api/state HTTP/1.1\r\nHost: localhost\r\nConnection: ${connection}\r\n\r\n`;
+    socket.write(requestText('keep-alive').repeat(99) + requestText('close'));
     const answers = (await text(socket).catch(() => '')).split('HTTP/1.1 200').length - 1;
     expect(answers).toBeLessThan(10);
   });
 
-  it('answers with the history in pages, lines of clocks included', async () => {
+  it('answers with the history in pages, including clock segments', async () => {
     const whole = JSON.parse((await ask(served.port, '/api/history')).text);
     expect(whole.events).toHaveLength(4);
     expect(whole.events[0]).toMatchObject({ seq: 1, kind: 'clock.line', errorUs: 700 });
@@ -45,23 +45,23 @@ describe('GET', () => {
     expect(page).toMatchObject({ events: [{ seq: 2 }, { seq: 3 }], next: 3 });
   });
 
-  it.each(['since=x', 'since=-1', 'limit=0', 'limit=1001', 'since=1&since=2'])('refuses a history of %s', async (query) => {
+  it.each(['since=x', 'since=-1', 'limit=0', 'limit=1001', 'since=1&since=2'])('refuses the history query %s', async (query) => {
     expect(await ask(served.port, `/api/history?${query}`)).toMatchObject({ status: 400, text: expect.stringContaining('"ok":false') });
   });
 
-  it('says how to build a page that is not built', async () => {
+  it('explains how to build the web UI if it is not built', async () => {
     const { status, text } = await ask(served.port, '/');
     expect([status, text]).toEqual([200, expect.stringContaining('npm run build:page')]);
   });
 
   it.each(['/nothing', '/api/nothing', '/metrics', '/healthz', '/../package.json', '/%2e%2e/package.json'])(
-    'has nothing at %s, in one shape',
+    'answers %s with the standard 404 error',
     async (path) => {
-      expect(await ask(served.port, path)).toMatchObject({ status: 404, text: '{"ok":false,"error":"there is nothing here"}' });
+      expect(await ask(served.port, path)).toMatchObject({ status: 404, text: '{"ok":false,"error":"not found"}' });
     },
   );
 
-  it('serves the page that is built, under a strict policy', async () => {
+  it('serves the built web UI with a strict content security policy', async () => {
     const other = await serve({ page: '<p>the page</p>' });
     const { text, headers } = await ask(other.port, '/');
     await other.close();
@@ -74,12 +74,12 @@ describe('GET', () => {
     expect(headers['access-control-allow-origin']).toBeUndefined();
   });
 
-  it('answers to its own names only', async () => {
+  it('accepts only its own host names', async () => {
     expect((await ask(served.port, '/api/state', { headers: { host: 'evil.example' } })).status).toBe(403);
     expect((await ask(served.port, '/', { headers: { host: 'localhost:1' } })).status).toBe(200);
   });
 
-  it('shows itself to viewers with a token only, where there is one', async () => {
+  it('requires a token from viewers if a viewer token is set', async () => {
     const closed = await serve({ viewerToken: 'viewer-viewer-viewer' });
     const statuses = await Promise.all(
       [{}, { authorization: 'Bearer viewer-viewer-viewer' }, { authorization: `Bearer ${closed.token}` }].map(
@@ -92,29 +92,29 @@ describe('GET', () => {
 });
 
 describe('POST /api/commands', () => {
-  it('does what the operator asks', async () => expect(await order()).toMatchObject({ status: 200, text: '{"ok":true}' }));
+  it("executes the operator's command", async () => expect(await postCommand()).toMatchObject({ status: 200, text: '{"ok":true}' }));
 
   it.each<[string, number, Record<string, string | undefined>, string?]>([
     ['no token', 401, { authorization: undefined }],
     ['another token', 401, { authorization: 'Bearer operator-operatoR' }],
     ['a page of another site', 403, { origin: 'http://evil.example' }],
     ['a page of another port', 403, { origin: 'http://localhost:3000' }],
-    ['a request that a browser calls foreign', 403, { 'sec-fetch-site': 'cross-site' }],
-    ['another name', 403, { host: 'evil.example' }],
+    ['a request that the browser marks as cross-site', 403, { 'sec-fetch-site': 'cross-site' }],
+    ['a foreign Host header', 403, { host: 'evil.example' }],
     ['a form', 415, { 'content-type': 'application/x-www-form-urlencoded' }],
     ['plain text', 415, { 'content-type': 'text/plain' }],
-    ['no JSON', 400, {}, '{"id":'],
+    ['invalid JSON', 400, {}, '{"id":'],
     ['a command without an id', 400, {}, '{"verb":"kill"}'],
-    ['an unknown verb', 400, {}, '{"id":"b","verb":"explode","args":["kmc"]}'],
+    ['an unknown command', 400, {}, '{"id":"b","verb":"explode","args":["kmc"]}'],
     ['an unknown node', 400, {}, '{"id":"c","verb":"kill","args":["nobody"]}'],
-    ['too much', 413, {}, `{"id":"d","verb":"kill","args":["${'x'.repeat(17_000)}"]}`],
+    ['a body that is too large', 413, {}, `{"id":"d","verb":"kill","args":["${'x'.repeat(17_000)}"]}`],
   ])('refuses %s with %i', async (_, status, headers, body) => {
-    expect(await order(headers, body)).toMatchObject({ status, text: expect.stringMatching(/^\{"ok":false,"error":".+"\}$/) });
+    expect(await postCommand(headers, body)).toMatchObject({ status, text: expect.stringMatching(/^\{"ok":false,"error":".+"\}$/) });
   });
 
-  it('is a command only where it is posted', async () => expect((await ask(served.port, '/api/commands')).status).toBe(404));
+  it('accepts only POST', async () => expect((await ask(served.port, '/api/commands')).status).toBe(404));
 
-  it('soon stops listening to whoever guesses tokens, and to nobody else', async () => {
+  it('rate-limits wrong tokens, and still accepts the right one', async () => {
     const other = await serve();
     const guess = () =>
       ask(other.port, '/api/commands', { method: 'POST', headers: { authorization: 'Bearer guess', 'content-type': json }, body: '{}' });

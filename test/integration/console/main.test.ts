@@ -1,4 +1,4 @@
-/** The console as a program of its own, as in a container: over nodes that run, without a launcher. */
+/** The console as a separate program, as in a container: it monitors running nodes and has no launcher. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => launcher.stop());
 
-function run(env: Readonly<Record<string, string>>) {
+function startConsole(env: Readonly<Record<string, string>>) {
   const child = spawn(process.execPath, [script], { env, stdio: ['ignore', 'pipe', 'pipe'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   let err = '';
@@ -33,12 +33,16 @@ function run(env: Readonly<Record<string, string>>) {
   return {
     lines,
     finished,
-    end: () => child.kill('SIGTERM'),
-    line: (is: RegExp) => new Promise<string>((resolve) => reader.on('line', (line) => is.test(line) && resolve(line))),
+    stop: () => child.kill('SIGTERM'),
+    waitForLine: (pattern: RegExp) => new Promise<string>((resolve) => reader.on('line', (line) => pattern.test(line) && resolve(line))),
   };
 }
 
-async function besides(): Promise<{ readonly env: Readonly<Record<string, string>>; readonly console: number; readonly metrics: number }> {
+async function secondConsoleSettings(): Promise<{
+  readonly env: Readonly<Record<string, string>>;
+  readonly console: number;
+  readonly metrics: number;
+}> {
   const own = await choosePorts([], { base: 0, console: 0 });
   const env = {
     ...consoleEnvironment(nodes, {}, launcher.workspace),
@@ -50,39 +54,39 @@ async function besides(): Promise<{ readonly env: Readonly<Record<string, string
 }
 
 describe('the console', () => {
-  it('reports once that everything is up, and where to look', async () => {
-    const { env, console } = await besides();
-    const program = run({ ...env, PUBLIC_URL: 'http://classroom:9000', OPERATOR_TOKEN: 'token-token-token' });
-    const last = await program.line(/Leader/);
+  it('reports once that all nodes are up, and prints its URLs', async () => {
+    const { env, console } = await secondConsoleSettings();
+    const program = startConsole({ ...env, PUBLIC_URL: 'http://classroom:9000', OPERATOR_TOKEN: 'token-token-token' });
+    const last = await program.waitForLine(/Leader/);
     const report = program.lines.filter((line) => line !== '' && !line.startsWith('{'));
     expect(report).toEqual([
       expect.stringMatching(/^ {2}Ready in [\d.]+ s: (?:(?:kmc|mobile|laptop|ledger) [\d.]+ s(?:, )?){4}$/),
-      '  Control room  http://classroom:9000/#token=token-token-token',
+      '  Web UI        http://classroom:9000/#token=token-token-token',
       '  Grafana       http://localhost:3000     Prometheus  http://localhost:9090',
       last,
     ]);
     expect(last).toMatch(/^ {2}Leader kmc \(term 1\) {3}spread not known yet {5}Try: {2}docker compose kill kmc$/);
 
     const headers = { authorization: 'Bearer token-token-token', 'content-type': 'application/json' };
-    const order = await ask(console, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"stop","args":["kmc"]}' });
-    expect(order).toMatchObject({ status: 200, text: '{"ok":false,"error":"run: docker compose stop kmc"}' });
+    const response = await ask(console, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"stop","args":["kmc"]}' });
+    expect(response).toMatchObject({ status: 200, text: '{"ok":false,"error":"run: docker compose stop kmc"}' });
 
-    program.end();
+    program.stop();
     expect((await program.finished).code).toBe(0);
     expect(program.lines.filter((line) => /Leader/.test(line))).toHaveLength(1);
   });
 
-  it('logs JSON in the shape of a node, or text if LOG_FORMAT says so', async () => {
-    const line = await run((await besides()).env).line(/the leader is kmc/);
+  it('logs JSON in the same format as a node, or text if LOG_FORMAT is text', async () => {
+    const line = await startConsole((await secondConsoleSettings()).env).waitForLine(/the leader is kmc/);
     expect(JSON.parse(line)).toMatchObject({ level: 'info', time: expect.stringMatching(/^\d{4}-.+Z$/), node: 'console', leader: 'kmc' });
-    const text = await run({ ...(await besides()).env, LOG_FORMAT: 'text' }).line(/the leader is kmc/);
+    const text = await startConsole({ ...(await secondConsoleSettings()).env, LOG_FORMAT: 'text' }).waitForLine(/the leader is kmc/);
     expect(text).toMatch(/^\d\d:\d\d:\d\d\.\d{3} INFO {2}console: the leader is kmc/);
   });
 
-  it('is ready once it hears a node, and exports what the registry promises', async () => {
-    const { env, metrics } = await besides();
-    const program = run(env);
-    await program.line(/started, monitoring/);
+  it('is ready once a node reports, and exports the metrics of the registry', async () => {
+    const { env, metrics } = await secondConsoleSettings();
+    const program = startConsole(env);
+    await program.waitForLine(/started, monitoring/);
     expect(await ask(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
     await expect.poll(async () => (await ask(metrics, '/readyz')).status).toBe(200);
     const readiness = async () => JSON.parse((await ask(metrics, '/readyz')).text);
@@ -108,25 +112,25 @@ describe('the console', () => {
   });
 
   it('is not ready while no node is up, and reports how many it expects', async () => {
-    const { env, metrics } = await besides();
+    const { env, metrics } = await secondConsoleSettings();
     const absent = await choosePorts(nodes, { base: 0, console: 0 });
     const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.workspace, ports: absent });
-    await run({ ...env, CLUSTER }).line(/started, monitoring/);
+    await startConsole({ ...env, CLUSTER }).waitForLine(/started, monitoring/);
     const { status, text } = await ask(metrics, '/readyz');
     expect([status, JSON.parse(text)]).toMatchObject([503, { ready: false, ok: false, up: 0, nodes: nodes.length }]);
   });
 
-  it('does not start with an environment that is wrong, and says all that is', async () => {
-    const { env } = await besides();
-    const { code, err } = await run({ ...env, CLUSTER: 'kmc', RHO_PPM: 'some', KEY_FILE: '/nowhere/key', LOG_FORMAT: 'xml' }).finished;
+  it('does not start with an invalid environment, and lists every error', async () => {
+    const { env } = await secondConsoleSettings();
+    const { code, err } = await startConsole({ ...env, CLUSTER: 'kmc', RHO_PPM: 'some', KEY_FILE: '/nowhere/key', LOG_FORMAT: 'xml' }).finished;
     expect(code).toBe(78);
     expect(err.trim().split('\n')).toHaveLength(4);
-    expect(err).toContain('LOG_FORMAT=xml is refused: allowed is text or json');
+    expect(err).toContain('LOG_FORMAT=xml is invalid: expected text or json');
   });
 
   it('does not start on a port that is in use', async () => {
-    const { env } = await besides();
-    const { code, err } = await run({ ...env, CONSOLE_PORT: `${launcher.ports.console}` }).finished;
+    const { env } = await secondConsoleSettings();
+    const { code, err } = await startConsole({ ...env, CONSOLE_PORT: `${launcher.ports.console}` }).finished;
     expect([code, err]).toEqual([78, `console: port ${launcher.ports.console} is in use: set CONSOLE_PORT=${launcher.ports.console + 1}\n`]);
   });
 });

@@ -1,12 +1,12 @@
-/** A reverse proxy, as small as one can be: it hands requests and sockets on, changed as such programs change them. */
+/** A minimal reverse proxy. It forwards requests and WebSockets, and changes them as real proxies do. */
 import { createServer, type IncomingMessage, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 export interface Manner {
-  /** What stands before each path outside; kept where it is handed on. */
+  /** The prefix of every public path. It is removed unless `keepsPath` is set. */
   readonly path?: string;
   readonly keepsPath?: boolean;
-  /** The `Host` that it sends instead of the one that it was asked for. */
+  /** Replaces the `Host` header of the request. */
   readonly host?: string;
 }
 
@@ -16,29 +16,29 @@ export interface Proxy {
 }
 
 export async function proxyTo(port: number, { path = '', keepsPath = false, host }: Manner): Promise<Proxy> {
-  const handedOn = ({ method, url = '/', headers }: IncomingMessage) => ({
+  const forwardedOptions = ({ method, url = '/', headers }: IncomingMessage) => ({
     host: '127.0.0.1',
     port,
     method,
     path: keepsPath ? url : url.slice(path.length),
     headers: { ...headers, 'x-forwarded-for': '203.0.113.7', 'x-forwarded-proto': 'https', ...(host === undefined ? {} : { host }) },
   });
-  const server = createServer((asked, answer) => {
-    const further = request(handedOn(asked), (answered) => {
-      answer.writeHead(answered.statusCode ?? 502, answered.headers);
-      answered.pipe(answer);
+  const server = createServer((incoming, response) => {
+    const outgoing = request(forwardedOptions(incoming), (upstreamResponse) => {
+      response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers);
+      upstreamResponse.pipe(response);
     });
-    asked.pipe(further);
+    incoming.pipe(outgoing);
   });
-  server.on('upgrade', (asked, socket) => {
-    const further = request(handedOn(asked)).end();
-    further.on('upgrade', (answered, beyond) => {
-      const headers = Object.entries(answered.headers).map(([name, value]) => `${name}: ${value}\r\n`);
+  server.on('upgrade', (incoming, socket) => {
+    const outgoing = request(forwardedOptions(incoming)).end();
+    outgoing.on('upgrade', (upstreamResponse, upstream) => {
+      const headers = Object.entries(upstreamResponse.headers).map(([name, value]) => `${name}: ${value}\r\n`);
       socket.write(`HTTP/1.1 101 Switching Protocols\r\n${headers.join('')}\r\n`);
-      socket.pipe(beyond).pipe(socket);
-      for (const end of [socket, beyond]) end.on('error', () => [socket, beyond].map((both) => both.destroy()));
+      socket.pipe(upstream).pipe(socket);
+      for (const end of [socket, upstream]) end.on('error', () => [socket, upstream].map((each) => each.destroy()));
     });
-    further.on('response', ({ statusCode }) => socket.end(`HTTP/1.1 ${statusCode} Refused\r\nConnection: close\r\n\r\n`));
+    outgoing.on('response', ({ statusCode }) => socket.end(`HTTP/1.1 ${statusCode} Refused\r\nConnection: close\r\n\r\n`));
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {

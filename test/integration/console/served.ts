@@ -1,4 +1,4 @@
-/** A control room on a port of its own, over a cluster that is only told of. */
+/** A console on a free port. Its cluster is a fake: the tests feed events to the monitor. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -16,7 +16,7 @@ import { newRoom } from '../../unit/services/console/cast.ts';
 
 export interface Served {
   readonly port: number;
-  readonly room: Monitor;
+  readonly monitor: Monitor;
   readonly live: Live;
   readonly token: string;
   /** The host's wall clock minus true time. */
@@ -26,48 +26,55 @@ export interface Served {
 
 export interface Serving {
   readonly viewerToken?: string;
-  /** What is in the page; none is built where it is left out. */
+  /** The HTML of the web UI. If it is omitted, the web UI counts as not built. */
   readonly page?: string;
   readonly pingMs?: number;
   readonly access?: Partial<Access>;
-  /** How many may watch without a token. */
+  /** The maximum number of viewers without a token. */
   readonly guests?: number;
-  /** Whether somebody has started the nodes who can end them. */
+  /** Whether a launcher started the nodes, and can therefore stop them. */
   readonly isLaunched?: boolean;
 }
 
-export async function serve({ viewerToken, page, pingMs = 1_000, access: other, guests = 1_000, isLaunched = true }: Serving = {}): Promise<Served> {
+export async function serve({
+  viewerToken,
+  page,
+  pingMs = 1_000,
+  access: accessOverrides,
+  guests = 1_000,
+  isLaunched = true,
+}: Serving = {}): Promise<Served> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   if (page !== undefined) writeFileSync(join(folder, 'index.html'), page);
-  const room = newRoom();
+  const monitor = newRoom();
   const token = 'operator-operator';
-  const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken: token, viewerToken, ...other };
+  const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken: token, viewerToken, ...accessOverrides };
   const wall = { us: 0 };
-  const act = () => Promise.resolve({ ok: true });
-  const hands = new Agent(access, pingMs);
-  const acts = createProcessControl(
-    room,
+  const succeed = () => Promise.resolve({ ok: true });
+  const agent = new Agent(access, pingMs);
+  const processControl = createProcessControl(
+    monitor,
     () => 0,
-    act,
-    isLaunched ? act : undefined,
-    () => hands.act,
+    succeed,
+    isLaunched ? succeed : undefined,
+    () => agent.act,
   );
-  const operates = createCommandRouter(
-    room,
-    acts,
-    act,
+  const commandRouter = createCommandRouter(
+    monitor,
+    processControl,
+    succeed,
     async () => ({ ok: true, understood: true }),
     () => 0,
   );
-  const { server } = createHttpPort(createApp(access, room, operates, folder));
+  const { server } = createHttpPort(createApp(access, monitor, commandRouter, folder));
   server.keepAliveTimeout = 200;
   const live = serveLive({
     access,
-    monitor: room,
+    monitor,
     pingMs,
     wallUs: () => wall.us,
     hello: {
-      cluster: room.nodes,
+      cluster: monitor.nodes,
       world: 'processes',
       grafana: null,
       epoch: 1,
@@ -76,14 +83,14 @@ export async function serve({ viewerToken, page, pingMs = 1_000, access: other, 
       scenarios: [],
       structure: { quorums: {}, tree: [] },
     },
-    can: operates.executors,
+    can: commandRouter.executors,
     guests,
   });
-  routeWebSockets(server, access, { '/live': live, '/hands': hands });
+  routeWebSockets(server, access, { '/live': live, '/hands': agent });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     port: (server.address() as AddressInfo).port,
-    room,
+    monitor,
     live,
     token,
     wall,

@@ -5,11 +5,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { runLab } from '../../../services/lab/program.ts';
 
-const place = vi.hoisted(() => ({ consoleUrl: '', token: 'operator' }));
+const endpoint = vi.hoisted(() => ({ consoleUrl: '', token: 'operator' }));
 vi.mock('../../../services/lab/client/find.ts', () => ({
-  findCluster: () => ({ world: 'docker', name: 'fake', console: place, act: async () => ({ ok: true }) }),
+  findCluster: () => ({ runtime: 'docker', name: 'fake', console: endpoint, control: async () => ({ ok: true }) }),
 }));
-vi.mock('../../../services/lab/interrupts.ts', () => ({ interruption: () => new AbortController().signal }));
+vi.mock('../../../services/lab/interrupts.ts', () => ({ createInterruptSignal: () => new AbortController().signal }));
 
 it.each([
   ['agent', '/agent', ['/agent'], 'another agent replaced this one'],
@@ -30,7 +30,7 @@ it.each([
   });
   onTestFinished(() => void server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  place.consoleUrl = `http://127.0.0.1:${server.address().port}`;
+  endpoint.consoleUrl = `http://127.0.0.1:${server.address().port}`;
   const err = vi.fn();
   await runLab([command], { out: vi.fn(), err }, {});
   expect([routes, err.mock.calls]).toEqual([expectedRoutes, [[`${expectedError}\n`]]]);

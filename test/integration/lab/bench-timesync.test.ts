@@ -1,25 +1,25 @@
-/** What the bench's clients of `timesync` find out, by a package that asks as that does: half of what one way takes longer. */
+/** The benchmark's `timesync` clients, with a fake of that package. On an asymmetric link their error is half the difference of the delays. */
 import { expect, it } from 'vitest';
 import { startTimesync, type TimesyncPackage } from '../../../services/lab/bench/timesync.ts';
 import { constantDelay } from '../../../shared/faults/delay.ts';
 import { milliseconds } from '../../../shared/time.ts';
 
-/** A busy machine only lengthens round trips, so each client believes its shortest one. */
-const asking: TimesyncPackage = {
+/** A busy machine only lengthens round trips, so each client uses its shortest one. */
+const fakeTimesync: TimesyncPackage = {
   create: ({ server, now }) => {
     let shortest = Number.POSITIVE_INFINITY;
-    let answered: (told: { readonly result: number }) => void = () => undefined;
+    let onReply: (reply: { readonly result: number }) => void = () => undefined;
     const client = {
       offset: 0,
       send: async (_: string, __: unknown): Promise<void> => undefined,
-      receive: (_: string, told: unknown) => answered(told as { readonly result: number }),
+      receive: (_: string, reply: unknown) => onReply(reply as { readonly result: number }),
       sync: () =>
         new Promise<void>((resolve) => {
-          const asked = now();
-          answered = ({ result }) => {
-            const heard = now();
-            if (heard - asked < shortest) client.offset = result - heard + (heard - asked) / 2;
-            shortest = Math.min(shortest, heard - asked);
+          const sentAt = now();
+          onReply = ({ result }) => {
+            const receivedAt = now();
+            if (receivedAt - sentAt < shortest) client.offset = result - receivedAt + (receivedAt - sentAt) / 2;
+            shortest = Math.min(shortest, receivedAt - sentAt);
             resolve();
           };
           void client.send(server, { id: 1 });
@@ -29,8 +29,8 @@ const asking: TimesyncPackage = {
   },
 };
 
-it('is shaped as the links are, either way', async () => {
-  const measured = await startTimesync(asking, { out: constantDelay(milliseconds(0)), back: constantDelay(milliseconds(300)) }, 1);
+it("the clients' requests and replies get the delays of the link", async () => {
+  const measured = await startTimesync(fakeTimesync, { out: constantDelay(milliseconds(0)), back: constantDelay(milliseconds(300)) }, 1);
   try {
     await expect.poll(() => Math.max(...measured.errors().map((us) => Math.abs(us + 150_000)))).toBeLessThan(100_000);
   } finally {

@@ -1,4 +1,4 @@
-/** The command line as a user has it: a process, its output and its exit code. */
+/** Runs the command line as a user does: as a process, with its output and its exit code. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -19,10 +19,14 @@ export interface Finished {
 }
 
 export function begin(args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess {
-  // As in a shell: what the test runner was told is no business of the lab's.
-  const { NODE_OPTIONS: _, MODE: __, VITEST: ___, ...own } = process.env;
+  // The variables of the test runner must not reach the command line.
+  const { NODE_OPTIONS: _, MODE: __, VITEST: ___, ...inherited } = process.env;
   const NODE_COMPILE_CACHE = join(privateFolder(), 'compiled');
-  return spawn(process.execPath, [script, ...args], { cwd: root, env: { NODE_COMPILE_CACHE, ...own, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+  return spawn(process.execPath, [script, ...args], {
+    cwd: root,
+    env: { NODE_COMPILE_CACHE, ...inherited, ...env },
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
 }
 
 export function finishOf(child: ChildProcess): Promise<Finished> {
@@ -37,7 +41,7 @@ export function finishOf(child: ChildProcess): Promise<Finished> {
   return new Promise((resolve) => child.once('close', (code) => resolve({ code, out, err })));
 }
 
-/** Runs one verb to its end. */
+/** Runs one command until it exits. */
 export const lab = (args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Finished> => finishOf(begin(args, env));
 
 export interface Up {
@@ -50,54 +54,58 @@ export interface Up {
   readonly launcher: number;
   signal(signal: NodeJS.Signals): void;
   state(): Promise<StateView>;
-  /** Runs a verb against this cluster, as a process. */
-  lab(...args: readonly string[]): Promise<Finished>;
-  /** Does the same as that process does, without one. */
-  act(verb: string, ...args: readonly string[]): Promise<void>;
-  /** The first state that is so, asked for again and again. */
-  until(is: (state: StateView) => boolean, withinMs?: number): Promise<StateView>;
+  /** Runs a command against this cluster, as a process. */
+  lockstep(...args: readonly string[]): Promise<Finished>;
+  /** Sends a command to the console directly, without starting a process. */
+  send(verb: string, ...args: readonly string[]): Promise<void>;
+  /** Polls the state until it matches, and returns it. */
+  until(matches: (state: StateView) => boolean, withinMs?: number): Promise<StateView>;
 }
 
-/** `lab up` on free ports. It ends with the test, if the test has not ended it. */
-export const up = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}): Promise<Up> => begun(args, env, onTestFinished);
+/** Runs `lockstep up` on free ports. The cluster stops at the end of the test at the latest. */
+export const up = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}): Promise<Up> => startCluster(args, env, onTestFinished);
 
-/** Tests that share one `lab up`, which is what costs: each waits for what it needs, and leaves the cluster whole. */
+/** Returns a `test` whose tests share one cluster, because starting it is slow. Each test waits for the state it needs, and undoes its faults. */
 export const inCluster = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}) =>
-  // biome-ignore lint/correctness/noEmptyPattern: vitest reads there what a fixture needs.
-  test.extend('cluster', { scope: 'file' }, ({}, { onCleanup }) => begun(args, env, onCleanup));
+  // biome-ignore lint/correctness/noEmptyPattern: vitest reads the dependencies of a fixture from this pattern.
+  test.extend('cluster', { scope: 'file' }, ({}, { onCleanup }) => startCluster(args, env, onCleanup));
 
 type CleanUp = () => Promise<void>;
 
-async function begun(args: readonly string[], env: Readonly<Record<string, string>>, atTheEnd: (cleanUp: CleanUp) => void): Promise<Up> {
+async function startCluster(
+  args: readonly string[],
+  env: Readonly<Record<string, string>>,
+  registerCleanUp: (cleanUp: CleanUp) => void,
+): Promise<Up> {
   const child = begin(['up', '--json', '--port-base', '0', '--console-port', '0', ...args], env);
   const finished = finishOf(child);
   const cleanUp = async (): Promise<void> => {
     if (child.exitCode === null && child.signalCode === null) child.kill('SIGTERM');
     await finished;
   };
-  atTheEnd(cleanUp);
+  registerCleanUp(cleanUp);
   const line = await new Promise<string>((resolve, reject) => {
     if (child.stdout !== null) createInterface(child.stdout).once('line', resolve);
-    void finished.then(({ code, err }) => reject(new Error(`lab up ended with ${code}: ${err}`)));
+    void finished.then(({ code, err }) => reject(new Error(`lockstep up exited with ${code}: ${err}`)));
   });
-  const said = JSON.parse(line) as { readonly ok: boolean } & Pick<Up, 'consoleUrl' | 'url' | 'token' | 'folder' | 'nodes'>;
-  if (!said.ok) throw new Error(line);
-  const state = (): Promise<StateView> => fetchState(said);
+  const started = JSON.parse(line) as { readonly ok: boolean } & Pick<Up, 'consoleUrl' | 'url' | 'token' | 'folder' | 'nodes'>;
+  if (!started.ok) throw new Error(line);
+  const state = (): Promise<StateView> => fetchState(started);
   return {
-    ...said,
+    ...started,
     finished,
     launcher: child.pid ?? 0,
     signal: (signal) => void child.kill(signal),
     state,
-    lab: (...verb) => lab(verb, { CONSOLE_PORT: new URL(said.consoleUrl).port }),
-    act: async (verb, ...args) => expect(await sendCommand(said, { id: randomUUID(), verb, args })).toEqual({ ok: true }),
-    async until(is, withinMs = 60_000) {
+    lockstep: (...command) => lab(command, { CONSOLE_PORT: new URL(started.consoleUrl).port }),
+    send: async (verb, ...args) => expect(await sendCommand(started, { id: randomUUID(), verb, args })).toEqual({ ok: true }),
+    async until(matches, withinMs = 60_000) {
       const deadline = performance.now() + withinMs;
       for (;;) {
-        // On a busy machine a console may say nothing for a while.
+        // On a busy machine, a request to the console may time out.
         const seen = await state().catch((error: unknown) => (error instanceof ConsoleTimeout ? undefined : Promise.reject(error)));
-        if (seen !== undefined && is(seen)) return seen;
-        if (performance.now() > deadline) throw new Error(`not so within ${withinMs} ms: ${JSON.stringify(seen)}`);
+        if (seen !== undefined && matches(seen)) return seen;
+        if (performance.now() > deadline) throw new Error(`condition not met within ${withinMs} ms: ${JSON.stringify(seen)}`);
         await new Promise((resolve) => setTimeout(resolve, 20));
       }
     },

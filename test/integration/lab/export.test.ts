@@ -9,16 +9,16 @@ import { up } from './command-line.ts';
 it('replay finds no bug in the export of a cluster that was switched and lost a node', async () => {
   const cluster = await up(['--nodes', '3', '--clock', 'cristian'], { MUTEX_THINK_MS: '200', MUTEX_YIELDS: 'off', AVERAGE: 'median' });
   await cluster.until(({ leader, nodes }) => leader === 'tapmi' && nodes.every(({ up }) => up));
-  await cluster.act('elect', 'kmc');
+  await cluster.send('elect', 'kmc');
   await cluster.until(({ elections }) => elections.last?.initiators.includes('kmc'));
-  await cluster.act('switch', 'mode=safe');
+  await cluster.send('switch', 'mode=safe');
   await cluster.until(({ verdicts, leader }) => leader !== null && verdicts.some(({ rule }) => rule === 'election.one-lease'));
-  await cluster.act('kill', 'tapmi');
+  await cluster.send('kill', 'tapmi');
   const { mutex } = await cluster.until(({ leader }) => leader === 'mit');
   await cluster.until((state) => state.mutex.entries > mutex.entries);
 
   const path = join(temporaryFolder(), 'history.jsonl');
-  expect(await cluster.lab('export', '--jsonl', '--to', path)).toMatchObject({ code: 0 });
+  expect(await cluster.lockstep('export', '--jsonl', '--to', path)).toMatchObject({ code: 0 });
   const { run, events } = historyIn(readFileSync(path, 'utf8'));
   expect(run).toMatchObject({
     runtime: 'processes',
@@ -42,5 +42,5 @@ it('replay finds no bug in the export of a cluster that was switched and lost a 
     ['--svg', /<title>holds the lock<.*>tapmi<\/text>/s],
     ['--shiviz', /node\.stopped how=crashed\ntapmi /],
   ])
-    expect(await cluster.lab('export', format)).toMatchObject({ code: 0, out: expect.stringMatching(content) });
+    expect(await cluster.lockstep('export', format)).toMatchObject({ code: 0, out: expect.stringMatching(content) });
 });

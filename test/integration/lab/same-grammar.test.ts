@@ -19,27 +19,27 @@ const inTimeline = (line) => parseTimelineLine(`0s ${line}`, context);
 
 /** Answers with a failure, so that the command does not wait for an outcome. */
 function record(words) {
-  sent.push(...inTimeline(words.join(' ')).deeds);
+  sent.push(...inTimeline(words.join(' ')).entries);
   return { ok: false, error: 'recorded' };
 }
 
 vi.mock('../../../services/lab/client/find.ts', async () => {
-  const { usageFailure: misused } = await import('../../../services/lab/failure.ts');
-  const nameOf = (asked) => {
-    const node = findNode(nodes, asked);
-    if (node === undefined) throw misused(`there is no node ${asked}`);
+  const { usageFailure } = await import('../../../services/lab/failure.ts');
+  const nameOf = (nameOrId) => {
+    const node = findNode(nodes, nameOrId);
+    if (node === undefined) throw usageFailure(`there is no node ${nameOrId}`);
     return node.name;
   };
-  const act = async (verb, node, lasts) => record([verb, node, lasts === undefined ? '' : `${lasts}us`]);
-  return { findCluster: () => ({ world: 'processes', name: 'fake', console: {}, nameOf, act }) };
+  const control = async (verb, node, duration) => record([verb, node, duration === undefined ? '' : `${duration}us`]);
+  return { findCluster: () => ({ runtime: 'processes', name: 'fake', console: {}, nameOf, control }) };
 });
 vi.mock('../../../services/lab/client/console-client.ts', () => ({
   fetchState: async () => ({ nodes }),
-  newestEvent: async () => 0,
+  fetchNewestSeq: async () => 0,
   sendCommand: async (_, { verb, args }) => record([verb, ...args]),
 }));
-vi.mock('../../../services/lab/runner/timeline.ts', () => ({ carryOut: async ({ timeline }) => void sent.push(...timeline) }));
-vi.mock('../../../services/lab/interrupts.ts', () => ({ interruption: () => new AbortController().signal }));
+vi.mock('../../../services/lab/runner/timeline.ts', () => ({ executeTimeline: async ({ timeline }) => void sent.push(...timeline) }));
+vi.mock('../../../services/lab/interrupts.ts', () => ({ createInterruptSignal: () => new AbortController().signal }));
 
 beforeEach(() => {
   sent.length = 0;
@@ -63,10 +63,10 @@ it('has a line for every command but commit, which the command line does not hav
   expect(new Set(accepted.map((line) => line.split(' ')[0].toLowerCase()))).toEqual(new Set(commandNames.filter((name) => name !== 'commit')));
 });
 
-it.each(accepted)('both read "%s" alike', async (line) => {
+it.each(accepted)('both parse "%s" in the same way', async (line) => {
   await onCommandLine(line);
   expect(sent).not.toEqual([]);
-  expect(inTimeline(line)).toEqual({ ok: true, deeds: sent });
+  expect(inTimeline(line)).toEqual({ ok: true, entries: sent });
 });
 
 it.each([

@@ -1,6 +1,6 @@
 /**
- * A small cluster on loopback for tests: a key, free ports, folders for state, nodes in this process or in their own.
- * Nothing of it outlives the test.
+ * A small test cluster on loopback, with a key, free ports and state folders. Its nodes run in this process or in child processes. `close` removes
+ * everything.
  */
 import { type ChildProcess, fork } from 'node:child_process';
 import { mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,7 @@ import { type RunningNode, startNode } from '../../../services/node/node.ts';
 
 export const key = Buffer.alloc(32, 42);
 
-/** Every node on its own finds no room for its log, which is no reason to end, nor to hang when it is to end. */
+/** Every child process logs to a full disk. That must not make it exit, or hang when it shuts down. */
 const fullDisk = process.platform === 'linux' ? openSync('/dev/full', 'w') : 'ignore';
 
 export type Env = Readonly<Record<string, string>>;
@@ -33,7 +33,7 @@ export interface Child {
   readonly ended: Promise<Ended>;
 }
 
-/** `nodes`: ids, with a role other than member behind a colon, as in `101:device`. */
+/** Each of `nodes` is an id. A role other than member follows after a colon, as in `101:device`. */
 export async function lab(...nodes: readonly string[]): Promise<Lab> {
   const ports = await freePorts(nodes.length);
   return new Lab(nodes.map((node, i) => ({ id: Number.parseInt(node, 10), role: node.split(':')[1] ?? 'member', port: ports[i] as number })));
@@ -76,7 +76,7 @@ export class Lab {
     };
   }
 
-  /** Runs a node in this process, on the port of another one if that is named. */
+  /** Runs a node in this process. `portOf` makes it listen on the port of another node. */
   async start(id: number, env: Env = {}, portOf = id): Promise<RunningNode> {
     const read = readConfig(this.env(id, env));
     if (!read.ok) throw new Error(read.errors.join('\n'));
@@ -89,7 +89,7 @@ export class Lab {
     return node;
   }
 
-  /** Runs a node in a process of its own, with no more of an environment than it is given. */
+  /** Runs a node in a child process, which inherits only PATH. */
   fork(env: Env): Child {
     const script = fileURLToPath(new URL('../../../services/node/main.ts', import.meta.url));
     const compiled = { NODE_COMPILE_CACHE: join(privateFolder(), 'compiled') };
@@ -103,14 +103,14 @@ export class Lab {
     child.stderr?.on('data', (data) => {
       stderr += data;
     });
-    // The exit and the last of what it said come in either order; `close` does not come at all after a disconnect.
-    const said = new Promise((resolve) => child.stderr?.once('close', resolve));
+    // The exit and the end of stderr come in either order. The child emits no `close` after a disconnect.
+    const stderrClosed = new Promise((resolve) => child.stderr?.once('close', resolve));
     const ended = new Promise<Ended>((resolve) => {
-      child.once('exit', (code, signal) => void said.then(() => resolve({ code, signal, stderr })));
+      child.once('exit', (code, signal) => void stderrClosed.then(() => resolve({ code, signal, stderr })));
     });
     const ready = new Promise<void>((resolve, reject) => {
       child.once('message', () => resolve());
-      void ended.then(({ code }) => reject(new Error(`ended with code ${code} before it was ready: ${stderr}`)));
+      void ended.then(({ code }) => reject(new Error(`exited with code ${code} before it was ready: ${stderr}`)));
     });
     ready.catch(() => undefined);
     return { process: child, ready, ended };
@@ -155,7 +155,7 @@ export interface State {
   readonly messages: Readonly<Record<string, Readonly<Record<string, number>>>>;
 }
 
-/** Waits until `met` answers something, and answers that. */
+/** Polls `met` until it returns neither undefined nor false, and returns that result. */
 export async function until<T>(what: string, met: () => Promise<T | undefined | false> | T | undefined | false, withinMs = 45_000): Promise<T> {
   const deadline = performance.now() + withinMs;
   for (;;) {
@@ -166,9 +166,9 @@ export async function until<T>(what: string, met: () => Promise<T | undefined | 
   }
 }
 
-export const synchronized = (world: Lab, id: number): Promise<State> =>
+export const synchronized = (cluster: Lab, id: number): Promise<State> =>
   until(`node ${id} is synchronized`, async () => {
-    const state = await world.state(id);
+    const state = await cluster.state(id);
     return state.status === 'synchronized' && state.clock.trueOffsetUs !== null && state;
   });
 

@@ -1,4 +1,4 @@
-/** What a node does to its own process when it is ordered to: as in a container, where nobody else can, and somebody starts it again. */
+/** A node pauses or kills its own process on command. This is needed in a container, where no launcher can do it and the engine restarts the node. */
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,82 +6,82 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { connect, join as dial, identityOf, watch } from './guests.ts';
 import { type Child, type Lab, lab, until } from './lab.ts';
 
-let world: Lab;
+let cluster: Lab;
 let node: Child;
-/** Where the node notes what its pause waits for. */
+/** The folder in which the node writes the id of the process that times its pause. */
 const TMPDIR = tmpdir();
 beforeEach(async () => {
-  world = await lab('1', '2');
-  node = world.fork(world.env(2, { TMPDIR }));
+  cluster = await lab('1', '2');
+  node = cluster.fork(cluster.env(2, { TMPDIR }));
   await node.ready;
 });
-afterEach(() => world.close());
+afterEach(() => cluster.close());
 
 let commands = 0;
-const order = (verb: string, ...args: readonly string[]): string => {
+const commandFrame = (verb: string, ...args: readonly string[]): string => {
   commands += 1;
   return JSON.stringify({ type: 'command', id: `c${commands}`, verb, args });
 };
 
 describe.skipIf(process.platform === 'win32')('a pause', () => {
-  /** The longest time between two instants of which the node told, in microseconds. */
-  const longest = (upto: readonly { readonly trueUs: number }[]): number =>
+  /** The longest gap between two watermarks of the node, in microseconds. */
+  const longestGap = (upto: readonly { readonly trueUs: number }[]): number =>
     Math.max(...upto.map(({ trueUs }, i) => trueUs - (upto[i - 1]?.trueUs ?? trueUs)));
 
-  it('is answered first, lasts as long as it was ordered to, and ends by itself', async () => {
-    const console = await watch(world, 2);
-    await until('it tells', () => console.upto.length > 1);
-    console.socket.send(order('pause', '1s'));
-    await until('it is answered', () => console.results.length === 1);
+  it('is acknowledged first, lasts for the given duration, and ends by itself', async () => {
+    const console = await watch(cluster, 2);
+    await until('the node sends watermarks', () => console.upto.length > 1);
+    console.socket.send(commandFrame('pause', '1s'));
+    await until('the result arrives', () => console.results.length === 1);
     expect(console.results).toEqual([{ type: 'result', id: `c${commands}`, ok: true }]);
-    await until('it goes on', () => longest(console.upto) >= 1e6);
-    console.socket.send(order('pause'));
-    await until('it is answered', () => console.results.length === 2);
-    expect(console.results[1]).toMatchObject({ ok: false, error: expect.stringContaining('say for how long') });
+    await until('the node resumes', () => longestGap(console.upto) >= 1e6);
+    console.socket.send(commandFrame('pause'));
+    await until('the result arrives', () => console.results.length === 2);
+    expect(console.results[1]).toMatchObject({ ok: false, error: expect.stringContaining('give a duration') });
   });
 
-  it('ends early where the program is ended that it waits for', async () => {
-    const console = await watch(world, 2);
-    await until('it tells', () => console.upto.length > 1);
-    console.socket.send(order('pause', '10min'));
-    const paused = await until('there is a note of it', () => Number(read(join(TMPDIR, 'paused'))) || undefined);
-    const told = console.upto.length;
+  it('ends early if the process that times it is killed', async () => {
+    const console = await watch(cluster, 2);
+    await until('the node sends watermarks', () => console.upto.length > 1);
+    console.socket.send(commandFrame('pause', '10min'));
+    const paused = await until('the process id is written', () => Number(read(join(TMPDIR, 'paused'))) || undefined);
+    const countBefore = console.upto.length;
     process.kill(paused);
-    await until('it goes on', () => console.upto.length > told + 2);
+    await until('the node resumes', () => console.upto.length > countBefore + 2);
   });
 });
 
-describe('a node that is killed by order', () => {
-  it('stays down when it is started again, and says so to whoever may know, until it is ordered to start', async () => {
-    const console = await watch(world, 2);
-    console.socket.send(order('kill', '10min'));
+describe('a node that is killed by a command', () => {
+  it('stays down when its process restarts, and reports that to the console, until it receives restart', async () => {
+    const console = await watch(cluster, 2);
+    console.socket.send(commandFrame('kill', '10min'));
     expect((await node.ended).signal).toBe('SIGKILL');
     expect(console.results).toMatchObject([{ ok: true }]);
 
-    const again = world.fork(world.env(2));
-    const status = async (path: string): Promise<number> => (await fetch(world.url(2, path))).status;
+    const restarted = cluster.fork(cluster.env(2));
+    const status = async (path: string): Promise<number> => (await fetch(cluster.url(2, path))).status;
     await until('it answers', () => status('/healthz').catch(() => undefined));
     expect(await Promise.all(['/healthz', '/readyz', '/metrics', '/state'].map(status))).toEqual([200, 503, 404, 404]);
-    await expect(connect(world, 2, '/peer')).rejects.toThrow('status 404');
+    await expect(connect(cluster, 2, '/peer')).rejects.toThrow('status 404');
 
-    const operator = await dial(world, identityOf(world, 100), 2, 'console');
+    const operator = await dial(cluster, identityOf(cluster, 100), 2, 'console');
     expect(operator.outcome).toMatchObject({ ok: true, session: { incarnation: 0 } });
-    operator.socket.send(order('elect'));
-    operator.socket.send(order('restart'));
-    await again.ready;
+    operator.socket.send(commandFrame('elect'));
+    operator.socket.send(commandFrame('restart'));
+    await restarted.ready;
     const [down, refused, started] = operator.frames.slice(-3).map((text) => JSON.parse(text));
     expect(down).toMatchObject({ type: 'down', forUs: expect.any(Number) });
     expect(down.forUs).toBeLessThanOrEqual(600e6);
-    expect([refused, started]).toMatchObject([{ ok: false, error: 'n2 was killed by order: restart it first' }, { ok: true }]);
-    expect((await world.state(2)).incarnation).toBeGreaterThan(0);
+    expect([refused, started]).toMatchObject([{ ok: false, error: 'n2 was killed by the operator: restart it first' }, { ok: true }]);
+    expect((await cluster.state(2)).incarnation).toBeGreaterThan(0);
   });
 
-  it('starts by itself when its time is over, and at once where it was only to be restarted', async () => {
+  it('starts by itself when the kill expires, and at once after restart', async () => {
     for (const [verb, ...args] of [['kill', '1s'], ['restart']] as const) {
-      const console = await watch(world, 2);
-      console.socket.send(order(verb, ...args));
+      const console = await watch(cluster, 2);
+      console.socket.send(commandFrame(verb, ...args));
       expect((await node.ended).signal).toBe('SIGKILL');
-      node = world.fork(world.env(2));
+      node = cluster.fork(cluster.env(2));
       await node.ready;
     }
   });

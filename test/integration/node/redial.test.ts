@@ -5,10 +5,10 @@ import { trueNow } from '../../../services/common/clock.ts';
 import { watch } from './guests.ts';
 import { type Lab, lab, until } from './lab.ts';
 
-let world: Lab;
+let cluster: Lab;
 afterEach(async () => {
   vi.restoreAllMocks();
-  await world.close();
+  await cluster.close();
 });
 
 const nameServers = {
@@ -20,7 +20,7 @@ const nameServers = {
 const behaviours = Object.keys(nameServers);
 
 /** Node 2 leads from the start. With heartbeats this rare, only the redial can make node 1 suspect it during a test. */
-const env = { HEARTBEAT_MS: '10000', ELECTION_BEGINS: 'when-told', SETTLE_MS: '0' };
+const env = { HEARTBEAT_MS: '10000', ELECTION_BEGINS: 'manual', SETTLE_MS: '0' };
 
 /** Starts node 1, which dials node 2 by the name `n2`, and waits until they are connected. */
 async function startFollower() {
@@ -28,9 +28,9 @@ async function startFollower() {
   const lookup = dns.lookup;
   vi.spyOn(dns, 'lookup').mockImplementation(((name, options, answer) =>
     name === 'n2' ? process.nextTick(nameServers[behaviour], answer) : lookup(name, options, answer)) as never);
-  await world.start(1, { ...env, CLUSTER: world.cluster.replace('n2:member@127.0.0.1', 'n2:member@n2') });
-  await until('the nodes are connected', async () => (await world.state(1)).peers[0]?.up);
-  const { events } = await watch(world, 1);
+  await cluster.start(1, { ...env, CLUSTER: cluster.cluster.replace('n2:member@127.0.0.1', 'n2:member@n2') });
+  await until('the nodes are connected', async () => (await cluster.state(1)).peers[0]?.up);
+  const { events } = await watch(cluster, 1);
   const from = trueNow();
   return {
     setNameServer: (next) => {
@@ -45,10 +45,10 @@ async function startFollower() {
   };
 }
 
-const reconnects = () => world.metric(1, 'lockstep_peer_reconnects_total');
+const reconnects = () => cluster.metric(1, 'lockstep_peer_reconnects_total');
 
 async function startLeader() {
-  const { server } = await world.start(2, env);
+  const { server } = await cluster.start(2, env);
   const sockets: { destroy(): void }[] = [];
   server.on('upgrade', (request, socket) => request.url === '/peer' && sockets.push(socket));
   return { server, closeConnections: () => sockets.splice(0).map((socket) => socket.destroy()) };
@@ -56,7 +56,7 @@ async function startLeader() {
 
 describe('a live leader whose connection closes', () => {
   it.each(behaviours)('stays the leader if the name server %s', async (behaviour) => {
-    world = await lab('1', '2');
+    cluster = await lab('1', '2');
     const leader = await startLeader();
     const follower = await startFollower();
     follower.setNameServer(behaviour);
@@ -66,11 +66,11 @@ describe('a live leader whose connection closes', () => {
     }
     await follower.flush();
     expect(follower.suspicions()).toEqual([]);
-    expect((await world.state(1)).leader).toBe('n2');
+    expect((await cluster.state(1)).leader).toBe('n2');
   });
 
   it('stays the leader if its last address resets and the name server fails for a while', async () => {
-    world = await lab('1', '2');
+    cluster = await lab('1', '2');
     const leader = await startLeader();
     const follower = await startFollower();
     const lookups = () => vi.mocked(dns.lookup).mock.calls.filter(([name]) => name === 'n2').length;
@@ -89,8 +89,8 @@ describe('a live leader whose connection closes', () => {
 });
 
 it.each(behaviours)('a killed leader is suspected without waiting for heartbeats if the name server %s', async (behaviour) => {
-  world = await lab('1', '2');
-  const leader = world.fork(world.env(2, env));
+  cluster = await lab('1', '2');
+  const leader = cluster.fork(cluster.env(2, env));
   await leader.ready;
   const follower = await startFollower();
   follower.setNameServer(behaviour);
