@@ -1,7 +1,6 @@
 /**
- * A cluster of containers for one run of the suite: its own project name, its own ports and its own image tag, so that
- * it disturbs no cluster that somebody is looking at. And a watch on it, which asks the console for its state several
- * times a second from the first to the last moment and judges every claim in every answer.
+ * A cluster of containers for one test run. It has its own project name, ports and image tag, so that it disturbs no other cluster. A watcher polls
+ * the console's state several times a second for the whole run, so that tests can check every error bound.
  */
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
@@ -19,13 +18,13 @@ export interface Cluster {
   readonly console: string;
   readonly prometheus: string;
   readonly grafana: string;
-  /** Of Compose: its networks begin with it. */
+  /** The Compose project, which is the prefix of its network names. */
   readonly project: string;
-  /** What the nodes run, of which this cluster has one of its own. */
+  /** The image of the nodes, with a tag that only this cluster uses. */
   readonly image: string;
-  /** `docker compose ...` on this project; what it prints. */
+  /** Runs `docker compose` on this project, and returns its output. */
   compose(...args: readonly string[]): Promise<string>;
-  /** The same with other settings. */
+  /** Like `compose`, with additional variables. */
   composeWith(more: Readonly<Record<string, string>>, ...args: readonly string[]): Promise<string>;
   docker(...args: readonly string[]): Promise<string>;
 }
@@ -36,7 +35,7 @@ async function cluster(settings: Readonly<Record<string, string>> = {}): Promise
   const version = `e2e-${process.pid}`;
   const name = `lockstep-${version}`;
   const env = {
-    ...surroundings(),
+    ...cleanEnvironment(),
     LOG_FORMAT: 'json',
     ...settings,
     LOCKSTEP_VERSION: version,
@@ -44,9 +43,9 @@ async function cluster(settings: Readonly<Record<string, string>> = {}): Promise
     PROMETHEUS_PORT: String(PROMETHEUS_PORT),
     GRAFANA_PORT: String(GRAFANA_PORT),
   };
-  const asked = (more: Readonly<Record<string, string>>) => async (args: readonly string[]) =>
+  const runDocker = (more: Readonly<Record<string, string>>) => async (args: readonly string[]) =>
     (await run('docker', args, { cwd: root, env: { ...env, ...more }, maxBuffer: 32 << 20 })).stdout;
-  const docker = (...args: readonly string[]) => asked({})(args);
+  const docker = (...args: readonly string[]) => runDocker({})(args);
   return {
     console: `http://127.0.0.1:${CONSOLE_PORT}`,
     prometheus: `http://127.0.0.1:${PROMETHEUS_PORT}`,
@@ -54,16 +53,13 @@ async function cluster(settings: Readonly<Record<string, string>> = {}): Promise
     project: name,
     image: `lockstep/node:${version}`,
     compose: (...args) => docker('compose', '--progress', 'quiet', '-p', name, ...args),
-    composeWith: (more, ...args) => asked(more)(['compose', '--progress', 'quiet', '-p', name, ...args]),
+    composeWith: (more, ...args) => runDocker(more)(['compose', '--progress', 'quiet', '-p', name, ...args]),
     docker,
   };
 }
 
-/**
- * What a shell happens to set must not reach the cluster under test: the Compose file takes its settings from there, and
- * vitest itself sets a MODE.
- */
-function surroundings(): NodeJS.ProcessEnv {
+/** The environment without the variables that the Compose file reads. The shell may set them, and Vitest sets its own MODE. */
+function cleanEnvironment(): NodeJS.ProcessEnv {
   const settings = new Set([...Object.keys(variables), 'LOCKSTEP_BIND', 'OPERATOR_TOKEN', 'VIEWER_TOKEN', 'ALLOWED_HOSTS']);
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !settings.has(name)));
 }
@@ -82,7 +78,7 @@ export async function json<T>(url: string): Promise<T> {
   return (await response.json()) as T;
 }
 
-/** Asks until the answer satisfies, or says at the deadline what was seen last. */
+/** Polls until the answer satisfies the condition. At the deadline, throws an error that includes the last answer. */
 export async function eventually<T>(
   what: string,
   withinMs: number,
@@ -118,7 +114,7 @@ function watch(url: string): Watch {
   let watching = true;
   const loop = (async () => {
     while (watching) {
-      // Until the console listens, and while it is busy, there is simply no answer to judge.
+      // There is no answer until the console listens, or while it is busy.
       await json<StateView>(`${url}/api/state`).then(
         (state) => answers.push(state),
         () => undefined,
@@ -143,9 +139,9 @@ function watch(url: string): Watch {
 export interface Running {
   readonly here: Cluster;
   readonly observed: Watch;
-  /** When the engine was told to start it, by `performance.now()`. */
+  /** The value of `performance.now()` just before `docker compose up`. */
   readonly began: number;
-  /** Takes it down, with all that it has written. */
+  /** Removes the containers, volumes and image. */
   end(): Promise<void>;
 }
 
@@ -162,7 +158,10 @@ export async function waitUntilHealthy(here: Cluster): Promise<void> {
   await eventually('all containers are healthy', 240_000, list, (lines) => lines.every(isReady), 1_000);
 }
 
-/** Builds the image and starts these services, or all, until they are healthy. Where that fails nothing of it stays, and its last words are told. */
+/**
+ * Builds the image, starts the given services (default: all), and waits until they are healthy. On failure, removes the cluster and throws an error
+ * with its last log lines.
+ */
 export async function start(settings: Readonly<Record<string, string>> = {}, ...services: readonly string[]): Promise<Running> {
   const hasPrometheus = services.length === 0 || services.includes('prometheus');
   const here = await cluster(hasPrometheus ? settings : { WAIT_FOR_PROMETHEUS: 'off', ...settings });
@@ -180,9 +179,9 @@ export async function start(settings: Readonly<Record<string, string>> = {}, ...
     await here.compose('up', '--detach', '--no-build', ...services);
     await waitUntilHealthy(here);
   } catch (error) {
-    const words = await here.compose('logs', '--no-color', '--tail', '5');
+    const logs = await here.compose('logs', '--no-color', '--tail', '5');
     await end();
-    throw new Error(`the cluster does not start; its last words:\n${words}`, { cause: error });
+    throw new Error(`the cluster did not start; its last log lines:\n${logs}`, { cause: error });
   }
   report(`up, all healthy after ${since(began)}`);
   return { here, observed, began, end };
@@ -193,8 +192,8 @@ interface Connected {
 }
 
 /**
- * Takes these off their network, and puts them back once `meanwhile` is over, the one with the highest address first: it is given the lowest
- * that is free, so that two of them change places.
+ * Disconnects the containers from their network, and reconnects them after `meanwhile`. The one with the highest address goes first and gets the
+ * lowest free address, so two containers swap addresses.
  */
 export async function apart(here: Cluster, names: readonly string[], meanwhile: () => Promise<unknown>): Promise<void> {
   const network = `${here.project}_cluster`;
@@ -212,7 +211,7 @@ export async function apart(here: Cluster, names: readonly string[], meanwhile: 
   if (names.length > 1 && (await addresses()).join() === before.join()) throw new Error(`${names.join(' and ')} have kept their addresses`);
 }
 
-/** A node's claim, where it makes one and the oracle can judge it. */
+/** Returns a node's error bound and the actual error of its offset, if both are known. */
 export function claim({ name, clock }: NodeView): { name: string; gapUs: number; boundUs: number } | undefined {
   const { offsetUs, trueOffsetUs, boundUs } = clock;
   if (offsetUs === null || trueOffsetUs === null || boundUs === null) return undefined;
@@ -220,8 +219,8 @@ export function claim({ name, clock }: NodeView): { name: string; gapUs: number;
 }
 
 export const isTrue = (node: NodeView): boolean => {
-  const made = claim(node);
-  return made !== undefined && made.gapUs <= made.boundUs;
+  const bound = claim(node);
+  return bound !== undefined && bound.gapUs <= bound.boundUs;
 };
 
 export const named = (state: StateView, name: string): NodeView => {
@@ -230,10 +229,10 @@ export const named = (state: StateView, name: string): NodeView => {
   return node;
 };
 
-/** Those that have a clock to keep: the ledger is no client of anybody's. */
+/** The nodes that synchronise a clock: all except the ledger. */
 export const timed = ({ nodes }: StateView): readonly NodeView[] => nodes.filter(({ role }) => role !== 'ledger');
 
-/** All of them up and synchronized, and no two members further apart than twice what the least certain of them claims. */
+/** True if all nodes are up and synchronised, and the spread is at most twice the largest error bound. */
 export function inStep(state: StateView, except: readonly string[] = []): boolean {
   const { spreadUs } = state;
   const rest = timed(state).filter(({ name }) => !except.includes(name));

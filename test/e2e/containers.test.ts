@@ -1,6 +1,6 @@
 /**
- * The cluster as a visitor starts it: `docker compose up`, real containers, real kills. The whole file is one story of
- * one cluster, told in order, because starting it is what costs time; it is always taken down again.
+ * The cluster as a user starts it, with `docker compose up`: real containers and real kills. The tests share one cluster and depend on their order,
+ * because starting it is slow.
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -41,7 +41,7 @@ beforeAll(async () => {
 afterAll(() => end?.(), 120 * SECOND);
 
 describe('the clocks', () => {
-  test('come into step', async () => {
+  test('synchronise', async () => {
     const state = await eventually(
       'all in step',
       DEADLINE,
@@ -115,11 +115,11 @@ describe('a container', () => {
     expect(output).toMatch(/^\d\d:\d\d:\d\d\.\d{3} INFO {2}key: kept the existing cluster key/m);
   });
 
-  test('is declared as the posture says, once all variables are filled in', async () => {
+  test('is declared with the required security settings, after all variables are substituted', async () => {
     expect(deviations(JSON.parse(await here.compose('config', '--format', 'json')))).toEqual([]);
   });
 
-  test('is run so by the engine', async () => {
+  test('is run with those settings by the engine', async () => {
     const ids = (await here.compose('ps', '--quiet')).trim().split('\n');
     const containers: Inspected[] = JSON.parse(await here.docker('inspect', ...ids));
     expect(containers).toHaveLength(NODES.length + 4);
@@ -132,7 +132,7 @@ describe('a container', () => {
     }
   });
 
-  test('is nobody special inside, cannot write its own files, and holds no package manager', async () => {
+  test('runs as an ordinary user, cannot write its own files, and has no package manager', async () => {
     const probe = `
       const { writeFileSync, existsSync, statSync } = require('node:fs');
       let written; try { writeFileSync('/app/x', ''); written = true } catch (error) { written = error.code }
@@ -147,7 +147,7 @@ describe('a container', () => {
 describe('a killed member', () => {
   let incarnation = 0;
 
-  test('is seen, and the others keep step without it', async () => {
+  test('is shown as down, and the others stay synchronised', async () => {
     incarnation = named(observed.latest(), 'mit').incarnation ?? 0;
     const killed = performance.now();
     await here.compose('kill', 'mit');
@@ -170,7 +170,7 @@ describe('a killed member', () => {
     expect(others.filter(({ up, clock }) => !up || clock.status !== 'synchronized')).toEqual([]);
   });
 
-  test('is back in step within 15 seconds once its process is up', async () => {
+  test('is synchronised within 15 seconds after its process is up', async () => {
     const started = performance.now();
     await here.compose('start', 'mit');
     report(`the engine took ${since(started)} to start mit`);
@@ -186,8 +186,8 @@ describe('a killed member', () => {
   });
 });
 
-describe('the control room, which reaches no engine', () => {
-  const order = async (verb: string, ...args: readonly string[]): Promise<void> => {
+describe('the console, without access to the engine', () => {
+  const sendCommand = async (verb: string, ...args: readonly string[]): Promise<void> => {
     const [, token] = /#token=([0-9a-f]{32})/.exec(await here.compose('logs', '--no-log-prefix', 'console')) ?? [];
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
     const body = JSON.stringify({ id: randomUUID(), verb, args });
@@ -196,17 +196,17 @@ describe('the control room, which reaches no engine', () => {
 
   test('pauses a member for five seconds', async () => {
     const first = observed.answers.length;
-    await order('pause', 'kmc', '5s');
+    await sendCommand('pause', 'kmc', '5s');
     const isPaused = (state) => !named(state, 'kmc').up && state.faults.length === 1;
     await eventually('kmc is down', DEADLINE, observed.latest, () => observed.answers.slice(first).some(isPaused));
     await eventually('kmc goes on', DEADLINE, observed.latest, (state) => named(state, 'kmc').up && state.faults.length === 0);
     const stalls = [...(await here.compose('logs', '--no-log-prefix', 'kmc')).matchAll(/"forUs":(\d+)/g)].map(([, us]) => Number(us));
-    report(`asked to stand still for 5 s, kmc did not run for ${Math.max(...stalls) / US_PER_SECOND} s beyond the tenth that it is late by at most`);
+    report(`in a pause of 5 s, kmc reported a stall of ${Math.max(...stalls) / US_PER_SECOND} s, which may be up to 0.1 s too short`);
     expect(Math.max(...stalls)).toBeGreaterThanOrEqual(4.9 * US_PER_SECOND);
   });
 
-  test('kills the leader, which stays down although its container starts again, until it is told to start', async () => {
-    await order('kill', 'master');
+  test('kills the leader, which stays down when its container restarts, until it receives restart', async () => {
+    await sendCommand('kill', 'master');
     await eventually('sols leads', DEADLINE, observed.latest, ({ leader }) => leader === 'sols');
     const down = ', and stays down';
     await eventually(
@@ -216,56 +216,56 @@ describe('the control room, which reaches no engine', () => {
       (log) => log.includes(down),
     );
     expect(observed.latest()).toMatchObject({ leader: 'sols', faults: [{ verb: 'kill', args: ['master'] }] });
-    await order('restart', 'master');
+    await sendCommand('restart', 'master');
     await eventually('master leads, and all are in step', DEADLINE, observed.latest, (state) => state.leader === 'master' && inStep(state));
   });
 
-  test('splits the network: a leader on either side, a verdict that names the cut, and one leader again once it is healed', async () => {
+  test('partitions the network: each side has a leader, the verdict names the cut, and healing leaves one leader', async () => {
     const followed = ({ nodes }: ReturnType<Watch['latest']>): string =>
       nodes.flatMap(({ role, leader }) => (role === 'member' ? [leader] : [])).join();
     const split = performance.now();
-    await order('partition', 'kmc,mit/tapmi,sols,master');
+    await sendCommand('partition', 'kmc,mit/tapmi,sols,master');
     await eventually('two lead', DEADLINE, observed.latest, (state) => followed(state) === 'mit,mit,master,master,master');
     report(`two lead ${since(split)} after the network was split`);
-    const blamed = ({ verdicts }: ReturnType<Watch['latest']>) => verdicts.find(({ rule }) => rule === 'election.one-leader');
+    const oneLeaderVerdict = ({ verdicts }: ReturnType<Watch['latest']>) => verdicts.find(({ rule }) => rule === 'election.one-leader');
     await eventually('the verdict names the cut', DEADLINE, observed.latest, (state) => {
-      const found = blamed(state);
+      const found = oneLeaderVerdict(state);
       return found?.verdict === 'expected-violation' && found.detail.includes('is cut');
     });
     const healed = performance.now();
-    await order('heal');
+    await sendCommand('heal');
     await eventually('all follow master', DEADLINE, observed.latest, (state) => followed(state) === 'master,master,master,master,master');
     report(`one leads ${since(healed)} after it was healed`);
     await eventually('all are in step', DEADLINE, observed.latest, (state) => inStep(state));
   });
 });
 
-describe('two members whose network was away', () => {
+describe('two members that were disconnected from the network', () => {
   const cutOff = ['kmc', 'sols'];
   const areUp = (): boolean[] => cutOff.map((name) => named(observed.latest(), name).up);
 
-  test('are seen again at their new addresses, in step, and the highest leads', async () => {
+  test('reconnect at their new addresses and synchronise, and the highest member leads', async () => {
     let again = 0;
     await apart(here, cutOff, async () => {
       await eventually('both are down', DEADLINE, areUp, (up) => !up.includes(true));
       const atUs = () => named(observed.latest(), 'mit').clock.clockUs ?? 0;
       const cutUs = atUs();
-      // Longer than it takes one end of a connection to give up, so that the other is left alone with it.
+      // Longer than one end needs to give up the connection, so that the other end is left with a half-open one.
       await eventually('ten seconds on the clocks', DEADLINE, atUs, (now) => now - cutUs >= 10 * US_PER_SECOND);
       again = performance.now();
     });
     await eventually('both are up again', DEADLINE, areUp, (up) => !up.includes(false));
     report(`seen again ${since(again)} after their network was back`);
-    // sols led itself while it was alone, and may lead everybody until the highest objects.
+    // sols was its own leader while it was alone, and may lead the cluster until master takes over.
     await eventually('all in step again, with the highest', DEADLINE, observed.latest, (latest) => inStep(latest) && latest.leader === 'master');
   });
 });
 
-test('no claim was false in any answer of the console', () => {
-  const claims = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => claim(node) ?? []));
-  report(`${claims.length} claims in ${observed.answers.length} answers`);
-  expect(claims.length).toBeGreaterThan(50 * NODES.length);
-  expect(claims.filter(({ gapUs, boundUs }) => gapUs > boundUs)).toEqual([]);
+test('every error bound in every state was correct', () => {
+  const bounds = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => claim(node) ?? []));
+  report(`${bounds.length} claims in ${observed.answers.length} answers`);
+  expect(bounds.length).toBeGreaterThan(50 * NODES.length);
+  expect(bounds.filter(({ gapUs, boundUs }) => gapUs > boundUs)).toEqual([]);
 });
 
 interface Inspected {

@@ -1,7 +1,7 @@
 /**
- * The dashboards, against a real cluster and a real Prometheus: every query of every panel is asked over the course of one
- * story in which the leader is killed and returns, an election is called, critical sections are entered, and a node is disturbed.
- * What stays empty is listed here, with the reason; everything else has to answer, in the shape that its panel needs.
+ * The dashboards against a real cluster and a real Prometheus. In one run, the leader is killed and returns, an election is started, critical
+ * sections are entered, and a clock gets faults. Every query of every panel must then return data of the right shape, unless it is listed here as
+ * empty.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
@@ -14,7 +14,7 @@ const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;
 const election = 'bully';
 
-/** Queries that answer nothing in this story, and why. */
+/** Queries that return nothing in this run, with the reason. */
 const emptyByDesign: Readonly<Record<string, string>> = { 'lockstep_true_time_error_seconds > 0': 'all containers here share the clock of one host' };
 
 let here: Cluster;
@@ -23,11 +23,11 @@ let observed: Watch;
 let end: Running['end'] | undefined;
 let token = '';
 let commands = 0;
-/** When the cluster was in step first, by the host's clock, in seconds. */
+/** The time at which the cluster was first synchronised, in seconds of the host's clock. */
 let began = 0;
-/** When something happened that the dashboards mark, by the name of the mark. */
+/** The time of the event behind each annotation, by the annotation's name. */
 const happened: Record<string, number> = {};
-/** A mark is made as soon as two scrapes differ, and an alert waits for some more. */
+/** The seconds within which an annotation must appear. It needs two different scrapes, and an alert needs some more. */
 const soon = 30;
 
 const now = (): number => Date.now() / SECOND;
@@ -43,7 +43,7 @@ async function command(verb: string, ...args: readonly string[]): Promise<void> 
   expect(await response.json(), `${verb} ${args.join(' ')}`).toMatchObject({ ok: true });
 }
 
-const led = (leader: string, gone: readonly string[] = []): Promise<StateView> =>
+const waitForLeader = (leader: string, gone: readonly string[] = []): Promise<StateView> =>
   eventually(
     `${leader} leads, and all are in step`,
     60 * SECOND,
@@ -51,7 +51,7 @@ const led = (leader: string, gone: readonly string[] = []): Promise<StateView> =
     (state) => timed(state).every(({ name, up, leader: followed }) => gone.includes(name) || (up && followed === leader)) && inStep(state, gone),
   );
 
-/** The sum over all nodes, by kind and by what became of them. */
+/** The message counts of all nodes, by kind and outcome. */
 async function counted(): Promise<Readonly<Record<string, number>>> {
   const sums = await prometheus.query(`sum by (kind, outcome) (lockstep_messages_total{kind=~"${election}[.].+"})`);
   return Object.fromEntries(sums.map(({ metric, values }) => [`${metric.kind} ${metric.outcome}`, values[0]?.[1] ?? Number.NaN]));
@@ -65,7 +65,7 @@ const shown = ({ messages }: StateView): Readonly<Record<string, number>> =>
       ),
   );
 
-/** Which of its metrics says what a member's or device's picture on the page says, in microseconds. */
+/** The field of `/api/state`, in microseconds, that corresponds to each clock metric. */
 const clocks = {
   lockstep_clock_error_seconds: 'errorUs',
   lockstep_clock_offset_seconds: 'offsetUs',
@@ -73,7 +73,7 @@ const clocks = {
   lockstep_clock_offset_bound_seconds: 'boundUs',
 } as const;
 
-/** What the page says, under the names and in the units of the metrics that say it too. */
+/** The figures of a state, with the names and units of the corresponding metrics. */
 function figures(state: StateView): ReadonlyMap<string, number> {
   const number = (value: number | null | undefined, scale = 1): number => (value === null || value === undefined ? Number.NaN : value / scale);
   const one = (yes: boolean): number => (yes ? 1 : 0);
@@ -98,66 +98,71 @@ function figures(state: StateView): ReadonlyMap<string, number> {
 }
 
 /**
- * Where what was scraped last is nothing of what the page said in the last moments. A scrape lies somewhere among its pictures,
- * and a clock moves steadily from one to the next; by how much it may miss them is far less than what nodes are apart.
+ * Lists the metrics whose last sample is outside the range of the console's recent states. A scrape falls between two states, and clocks change
+ * steadily between them. The tolerance is much smaller than the differences between nodes.
  */
 async function contradictions(): Promise<readonly string[]> {
   const names = [...new Set([...figures(latest()).keys()].map((key) => key.split(' ', 1)[0]))];
   const scraped = await prometheus.query(`{__name__=~"${names.join('|')}"}`);
-  const told = new Map(
+  const latestValues = new Map(
     scraped.map(({ metric: { __name__, node, state, result }, values }) => [
       [__name__, node, state ?? result].filter(Boolean).join(' '),
       values[0]?.[1] ?? Number.NaN,
     ]),
   );
-  const pictures = observed.answers.slice(-20).map(figures);
+  const snapshots = observed.answers.slice(-20).map(figures);
   return [...figures(latest()).keys()].flatMap((key) => {
-    const shown = pictures.map((picture) => picture.get(key) ?? Number.NaN);
-    const [value = Number.NaN, least, most, apart] = [told.get(key), Math.min(...shown), Math.max(...shown), key.includes('_seconds ') ? 0.001 : 0];
-    // Also where one of them says nothing, or no number.
-    return value >= least - apart && value <= most + apart ? [] : [`${key}: ${value} is not from ${least} to ${most}`];
+    const shown = snapshots.map((snapshot) => snapshot.get(key) ?? Number.NaN);
+    const [value = Number.NaN, min, most, tolerance] = [
+      latestValues.get(key),
+      Math.min(...shown),
+      Math.max(...shown),
+      key.includes('_seconds ') ? 0.001 : 0,
+    ];
+    // A missing value or NaN also counts as a contradiction.
+    return value >= min - tolerance && value <= most + tolerance ? [] : [`${key}: ${value} is not from ${min} to ${most}`];
   });
 }
 
-/** No message of an election for a while: whatever was begun is over, and what it cost is known, also to a panel of ten seconds. */
-async function calm(): Promise<void> {
+/** Waits until no election message was sent for twelve seconds. Every election is then over, even for a panel with a window of ten seconds. */
+async function waitForNoElection(): Promise<void> {
   let counts = '';
   let since = 0;
   const unchanged = (): number => {
-    const told = JSON.stringify(shown(latest()));
-    if (told !== counts) [counts, since] = [told, now()];
+    const latestValues = JSON.stringify(shown(latest()));
+    if (latestValues !== counts) [counts, since] = [latestValues, now()];
     return now() - since;
   };
   await eventually('no election is held', 60 * SECOND, unchanged, (seconds) => seconds > 12);
 }
 
 beforeAll(async () => {
-  // A busy host delays frames by more than an election usually allows for, and its closed form says nothing then.
+  // A busy host delays messages beyond the default election timeout, and then the formula does not apply.
   ({ here, observed, end } = await start({ ELECTION_OK_MS: '1000' }));
   prometheus = prometheusAt(here.prometheus);
-  await led('master');
-  // The narrower claim needs some exchanges before there is one to judge.
+  await waitForLeader('master');
+  // The narrower bound exists only after some exchanges.
   const steady = () => prometheus.query('lockstep_rule_verdict{rule="clock.steady"} == 1');
-  await eventually('every rule has something to judge', 60 * SECOND, steady, (found) => found.length > 0);
+  await eventually('clock.steady has a verdict', 60 * SECOND, steady, (found) => found.length > 0);
   began = now();
   token = [...(await here.compose('logs', '--no-log-prefix', 'console')).matchAll(/#token=([0-9a-f]{32})/g)].at(-1)?.[1] ?? '';
 }, 600 * SECOND);
 
 afterAll(() => end?.(), 120 * SECOND);
 
-describe('a story', () => {
-  test('of which Prometheus counts what the page counts', async () => {
+describe('a run', () => {
+  test('in which Prometheus and the console count the same messages', async () => {
     await eventually('the same counts', 60 * SECOND, async () => ({ page: shown(latest()), scraped: await counted() }), agree);
   });
 
-  test('in which an election costs what the page and the closed form say', async () => {
+  test('in which Prometheus, the console and the formula agree on the cost of an election', async () => {
     let last: StateView['elections']['last'] = null;
     let called = 0;
     const changes = async () => (await prometheus.query('sum(lockstep_election_leader_changes_seen_total)'))[0]?.values[0]?.[1];
     const changed = await changes();
-    // What the form does not know of may happen all the same: then it says nothing, and another is called.
+    // If an assumption of the formula is broken, it does not apply. In that case, start another election.
     for (let calls = 0; calls < 5 && last?.verdict.verdict !== 'holds'; calls += 1) {
-      await calm();
+      await waitForNoElection();
       const before = await counted();
       const beganUs = latest().elections.last?.beganUs ?? 0;
       called = now();
@@ -172,7 +177,7 @@ describe('a story', () => {
       );
     }
     if (last?.verdict.verdict !== 'holds') throw new Error('no election to which the closed form applies');
-    expect(await changes(), 'the same leader is no other one').toBe(changed);
+    expect(await changes(), 're-electing the leader is not a change of leader').toBe(changed);
     const panel = asked.find(({ panel, legend }) => panel === 'lockstep-elections: Election messages by type' && legend === '{{kind}}');
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(
@@ -191,11 +196,11 @@ describe('a story', () => {
       'the same expectation',
       60 * SECOND,
       () => prometheus.query('lockstep_messages_expected'),
-      (told) => expected.every(([kind, most]) => told.some(({ metric, values }) => metric.kind === kind && values[0]?.[1] === most)),
+      (latestValues) => expected.every(([kind, most]) => latestValues.some(({ metric, values }) => metric.kind === kind && values[0]?.[1] === most)),
     );
   });
 
-  test('in which every node says of itself what the page says of it', async () => {
+  test("in which the metrics of every node match the console's state", async () => {
     await eventually('entries and writes', 60 * SECOND, latest, ({ ledger, mutex }) => (mutex?.entries ?? 0) > 0 && (ledger?.accepted ?? 0) > 0);
     await eventually('no contradiction', 30 * SECOND, contradictions, (found) => found.length === 0);
   });
@@ -204,16 +209,16 @@ describe('a story', () => {
     await here.compose('kill', 'master');
     const killed = now();
     for (const mark of ['Leader changes', 'Alerts', 'Nodes down']) happened[mark] = killed;
-    await led('sols', ['master']);
-    // What was scraped of it since, and when it last said that it leads.
+    await waitForLeader('sols', ['master']);
+    // The scrapes of master since the kill, and the last sample in which it was the leader.
     const [up] = await prometheus.query('up{node="master"}[1m]');
     const scrapes = (up?.values ?? []).filter(([at]) => at > killed);
     const down = scrapes.findIndex(([, value]) => value === 0);
     report(`down in scrape ${down + 1} after the kill; ${scrapes.length} scrapes`);
     expect(down).toBeGreaterThanOrEqual(0);
     expect(down).toBeLessThan(2);
-    const said = (await prometheus.query('lockstep_election_state{node="master",state="leader"}[1m]'))[0]?.values ?? [];
-    expect(said.at(-1)?.[0]).toBeLessThan(scrapes[down]?.[0] ?? 0);
+    const leaderSamples = (await prometheus.query('lockstep_election_state{node="master",state="leader"}[1m]'))[0]?.values ?? [];
+    expect(leaderSamples.at(-1)?.[0]).toBeLessThan(scrapes[down]?.[0] ?? 0);
     await eventually(
       'its successor',
       60 * SECOND,
@@ -236,9 +241,9 @@ describe('a story', () => {
 
   test('in which it returns, a node lies, its clock is moved, and critical sections are entered', async () => {
     await here.compose('start', 'master');
-    await led('master');
+    await waitForLeader('master');
     happened.Faults = now();
-    // Far less than it claims to be sure of, so that no claim is false for it.
+    // The step is much smaller than the error bound, so the bound stays correct.
     await command('step', 'laptop', '100us');
     await eventually(
       'the step is counted',
@@ -266,30 +271,30 @@ describe('a story', () => {
   });
 });
 
-describe('after it', () => {
+describe('after the run', () => {
   let ended = 0;
   beforeAll(async () => {
-    const told = now();
-    // What came last has been scraped, and lies between two of the seconds that are asked for.
+    const latestValues = now();
+    // Ensures that the last events were scraped, and lie inside the queried range.
     await eventually(
       'three more scrapes',
       60 * SECOND,
       () => prometheus.query('min(timestamp(up))'),
-      ([oldest]) => (oldest?.values[0]?.[1] ?? 0) > told + 3,
+      ([oldest]) => (oldest?.values[0]?.[1] ?? 0) > latestValues + 3,
     );
     ended = now();
   });
-  const course = (expr: string): Promise<readonly Series[]> => prometheus.range(expr, began, ended);
+  const queryRun = (expr: string): Promise<readonly Series[]> => prometheus.range(expr, began, ended);
 
   test.each(asked.map((query) => [query.panel, query] as const))('%s has answers of the right shape', async (_, query) => {
-    const found = misshapen(query, await course(query.expr));
+    const found = misshapen(query, await queryRun(query.expr));
     if (query.expr in emptyByDesign) expect(found, 'it is listed as empty').toMatch(/^no /);
     else expect(found, query.expr).toBeUndefined();
   });
 
   test.each(dashboards.flatMap(({ uid, annotations }) => annotations.list.map(({ name, expr }) => [uid, name, expr] as const)))(
-    '%s marks: %s',
-    // Grafana draws no mark for a value that is nought or less.
+    '%s shows the annotation %s',
+    // Grafana draws no annotation for a value of zero or less.
     async (_, name, expr) => {
       const from = happened[name] ?? began;
       const marks = await prometheus.range(chosen(expr), from, name in happened ? Math.min(from + soon, ended) : ended);
@@ -300,38 +305,38 @@ describe('after it', () => {
   );
 
   test.each(dashboards.flatMap(({ uid, templating }) => templating.list.map(({ name, definition }) => [uid, name, definition] as const)))(
-    '%s lets choose: %s',
+    '%s has values for the variable %s',
     async (_, name, definition) => {
       const [, series = '', label = ''] = /^label_values\((.+), (\w+)\)$/.exec(definition) ?? [];
-      const values = new Set((await course(series)).map(({ metric }) => metric[label]));
+      const values = new Set((await queryRun(series)).map(({ metric }) => metric[label]));
       if (name === 'node') expect([...values].sort()).toEqual([...NODES].sort());
       else expect([...values].filter(Boolean).length).toBeGreaterThan(0);
     },
   );
 
-  test('every rule is evaluated without an error, and is about something', async () => {
+  test('every Prometheus rule is evaluated without an error, and its metrics exist', async () => {
     const rules = await prometheus.rules();
     expect(rules.map(({ name }) => name).sort()).toEqual([...alerts.map(({ alert }) => alert), ...recording.map(({ record }) => record)].sort());
     expect(rules.filter(({ health }) => health !== 'ok')).toEqual([]);
-    for (const { record } of recording) expect(await course(record), record).not.toEqual([]);
-    // An alert that does not fire answers nothing; what it watches must be there.
+    for (const { record } of recording) expect(await queryRun(record), record).not.toEqual([]);
+    // An alert that does not fire returns nothing, so check that its metrics exist.
     for (const { alert, expr } of alerts)
-      for (const metric of metricsIn(expr)) expect(await course(chosen(metric)), `${alert}: ${metric}`).not.toEqual([]);
+      for (const metric of metricsIn(expr)) expect(await queryRun(chosen(metric)), `${alert}: ${metric}`).not.toEqual([]);
   });
 
-  test('no claim was false, and nothing is a bug, as Prometheus saw it', async () => {
-    const fired = new Set((await course('ALERTS{alertstate="firing"}')).map(({ metric }) => metric.alertname));
+  test('no alert reported a wrong error bound or a bug', async () => {
+    const fired = new Set((await queryRun('ALERTS{alertstate="firing"}')).map(({ metric }) => metric.alertname));
     report(`alerts: ${[...fired].sort().join(', ')}`);
     const broken = latest().verdicts.filter(({ verdict }) => verdict === 'bug' || verdict === 'expected-violation');
     for (const { rule, verdict, detail } of broken) report(`${rule}: ${verdict}: ${detail}`);
     const never = ['LockstepClockBoundBroken', 'LockstepBug', 'LockstepTwoLeadersInOnePartition', 'LockstepStaleWriteAccepted'];
     for (const alert of never) expect(fired).not.toContain(alert);
-    // Whoever stands still for longer than its lease does not know that it is over: the lesson that fencing is for.
+    // A node that stalls beyond its lease does not know that the lease expired, so an overlap is then expected.
     if (!fired.has('LockstepEventLoopStalled')) expect(fired).not.toContain('LockstepCriticalSectionOverlap');
   });
 
   test('no node exports 300 series of its own, or a new one', async () => {
-    const counts = await course('count by (node) ({__name__=~"lockstep_.+",job="lockstep"})');
+    const counts = await queryRun('count by (node) ({__name__=~"lockstep_.+",job="lockstep"})');
     expect(counts.length).toBe(NODES.length + counts.filter(({ metric }) => !NODES.includes(metric.node ?? '')).length);
     for (const { metric, values } of counts) {
       const sizes = new Set(values.map(([, size]) => size));
@@ -341,13 +346,13 @@ describe('after it', () => {
   });
 });
 
-test('Grafana is provisioned with the dashboards, and lets nobody change them', async ({ skip }) => {
+test('Grafana is provisioned with the dashboards, which are read-only', async ({ skip }) => {
   for (const { uid } of dashboards) {
     const { dashboard } = await json<{ dashboard: { uid: string } }>(`${here.grafana}/api/dashboards/uid/${uid}`);
     expect(dashboard.uid).toBe(uid);
   }
   const { version } = await json<{ version?: string }>(`${here.grafana}/api/health`);
-  if (version === undefined || !/^\d/.test(version)) return skip(`what answers is no Grafana (${version}): who may do what is not its business`);
+  if (version === undefined || !/^\d/.test(version)) return skip(`the server is not a real Grafana (${version}), so its permissions are not tested`);
   const { dashboard } = await json<{ dashboard: { uid: string } }>(`${here.grafana}/api/dashboards/home`);
   expect(dashboard.uid).toBe('lockstep-clocks');
   for (const { uid } of dashboards) {
@@ -362,7 +367,7 @@ test('Grafana is provisioned with the dashboards, and lets nobody change them', 
   expect([401, 403]).toContain(saved.status);
 });
 
-/** Every kind that is counted, on either side. */
+/** True if Prometheus has the same count as the console for every kind of message. */
 function agree({ page, scraped }: { readonly page: Readonly<Record<string, number>>; readonly scraped: Readonly<Record<string, number>> }): boolean {
   return Object.keys(page).length > 0 && Object.keys(page).every((key) => page[key] === scraped[key]);
 }

@@ -1,7 +1,6 @@
 /**
- * The leader is lost and comes back, in containers: killed, started again, paused and let go on by the engine. One story of
- * one cluster, told in order; what the nodes told of it is judged at the end. It is told of plain elections first, and then
- * of those with votes and leases, which promise more: nobody is told anything by a leader that is none any more.
+ * The engine kills, restarts, pauses and resumes the leader's container. The tests share one cluster and depend on their order, and the last checks
+ * the history. They run with classic elections, and then with safe ones, whose votes and leases also prevent two leaders at once.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
@@ -16,27 +15,27 @@ const SOLS = 4;
 const MASTER = 5;
 const SECOND = 1_000;
 
-/** What each way of electing teaches in this story, and by which rule its leaders are judged. */
-const stories = [
-  // Who stands still does not know that it leads no more.
-  { mode: 'classic', rule: 'election.one-leader', taught: ['election.one-leader'] },
-  // Its lease runs out while it stands still, and it knows how to look at a clock.
-  { mode: 'safe', rule: 'election.one-lease', taught: [] },
+/** For each mode, the invariant about leaders and the violations that are expected. */
+const modes = [
+  // A paused leader does not know that it was replaced.
+  { mode: 'classic', rule: 'election.one-leader', allowedViolations: ['election.one-leader'] },
+  // The lease expires during the pause, and the leader sees that on its clock.
+  { mode: 'safe', rule: 'election.one-lease', allowedViolations: [] },
 ] as const;
 
-describe.each(stories)('with elections that are $mode', ({ mode, rule, taught }) => {
+describe.each(modes)('with elections that are $mode', ({ mode, rule, allowedViolations }) => {
   let here: Cluster;
   let observed: Watch;
   let end: Running['end'] | undefined;
-  /** When everybody was in step first, and the term in which they were last. */
+  /** The true time at which all nodes were first synchronised. */
   let since = 0;
   let newest = termOf('');
   let beforePause = newest;
 
-  const course = async () => prepareHistory(await fetchHistory({ consoleUrl: here.console }), new Set());
+  const readHistory = async () => prepareHistory(await fetchHistory({ consoleUrl: here.console }), new Set());
 
-  /** All but `gone` follow `leader` in one new term, the devices too; they are in step with it, and it holds one round after the other. */
-  async function succeeded(leader: string, gone: readonly string[] = []): Promise<void> {
+  /** Waits until all nodes except `gone` are synchronised and follow `leader` in one new term, and the leader has run several rounds. */
+  async function waitForLeader(leader: string, gone: readonly string[] = []): Promise<void> {
     const began = performance.now();
     const state = await eventually(`all follow ${leader}`, 30 * SECOND, observed.latest, (latest) => {
       const running = timed(latest).filter(({ name }) => !gone.includes(name));
@@ -55,50 +54,50 @@ describe.each(stories)('with elections that are $mode', ({ mode, rule, taught })
 
   beforeAll(async () => {
     ({ here, observed, end } = await start({ MODE: mode }, 'console', 'ledger', ...NODES));
-    await succeeded('master');
-    since = (await course()).at(-1)?.trueUs ?? Number.NaN;
+    await waitForLeader('master');
+    since = (await readHistory()).at(-1)?.trueUs ?? Number.NaN;
   }, 600 * SECOND);
 
   afterAll(() => end?.(), 120 * SECOND);
 
-  test('a leader that is killed is succeeded by the highest who is left', async () => {
+  test('a killed leader is replaced by the highest remaining member', async () => {
     await here.compose('kill', 'master');
-    await succeeded('sols', ['master']);
+    await waitForLeader('sols', ['master']);
   });
 
-  test('started again, it leads again', async () => {
+  test('it leads again after a restart', async () => {
     await here.compose('start', 'master');
-    await succeeded('master');
+    await waitForLeader('master');
   });
 
-  test('a leader that is paused is succeeded as well', async () => {
+  test('a paused leader is replaced too', async () => {
     beforePause = newest;
     await here.compose('pause', 'master');
-    await succeeded('sols', ['master']);
+    await waitForLeader('sols', ['master']);
   });
 
-  test('let go on, it leads no more before it does anything, and is elected anew', async () => {
+  test('when it resumes, it steps down before it sends a command, and is elected again', async () => {
     await here.compose('unpause', 'master');
-    await succeeded('master');
+    await waitForLeader('master');
 
-    const told = await course();
-    const fall = reigns(told).find(({ node, term }) => node === SOLS && compareTerms(term, beforePause) > 0) ?? expect.fail('sols never led');
-    const old = reigns(told).findLast(({ node, trueUs }) => node === MASTER && trueUs < fall.trueUs) ?? expect.fail('master never led');
-    const woken = told.filter(({ node, trueUs }) => node === MASTER && trueUs > fall.trueUs);
-    expect(woken.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
-    expect(commandsOf(old.term, told, fall.trueUs)).toEqual([]);
+    const history = await readHistory();
+    const takeover = reigns(history).find(({ node, term }) => node === SOLS && compareTerms(term, beforePause) > 0) ?? expect.fail('sols never led');
+    const old = reigns(history).findLast(({ node, trueUs }) => node === MASTER && trueUs < takeover.trueUs) ?? expect.fail('master never led');
+    const afterResume = history.filter(({ node, trueUs }) => node === MASTER && trueUs > takeover.trueUs);
+    expect(afterResume.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
+    expect(commandsOf(old.term, history, takeover.trueUs)).toEqual([]);
   });
 
-  test('nobody obeyed a leader of the past, no clock jumped, and every claim was true', async () => {
-    const told = await course();
-    const verdicts = verdictsOn(told, { mode });
+  test('no node obeyed an old leader, no clock jumped, and every error bound was correct', async () => {
+    const history = await readHistory();
+    const verdicts = verdictsOn(history, { mode });
     report(verdicts.map((found) => `${found.rule} ${found.verdict}`).join(', '));
     expect(broken(verdicts)).toEqual([]);
-    expect(taught).toEqual(expect.arrayContaining([...lessons(verdicts)]));
+    expect(allowedViolations).toEqual(expect.arrayContaining([...lessons(verdicts)]));
     expect(verdicts.map((v) => v.rule)).toContain(rule);
-    expect(lateSteps(told, since)).toEqual([]);
-    const claims = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => claim(node) ?? []));
-    expect(claims.length).toBeGreaterThan(50 * NODES.length);
-    expect(claims.filter(({ gapUs, boundUs }) => gapUs > boundUs)).toEqual([]);
+    expect(lateSteps(history, since)).toEqual([]);
+    const bounds = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => claim(node) ?? []));
+    expect(bounds.length).toBeGreaterThan(50 * NODES.length);
+    expect(bounds.filter(({ gapUs, boundUs }) => gapUs > boundUs)).toEqual([]);
   });
 });

@@ -1,10 +1,10 @@
-/** The lab sheet's elections in containers: ten and eight of them, of whom the highest is killed. They cost exactly what their closed forms say. */
+/** The lab sheet's elections with ten and eight containers, of which the highest is killed. Each message cost must equal its formula. */
 import { expect, it, vi } from 'vitest';
 import { runInRealTime } from '../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
 
-// The test runner sets a MODE of its own, which is none of ours.
+// Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);
 
 it.each(['bully-10-crashed', 'ring-8-crashed'])('%s holds', { timeout: 240_000 }, async (name) => {

@@ -1,6 +1,6 @@
 /**
- * Why fencing tokens are needed, in containers: whoever is inside the critical section is paused by the engine for longer
- * than its lease, somebody else enters, and the first one wakes up and writes. One cluster, trial after trial.
+ * Shows in containers why fencing tokens are needed. The engine pauses the holder of the lock beyond its lease, another member enters, and then the
+ * first resumes and writes. All trials share one cluster.
  */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -20,33 +20,33 @@ const SETTINGS = { OPERATOR_TOKEN: TOKEN, MUTEX: 'central-lease', MUTEX_THINK_MS
 let here: Cluster;
 let observed: Watch;
 let end: Running['end'] | undefined;
-const place = () => ({ consoleUrl: here.console, token: TOKEN });
+const endpoint = () => ({ consoleUrl: here.console, token: TOKEN });
 const register = (): LedgerView => observed.latest().ledger ?? expect.fail('there is no ledger');
 
 async function enter(node: string): Promise<void> {
-  expect(await sendCommand(place(), { id: randomUUID(), verb: 'enter', args: [node] })).toEqual({ ok: true });
+  expect(await sendCommand(endpoint(), { id: randomUUID(), verb: 'enter', args: [node] })).toEqual({ ok: true });
 }
 
-/** The first event of its kind after number `since` that `node` told. */
-async function told<K extends HistoryEvent['kind']>(since: number, node: string, kind: K): Promise<EventOf<K>> {
+/** Waits for the first event of this kind that `node` reports after sequence number `since`. */
+async function waitForEvent<K extends HistoryEvent['kind']>(since: number, node: string, kind: K): Promise<EventOf<K>> {
   const { id } = named(observed.latest(), node);
-  const first = async () => (await fetchHistory(place(), since)).find((event): event is EventOf<K> => event.kind === kind && event.node === id);
+  const first = async () => (await fetchHistory(endpoint(), since)).find((event): event is EventOf<K> => event.kind === kind && event.node === id);
   return (await eventually(`${kind} of ${node}`, 30 * SECOND, first, (event) => event !== undefined)) ?? expect.fail();
 }
 
-/** `holder` is paused inside, `next` enters meanwhile; both have left when it is over. */
+/** Pauses `holder` in the critical section, and lets `next` enter meanwhile. Returns when both have left. */
 async function trial(
   holder: string,
   next: string,
 ): Promise<{ readonly first: EventOf<'mutex.entered'>; readonly second: EventOf<'mutex.entered'>; readonly since: number }> {
-  const since = await fetchNewestSeq(place());
+  const since = await fetchNewestSeq(endpoint());
   await enter(holder);
-  const first = await told(since, holder, 'mutex.entered');
+  const first = await waitForEvent(since, holder, 'mutex.entered');
   const paused = performance.now();
   await here.compose('pause', holder);
   await enter(next);
-  const second = await told(since, next, 'mutex.entered');
-  await told(since, next, 'mutex.exited');
+  const second = await waitForEvent(since, next, 'mutex.entered');
+  await waitForEvent(since, next, 'mutex.exited');
   await eventually(
     'the pause is over',
     2 * PAUSE,
@@ -54,8 +54,8 @@ async function trial(
     (ms) => ms >= PAUSE,
   );
   await here.compose('unpause', holder);
-  await told(since, holder, 'mutex.exited');
-  // Whoever was paused is trusted again, and follows.
+  await waitForEvent(since, holder, 'mutex.exited');
+  // Waits until the resumed node is trusted again and follows the leader.
   await eventually(
     `${holder} follows`,
     30 * SECOND,
@@ -82,14 +82,14 @@ test(
     for (let i = 0; i < TRIALS; i++) {
       const [holder = '', next = ''] = [members[i % 4], members[(i + 1) % 4]];
       const { first, second, since } = await trial(holder, next);
-      const fenced = await told(since, holder, 'mutex.fenced');
+      const fenced = await waitForEvent(since, holder, 'mutex.fenced');
       expect(fenced).toMatchObject({ request: first.request, token: first.token, highest: second.token });
       expect(first.token !== null && second.token !== null && compareTokens(first.token, second.token)).toBeLessThan(0);
-      expect((await told(since, next, 'mutex.written')).value).toBe(i + 1);
+      expect((await waitForEvent(since, next, 'mutex.written')).value).toBe(i + 1);
       refused += 1;
     }
     report(`${refused} of ${TRIALS} late writes refused`);
-    await eventually('the control room heard of all', 60 * SECOND, register, (ledger) => ledger.refused === TRIALS);
+    await eventually('the console has counted all', 60 * SECOND, register, (ledger) => ledger.refused === TRIALS);
     expect(register()).toMatchObject({ value: TRIALS, refused: TRIALS, stale: 0 });
     expect(observed.latest().verdicts.filter(({ rule, verdict }) => verdict === 'bug' && /^(?:mutex|ledger)\./.test(rule))).toEqual([]);
   },
@@ -97,7 +97,7 @@ test(
 );
 
 test(
-  'without fencing the late write is taken, an update is lost, and that is said',
+  'without fencing, the late write is accepted, and the lost update is reported',
   async () => {
     await here.compose('down', '--volumes', '--timeout', '2');
     await here.composeWith({ FENCING: 'off' }, 'up', '--detach', 'console', ...NODES);
@@ -109,14 +109,14 @@ test(
       ({ nodes, ledger }) => ledger?.refused === 0 && nodes.every(({ up, role, leader }) => up && (role === 'ledger' || leader === 'master')),
     );
     const { since } = await trial('kmc', 'mit');
-    const events = await fetchHistory(place(), since);
+    const events = await fetchHistory(endpoint(), since);
     const closed = events.filter((event) => event.kind === 'ledger.accepted' && event.part === 'close');
-    // Two sections were told that they had written, and the register counts one.
+    // Both writes were acknowledged, but the register counts only one.
     const written = events.flatMap((event) => (event.kind === 'mutex.written' ? [event.value] : []));
     expect(written).toHaveLength(2);
     expect(new Set(written).size).toBe(1);
     expect(closed.filter((event) => event.kind === 'ledger.accepted' && event.stale)).toHaveLength(1);
-    const ledger = await eventually('the control room says so', 60 * SECOND, register, ({ stale }) => stale > 0);
+    const ledger = await eventually('the console reports the stale write', 60 * SECOND, register, ({ stale }) => stale > 0);
     expect(ledger.value).toBe(written[0]);
     await eventually('the checker says so', 60 * SECOND, observed.latest, ({ verdicts }) =>
       verdicts.some(({ rule, verdict }) => rule === 'ledger.value' && verdict === 'expected-violation'),

@@ -1,11 +1,11 @@
-/** What real Prometheus answers, and whether that has the shape that a panel needs. */
+/** Queries a real Prometheus, and checks that a result has the shape that a panel needs. */
 import { dashboards, panelsOf } from '../unit/grafana/dashboards.ts';
 import { chosen } from '../unit/grafana/expressions.ts';
 import { json } from './cluster.ts';
 
 export interface Series {
   readonly metric: Readonly<Record<string, string>>;
-  /** Seconds of the host's clock, and what was there. */
+  /** The samples. Times are in seconds of the host's clock. */
   readonly values: readonly (readonly [at: number, value: number])[];
 }
 
@@ -20,9 +20,9 @@ interface Answer {
 }
 
 export interface Prometheus {
-  /** Now; of a range selector, the samples themselves. */
+  /** An instant query. A range selector returns the raw samples. */
   query(expr: string): Promise<readonly Series[]>;
-  /** Each second from one instant to another, as a panel asks. */
+  /** A range query with a step of one second, as a panel sends it. */
   range(expr: string, from: number, to: number): Promise<readonly Series[]>;
   rules(): Promise<readonly Rule[]>;
 }
@@ -60,7 +60,7 @@ export interface Asked {
   readonly expr: string;
   readonly legend: string;
   readonly type: string;
-  /** What a timeline has words for. */
+  /** The values for which a state timeline has a label. */
   readonly states: readonly string[] | undefined;
 }
 
@@ -76,7 +76,7 @@ export const asked: readonly Asked[] = dashboards.flatMap((dashboard) =>
   ),
 );
 
-/** What is wrong with an answer, if anything is: nothing in it, names that cannot be written, values without a word. */
+/** Returns what is wrong with a result, if anything: it has no data, its legend names are missing or not unique, or a value has no label. */
 export function misshapen({ legend, type, states }: Asked, answer: readonly Series[]): string | undefined {
   const numbers = answer.flatMap(({ values }) => values.map(([, value]) => value)).filter(Number.isFinite);
   if (numbers.length === 0) return answer.length === 0 ? 'no series' : 'no number in any series';
@@ -85,6 +85,6 @@ export function misshapen({ legend, type, states }: Asked, answer: readonly Seri
   if (nameless.length > 0) return `series without ${nameless.join(', ')}`;
   const names = answer.map(({ metric }) => labels.map((label) => metric[label]).join(' '));
   if (new Set(names).size < names.length) return `several series are called ${names.find((name, at) => names.indexOf(name) < at)}`;
-  const wordless = numbers.filter((value) => states !== undefined && !states.includes(`${value}`));
-  return wordless.length === 0 ? undefined : `no word for ${wordless[0]}`;
+  const unlabelled = numbers.filter((value) => states !== undefined && !states.includes(`${value}`));
+  return unlabelled.length === 0 ? undefined : `no label for ${unlabelled[0]}`;
 }

@@ -58,8 +58,8 @@ test('nodes of two images work in one cluster: no frame is refused, and the verd
           here.compose('exec', '-T', name, 'node', '-e', 'fetch("http://127.0.0.1:4100/metrics").then(async (r) => console.log(await r.text()))'),
         ),
       );
-    const everyone = await metricsOf([...OLDER, ...NEWER]);
-    for (const series of refusals) expect(total(everyone, series), String(series)).toBe(0);
+    const allMetrics = await metricsOf([...OLDER, ...NEWER]);
+    for (const series of refusals) expect(total(allMetrics, series), String(series)).toBe(0);
     expect(total(await metricsOf(OLDER), ignored)).toBeGreaterThan(0);
     expect(total(await metricsOf(NEWER), ignored)).toBe(0);
   } finally {

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Two Docker engines on one machine, each in a network namespace of its own, joined as a Swarm: the stack comes up, its clocks fall into step,
-# and when the host of the leader is cut off the rest elect another, until it is back.
+# Two Docker engines on one machine, each in a network namespace of its own, joined as a Swarm: the stack comes up, its clocks synchronise,
+# and while the leader's host is cut off, the other nodes elect a new leader.
 #
 #   npm run test:two-hosts
 #
 # It needs Linux, root or sudo without a password, dockerd, ip, and a running engine to build the image. LOCKSTEP_IMAGE names an
 # image to use instead of building one.
 #
-# Nothing of the machine is changed: the engines have their own folders, sockets and addresses, and end with this script.
+# The machine is not changed: the engines have their own folders, sockets and addresses, and stop with this script.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 
@@ -34,7 +34,7 @@ prometheus=prom/prometheus:v3.13.2
 export LOCKSTEP_IMAGE=$image OPERATOR_TOKEN=two-hosts-on-one-machine
 engines=()
 
-say() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
+log() { printf '%4d s  %s\n' "$SECONDS" "$*"; }
 on() { local host=$1; shift; docker --host "unix://$work/$host/docker.sock" "$@"; }
 
 finish() {
@@ -43,7 +43,7 @@ finish() {
     # shellcheck disable=SC2016  # the backquotes and dollars are JavaScript's
     ip netns exec "$a" node -e '
       fetch("http://127.0.0.1:8080/api/state").then((answer) => answer.json()).then(({ leader, nodes, verdicts }) => {
-        console.log(`the control room sees ${leader} lead`);
+        console.log(`the console reports the leader ${leader}`);
         for (const { name, up, leader, clock } of nodes) console.log(name, up ? "up" : "down", leader, clock.status);
         for (const { rule, verdict, detail } of verdicts) if (verdict === "bug") console.log(rule, detail);
       }, console.log)' || true
@@ -64,42 +64,42 @@ finish() {
 }
 trap finish EXIT
 
-# until SECONDS WHAT COMMAND... : asks again and again, and gives up.
-until_so() {
+# wait_until SECONDS DESCRIPTION COMMAND... : repeats the command until it succeeds or the time is over.
+wait_until() {
   local end=$((SECONDS + $1)) what=$2
   shift 2
   until "$@" >/dev/null 2>&1; do
-    if [ "$SECONDS" -ge "$end" ]; then say "not so in time: $what"; return 1; fi
+    if [ "$SECONDS" -ge "$end" ]; then log "timed out: $what"; return 1; fi
     sleep 0.5
   done
-  say "$what"
+  log "$what"
 }
 
 if [ "$image" = "$own_image" ]; then docker build --quiet --target runtime --tag "$image" .; fi
 docker image inspect "$prometheus" >/dev/null 2>&1 || docker pull --quiet "$prometheus"
 
-# One cable, and an engine at either end of it.
+# One virtual cable, with an engine at each end.
 ip netns add "$a"
 ip netns add "$b"
 ip link add "v$tag" netns "$a" type veth peer name "v$tag" netns "$b"
-begin() {
+start_engine() {
   local host=$1 address=$2 inside=$3
   ip -n "$host" link set lo up
   ip -n "$host" address add "$address/24" dev "v$tag"
   ip -n "$host" link set "v$tag" up
-  # Swarm asks for one, though nothing lies beyond the cable.
+  # Swarm needs a default route, although there is no other network.
   ip -n "$host" route add default dev "v$tag"
   mkdir -p "$work/$host"
-  # The name of a host is that of its own UTS namespace. What it pulls it has been given.
-  # Not by `ip netns exec`, which would lay a /sys without control groups over this one.
+  # Each host gets its name from its own UTS namespace. It cannot pull images, so they are loaded below.
+  # `ip netns exec` would not work, because it mounts a /sys without control groups.
   # shellcheck disable=SC2016  # the inner shell expands its own arguments
   nsenter --net="/run/netns/$host" unshare --uts bash -c 'hostname "$1"; exec dockerd --host "unix://$2/docker.sock" --data-root "$2/data" --exec-root "$2/run" --pidfile "$2/pid" --bip "$3"' \
     dockerd "$host" "$work/$host" "$inside" >"$work/$host/log" 2>&1 &
   engines+=($!)
 }
-begin "$a" 10.213.0.1 172.30.0.1/16
-begin "$b" 10.213.0.2 172.31.0.1/16
-for host in "$a" "$b"; do until_so 60 "the engine of $host answers" on "$host" version; done
+start_engine "$a" 10.213.0.1 172.30.0.1/16
+start_engine "$b" 10.213.0.2 172.31.0.1/16
+for host in "$a" "$b"; do wait_until 60 "the engine of $host answers" on "$host" version; done
 
 docker save "$image" "$prometheus" -o "$work/images.tar"
 for host in "$a" "$b"; do on "$host" load --quiet --input "$work/images.tar"; done
@@ -116,10 +116,10 @@ npx lockstep compose --for swarm --nodes 4 --hosts 2 >"$work/stack.yml"
 ln -s "$PWD/grafana" "$work/grafana"
 on "$a" stack deploy --resolve-image never --compose-file "$work/stack.yml" lockstep
 
-# is CONDITION : of the state that the console tells, which only the first host can ask it for.
+# is CONDITION : tests a condition on the console's state, which only the first host can read.
 is() {
   ip netns exec "$a" node -e '
-    // Where nothing is ever answered, the program ends as well.
+    // Node also exits if the request is never answered, and that must count as a failure.
     process.exitCode = 1;
     fetch("http://127.0.0.1:8080/api/state").then((answer) => answer.json()).then((state) => {
       const by = (name) => state.nodes.find((node) => node.name === name);
@@ -128,16 +128,16 @@ is() {
       if (eval(process.argv[1])) process.exitCode = 0;
     }).catch(() => undefined)' "$1"
 }
-until_so 180 'the stack is up, sols leads, and its clocks are in step' is 'inStep && state.leader === "sols"'
+wait_until 180 'the stack is up, sols leads, and its clocks are synchronised' is 'inStep && state.leader === "sols"'
 
 ip -n "$b" link set "v$tag" down
-until_so 30 'the host of sols is cut off, and tapmi leads' is '!by("sols").up && state.leader === "tapmi"'
+wait_until 30 'the host of sols is cut off, and tapmi leads' is '!by("sols").up && state.leader === "tapmi"'
 ip -n "$b" link set "v$tag" up
 ip -n "$b" route replace default dev "v$tag"
-until_so 90 'it is back, and sols leads again' is 'inStep && state.leader === "sols"'
+wait_until 90 'it is back, and sols leads again' is 'inStep && state.leader === "sols"'
 
 on "$a" service scale --detach lockstep_sols=0 >/dev/null
-until_so 60 'sols is scaled away, and tapmi leads' is 'state.leader === "tapmi"'
+wait_until 60 'sols is scaled away, and tapmi leads' is 'state.leader === "tapmi"'
 on "$a" service scale --detach lockstep_sols=1 >/dev/null
-until_so 90 'sols is back' is 'inStep && state.leader === "sols"'
-until_so 1 'nothing was a bug' is 'bugs.length === 0'
+wait_until 90 'sols is back' is 'inStep && state.leader === "sols"'
+wait_until 1 'no verdict is a bug' is 'bugs.length === 0'

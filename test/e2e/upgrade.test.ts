@@ -25,7 +25,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = mkdtempSync(join(tmpdir(), 'lockstep-upgrade-'));
 const project = `lockstep-upgrade-${process.pid}`;
 const { console: port } = await choosePorts([], { base: 0, console: 0 });
-const place = { consoleUrl: `http://127.0.0.1:${port}`, token: randomUUID() };
+const endpoint = { consoleUrl: `http://127.0.0.1:${port}`, token: randomUUID() };
 
 /** A source tree with its Compose file, the tag of its image, and options for Compose. */
 interface Build {
@@ -42,7 +42,7 @@ const settings = new Set([...Object.keys(variables), 'LOCKSTEP_BIND', 'VIEWER_TO
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !settings.has(name))),
   CONSOLE_PORT: String(port),
-  OPERATOR_TOKEN: place.token,
+  OPERATOR_TOKEN: endpoint.token,
   // A slow pace, so that thirteen containers on two cores do not suspect each other.
   HEARTBEAT_MS: '2000',
   PING_MS: '10000',
@@ -89,7 +89,7 @@ async function stopAndRead(build: Build, members: readonly string[]): Promise<(n
   return (name) => files.get(name) ?? expect.fail(`no state file of ${name}`);
 }
 
-const waitFor = (what: string, condition: (state: StateView) => boolean) => eventually(what, 3 * MINUTE, () => fetchState(place), condition);
+const waitFor = (what: string, condition: (state: StateView) => boolean) => eventually(what, 3 * MINUTE, () => fetchState(endpoint), condition);
 
 /** Waits until all of `members` follow the last of them, and the register has grown by five. */
 async function waitForWrites(members: readonly string[]): Promise<StateView> {
@@ -102,7 +102,7 @@ async function waitForWrites(members: readonly string[]): Promise<StateView> {
 /** Switches to another lock and back, which raises the generation of the fencing tokens by two. */
 async function switchLocks(members: readonly string[]): Promise<void> {
   for (const mutex of ['raymond', 'central-lease']) {
-    expect(await sendCommand(place, { id: randomUUID(), verb: 'switch', args: [`mutex=${mutex}`] })).toMatchObject({ ok: true });
+    expect(await sendCommand(endpoint, { id: randomUUID(), verb: 'switch', args: [`mutex=${mutex}`] })).toMatchObject({ ok: true });
     await waitFor(`the lock is ${mutex}`, ({ setup }) => setup?.mutex === mutex);
     await waitForWrites(members);
   }
@@ -112,7 +112,7 @@ async function switchLocks(members: readonly string[]): Promise<void> {
 async function startFrom(register: Register, build: Build, members: readonly string[]): Promise<void> {
   await compose(build, 'up', '--detach', ...members, ...OTHERS);
   const { verdicts } = await waitForWrites(members);
-  const history = await fetchHistory(place);
+  const history = await fetchHistory(endpoint);
   expect(history.find(({ kind }) => kind === 'ledger.recovered')).toMatchObject({ stored: true, ...register });
   const accepted = history.filter((event) => event.kind === 'ledger.accepted');
   expect(accepted[0]).toMatchObject({ part: 'open', value: register.value });
@@ -190,7 +190,7 @@ test(
     let { term } = await waitForWrites(FIVE);
     for (const name of ['kmc', 'ledger', 'master']) {
       const incarnationOf = ({ nodes }: StateView) => nodes.find((node) => node.name === name)?.incarnation ?? 0;
-      const before = await fetchState(place);
+      const before = await fetchState(endpoint);
       await compose(current, 'up', '--detach', '--no-deps', name);
       await waitFor(`${name} has restarted`, (state) => incarnationOf(state) > incarnationOf(before));
       const after = await waitForWrites(FIVE);
@@ -199,7 +199,7 @@ test(
       term = after.term;
     }
     await switchLocks(FIVE);
-    expect((await fetchState(place)).verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+    expect((await fetchState(endpoint)).verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     const files = await stopAndRead(current, FIVE);
     expect([...FIVE, 'ledger'].filter((name) => files(name).version === 3)).toEqual(['kmc', 'master', 'ledger']);
   },

@@ -1,21 +1,21 @@
-/** `lab bench failover` and `lab bench clock` on real processes: what they say, not how fast or how right anything is. */
+/** `lockstep bench failover` and `lockstep bench clock` on real processes. The tests check the output, not the speed or the accuracy. */
 import { expect, test } from 'vitest';
 import type { Accuracy } from '../../services/lab/bench/clock.ts';
 import type { ComparedCase } from '../../services/lab/bench/summary.ts';
 import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
 import { lab } from '../integration/lab/command-line.ts';
 
-test('failover is measured in each mode, with each settings, in each way', { timeout: 180_000 }, async () => {
+test('failover is measured for each mode, settings and fault', { timeout: 180_000 }, async () => {
   const { code, out, err } = await lab(['bench', 'failover', '--trials', '1', '--rest', '0', '--with', 'none', '--seed', '7', '--json']);
   expect([code, err]).toEqual([0, '']);
-  const said = JSON.parse(out) as { readonly cases: readonly ComparedCase[] };
-  expect(said).toMatchObject({ ok: true, members: 5, trials: 1, seed: 7, linkDelay: 'none', etcd: null });
-  expect(said.cases.map(({ system, mode, settings, fault }) => [system, mode, settings, fault].join(' ')).sort()).toEqual(
+  const output = JSON.parse(out) as { readonly cases: readonly ComparedCase[] };
+  expect(output).toMatchObject({ ok: true, members: 5, trials: 1, seed: 7, linkDelay: 'none', etcd: null });
+  expect(output.cases.map(({ system, mode, settings, fault }) => [system, mode, settings, fault].join(' ')).sort()).toEqual(
     ['classic', 'safe'].flatMap((mode) =>
       ['default', 'fast'].flatMap((settings) => ['kill', 'pause'].map((fault) => `lockstep ${mode} ${settings} ${fault}`)),
     ),
   );
-  for (const { trials, minMs, medianMs, maxMs, ofEtcd } of said.cases) {
+  for (const { trials, minMs, medianMs, maxMs, ofEtcd } of output.cases) {
     expect(trials).toHaveLength(1);
     const [{ ms, before, after } = { ms: 0, before: '', after: '' }] = trials;
     expect(ms).toBeGreaterThan(0);
@@ -25,16 +25,12 @@ test('failover is measured in each mode, with each settings, in each way', { tim
   }
 });
 
-// Side by side, for they hardly do anything but take their time.
-test.concurrent.each(disciplineNames)(
-  'every claim of clocks that follow by %s is true for as long as they are watched',
-  { timeout: 300_000 },
-  async (discipline) => {
-    const watched = ['--link', 'uniform:2ms:8ms', '--with', 'none', '--runs', '1', '--settle', '15', '--seconds', '30', '--seed', '7'];
-    const { code, out, err } = await lab(['bench', 'clock', '--discipline', discipline, ...watched, '--json']);
-    expect([code, err]).toEqual([0, '']);
-    const { links } = JSON.parse(out) as { readonly links: readonly Accuracy[] };
-    expect(links).toMatchObject([{ link: 'uniform:2000us:8000us', contained: 1, chronyUs: null, ofChrony: null }]);
-    expect(links[0]?.meanUs).toBeGreaterThan(0);
-  },
-);
+// These tests run concurrently, because they mostly wait.
+test.concurrent.each(disciplineNames)('every error bound is correct with the %s discipline', { timeout: 300_000 }, async (discipline) => {
+  const flags = ['--link', 'uniform:2ms:8ms', '--with', 'none', '--runs', '1', '--settle', '15', '--seconds', '30', '--seed', '7'];
+  const { code, out, err } = await lab(['bench', 'clock', '--discipline', discipline, ...flags, '--json']);
+  expect([code, err]).toEqual([0, '']);
+  const { links } = JSON.parse(out) as { readonly links: readonly Accuracy[] };
+  expect(links).toMatchObject([{ link: 'uniform:2000us:8000us', contained: 1, chronyUs: null, ofChrony: null }]);
+  expect(links[0]?.meanUs).toBeGreaterThan(0);
+});

@@ -1,4 +1,4 @@
-/** Two hundred students watch one control room: what that costs its machine and the network, with one among them who never reads. */
+/** The memory and bandwidth that one console needs for two hundred viewers, one of which never reads. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -16,24 +16,24 @@ beforeAll(async () => {
 });
 afterAll(() => launcher.stop());
 
-/** What the console's process holds in memory, in megabytes. */
+/** The console's resident memory in megabytes. */
 const resident = (): number => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${launcher.pidOf('console')}/status`, 'utf8'))?.[1]) / 1_024;
 
-it.skipIf(process.platform !== 'linux')('takes less of the network than one video, and little memory', async () => {
+it.skipIf(process.platform !== 'linux')('two hundred viewers need less than 30 Mbit/s and 60 MB', async () => {
   const port = launcher.ports.console;
   const first = open(port);
-  first.say({ type: 'auth' });
-  /** The first instant of which it hears after this one, in microseconds of true time. */
-  const instant = async (after: number): Promise<number> => {
+  first.send({ type: 'auth' });
+  /** Returns the true time of the first tick at or after `after`, in microseconds. */
+  const nextTickUs = async (after: number): Promise<number> => {
     first.frames.length = 0;
-    const frame = await first.hears((f) => f.type === 'tick' && f.atUs >= after);
+    const frame = await first.waitForFrame((f) => f.type === 'tick' && f.atUs >= after);
     return frame.type === 'tick' ? frame.atUs : 0;
   };
-  await instant(0);
+  await nextTickUs(0);
   const before = resident();
 
   let bytes = 0;
-  /** As the page does, but it draws nothing. */
+  /** Connects as the web UI does, and only counts the bytes. */
   const watch = async (): Promise<WebSocket> => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}/live?packed`, { origin: `http://127.0.0.1:${port}`, perMessageDeflate: false });
     await once(socket, 'open');
@@ -44,25 +44,25 @@ it.skipIf(process.platform !== 'linux')('takes less of the network than one vide
     });
     return socket;
   };
-  const crowd: WebSocket[] = [];
-  while (crowd.length < viewers) crowd.push(...(await Promise.all(Array.from({ length: 20 }, watch))));
-  crowd[0]?.pause();
+  const sockets: WebSocket[] = [];
+  while (sockets.length < viewers) sockets.push(...(await Promise.all(Array.from({ length: 20 }, watch))));
+  sockets[0]?.pause();
 
-  const began = await instant(0);
+  const began = await nextTickUs(0);
   bytes = 0;
-  /** From the instant of a picture until it is heard, but for a constant, in milliseconds. */
+  /** The delay of each tick in milliseconds, plus an unknown constant. */
   const ages: number[] = [];
   first.socket.on('message', () => {
     const frame = first.frames.at(-1);
     if (frame?.type === 'tick') ages.push(performance.now() - frame.atUs / 1_000);
   });
-  const ended = await instant(began + watchedUs);
+  const ended = await nextTickUs(began + watchedUs);
   const megabits = (bytes * 8) / (ended - began);
-  const more = resident() - before;
-  console.info(`${viewers} viewers: ${megabits.toFixed(1)} Mbit/s together, ${more.toFixed(0)} MB more in the console`);
-  const [median = 0, most = 0] = [ages.sort((a, b) => a - b)[ages.length >> 1], ages.at(-1)];
-  console.info(`the latest of ${ages.length} ticks was ${(most - median).toFixed(0)} ms later than the median`);
-  for (const socket of [first.socket, ...crowd]) socket.terminate();
+  const extraMemory = resident() - before;
+  console.info(`${viewers} viewers: ${megabits.toFixed(1)} Mbit/s together, ${extraMemory.toFixed(0)} MB more in the console`);
+  const [median = 0, max = 0] = [ages.sort((a, b) => a - b)[ages.length >> 1], ages.at(-1)];
+  console.info(`the latest of ${ages.length} ticks was ${(max - median).toFixed(0)} ms later than the median`);
+  for (const socket of [first.socket, ...sockets]) socket.terminate();
   expect(megabits).toBeLessThan(30);
-  expect(more).toBeLessThan(60);
+  expect(extraMemory).toBeLessThan(60);
 });

@@ -1,6 +1,6 @@
 /**
- * The leader is lost and comes back, on real processes: whoever leads then serves at once, nobody obeys whoever led
- * before, no clock jumps, and no claim is false at any moment.
+ * The leader fails and returns, on real processes. The new leader works at once, no node obeys the old leader, no clock jumps, and every error bound
+ * stays correct.
  */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
@@ -12,24 +12,24 @@ import { compareTerms, type Term } from '../../shared/protocol.ts';
 import { broken, commandsOf, type Held, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
 import { type Up, up } from '../integration/lab/command-line.ts';
 
-interface Story {
+interface Case {
   readonly what: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly held?: Held;
-  /** What a leader does, round after round. */
+  /** The kind of message that shows that the leader is working. */
   readonly serves?: string;
 }
 
 const members = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const idOf = (name: string): number => members.indexOf(name) + 1;
 
-/** A running cluster of which every state that is looked at is also judged. */
+/** A running cluster. The error bounds of every state that is read are checked. */
 class Cluster {
   readonly #up: Up;
   readonly #serves: string;
   readonly #down = new Set<string>();
-  #judged = 0;
+  #checked = 0;
 
   constructor(started: Up, serves = 'berkeley.adjust') {
     this.#up = started;
@@ -42,12 +42,17 @@ class Cluster {
     else this.#down.delete(node);
   }
 
-  /** As an operator has it. */
+  /** Starts an election from the command line. */
   async elect(from: string): Promise<void> {
-    expect(await this.#up.lab('elect', '--from', from)).toMatchObject({ code: 0, out: expect.stringContaining(`${from} called for an election: `) });
+    expect(await this.#up.lockstep('elect', '--from', from)).toMatchObject({
+      code: 0,
+      out: expect.stringContaining(`${from} started an election: `),
+    });
   }
 
-  /** Everybody who runs, devices too, follows `leader` in one term, later than `after`, and is in step; and it serves on and on. */
+  /**
+   * Waits until all running members and devices are synchronised and follow `leader` in one term later than `after`, and the leader keeps working.
+   */
   async follows(leader: string, after: Term = termOf('')): Promise<Term> {
     const followed = await this.#until((state) => {
       const running = state.nodes.filter(({ name, role }) => role !== 'ledger' && !this.#down.has(name));
@@ -59,18 +64,18 @@ class Cluster {
     return termOf(followed.term);
   }
 
-  /** The first election later than `after` that is over, with what it cost. */
+  /** Returns the first finished election later than `after`, with its message cost. */
   async cost(after: Term): Promise<ElectionView> {
     const { elections } = await this.#until(({ elections: { last } }) => last !== null && compareTerms(termOf(last.term), after) > 0);
-    return elections.last ?? expect.fail('it was there');
+    return elections.last ?? expect.fail('no election has finished');
   }
 
-  /** Goes on until more than `count` claims were checked in all. A slow machine gives fewer states in the same time. */
+  /** Waits until more than `count` error bounds were checked in total. A slow machine gives fewer states in the same time. */
   async checkClaims(count: number): Promise<void> {
-    await this.#until(() => this.#judged > count);
+    await this.#until(() => this.#checked > count);
   }
 
-  async course(): Promise<readonly HistoryEvent[]> {
+  async history(): Promise<readonly HistoryEvent[]> {
     return prepareHistory(await fetchHistory(this.#up), new Set([...this.#down].map(idOf)));
   }
 
@@ -78,97 +83,97 @@ class Cluster {
     return messages[this.#serves]?.delivered ?? 0;
   }
 
-  #until(is: (state: StateView) => boolean): Promise<StateView> {
+  #until(matches: (state: StateView) => boolean): Promise<StateView> {
     return this.#up.until((state) => {
       for (const { name, clock } of state.nodes) {
         const { offsetUs, trueOffsetUs, boundUs } = clock;
         if (offsetUs === null || trueOffsetUs === null || boundUs === null) continue;
-        this.#judged += 1;
+        this.#checked += 1;
         expect(Math.abs(offsetUs - trueOffsetUs), `${name} claims ${offsetUs} +- ${boundUs} us`).toBeLessThanOrEqual(boundUs + 3);
       }
-      return is(state);
+      return matches(state);
     });
   }
 }
 
-async function start({ args = [], env = {}, serves }: Story): Promise<{ cluster: Cluster; first: Term; since: number }> {
+async function start({ args = [], env = {}, serves }: Case): Promise<{ cluster: Cluster; first: Term; since: number }> {
   const cluster = new Cluster(await up(args, { SETTLE_MS: '1000', CLOCK_PERIOD_MS: '500', ...env }), serves);
   const first = await cluster.follows('master');
-  return { cluster, first, since: (await cluster.course()).at(-1)?.trueUs ?? Number.NaN };
+  return { cluster, first, since: (await cluster.history()).at(-1)?.trueUs ?? Number.NaN };
 }
 
-const stories: readonly Story[] = [
+const cases: readonly Case[] = [
   { what: 'by Bully' },
   { what: "by Bully, with Cristian's clocks", args: ['--clock', 'cristian'], serves: 'cristian.reply' },
   { what: 'on a ring', env: { ELECTION: 'ring' }, held: { algorithm: 'ring' } },
   { what: 'by votes', args: ['--mode', 'safe'], held: { mode: 'safe' } },
 ];
 
-it.each(stories)('a leader elected $what is succeeded when it is killed or paused, and leads again when it is back', async (story) => {
-  const { cluster, first, since } = await start(story);
+it.each(cases)('a leader elected $what is replaced when it is killed or paused, and leads again when it returns', async (testCase) => {
+  const { cluster, first, since } = await start(testCase);
   await cluster.act('kill', 'master');
   const second = await cluster.follows('sols', first);
   await cluster.act('restart', 'master');
   const third = await cluster.follows('master', second);
 
-  const killed = await cluster.course();
-  const verdicts = verdictsOn(killed, story.held);
+  const killed = await cluster.history();
+  const verdicts = verdictsOn(killed, testCase.held);
   expect(broken(verdicts)).toEqual([]);
   expect(lessons(verdicts)).toEqual([]);
   expect(lateSteps(killed, since)).toEqual([]);
-  const again = reigns(killed).findLast(({ node }) => node === idOf('master'));
-  expect(again?.incarnation).toBeGreaterThan(reigns(killed).find(({ node }) => node === idOf('master'))?.incarnation ?? Number.NaN);
+  const latest = reigns(killed).findLast(({ node }) => node === idOf('master'));
+  expect(latest?.incarnation).toBeGreaterThan(reigns(killed).find(({ node }) => node === idOf('master'))?.incarnation ?? Number.NaN);
 
   await cluster.act('pause', 'master');
   const fourth = await cluster.follows('sols', third);
   await cluster.act('resume', 'master');
   await cluster.follows('master', fourth);
 
-  const course = await cluster.course();
-  const found = verdictsOn(course, story.held);
+  const history = await cluster.history();
+  const found = verdictsOn(history, testCase.held);
   expect(broken(found)).toEqual([]);
-  // Who stands still does not know that it leads no more. Plain elections cannot help that; leases can.
-  expect(['election.one-leader'].filter(() => story.held?.mode !== 'safe')).toEqual(expect.arrayContaining([...lessons(found)]));
-  expect(lateSteps(course, since)).toEqual([]);
+  // A paused leader does not know that it was replaced. Classic elections cannot prevent that, but leases can.
+  expect(['election.one-leader'].filter(() => testCase.held?.mode !== 'safe')).toEqual(expect.arrayContaining([...lessons(found)]));
+  expect(lateSteps(history, since)).toEqual([]);
 
-  // Whoever was paused leads no more before it does anything in its old term.
-  const fall = reigns(course).find(({ node, term }) => node === idOf('sols') && compareTerms(term, third) > 0) ?? expect.fail('sols never led');
-  const old = reigns(course).findLast(({ node, trueUs }) => node === idOf('master') && trueUs < fall.trueUs) ?? expect.fail('master never led');
-  const woken = course.filter(({ node, trueUs }) => node === idOf('master') && trueUs > fall.trueUs);
-  expect(woken.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
-  expect(commandsOf(old.term, course, fall.trueUs)).toEqual([]);
+  // The resumed leader steps down before it sends any command in its old term.
+  const takeover = reigns(history).find(({ node, term }) => node === idOf('sols') && compareTerms(term, third) > 0) ?? expect.fail('sols never led');
+  const old = reigns(history).findLast(({ node, trueUs }) => node === idOf('master') && trueUs < takeover.trueUs) ?? expect.fail('master never led');
+  const afterResume = history.filter(({ node, trueUs }) => node === idOf('master') && trueUs > takeover.trueUs);
+  expect(afterResume.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
+  expect(commandsOf(old.term, history, takeover.trueUs)).toEqual([]);
   await cluster.checkClaims(200);
 });
 
 describe('elections by Bully', () => {
-  it('find the highest who is left, when two leaders are killed in a row', async () => {
+  it('elect the highest remaining member when two leaders are killed in a row', async () => {
     const { cluster, first, since } = await start({ what: 'by Bully' });
     await cluster.act('kill', 'master');
     await cluster.act('kill', 'sols');
     await cluster.follows('tapmi', first);
-    const course = await cluster.course();
-    const verdicts = verdictsOn(course);
+    const history = await cluster.history();
+    const verdicts = verdictsOn(history);
     expect([...broken(verdicts), ...lessons(verdicts)]).toEqual([]);
-    expect(lateSteps(course, since)).toEqual([]);
-    expect(reigns(course).at(-1)?.node).toBe(idOf('tapmi'));
+    expect(lateSteps(history, since)).toEqual([]);
+    expect(reigns(history).at(-1)?.node).toBe(idOf('tapmi'));
   });
 
-  it('end as they were before, in a newer term, when one is called for while the leader lives', async () => {
+  it('elect the same leader in a newer term if it is still running', async () => {
     const { cluster, first, since } = await start({ what: 'by Bully' });
     await cluster.elect('kmc');
     await cluster.follows('master', first);
-    const course = await cluster.course();
-    const verdicts = verdictsOn(course);
+    const history = await cluster.history();
+    const verdicts = verdictsOn(history);
     expect([...broken(verdicts), ...lessons(verdicts)]).toEqual([]);
-    expect(lateSteps(course, since)).toEqual([]);
-    expect(course.filter(({ kind, node }) => kind === 'election.started' && node === idOf('kmc'))).not.toEqual([]);
+    expect(lateSteps(history, since)).toEqual([]);
+    expect(history.filter(({ kind, node }) => kind === 'election.started' && node === idOf('kmc'))).not.toEqual([]);
   });
 
-  it('cost what the closed forms allow, as the control room says', async () => {
+  it('have a message cost within the formulas, as the console reports', async () => {
     const { cluster, first } = await start({ what: 'by Bully' });
     let before = first;
     let cost: ElectionView;
-    // On a machine that is busy a frame may come too late, and the forms promise nothing. Another election may be spared that.
+    // On a busy machine a message may arrive too late, and then the formulas do not apply. In that case, try another election.
     do {
       await cluster.elect('mit');
       cost = await cluster.cost(before);

@@ -1,6 +1,6 @@
 /**
- * Loaded into a node before its own program: while there is a file `die` beside what the node keeps, it is killed at its next write,
- * `before` that is on the disk or `after`, and so before anybody is answered.
+ * Preloaded into a node. If its state folder has a file `die`, the node is killed at its next write, before it can answer any peer. The file says
+ * whether that happens `before` or `after` the write reaches the disk.
  */
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -8,10 +8,10 @@ import { dirname, join } from 'node:path';
 
 const rename = fs.renameSync;
 fs.renameSync = (from, to) => {
-  const order = join(dirname(`${to}`), 'die');
-  // Nothing is in the file yet at the moment in which it is made, and what is not read is not taken away.
-  const when = fs.existsSync(order) ? fs.readFileSync(order, 'utf8') : '';
-  if (when !== '') fs.rmSync(order);
+  const trigger = join(dirname(`${to}`), 'die');
+  // The file is empty for a moment after it is created, and must not be removed then.
+  const when = fs.existsSync(trigger) ? fs.readFileSync(trigger, 'utf8') : '';
+  if (when !== '') fs.rmSync(trigger);
   if (when !== 'before') rename(from, to);
   if (when !== '') process.kill(process.pid, 'SIGKILL');
 };

@@ -48,7 +48,7 @@ async function install(source, major) {
 const isAll = process.env.INSTALL === 'all';
 const cases = isAll ? ['tarball', 'git'].flatMap((source) => [20, 24].map((major) => [source, major])) : [['tarball', 20]];
 
-it.each(cases)('from the %s source, on Node %i, plays the demo and prints a Compose file whose build context is whole', async (source, major) => {
+it.each(cases)('from the %s source, on Node %i, runs the demo and prints a Compose file with a complete build context', async (source, major) => {
   const { folder, run } = await install(source, major);
   expect(existsSync(join(folder, 'node_modules/lockstep/dist/page/index.html'))).toBe(true);
   const demo = await run('npx', '--no', 'lockstep', 'demo', '--json');

@@ -1,22 +1,22 @@
 /**
- * The lab sheet's elections by real processes: ten and eight of them, of whom some are killed. The same checkers and
- * expectations judge them as judge the simulator, and each costs exactly what its closed form says.
+ * The lab sheet's elections with ten and eight real processes, some of which are killed. The checkers and expectations are those of the simulator,
+ * and each message cost must equal its formula.
  */
 import { describe, expect, it, vi } from 'vitest';
 import { runInRealTime } from '../../services/lab/runner/real-time.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { type CheckResult, checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
 
-// The test runner sets a MODE of its own, which is none of ours.
+// Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);
 
-/** A run in which the machine was too busy for the frames of an election to arrive in time proves nothing of what one costs. */
-async function undisturbed(scenario: Scenario): Promise<readonly [Run, CheckResult]> {
+/** Repeats a run in which the machine was too busy to deliver the election's messages in time, because its message cost proves nothing. */
+async function runUntilTimely(scenario: Scenario): Promise<readonly [Run, CheckResult]> {
   for (let attempt = 1; ; attempt += 1) {
     const run = await runInRealTime(scenario, 'processes', scenario.seed);
-    const judgement = checkRun(run);
-    const cost = judgement.verdicts.find(({ rule }) => rule === 'election.counts');
-    if (cost?.verdict !== 'expected-violation' || attempt === 6) return [run, judgement];
+    const result = checkRun(run);
+    const cost = result.verdicts.find(({ rule }) => rule === 'election.counts');
+    if (cost?.verdict !== 'expected-violation' || attempt === 6) return [run, result];
   }
 }
 
@@ -28,7 +28,7 @@ describe.each([
 ])('%s', (name, lines) => {
   it('holds as processes', { timeout: 180_000 }, async () => {
     const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
-    const [run, { verdicts, expectations, held }] = await undisturbed(scenario);
+    const [run, { verdicts, expectations, held }] = await runUntilTimely(scenario);
     expect(expectations.filter(({ met }) => !met)).toEqual([]);
     expect(verdicts.map(({ rule }) => rule)).toContain('election.counts');
     expect(verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk')).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * The critical section on real processes: nobody is inside while another is, whichever algorithm guards it, and what
- * they wrote adds up. With leases and fencing also while leaders are killed, holders are paused and the ledger is lost.
+ * Mutual exclusion on real processes: with every algorithm, critical sections never overlap and no write is lost. With leases and fencing, no write
+ * is lost even if the leader is killed, a holder is paused or the ledger restarts.
  */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
@@ -15,15 +15,15 @@ type Entered = Extract<HistoryEvent, { kind: 'mutex.entered' }>;
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';
 
 /**
- * Entries that found somebody else inside, in the order of true time. A crash ends a section, a pause does not; and one that was left may not
- * have been told of yet, so the course ends where the last of those who live has told everything.
+ * Returns the entries made while another node was in the critical section, in order of true time. A crash ends a critical section, but a pause does
+ * not. An exit may not have been reported yet, so the history is cut at the time up to which every live node has reported.
  */
-function overlapsIn(told: readonly HistoryEvent[], killed: ReadonlySet<number> = new Set()): readonly Entered[] {
-  const newest = new Map(told.flatMap(({ node, trueUs }) => (killed.has(node) ? [] : [[node, trueUs] as const])));
+function overlapsIn(reported: readonly HistoryEvent[], killed: ReadonlySet<number> = new Set()): readonly Entered[] {
+  const newest = new Map(reported.flatMap(({ node, trueUs }) => (killed.has(node) ? [] : [[node, trueUs] as const])));
   const known = Math.min(...newest.values());
-  const course = prepareHistory(told, killed).filter(({ trueUs }) => trueUs <= known);
+  const history = prepareHistory(reported, killed).filter(({ trueUs }) => trueUs <= known);
   const inside = new Set<number>();
-  return course.filter((event): event is Entered => {
+  return history.filter((event): event is Entered => {
     if (event.kind === 'mutex.exited' || event.kind === 'node.stopped') inside.delete(event.node);
     if (!isEntry(event)) return false;
     const found = [...inside].some((other) => other !== event.node);
@@ -32,8 +32,8 @@ function overlapsIn(told: readonly HistoryEvent[], killed: ReadonlySet<number> =
   });
 }
 
-/** The history of a cluster at work, which its control room does not keep for ever: read on and on. */
-class Record {
+/** Collects the history of a running cluster by polling, because the console retains only recent events. */
+class HistoryCollector {
   readonly #cluster: Up;
   readonly #events: HistoryEvent[] = [];
 
@@ -41,31 +41,33 @@ class Record {
     this.#cluster = cluster;
   }
 
-  async until(is: (events: readonly HistoryEvent[]) => boolean, withinMs = 60_000): Promise<readonly HistoryEvent[]> {
+  async until(matches: (events: readonly HistoryEvent[]) => boolean, withinMs = 60_000): Promise<readonly HistoryEvent[]> {
     const deadline = performance.now() + withinMs;
     for (;;) {
       this.#events.push(...(await fetchHistory(this.#cluster, this.#events.at(-1)?.seq ?? 0)));
-      // Once it is full, the control room may drop what was to be read next. What came before such a gap tells of sections without their ends.
+      // A full console may drop events before they are read. Events before such a gap are discarded, because their critical sections may lack an
+      // exit.
       const gap = this.#events.findLastIndex(({ seq }, i, all) => i > 0 && seq !== (all[i - 1]?.seq ?? 0) + 1);
       if (gap > 0) this.#events.splice(0, gap);
-      if (is(this.#events)) return this.#events;
+      if (matches(this.#events)) return this.#events;
       if (performance.now() > deadline) {
-        const said = ['mutex.requested', 'mutex.entered', 'mutex.exited', 'ledger.refused', 'election.elected'].map(
+        const counts = ['mutex.requested', 'mutex.entered', 'mutex.exited', 'ledger.refused', 'election.elected'].map(
           (kind) => `${kind} ${this.#events.filter((e) => e.kind === kind).length}`,
         );
-        throw new Error(`not so within ${withinMs} ms: ${said.join(', ')}`);
+        throw new Error(`condition not met within ${withinMs} ms: ${counts.join(', ')}`);
       }
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   }
 }
 
-const act = async (cluster: Up, verb: string, node: string): Promise<void> =>
+const send = async (cluster: Up, verb: string, node: string): Promise<void> =>
   expect(await sendCommand(cluster, { id: randomUUID(), verb, args: [node] })).toEqual({ ok: true });
 
 const entries = (events: readonly HistoryEvent[]): readonly Entered[] => events.filter(isEntry);
-const of = (kind: HistoryEvent['kind'], events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.filter((event) => event.kind === kind);
-/** Closing writes that the ledger took: each of them adds one, or an update was lost. */
+const eventsOf = (kind: HistoryEvent['kind'], events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
+  events.filter((event) => event.kind === kind);
+/** Counts the closing writes that the ledger accepted. Each must add one to the register, or an update was lost. */
 const closed = (events: readonly HistoryEvent[]): number =>
   events.filter((event) => event.kind === 'ledger.accepted' && event.part === 'close').length;
 const value = (events: readonly HistoryEvent[]): number => {
@@ -73,7 +75,7 @@ const value = (events: readonly HistoryEvent[]): number => {
   return last?.kind === 'ledger.accepted' ? last.value : 0;
 };
 
-/** Tokens in the order of the entries never fall. */
+/** Returns the entries whose token is not higher than every earlier token. */
 function fallingTokens(events: readonly HistoryEvent[]): readonly Entered[] {
   let highest: FencingToken | null = null;
   return entries(events.toSorted((a, b) => a.trueUs - b.trueUs)).filter(({ token }) => {
@@ -83,37 +85,37 @@ function fallingTokens(events: readonly HistoryEvent[]): readonly Entered[] {
   });
 }
 
-const atWork = { SETTLE_MS: '500', MUTEX_THINK_MS: 'saturated', MUTEX_HOLD_MS: '0:2', LINK_DELAY: 'none', LOG_LEVEL: 'warn' };
-/** Whoever starts meets the others first, and nobody is taken for dead because the machine is busy: these locks rest on that. */
-const calm = { ...atWork, HEARTBEAT_MS: '3000' };
-const idle = { ...atWork, MUTEX_THINK_MS: 'off' };
+const saturated = { SETTLE_MS: '500', MUTEX_THINK_MS: 'saturated', MUTEX_HOLD_MS: '0:2', LINK_DELAY: 'none', LOG_LEVEL: 'warn' };
+/** These locks assume that no live node is suspected, so the heartbeats allow for a slow start and a busy machine. */
+const slowHeartbeats = { ...saturated, HEARTBEAT_MS: '3000' };
+const idle = { ...saturated, MUTEX_THINK_MS: 'off' };
 
-const inTurn = inCluster(['--mutex', 'central'], calm);
+const sharedTest = inCluster(['--mutex', 'central'], slowHeartbeats);
 
 describe('one cluster under each lock in turn', () => {
-  inTurn.for(lockNames)('hundreds of entries never overlap under %s, and every one that was written counts', async (algorithm, { cluster }) => {
+  sharedTest.for(lockNames)('hundreds of entries never overlap under %s, and no write is lost', async (algorithm, { cluster }) => {
     const { setup } = await cluster.until((state) => state.setup !== null && state.leader === 'master');
-    if (setup?.mutex !== algorithm) await cluster.act('switch', `mutex=${algorithm}`);
+    if (setup?.mutex !== algorithm) await cluster.send('switch', `mutex=${algorithm}`);
     const { nodes } = await cluster.until((state) => state.setup?.mutex === algorithm);
     const members = nodes.filter(({ role }) => role === 'member').length;
-    const record = new Record(cluster);
-    const sinceSwitch = (told: readonly HistoryEvent[]): readonly HistoryEvent[] => {
-      const switched = told.filter((event) => event.kind === 'node.switched' && event.mutex === algorithm);
+    const collector = new HistoryCollector(cluster);
+    const sinceSwitch = (reported: readonly HistoryEvent[]): readonly HistoryEvent[] => {
+      const switched = reported.filter((event) => event.kind === 'node.switched' && event.mutex === algorithm);
       const since = Math.max(0, ...switched.map(({ trueUs }) => trueUs));
-      return switched.length < members && algorithm !== 'central' ? [] : told.filter(({ trueUs }) => trueUs > since);
+      return switched.length < members && algorithm !== 'central' ? [] : reported.filter(({ trueUs }) => trueUs > since);
     };
-    const told = await record.until((all) => entries(sinceSwitch(all)).length >= 300, 60_000);
+    const reported = await collector.until((all) => entries(sinceSwitch(all)).length >= 300, 60_000);
     const { ledger, verdicts } = await cluster.state();
     const why = verdicts.map(({ rule, verdict, detail }) => `${rule} ${verdict}: ${detail}`).join('\n');
-    expect(overlapsIn(told), why).toEqual([]);
-    const events = sinceSwitch(told);
+    expect(overlapsIn(reported), why).toEqual([]);
+    const events = sinceSwitch(reported);
     expect(fallingTokens(events)).toEqual([]);
     expect(events.filter(({ kind }) => kind === 'ledger.refused')).toEqual([]);
     expect(new Set(entries(events).map(({ node }) => node)).size).toBe(members);
     expect(ledger).toMatchObject({ overlaps: 0, stale: 0 });
-    const judged = verdicts.filter(({ rule }) => rule === 'mutex.exclusion' || rule === 'ledger.value');
-    // A machine that is busy enough breaks what a lock rests on, and what held all the same, held.
-    expect(judged.map(({ rule, verdict }) => `${rule} ${verdict}`)).toEqual([
+    const checked = verdicts.filter(({ rule }) => rule === 'mutex.exclusion' || rule === 'ledger.value');
+    // A busy machine can break the assumptions of a lock. The verdict is then `at-risk` if the invariant held anyway.
+    expect(checked.map(({ rule, verdict }) => `${rule} ${verdict}`)).toEqual([
       expect.stringMatching(/^mutex.exclusion (?:holds|at-risk)$/),
       expect.stringMatching(/^ledger.value (?:holds|at-risk)$/),
     ]);
@@ -122,53 +124,53 @@ describe('one cluster under each lock in turn', () => {
 });
 
 describe('with leases and fencing', () => {
-  it('the next leader grants on with higher tokens, and no write is lost, when the leader is killed', async () => {
-    const cluster = await up(['--mutex', 'central-lease'], { ...atWork, MUTEX_HOLD_MS: '5:20' });
-    const record = new Record(cluster);
-    await record.until((told) => entries(told).length >= 50);
-    await act(cluster, 'kill', 'master');
+  it('the next leader grants higher tokens, and no write is lost, when the leader is killed', async () => {
+    const cluster = await up(['--mutex', 'central-lease'], { ...saturated, MUTEX_HOLD_MS: '5:20' });
+    const collector = new HistoryCollector(cluster);
+    await collector.until((reported) => entries(reported).length >= 50);
+    await send(cluster, 'kill', 'master');
     const master = 5;
-    const granted = (told: readonly HistoryEvent[]) => entries(told).filter(({ token }) => token !== null && token.term.node !== master);
-    const events = await record.until((told) => granted(told).length >= 50);
+    const granted = (reported: readonly HistoryEvent[]) => entries(reported).filter(({ token }) => token !== null && token.term.node !== master);
+    const events = await collector.until((reported) => granted(reported).length >= 50);
     expect(fallingTokens(events)).toEqual([]);
     expect(overlapsIn(events, new Set([master]))).toEqual([]);
     expect(value(events)).toBe(closed(events));
-    expect(of('ledger.refused', events)).toEqual([]);
+    expect(eventsOf('ledger.refused', events)).toEqual([]);
     expect(granted(events).at(-1)?.token?.term.node).toBe(4);
   });
 
-  it('the late write of a holder that stood still past its lease is refused', async () => {
+  it('the late write of a holder that was paused beyond its lease is refused', async () => {
     const cluster = await up(['--mutex', 'central-lease'], { ...idle, MUTEX_HOLD_MS: '1500:1500', MUTEX_LEASE_MS: '500' });
-    const record = new Record(cluster);
+    const collector = new HistoryCollector(cluster);
     await cluster.until(({ nodes }) => nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')));
-    await act(cluster, 'enter', 'kmc');
-    await record.until((told) => entries(told).length > 0);
-    await act(cluster, 'pause', 'kmc');
-    await act(cluster, 'enter', 'mit');
-    await record.until((told) => of('mutex.written', told).length > 0);
-    await act(cluster, 'resume', 'kmc');
-    const events = await record.until((told) => of('mutex.fenced', told).length > 0);
+    await send(cluster, 'enter', 'kmc');
+    await collector.until((reported) => entries(reported).length > 0);
+    await send(cluster, 'pause', 'kmc');
+    await send(cluster, 'enter', 'mit');
+    await collector.until((reported) => eventsOf('mutex.written', reported).length > 0);
+    await send(cluster, 'resume', 'kmc');
+    const events = await collector.until((reported) => eventsOf('mutex.fenced', reported).length > 0);
     expect(entries(events).map(({ node }) => node)).toEqual([1, 2]);
     expect(fallingTokens(events)).toEqual([]);
-    expect(of('mutex.fenced', events)).toMatchObject([{ node: 1, token: entries(events)[0]?.token, highest: entries(events)[1]?.token }]);
-    expect(of('ledger.refused', events).map((event) => 'from' in event && event.from)).toEqual([1]);
+    expect(eventsOf('mutex.fenced', events)).toMatchObject([{ node: 1, token: entries(events)[0]?.token, highest: entries(events)[1]?.token }]);
+    expect(eventsOf('ledger.refused', events).map((event) => 'from' in event && event.from)).toEqual([1]);
     expect(value(events)).toBe(1);
-    // Both were inside at once, since nobody who is paused can know; what they wrote is in order all the same.
+    // The critical sections overlapped, because a paused node cannot notice that its lease expired. Fencing kept the writes in order.
     await cluster.until(({ ledger }) => ledger?.overlaps === 1 && ledger.refused === 1 && ledger.value === 1);
   });
 
-  it('the ledger knows its value and the highest token again when it is back', async () => {
+  it('the ledger restores its value and the highest token after a restart', async () => {
     const cluster = await up(['--mutex', 'central-lease'], { ...idle, MUTEX_HOLD_MS: '5:5' });
     const port = cluster.nodes.find(({ name }) => name === 'ledger')?.port;
     const register = async () => ((await (await fetch(`http://127.0.0.1:${port}/state`)).json()) as { readonly register: unknown }).register;
     await cluster.until(({ nodes }) => nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')));
-    const first = JSON.parse((await cluster.lab('enter', 'kmc', '--json')).out);
+    const first = JSON.parse((await cluster.lockstep('enter', 'kmc', '--json')).out);
     expect(first).toMatchObject({ ok: true, node: 'kmc', write: 'written', value: 1, token: expect.stringMatching(/^\d+\.5\.\d+\/\d+$/) });
-    await act(cluster, 'kill', 'ledger');
+    await send(cluster, 'kill', 'ledger');
     await cluster.until(({ nodes }) => nodes.some(({ name, up: runs }) => name === 'ledger' && !runs));
-    await act(cluster, 'restart', 'ledger');
+    await send(cluster, 'restart', 'ledger');
     expect(await register()).toEqual({ value: 1, generation: 0, highest: first.token, fencing: true });
-    expect(await cluster.lab('enter', 'mit')).toMatchObject({
+    expect(await cluster.lockstep('enter', 'mit')).toMatchObject({
       code: 0,
       out: expect.stringMatching(
         /^mit entered after [\d.]+\S+, with token \S+\nmit left after [\d.]+\S+, and the ledger holds 2 \(processes, \S+\)\n$/,
@@ -178,21 +180,21 @@ describe('with leases and fencing', () => {
   });
 });
 
-it('a member that cannot enter says for whom it waits', async () => {
+it('a member that cannot enter reports which node it is waiting for', async () => {
   const cluster = await up(['--mutex', 'ricart-agrawala'], idle);
   await cluster.until(({ nodes }) => nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')));
-  await act(cluster, 'kill', 'tapmi');
-  expect(await cluster.lab('enter', 'kmc', '--within', '2s')).toMatchObject({
+  await send(cluster, 'kill', 'tapmi');
+  expect(await cluster.lockstep('enter', 'kmc', '--within', '2s')).toMatchObject({
     code: 1,
-    err: expect.stringContaining('kmc did not enter within 2 s: it waits for tapmi'),
+    err: expect.stringContaining('kmc did not enter within 2 s: it is waiting for tapmi'),
   });
   const blocked = await cluster.until(({ nodes }) => nodes.some(({ mutex }) => mutex?.state === 'wanted'));
   expect(blocked.nodes[0]?.mutex).toMatchObject({ state: 'wanted', entries: 0, waitingFor: ['tapmi'] });
-  await act(cluster, 'restart', 'tapmi');
+  await send(cluster, 'restart', 'tapmi');
   await cluster.until(({ nodes }) => nodes[0]?.mutex?.entries === 1);
   for (const [node, why] of [
     ['mobile', 'there is no member mobile'],
     ['nobody', 'there is no member nobody'],
   ] as const)
-    expect(await cluster.lab('enter', node)).toMatchObject({ code: 2, err: expect.stringContaining(why) });
+    expect(await cluster.lockstep('enter', node)).toMatchObject({ code: 2, err: expect.stringContaining(why) });
 });

@@ -1,6 +1,6 @@
 /**
- * Witnesses from outside: NTP clients that are none of ours read a node's clock, and find it as wrong as the oracle says.
- * A client of a few lines does so everywhere; chrony's where it is installed.
+ * Independent NTP clients read a node's clock, and must find the same error as the oracle. A minimal client always runs, and chrony runs if it is
+ * installed.
  */
 import { spawn } from 'node:child_process';
 import { createSocket, type Socket } from 'node:dgram';
@@ -10,19 +10,21 @@ import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type Env, type Lab, lab, synchronized, until } from '../integration/node/lab.ts';
 
-let world: Lab;
+let cluster: Lab;
 const sockets: Socket[] = [];
 afterEach(async () => {
   for (const socket of sockets.splice(0)) socket.close();
-  await world.close();
+  await cluster.close();
 });
 
-/** A node that NTP clients can ask at the UDP port of the same number. */
+/** Starts a node whose NTP port has the same number as its TCP port. */
 async function startNode(id: number, own: Env = {}): Promise<void> {
-  await world.fork(world.env(id, { NTP_PORT: String(world.port(id)), ...own })).ready;
+  await cluster.fork(cluster.env(id, { NTP_PORT: String(cluster.port(id)), ...own })).ready;
 }
 
-/** The host's wall clock in seconds, to the microseconds that `Date` leaves out: its readings are late, and least so right after a tick. */
+/**
+ * Returns the wall clock at `performance.now() = 0`, in seconds. `Date` rounds down to milliseconds, so the largest estimate is the most accurate.
+ */
 function wallZero(): number {
   const end = performance.now() + 20;
   let zero = 0;
@@ -31,21 +33,21 @@ function wallZero(): number {
 }
 
 const since1900 = 2_208_988_800;
-const asked = Buffer.alloc(48);
-asked[0] = 0x23;
+const clientRequest = Buffer.alloc(48);
+clientRequest[0] = 0x23;
 
-async function ask(id: number, request: Buffer = asked): Promise<Buffer> {
+async function ask(id: number, request: Buffer = clientRequest): Promise<Buffer> {
   const socket = createSocket('udp4');
   sockets.push(socket);
   const answered = once(socket, 'message', { signal: AbortSignal.timeout(60_000) });
-  socket.send(request, world.port(id), '127.0.0.1');
+  socket.send(request, cluster.port(id), '127.0.0.1');
   return (await answered)[0] as Buffer;
 }
 
-/** The error of a node's clock as this client sees it, and half the round trip, which is how wrong that may be; in seconds. */
+/** Measures the error of a node's clock, and its uncertainty, which is half the round trip. Both are in seconds. */
 async function read(id: number): Promise<{ readonly error: number; readonly within: number }> {
   const readings = [];
-  // Found anew each time: the host's clock may be being set right.
+  // Measured again for each reading, because the host may be adjusting its clock.
   const zero = wallZero();
   const wall = (): number => zero + performance.now() / 1e3;
   for (let i = 0; i < 8; i++) {
@@ -58,58 +60,58 @@ async function read(id: number): Promise<{ readonly error: number; readonly with
   return readings.reduce((best, reading) => (reading.within < best.within ? reading : best));
 }
 
-const errorOf = async (id: number): Promise<number> => (await world.state(id)).clock.errorUs / 1e6;
+const errorOf = async (id: number): Promise<number> => (await cluster.state(id)).clock.errorUs / 1e6;
 
-/** Where chrony's daemon lies, an ordinary user does not always look. */
+/** chronyd is often outside the PATH of an ordinary user. */
 const path = `${env.PATH}:/usr/sbin:/usr/local/sbin:/opt/homebrew/sbin`;
 
-/** What chrony's daemon says of a node's clock, where it only looks and sets nothing; `undefined` where it is not installed. */
+/** Returns the output of chronyd when it queries a node without setting any clock, or `undefined` if it is not installed. */
 async function chronyd(id: number): Promise<string | undefined> {
-  const server = `server 127.0.0.1 port ${world.port(id)} iburst`;
+  const server = `server 127.0.0.1 port ${cluster.port(id)} iburst`;
   const child = spawn('chronyd', ['-Q', '-t', '30', server], { env: { ...env, PATH: path }, stdio: ['ignore', 'pipe', 'pipe'] });
-  let said = '';
+  let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (text: string) => {
-      said += text;
+      output += text;
     });
   }
   return new Promise((resolve) => {
     child.once('error', () => resolve(undefined));
-    child.once('close', () => resolve(said));
+    child.once('close', () => resolve(output));
   });
 }
 
-/** On top of half a round trip: how far the host's wall clock, read in milliseconds, may be off in either process. */
+/** The possible error of reading the host's wall clock in milliseconds, in either process. It is added to half a round trip. */
 const tolerance = 0.001;
-/** What chronyd takes from several round trips, of which it does not tell how long they were. */
+/** The tolerance for chronyd, which does not print the lengths of its round trips. */
 const aFewMs = 0.01;
 
 describe("a node's clock", () => {
   it.for([1.234, -0.75])('is read by any client: wrong by %d s', async (error) => {
-    world = await lab('1');
+    cluster = await lab('1');
     await startNode(1, { OFFSET_MS: String(error * 1e3) });
-    await synchronized(world, 1);
+    await synchronized(cluster, 1);
     expect(await errorOf(1)).toBe(error);
     const seen = await read(1);
     expect(Math.abs(seen.error - error)).toBeLessThan(seen.within + tolerance);
   });
 
   it.for([1.234, -0.75])('is read by chronyd: wrong by %d s', async (error, { skip }) => {
-    world = await lab('1');
+    cluster = await lab('1');
     await startNode(1, { OFFSET_MS: String(error * 1e3) });
-    await synchronized(world, 1);
+    await synchronized(cluster, 1);
     const found = await chronyd(1);
     if (found === undefined) return skip('chronyd is not installed: apt-get install chrony');
     const [, wrongBy] = /System clock wrong by (-?\d+\.\d+) seconds/.exec(found) ?? expect.fail(found);
     expect(Math.abs(Number(wrongBy) - error)).toBeLessThan(aFewMs);
   });
 
-  it('is read while it follows another: as wrong as it is, and as far from the leader as it claims at most', async ({ skip }) => {
-    world = await lab('1', '2');
+  it('is read with its true error while it follows a leader, and is within its reported distance of that leader', async ({ skip }) => {
+    cluster = await lab('1', '2');
     await startNode(2, { OFFSET_MS: '400', DRIFT_PPM: '50' });
     await startNode(1, { OFFSET_MS: '-300', DRIFT_PPM: '-80' });
     await until('node 1 has slewed to the leader', async () => {
-      const { status, clock } = await world.state(1);
+      const { status, clock } = await cluster.state(1);
       return status === 'synchronized' && clock.offsetUs !== null && Math.abs(clock.offsetUs) < 3_000;
     });
     const before = await errorOf(1);
@@ -130,8 +132,8 @@ describe("a node's clock", () => {
     expect(Math.abs(Number(wrongBy) - (before + after) / 2)).toBeLessThan(Math.abs(after - before) + aFewMs);
   });
 
-  it('raises the alarm while it follows nobody', async () => {
-    world = await lab('1', '2');
+  it('sets the alarm flag while it has no leader', async () => {
+    cluster = await lab('1', '2');
     await startNode(1);
     const answer = await ask(1);
     expect([...answer.subarray(0, 2), answer.toString('ascii', 12, 16)]).toEqual([0xe4, 0, 'INIT']);
@@ -139,26 +141,26 @@ describe("a node's clock", () => {
   });
 });
 
-describe('a port that is open to everybody', () => {
-  const requests = (result: string): Promise<number> => world.metric(1, `lockstep_ntp_requests_total{result="${result}"}`);
+describe('the NTP port', () => {
+  const requests = (result: string): Promise<number> => cluster.metric(1, `lockstep_ntp_requests_total{result="${result}"}`);
 
-  it('takes any bytes, and goes on answering', async () => {
-    world = await lab('1');
+  it('ignores arbitrary bytes, and keeps answering', async () => {
+    cluster = await lab('1');
     await startNode(1);
     const socket = createSocket('udp4');
     sockets.push(socket);
     const answers: Buffer[] = [];
     socket.on('message', (bytes) => answers.push(bytes));
-    // No request of a client: the least that differs is its mode, which the first version did not have.
+    // Leaves out valid client requests: mode 3, and version 1, which had no mode.
     const junk = fc.uint8Array({ maxLength: 1_400 }).filter(([first = 0]) => (first & 7) !== 3 && (first & 0x3f) !== 8);
-    for (const bytes of fc.sample(junk, 500)) socket.send(bytes, world.port(1), '127.0.0.1');
+    for (const bytes of fc.sample(junk, 500)) socket.send(bytes, cluster.port(1), '127.0.0.1');
     await until('they are counted', async () => (await requests('ignored')) > 100);
-    expect((await ask(1, Buffer.concat([asked, Buffer.alloc(1_000)]))).length).toBe(48);
+    expect((await ask(1, Buffer.concat([clientRequest, Buffer.alloc(1_000)]))).length).toBe(48);
     expect(answers).toEqual([]);
   });
 
-  it('answers an address so often and no more, but to ask less, until it has waited', async () => {
-    world = await lab('1');
+  it('rate-limits an address, sends it a RATE warning, and answers again later', async () => {
+    cluster = await lab('1');
     await startNode(1);
     const socket = createSocket('udp4');
     sockets.push(socket);
@@ -169,27 +171,30 @@ describe('a port that is open to everybody', () => {
       else answers += 1;
     });
     const began = performance.now();
-    for (let i = 0; i < 200; i++) socket.send(asked, world.port(1), '127.0.0.1');
-    await until('it is enough', async () => (await requests('limited')) > 0 && (await requests('answered')) + (await requests('limited')) > 150);
+    for (let i = 0; i < 200; i++) socket.send(clientRequest, cluster.port(1), '127.0.0.1');
+    await until(
+      'the limit is reached',
+      async () => (await requests('limited')) > 0 && (await requests('answered')) + (await requests('limited')) > 150,
+    );
     expect(await requests('answered')).toBeLessThanOrEqual(50 + 20 * ((performance.now() - began) / 1e3));
     await until('its answers are here', async () => answers === (await requests('answered')));
-    await until('it was told', () => warnings.length > 0);
+    await until('a warning arrives', () => warnings.length > 0);
     expect(warnings.length).toBeLessThanOrEqual(1 + (performance.now() - began) / 1e3);
     expect([...(warnings[0] as Buffer).subarray(0, 2), warnings[0]?.length]).toEqual([0xe4, 0, 48]);
     await until('it is answered again', () => {
-      socket.send(asked, world.port(1), '127.0.0.1');
+      socket.send(clientRequest, cluster.port(1), '127.0.0.1');
       return answers > 60;
     });
   });
 
-  it('is told to be in use, and is closed unless it is asked for', async () => {
-    world = await lab('1', '2');
+  it('reports that it is in use, and is closed by default', async () => {
+    cluster = await lab('1', '2');
     const taken = createSocket('udp4');
     sockets.push(taken);
-    await new Promise<void>((resolve) => taken.bind(world.port(1), '127.0.0.1', resolve));
-    const { code, stderr } = await world.fork(world.env(1, { NTP_PORT: String(world.port(1)) })).ended;
-    expect([code, stderr]).toEqual([78, `NTP_PORT=${world.port(1)} is in use: set it to another UDP port, or to off\n`]);
-    await world.fork(world.env(1)).ready;
-    expect(await world.state(1)).toMatchObject({ ntpPort: null });
+    await new Promise<void>((resolve) => taken.bind(cluster.port(1), '127.0.0.1', resolve));
+    const { code, stderr } = await cluster.fork(cluster.env(1, { NTP_PORT: String(cluster.port(1)) })).ended;
+    expect([code, stderr]).toEqual([78, `NTP_PORT=${cluster.port(1)} is in use: set it to another UDP port, or to off\n`]);
+    await cluster.fork(cluster.env(1)).ready;
+    expect(await cluster.state(1)).toMatchObject({ ntpPort: null });
   });
 });

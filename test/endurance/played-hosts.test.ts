@@ -1,9 +1,9 @@
-/** Real nodes that play two hosts, whose clocks are 3 ms apart and vouch for 5 ms each. */
+/** Real nodes emulate two hosts whose clocks are 3 ms apart and have an error bound of 5 ms each. */
 import { expect, test } from 'vitest';
 import { caveatsOf } from '../../services/console/protocol/caveats.ts';
 import { up } from '../integration/lab/command-line.ts';
 
-test('a cluster on two hosts falls into step, and nothing is called a bug, or true, that the hosts do not let one know', async () => {
+test('a cluster on two hosts synchronises, and checks that need exact true time are inconclusive', async () => {
   const cluster = await up(['--hosts', '2']);
   const state = await cluster.until(
     ({ nodes, verdicts }) =>
@@ -13,9 +13,9 @@ test('a cluster on two hosts falls into step, and nothing is called a bug, or tr
   );
   expect(state).toMatchObject({ truth: 'several-hosts', hosts: [{ maximumUs: 5_000 }, { maximumUs: 5_000 }] });
   expect(state.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-  // A clock that runs back is known to its own host, and a round that stays well inside its clocks to anybody.
-  const sure = state.verdicts.filter(({ verdict }) => verdict === 'holds').map(({ rule }) => rule);
-  expect(sure).toContain('clock.monotonic');
-  expect(sure.filter((rule) => !rule.startsWith('clock.') && rule !== 'berkeley.average')).toEqual([]);
-  expect(caveatsOf(state)).toEqual([expect.stringContaining('2 hosts: true time is that of their own clocks, which may be 10.0 ms apart')]);
+  // These need no shared true time: a host sees its own clock run backwards, and a Berkeley round can be checked with a wide margin.
+  const holding = state.verdicts.filter(({ verdict }) => verdict === 'holds').map(({ rule }) => rule);
+  expect(holding).toContain('clock.monotonic');
+  expect(holding.filter((rule) => !rule.startsWith('clock.') && rule !== 'berkeley.average')).toEqual([]);
+  expect(caveatsOf(state)).toEqual([expect.stringContaining('2 hosts: true time comes from their own clocks, which may be 10.0 ms apart')]);
 });

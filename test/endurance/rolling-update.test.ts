@@ -10,14 +10,14 @@ import { wireVersions } from '../../shared/wire.ts';
 import { type Up, up } from '../integration/lab/command-line.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
 
-/** Ends the node, and starts the other build of it in its place. */
+/** Stops the node, and starts the other build with the same environment. */
 async function update(cluster: Up, name: string, build: string): Promise<void> {
   const { pid = 0 } = cluster.nodes.find((node) => node.name === name) ?? {};
-  const told = readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
+  const environ = readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
   const env = Object.fromEntries(
-    told.filter((line) => line.includes('=')).map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
+    environ.filter((line) => line.includes('=')).map((line) => [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)]),
   );
-  await cluster.act('stop', name);
+  await cluster.send('stop', name);
   const child = fork(join(build, 'services/node/main.ts'), [], { env, execArgv: [], stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
   const ended = new Promise((resolve) => child.once('exit', resolve));
   onTestFinished(async () => {
@@ -33,10 +33,10 @@ const metricsOf = (cluster: Up, names: readonly string[]): Promise<readonly stri
     cluster.nodes.filter(({ name }) => names.includes(name)).map(async ({ port }) => (await fetch(`http://127.0.0.1:${port}/metrics`)).text()),
   );
 
-test.runIf(process.platform === 'linux')('a cluster of two builds keeps time, refuses no frame, and says that its versions are mixed', async () => {
+test.runIf(process.platform === 'linux')('a cluster of two builds stays synchronised, refuses no frame, and reports its mixed versions', async () => {
   const build = newerBuild();
   symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(build, 'node_modules'));
-  // A process that starts keeps a busy machine from others for a while, and nobody is to be suspected for that.
+  // A starting process can keep a busy machine from running the others, and that must cause no suspicion.
   const cluster = await up(['--nodes', '4'], { HEARTBEAT_MS: '1000', PING_MS: '3000' });
   await cluster.until(inStep, 60_000);
   const [older, newer] = [
@@ -48,7 +48,7 @@ test.runIf(process.platform === 'linux')('a cluster of two builds keeps time, re
     await cluster.until((state) => inStep(state) && state.leader === 'sols', 60_000);
   }
 
-  // Long enough for rounds and critical sections of the mixed cluster to be judged.
+  // Runs long enough for the checkers to see rounds and critical sections of the mixed cluster.
   const before = await cluster.state();
   const rounds = ({ messages }: StateView): number => messages['berkeley.adjust']?.delivered ?? 0;
   const entries = ({ mutex }: StateView): number => mutex?.entries ?? 0;
@@ -60,8 +60,8 @@ test.runIf(process.platform === 'linux')('a cluster of two builds keeps time, re
   ]);
   expect(caveatsOf(after)).toEqual([expect.stringContaining('mixed versions')]);
   expect(after.verdicts.filter(({ verdict }) => verdict === 'bug' || verdict === 'inconclusive')).toEqual([]);
-  const everyone = await metricsOf(cluster, [...older, ...newer]);
-  for (const series of refusals) expect(total(everyone, series), String(series)).toBe(0);
+  const allMetrics = await metricsOf(cluster, [...older, ...newer]);
+  for (const series of refusals) expect(total(allMetrics, series), String(series)).toBe(0);
   expect(total(await metricsOf(cluster, older), ignored)).toBeGreaterThan(0);
   expect(total(await metricsOf(cluster, newer), ignored)).toBe(0);
 });

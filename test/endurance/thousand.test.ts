@@ -1,4 +1,4 @@
-/** A thousand members, as many as the simulator is asked for: one election and one round of Berkeley, each exactly what its paper says. */
+/** The simulator at its maximum of a thousand members: one election and one Berkeley round, each with the message cost from its paper. */
 import { expect, test } from 'vitest';
 import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
 import { measureClocks } from '../../shared/sim/measure-clocks.ts';
@@ -7,7 +7,7 @@ import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
 
 const common = { nodes: 1_000, loss: 0, runs: 1, seed: 1 };
 
-test('a Bully election among a thousand costs what the closed forms say', () => {
+test('a Bully election among a thousand members costs what the formulas predict', () => {
   const delay = constantDelay(milliseconds(10));
   const { leader, messages, verdicts } = measureElection({
     ...common,
@@ -18,7 +18,7 @@ test('a Bully election among a thousand costs what the closed forms say', () => 
     initiators: [900],
     span: undefined,
   });
-  // Each of the hundred from 900 on calls, and asks everybody above it; the crashed one answers nobody.
+  // Members 900 to 999 each send ELECTION to every higher member. The crashed member never answers.
   expect(leader).toBe(999);
   expect(messages['bully.election']).toMatchObject({ attempted: 5_050, delivered: 4_950 });
   expect(messages['bully.ok']).toMatchObject({ delivered: 4_950 });
@@ -26,7 +26,7 @@ test('a Bully election among a thousand costs what the closed forms say', () => 
   expect(verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
 });
 
-test('a round of Berkeley corrects every one of a thousand, and all that they claim is true', () => {
+test('a Berkeley round corrects a thousand members, with correct error bounds', () => {
   const { messages, clock, verdicts } = measureClocks({
     ...common,
     clock: 'berkeley',
