@@ -70,7 +70,7 @@ export const permissionStory: Story = {
   whyUnavailable: ({ mutex }) => (mutex === null ? 'the lock is off in this cluster' : undefined),
   steps: [
     {
-      preview: () => 'The lock switches to the Ricart–Agrawala algorithm.',
+      preview: () => 'The lock switches to the Ricart-Agrawala algorithm.',
       commands: (_, now) => [switchCommand({ mutex: 'ricart-agrawala' }, now)],
       findResult: (context) =>
         context.now.mutex?.algorithm === 'ricart-agrawala'
@@ -106,7 +106,7 @@ export const permissionStory: Story = {
       commands: ({ setup }, now) => [switchCommand({ mutex: setup.mutex ?? 'off' }, now)],
       findResult: ({ now, nowUs, roles }) =>
         (now.mutex?.algorithm ?? null) === roles.setup.mutex
-          ? { atUs: nowUs, text: 'Ricart–Agrawala needs no coordinator and no token, but every member must be up.' }
+          ? { atUs: nowUs, text: 'Ricart-Agrawala needs no coordinator and no token, but every member must be up.' }
           : undefined,
     },
   ],
