@@ -89,7 +89,7 @@ export async function besiege({ members, phase, seed, log = () => undefined }: S
     // Members forward algorithm switches, so the intruder can invent one. The operator must be able to switch back.
     const switchedBack = await until(async () => {
       const { ok, error } = await sendCommand(endpoint, { id: randomUUID(), verb: 'switch', args: defaultSetup });
-      return ok || error === 'that is what runs already';
+      return ok || error === 'the cluster already runs these algorithms';
     }, recoveryMs);
     const before = (await state()).ledger?.value ?? 0;
     const makesProgress = agreed && switchedBack && (await until(async () => ((await state()).ledger?.value ?? 0) > before, recoveryMs));
