@@ -1,10 +1,10 @@
-/** The published JSON Schema and the reference page follow the real schema. `UPDATE_SCHEMA=1` writes the JSON Schema again. */
+/** The published JSON Schema and the reference page follow the real schema. `UPDATE_SCHEMA=1` regenerates the JSON Schema. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { scenarioFileSchema } from '../../../../../shared/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../../../../shared/scenario/file/json-schema.ts';
 
-const reference = (name) => new URL(`../../../docs/reference/${name}`, import.meta.url);
+const reference = (name) => new URL(`../../../../../docs/reference/${name}`, import.meta.url);
 const schema = jsonSchemaOf(scenarioFileSchema);
 
 it('publishes the current JSON Schema', () => {

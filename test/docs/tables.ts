@@ -1,0 +1,205 @@
+/**
+ * Generates the tables of docs/reference/ from the registries. A page marks each table with `<!-- generated: NAME -->` and `<!-- end -->`.
+ *
+ * The registries do not have a text for everything. A cell that is `written` is therefore copied from the page, and is edited there.
+ */
+import { readFileSync } from 'node:fs';
+import { Help } from 'commander';
+import { parse } from 'yaml';
+import { variables as nodeVariables } from '../../services/common/config/variables.ts';
+import { readConfig as readConsoleConfig } from '../../services/console/config.ts';
+import { invariantDescriptions } from '../../services/web/text/invariants.ts';
+import { invariants } from '../../shared/checkers/invariants.ts';
+import { disciplines } from '../../shared/clocks/disciplines/index.ts';
+import { clockAlgorithms } from '../../shared/clocks/index.ts';
+import { elections } from '../../shared/elections/index.ts';
+import { locks } from '../../shared/locks/index.ts';
+import { metrics } from '../../shared/metrics.ts';
+import { assumptions } from '../../shared/model/assumptions.ts';
+import { catalogue } from '../../shared/node/catalogue.ts';
+import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { events } from '../../shared/wire/events.ts';
+import { messages } from '../../shared/wire/messages.ts';
+import { loadProgram } from '../interface/source.ts';
+import { composeVariables } from '../interface/variables.ts';
+
+const written = Symbol('a cell that is written in the page');
+/** The text of a `written` cell in a new row. */
+export const unwritten = '(to be written)';
+
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const code = (text) => `\`${text}\``;
+const codes = (names) => names.map(code).join(', ');
+const capitalise = (text) => text[0].toUpperCase() + text.slice(1);
+/** Escapes `<` and `*` outside code spans, where Markdown would read them as a tag or as emphasis. */
+const prose = (text) => text.replace(/`[^`]*`|[<*]/g, (found) => (found.length === 1 ? `\\${found}` : found));
+
+/** `before` is the present text of the table. Its rows are matched by their first cell. */
+function table(headings, rows, before = '') {
+  const oldRows = before.split('\n').map((line) => line.split(/(?<!\\)\|/).slice(1));
+  const oldCell = (key, column) => oldRows.find(([first]) => first?.trim() === key)?.[column]?.trim() || unwritten;
+  const line = (cells) => `| ${cells.map((cell, i) => (cell === written ? oldCell(cells[0], i) : cell.replaceAll('|', '\\|'))).join(' | ')} |`;
+  return [line(headings), `|${'---|'.repeat(headings.length)}`, ...rows.map(line)].join('\n');
+}
+
+const help = new Help();
+const program = await loadProgram();
+
+function commandSection(command, prefix = '') {
+  const name = `${prefix}${command.name()}`;
+  const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
+  if (subcommands.length > 0) return subcommands.join('\n\n');
+  const options = command.options.filter(({ hidden }) => !hidden);
+  const isShort = options.length <= 5;
+  const words = [command.usage().replace('[options]', '').trim(), ...(isShort ? options.map(({ flags }) => `[${flags}]`) : ['[options]'])];
+  // The page explains `--project` and the usual `--json` once, so a short synopsis needs no row for them.
+  const isCommon = ({ long, description }) => long === '--project' || description === 'print one JSON object';
+  const rows = [
+    ...command.registeredArguments.filter((each) => each.description).map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
+    ...options.filter((each) => !(isShort && isCommon(each))).map((each) => [code(each.flags), prose(help.optionDescription(each))]),
+  ];
+  const synopsis = ['lockstep', name, ...words].filter(Boolean).join(' ');
+  const parts = [`### ${name}`, `${prose(capitalise(command.description()))}.`, `\`\`\`text\n${synopsis}\n\`\`\``];
+  return [...parts, ...(rows.length > 0 ? [table(['Argument', 'Meaning'], rows)] : [])].join('\n\n');
+}
+
+/** The console's variables, found by giving an invalid value to each one that it reads. Its error messages name the allowed values. */
+function findConsoleVariables() {
+  const names = new Set();
+  const { errors } = readConsoleConfig(new Proxy({}, { get: (_, name) => names.add(name) && 'no such value' }));
+  const allowedOf = (name) => errors.find((error) => error.startsWith(`${name}=`))?.split('is invalid: expected ')[1];
+  return Object.fromEntries([...names].map((name) => [name, { allowed: allowedOf(name) }]));
+}
+const consoleVariables = findConsoleVariables();
+
+/** The default in a variable's schema, as a user would type it. */
+const defaultOf = (variable) => variable?.type?.def.defaultValue?.toString().replace('by-itself', 'auto');
+
+const variableTable = (entries, before) =>
+  table(
+    ['Variable', 'Meaning', 'Default', 'Allowed'],
+    entries.map(([name, variable]) => [code(name), written, defaultOf(variable) ? code(defaultOf(variable)) : written, prose(variable.allowed)]),
+    before,
+  );
+
+/** The variables that Compose takes from the shell. `isPlain`: a program reads the variable, and Compose leaves its default as it is. */
+const compose = read('docker-compose.yml');
+const composeSettings = composeVariables(compose).map((name) => {
+  const fallback = new RegExp(`\\$\\{${name}:-((?:[^{}]|\\{[^}]*\\})*)\\}`).exec(compose)?.[1];
+  const variable = nodeVariables[name] ?? consoleVariables[name];
+  return { name, fallback, isPlain: variable !== undefined && [undefined, defaultOf(variable)].includes(fallback) };
+});
+
+/** The keys of a message or an event, except those that the page explains once. A union has the keys of all its forms. */
+function keysOf(schema, common) {
+  const keys = (schema.options ?? [schema]).flatMap(({ shape }) => Object.keys(shape));
+  return codes([...new Set(keys)].filter((key) => !common.includes(key)));
+}
+const eventHeader = ['kind', 'seq', 'node', 'incarnation', 'trueUs', 'clockUs', 'lamport', 'vector', 'hybrid'];
+
+function messageTable(family, before) {
+  const familyOf = (kind) => Object.values(catalogue).find(({ purposes }) => kind in purposes)?.family ?? 'other';
+  const kinds = Object.entries(messages).filter(([kind]) => familyOf(kind) === family);
+  const rows = kinds.map(([kind, schema]) => [code(kind), written, written, keysOf(schema, ['kind', 'setup', 'link'])]);
+  return table(['Message', 'From, to', 'Meaning', 'Fields'], rows, before);
+}
+
+function invariantTable(topics, before) {
+  const names = invariants.filter((name) => topics.includes(name.split('.')[0]));
+  const rows = names.map((name) => [code(name), invariantDescriptions[name].statement, invariantDescriptions[name].source, written]);
+  return table(['Invariant', 'Property', 'Source', 'Assumptions'], rows, before);
+}
+
+function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
+  const labelTexts = Object.entries(labels).map(([label, values]) => code(label) + (Array.isArray(values) ? ` (${values.join(', ')})` : ''));
+  const type = buckets === undefined ? kind : `${kind}, ${buckets[0]} to ${buckets.at(-1)} s`;
+  return [code(name), prose(meaning), type, labelTexts.join(', '), on.length === 4 ? 'all' : on.join(', ')];
+}
+
+const prometheusRules = (file) => parse(read(`grafana/prometheus/${file}`)).groups.flatMap(({ rules }) => rules);
+const algorithmFamilies = { CLOCK: clockAlgorithms, DISCIPLINE: disciplines, ELECTION: elections, MUTEX: locks };
+
+/** Each generator gets the present text between its markers. */
+export const generators = {
+  commands: () =>
+    [...Map.groupBy(program.commands, (command) => command.helpGroup())]
+      .map(([heading, commands]) => [`## ${heading.slice(0, -1)}`, ...commands.map((command) => commandSection(command))].join('\n\n'))
+      .join('\n\n'),
+
+  'node-variables': (before) => variableTable(Object.entries(nodeVariables), before),
+  'console-variables': (before) =>
+    variableTable(
+      Object.entries(consoleVariables).filter(([name]) => !(name in nodeVariables)),
+      before,
+    ),
+  'shared-variables': () => `${codes(Object.keys(consoleVariables).filter((name) => name in nodeVariables))}.`,
+  'compose-variables': (before) =>
+    table(
+      ['Variable', 'Meaning', 'Default in Compose'],
+      composeSettings
+        .filter(({ isPlain }) => !isPlain)
+        .map(({ name, fallback }) => [code(name), written, /^[^$,]+$/.test(fallback ?? '') ? code(fallback) : written]),
+      before,
+    ),
+  'passed-variables': () => `${codes(composeSettings.filter(({ isPlain }) => isPlain).map(({ name }) => name))}.`,
+  algorithms: () =>
+    table(
+      ['Setting', 'Algorithm', 'Source'],
+      Object.entries(algorithmFamilies).flatMap(([variable, family]) =>
+        Object.values(family).map(({ name, title, source }) => [code(name === 'marzullo' ? 'SERVERS=all' : `${variable}=${name}`), title, source]),
+      ),
+    ),
+
+  'clock-invariants': (before) => invariantTable(['clock', 'berkeley'], before),
+  'election-invariants': (before) => invariantTable(['election', 'ring', 'detector'], before),
+  'lock-invariants': (before) => invariantTable(['mutex', 'ledger'], before),
+  'lock-assumptions': () =>
+    table(
+      ['Lock', 'Assumptions of `mutex.exclusion`'],
+      Object.values(locks).map(({ name, safety }) => [code(name), codes(safety) || 'none']),
+    ),
+  assumptions: () =>
+    table(
+      ['Assumption', 'Meaning'],
+      Object.entries(assumptions).map(([name, meaning]) => [code(name), meaning]),
+    ),
+
+  'clock-messages': (before) => messageTable('clock', before),
+  'election-messages': (before) => messageTable('election', before),
+  'lock-messages': (before) => messageTable('lock', before),
+  'other-messages': (before) => messageTable('other', before),
+  events: (before) =>
+    table(
+      ['Kind', 'Meaning', 'Keys'],
+      Object.entries(events).map(([kind, schema]) => [code(kind), written, keysOf(schema, eventHeader)]),
+      before,
+    ),
+
+  metrics: () => table(['Metric', 'Meaning', 'Type', 'Labels', 'Exported by'], Object.entries(metrics).map(metricRow)),
+  'recording-rules': (before) =>
+    table(
+      ['Series', 'Meaning'],
+      prometheusRules('recording.yml').map(({ record }) => [code(record), written]),
+      before,
+    ),
+  alerts: (before) =>
+    table(
+      ['Alert', 'Condition', 'For', 'Severity'],
+      prometheusRules('alerts.yml').map((rule) => [code(rule.alert), written, rule.for ?? 'at once', rule.labels.severity]),
+      before,
+    ),
+
+  scenarios: () =>
+    table(
+      ['Scenario', 'Shows'],
+      scenarios.map(({ name, title }) => [code(name), prose(title)]),
+    ),
+};
+
+const generatedBlock = /^<!-- generated: ([\w-]+) -->\n(.*?)^<!-- end -->$/gms;
+
+export const tableNamesIn = (page) => [...page.matchAll(generatedBlock)].map(([, name]) => name);
+
+/** Returns the page with current tables. */
+export const updateTables = (page) =>
+  page.replace(generatedBlock, (_, name, before) => `<!-- generated: ${name} -->\n\n${generators[name](before)}\n\n<!-- end -->`);

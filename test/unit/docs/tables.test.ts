@@ -1,0 +1,39 @@
+/** The tables of docs/reference/ are current. `npx vitest run test/unit/docs --update` generates them again. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { clockAlgorithms } from '../../../shared/clocks/index.ts';
+import { lockNames } from '../../../shared/locks/index.ts';
+import { generators, tableNamesIn, unwritten, updateTables } from '../../docs/tables.ts';
+
+const read = (path) => readFileSync(path, 'utf8');
+const pages = readdirSync('docs/reference')
+  .map((name) => `docs/reference/${name}`)
+  .filter((path) => tableNamesIn(read(path)).length > 0);
+
+it.each(pages)('%s has current tables', async (path) => {
+  const current = updateTables(read(path));
+  await expect(current, 'A table is out of date. Run: npx vitest run test/unit/docs --update').toMatchFileSnapshot(resolve(path));
+  const incompleteRows = current.split('\n').filter((line) => line.includes(unwritten));
+  expect(incompleteRows, `Replace "${unwritten}" in ${path}.`).toEqual([]);
+});
+
+it('shows each generated table on exactly one page', () => {
+  expect(pages.flatMap((path) => tableNamesIn(read(path))).toSorted()).toEqual(Object.keys(generators).toSorted());
+});
+
+it('keeps a written cell, adds a missing row and removes an unknown one', () => {
+  const page = '<!-- generated: events -->\n| `node.stopped` | a \\| b | `old` |\n| `node.unknown` | c | |\n<!-- end -->';
+  const updated = updateTables(page);
+  expect(updated).toContain('| `node.stopped` | a \\| b | `how` |');
+  expect(updated).toContain(`| \`node.started\` | ${unwritten} |`);
+  expect(updated).not.toContain('node.unknown');
+});
+
+it.each([
+  ['docs/algorithms/locks.md', lockNames],
+  ['docs/algorithms/clocks.md', Object.keys(clockAlgorithms)],
+])('%s has a table row for each algorithm', (path, names) => {
+  const firstCells = [...read(path).matchAll(/^\| `([\w-]+)`/gm)].map(([, name]) => name);
+  expect(firstCells).toEqual(expect.arrayContaining([...names]));
+});
