@@ -439,6 +439,7 @@ export const architecture: Architecture = {
   'test/swarm/': { description: 'Random simulated clusters.' },
   'test/types/': { description: 'Code that must not compile.' },
   'test/unit/': { description: 'Unit tests. Its folders mirror those of the source, and need no row here.' },
+  'test/unit/docs/': { description: 'The reference tables are current, and links and paths exist.' },
   'test/unit/paper/': { description: 'Numbers from the papers and textbooks.' },
 
   'kubernetes/': { description: 'The cluster on Kubernetes.' },
