@@ -49,7 +49,7 @@ it.each(['suzuki-kasami', 'ricart-agrawala'] as const)('a console that starts la
     CONSOLE_PORT: `${ports.console}`,
     METRICS_PORT: `${ports.base + 100}`,
   };
-  const child = spawn(process.execPath, [script], { env: { ...env, WORLD: 'docker' }, stdio: 'ignore' });
+  const child = spawn(process.execPath, [script], { env: { ...env, RUNTIME: 'docker' }, stdio: 'ignore' });
   onTestFinished(() => void child.kill('SIGKILL'));
   const bugs: string[] = [];
   const collectBugs = ({ verdicts }: StateView): void => {

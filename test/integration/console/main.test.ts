@@ -46,7 +46,7 @@ async function secondConsoleSettings(): Promise<{
   const own = await choosePorts([], { base: 0, console: 0 });
   const env = {
     ...consoleEnvironment(nodes, {}, launcher.workspace),
-    WORLD: 'docker',
+    RUNTIME: 'docker',
     CONSOLE_PORT: `${own.console}`,
     METRICS_PORT: `${own.base + 100}`,
   };
