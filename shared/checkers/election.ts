@@ -98,7 +98,7 @@ export class ElectionChecker {
     return [invariants, dispatchTo([...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on])];
   }
 
-  /** Changes the invariants when a node adopts a newer setup. The other nodes follow soon. */
+  /** Changes the invariants when a node switches to another election algorithm or mode. The other nodes follow soon. */
   #switchTo(config: ElectionConfig, found: readonly Verdict[]): void {
     const { algorithm: before, mode: earlier } = this.#config;
     if (config.algorithm === before && config.mode === earlier) return;

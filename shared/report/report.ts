@@ -1,4 +1,4 @@
-/** Formats the report of a run: its transcript, the final clocks, the verdicts, the expectations, and the lab sheet's output. */
+/** Formats the report of a run: its transcript, the final clocks, a legend, the verdicts, the expectations, and the lab sheet's output. */
 import { type CheckResult, finalClocks, namesOf, type Run } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
 import { type Duration, formatOffset as format, formatBound } from '../time.ts';
@@ -10,6 +10,15 @@ export interface ReportOptions {
   /** Whether to add logical timestamps to each line of the transcript. */
   readonly stamps?: boolean;
 }
+
+const legend: readonly string[] = [
+  "error          the node's clock minus true time",
+  "offset         the node's estimate of the leader's clock minus its own clock",
+  '±              the error bound: the true offset should be at most this far from the estimate',
+  "true offset    the real value of the leader's clock minus the node's clock",
+  'clock segment  a period in which a clock runs at a constant rate',
+  "term A.B.C     the election number, the leader's id, and the leader's incarnation (which grows at each restart)",
+];
 
 export function formatRunReport(run: Run, result: CheckResult, { withTranscript, stamps = false }: ReportOptions): readonly string[] {
   const { scenario, history, from, jitter } = run;
@@ -23,6 +32,7 @@ export function formatRunReport(run: Run, result: CheckResult, { withTranscript,
     `# ${scenario.name}: ${scenario.title}`,
     ...(withTranscript ? formatSection('Transcript', formatTranscript(history, names, from, { stamps })) : []),
     ...formatSection('Clocks at the end', formatClocks(run)),
+    ...formatSection('Legend', legend),
     ...formatSection('Verdicts', formatLabelled(verdicts, 'expected-violation'.length)),
     ...(expected.length === 0 ? [] : formatSection('Expectations', expected)),
     ...(jitter === 0

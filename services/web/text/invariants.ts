@@ -1,4 +1,4 @@
-/** A one-sentence description of each invariant for the Verdicts view, with its source. Each begins with the name of the property. */
+/** A short description of each invariant for the Verdicts view, with its source. Each begins with the name of the property. */
 interface InvariantDescription {
   readonly statement: string;
   readonly source: string;
@@ -10,7 +10,8 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Cristian 1989',
   },
   'clock.steady': {
-    statement: 'Accuracy at steady rates: the narrower error bound always holds while the oscillators of the node and its leader keep their rates.',
+    statement:
+      'Accuracy at steady rates: a node may report a second error bound, narrower than that of clock.bound. It holds while the oscillators of the node and its leader keep their rates.',
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': {
@@ -18,7 +19,8 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Gusella and Zatti 1989',
   },
   'clock.progress': {
-    statement: 'Liveness of synchronisation: every running follower is corrected at least once in five periods.',
+    statement:
+      'Liveness of synchronisation: every running follower is corrected at least once in five synchronisation periods (the time between two rounds or readings).',
     source: 'after Cristian 1989',
   },
   'berkeley.average': {
@@ -45,7 +47,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'election.agreement': {
     statement:
-      'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. With the election of timed (the BSD time daemon), the leader may be any one node.',
+      'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. The algorithm “timed” (from the BSD time daemon) may elect any running node.',
     source: 'Garcia-Molina 1982',
   },
   'election.calm': { statement: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },
@@ -73,11 +75,13 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Suzuki and Kasami 1985',
   },
   'mutex.votes': {
-    statement: 'Single vote and no deadlock: an arbiter votes for one request at a time, and no cycle of waiting nodes lasts long.',
+    statement:
+      'Single vote and no deadlock: an arbiter (a voter in a quorum) votes for one request at a time, and no cycle of waiting nodes lasts long.',
     source: 'Maekawa 1985',
   },
   'mutex.census': {
-    statement: 'Token uniqueness: each epoch has one token, which is held by a node or is in transit.',
+    statement:
+      'Token uniqueness: each epoch has one token, which is held by a node or is in transit. A new epoch begins when a lost token is replaced.',
     source: 'Suzuki and Kasami 1985',
   },
   'mutex.counts': {
@@ -85,8 +89,12 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Ricart and Agrawala 1981',
   },
   'mutex.fencing': {
-    statement: 'Fencing: the ledger never accepts a write whose token is lower than one that it has already seen.',
+    statement:
+      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is lower than one that it has already seen.',
     source: 'Kleppmann 2016',
   },
-  'ledger.value': { statement: 'No lost updates: the ledger’s value counts every critical section that wrote to it.', source: 'Kleppmann 2016' },
+  'ledger.value': {
+    statement: 'No lost updates: each critical section adds one to the ledger’s value, and no addition is overwritten.',
+    source: 'Kleppmann 2016',
+  },
 };

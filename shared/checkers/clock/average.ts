@@ -4,6 +4,7 @@
  * The correct clocks are the majority that truly agree. A round may misread them by up to the error that it reports. Only averaging rules that reject
  * outliers guarantee this invariant. The plain mean and the historical rule do not, and exist to demonstrate the failure.
  */
+
 import { type Average, toleratedFaults } from '../../clocks/agreement.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
@@ -15,6 +16,7 @@ import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 import type { SegmentEvent, SegmentsByNode } from './bound.ts';
 
 /** The assumptions that a clock must satisfy to count as correct. */
@@ -100,7 +102,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
 
   function fallbackNote(): string {
     const reason = configured === 'gamma' ? 'no majority of the clocks was within gamma' : 'too few clocks had a vote';
-    return fallbacks === 0 ? '' : `; ${fallbacks} used the median, because ${reason}`;
+    return fallbacks === 0 ? '' : `; ${pluralise(fallbacks, 'round')} used the median, because ${reason}`;
   }
 
   return {
@@ -125,7 +127,12 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     verdicts: (at) =>
       rounds === 0
         ? []
-        : [findings.verdict(at, `${rounds} rounds${findings.ifNoViolation(' stayed within the range of the correct clocks')}${fallbackNote()}`)],
+        : [
+            findings.verdict(
+              at,
+              `${pluralise(rounds, 'round was', 'rounds were')} checked${findings.ifNoViolation(', and the average stayed within the range of the correct clocks')}${fallbackNote()}`,
+            ),
+          ],
   };
 }
 

@@ -5,6 +5,7 @@
  * Between two breakpoints, every clock, offset and bound is linear. So a bound that holds at both ends of a segment holds at every instant in
  * between.
  */
+
 import { steadyWindow } from '../../clocks/estimation/steady-rates.ts';
 import type { EventOf } from '../../history.ts';
 import { type ClockAt, type ClockSegment, clockAt, isWithinBound } from '../../oracle.ts';
@@ -14,6 +15,7 @@ import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { formatPartWithVerb } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
 
 export type SegmentEvent = EventOf<'clock.line'>;
@@ -24,9 +26,15 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   const segments = new Map<NodeId, SegmentEvent>();
   /** The two kinds of bound. `memory` is the maximum age of the exchanges that a bound is based on. */
   const boundKinds = [
-    { findings: observer.createFindings('clock.bound', clockAssumptions.bound), of: ({ boundUs }: ClockAt) => boundUs, memory: none },
+    {
+      findings: observer.createFindings('clock.bound', clockAssumptions.bound),
+      label: 'error bound',
+      of: ({ boundUs }: ClockAt) => boundUs,
+      memory: none,
+    },
     {
       findings: observer.createFindings('clock.steady', clockAssumptions.steady),
+      label: 'steady-rate bound, a narrower error bound that only some readings have',
       of: ({ steadyUs }: ClockAt) => steadyUs ?? null,
       memory: steadyWindow,
     },
@@ -52,7 +60,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
           ? { unsure: hostClockUncertainty(of, at, hostUncertainty) }
           : {};
         const message = `${observer.cluster.name(node)} reports an offset of ${formatOffset(offsetUs)} ${formatBound(bound)}, but the true offset is ${formatOffset(trueOffsetUs)}`;
-        // A jump or a lie that is smaller than the delays causes no contradiction, so the node keeps using the exchanges from before it.
+        // A node cannot detect a clock jump or a wrong timestamp that is smaller than the message delays, so it keeps using older exchanges.
         const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, assumptions: clockAssumptions.bound };
         boundKind.findings.record({ at, since: segment.trueUs, of, or, ...unsure, description: message, proof: [segment] });
       }
@@ -95,8 +103,12 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     verdicts: (at: TrueTime): readonly Verdict[] =>
       boundKinds
         .filter(({ checked }, i) => i === 0 || checked > 0)
-        .flatMap(({ findings, checked, contained, ofFollowers }) =>
-          findings.verdicts(at, ofFollowers, `${contained} of ${checked} readings were within their error bound`),
+        .flatMap(({ findings, label, checked, contained, ofFollowers }) =>
+          findings.verdicts(
+            at,
+            ofFollowers,
+            `${formatPartWithVerb(contained, checked, 'reading')} within ${contained === 1 ? 'its' : 'their'} ${label}`,
+          ),
         ),
   };
 }

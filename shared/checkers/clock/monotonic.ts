@@ -1,4 +1,5 @@
 /** Checks monotonicity: a disciplined clock never goes backwards, except in a step that the history records. */
+
 import type { EventOf } from '../../history.ts';
 import { errorAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -6,6 +7,7 @@ import { formatMs } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 import type { SegmentsByNode } from './bound.ts';
 
 const rounding = 3;
@@ -35,6 +37,10 @@ export function monotonicChecker(segments: SegmentsByNode, observer: Observer): 
       },
     },
     verdicts: (at) =>
-      findings.verdicts(at, segmentCount, `${segmentCount} clock segments checked${findings.ifNoViolation(', and no clock went backwards')}`),
+      findings.verdicts(
+        at,
+        segmentCount,
+        `${pluralise(segmentCount, 'clock segment was', 'clock segments were')} checked${findings.ifNoViolation(', and no clock went backwards')}`,
+      ),
   };
 }

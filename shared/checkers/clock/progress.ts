@@ -5,6 +5,7 @@
  * is at risk until the next correction. If no follower was ever corrected, the run has not tested the algorithm, and the invariant counts as violated
  * even with a broken assumption.
  */
+
 import { defaults as marzulloDefaults } from '../../clocks/marzullo/marzullo.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeConfig } from '../../node.ts';
@@ -12,6 +13,7 @@ import type { NodeId } from '../../protocol.ts';
 import { type Duration, half, longest, microseconds, shortest, type TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { formatTimes } from '../plural.ts';
 import { type Verdict, verdictKindOf } from '../verdict.ts';
 import type { SegmentsByNode } from './bound.ts';
 import { type Obstacle, trackObstacles } from './obstacles.ts';
@@ -74,8 +76,12 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
 
   function verdicts(at: TrueTime): readonly Verdict[] {
     const overdue = [...latest.values()].filter((last) => isOverdue(last, at)).map((last) => ({ last, obstacle: check(last, at) }));
-    const summary = `corrections of followers: ${corrections}`;
-    const found = findings.verdicts(at, corrections, summary);
+    const summary = `followers were corrected ${formatTimes(corrections)}`;
+    const found = findings.verdicts(
+      at,
+      corrections,
+      `${summary}${overdue.length === 0 ? findings.ifNoViolation(', and no correction is overdue') : ''}`,
+    );
     const [first] = overdue;
     if (first?.obstacle === undefined || found.some(({ verdict }) => verdict !== 'holds')) return found;
     const detail = `${summary}; ${describe(first.last, at)}; ${first.obstacle.description}`;

@@ -12,6 +12,7 @@ import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { formatTimes } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
 
 /** More elections than this on one node within a minute are a storm. */
@@ -44,7 +45,9 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
       return agreed.verdicts(
         at,
         live.length,
-        isMinority ? 'only a minority is up, and there is no leader' : `agreement: all ${live.length} live nodes follow ${name(leader)}`,
+        isMinority
+          ? 'only a minority is up, and there is no leader'
+          : `agreement: ${live.length === 1 ? 'the only running node follows' : `all ${live.length} running nodes follow`} ${name(leader)}`,
       );
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
@@ -72,7 +75,11 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     },
     verdicts: (at) => [
       ...checkAgreement(at),
-      ...storms.verdicts(at, count, `elections started: ${count}${storms.ifNoViolation(', no election storm')}`),
+      ...storms.verdicts(
+        at,
+        count,
+        `nodes started an election ${formatTimes(count)}${storms.ifNoViolation(`, and no node started more than ${maxElectionsPerMinute} in a minute`)}`,
+      ),
     ],
   };
 }

@@ -1,8 +1,10 @@
 /** Compares the measured message cost of an election with its algorithm's formula. */
+
 import type { Algorithm, Mode } from '../../elections/config.ts';
 import { type ElectionConditions as BaseConditions, type ExpectedCount, type ExpectedCounts, type Limits, total } from '../../elections/cost.ts';
 import { electionDescriptorOf } from '../../elections/index.ts';
 import type { MessageCount } from '../../history.ts';
+import { pluralise } from '../plural.ts';
 import { type Verdict, verdictKindOf } from '../verdict.ts';
 
 export type { ExpectedCounts, Limits } from '../../elections/cost.ts';
@@ -44,7 +46,11 @@ export function checkElectionCounts(
     ),
   );
   const sum = total(kinds.map(([kind]) => measured[kind]?.delivered ?? 0));
-  const detail = [`${sum} delivered, expected ${formatLimits(totalDelivered(expected), runs)}`, ...wrong, ...(why === undefined ? [] : [why])];
+  const detail = [
+    `${pluralise(sum, 'message was', 'messages were')} delivered, and the formula predicts ${formatLimits(totalDelivered(expected), runs)}`,
+    ...wrong,
+    ...(why === undefined ? [] : [why]),
+  ];
   return { rule: 'election.counts', verdict: verdictKindOf(wrong.length > 0, broken), detail: detail.join('; ') };
 }
 

@@ -2,6 +2,7 @@
  * One leader: two nodes never both believe that they lead for longer than an election takes to settle. Plain Bully guarantees this only without
  * faults; under faults, two leaders are expected.
  */
+
 import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { compareTerms } from '../../protocol.ts';
@@ -9,6 +10,7 @@ import { type Duration, elapsed, longest, none, type TrueTime } from '../../time
 import { formatMs } from '../broken-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 
 export function oneLeader(observer: Observer, safety: readonly Assumption[], settle: () => Duration): InvariantChecker {
   const { cluster } = observer;
@@ -53,8 +55,15 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     },
     verdicts(at) {
       checkOverlap(at);
-      const summary = maxOverlap > 0 ? `, two at once for ${formatMs(maxOverlap)}, which is no longer than an election takes` : ', one at a time';
-      return findings.verdicts(at, cluster.ledTerms.size, `leaders: ${cluster.ledTerms.size}${findings.ifNoViolation(summary)}`);
+      const summary =
+        maxOverlap > 0
+          ? `, and two nodes led at once for ${formatMs(maxOverlap)}, which is no longer than an election takes`
+          : ', and only one node led at a time';
+      return findings.verdicts(
+        at,
+        cluster.ledTerms.size,
+        `${pluralise(cluster.ledTerms.size, 'term')} had a leader${findings.ifNoViolation(summary)}`,
+      );
     },
   };
 }

@@ -2,12 +2,14 @@
  * One lease: two nodes never hold a lease from a majority at the same time, and no node acts as leader without one. The safe variant guarantees this
  * under any fault, as long as clock drift is bounded.
  */
+
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, microseconds, type TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { formatTimes } from '../plural.ts';
 import { commandTermOf } from './terms.ts';
 
 type Lease = EventOf<'election.lease'>;
@@ -44,7 +46,12 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Inv
           });
       },
     },
-    verdicts: (at) => findings.verdicts(at, count, `leases: ${count}${findings.ifNoViolation(', one holder at a time')}`),
+    verdicts: (at) =>
+      findings.verdicts(
+        at,
+        count,
+        `a lease was granted or renewed ${formatTimes(count)}${findings.ifNoViolation(', and only one node held a lease at a time')}`,
+      ),
   };
 }
 

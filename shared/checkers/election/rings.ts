@@ -9,6 +9,7 @@ import { kindFor, type Purpose } from '../../model/descriptor.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 
 /** The fields that identify a ring message and stay the same from hop to hop. */
 interface RingMessage {
@@ -86,9 +87,9 @@ export function ringInvariants(observer: Observer): InvariantChecker {
         ...winner.verdicts(
           at,
           outcomes.size,
-          `ring elections completed: ${outcomes.size}${winner.ifNoViolation(', each won by the highest participant')}`,
+          `${pluralise(outcomes.size, 'ring election')} finished${winner.ifNoViolation(', and the participant with the highest id always won')}`,
         ),
-        hopLimit.verdict(at, `most hops of one message: ${farthest} of ${maxHops()} allowed`),
+        hopLimit.verdict(at, `the longest path of a message was ${pluralise(farthest, 'hop')}, and the limit is ${maxHops()}`),
       ];
     },
   };

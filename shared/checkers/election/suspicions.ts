@@ -69,7 +69,12 @@ export function detectorInvariant(
     on: {},
     verdicts(at) {
       const says = wrongOpinions().join('; ');
-      if (says === '') return findings.verdicts(at, pairs(), 'completeness and accuracy: every crashed node is suspected, and no live node is');
+      if (says === '')
+        return findings.verdicts(
+          at,
+          pairs(),
+          'completeness and accuracy: at the latest check, every crashed node is suspected and no running node is',
+        );
       const since = (at - limit) as TrueTime;
       // After a recent crash or pause, the detectors need time to catch up. A lossy link may also lose heartbeats, which the history does not record.
       const isSettled = brokenAssumptions.findExplanation(detectorAssumptions, { at, since }) === undefined && observer.lastDisturbanceAt < since;

@@ -11,6 +11,7 @@ import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol
 import type { Elected } from '../cluster.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { formatTimes, pluralise } from '../plural.ts';
 
 type Accepted = EventOf<'election.elected' | 'election.granted'>;
 
@@ -78,9 +79,17 @@ export function termInvariants(observer: Observer): InvariantChecker {
       'cristian.read': checkCommand,
     },
     verdicts: (at) => [
-      ...onePerTerm.verdicts(at, leaders.size, `terms: ${leaders.size}${onePerTerm.ifNoViolation(', one leader each')}`),
-      ...order.verdicts(at, elected, `terms accepted: ${elected}${order.ifNoViolation(', none older than the previous one')}`),
-      ...noStaleCommand.verdicts(at, obeyed, `commands obeyed: ${obeyed}${noStaleCommand.ifNoViolation(', none from an older term')}`),
+      ...onePerTerm.verdicts(at, leaders.size, `${pluralise(leaders.size, 'term')} had a leader${onePerTerm.ifNoViolation(', and no term had two')}`),
+      ...order.verdicts(
+        at,
+        elected,
+        `the nodes together accepted a term ${formatTimes(elected)}${order.ifNoViolation(', and no node went back to an older term')}`,
+      ),
+      ...noStaleCommand.verdicts(
+        at,
+        obeyed,
+        `nodes obeyed ${pluralise(obeyed, 'command')} from a leader${noStaleCommand.ifNoViolation(', and no command came from an older term')}`,
+      ),
     ],
   };
 }

@@ -71,11 +71,7 @@ interface RunningElection {
 }
 
 /** `configOf` returns the current configuration, which a switch may change. */
-export function trackElections(
-  { cluster, brokenAssumptions, limits }: Observer,
-  { equalDelays, quiet }: Setting,
-  configOf: () => ElectionConfig,
-) {
+export function trackElections({ cluster, brokenAssumptions, limits }: Observer, { equalDelays, quiet }: Setting, configOf: () => ElectionConfig) {
   /** When each node last received a message that makes it join an election. A node that starts one in that same step is not an initiator. */
   const invitedAt = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;

@@ -4,10 +4,12 @@
  * first visit to the waiting node; the token is never sent to a node without a session. The other locks guarantee no bound, so only the maximum is
  * reported. Counting restarts after every disturbance, and until all nodes trust each other.
  */
+
 import type { EventOf } from '../../history.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
 import { linkFaultCause } from '../invariant-assumptions.ts';
+import { formatTimes } from '../plural.ts';
 import type { Entered, LockRun, Requested } from './run.ts';
 
 interface Wait {
@@ -82,7 +84,7 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
       findings.verdicts(
         at,
         entered,
-        `${limit() < Number.POSITIVE_INFINITY ? `bounded bypass (limit: ${limit()}), ` : ''}most entries by other nodes during one wait: ${largest}`,
+        `while a node waited, ${largest === 0 ? 'no other node entered' : `other nodes entered at most ${formatTimes(largest)}`}${limit() < Number.POSITIVE_INFINITY ? ` (bounded bypass allows ${limit()} after the request is known)` : ''}`,
       ),
     /** The maximum and mean number of entries by other nodes during one wait. */
     figures: () => ({ largest, mean: entered === 0 ? 0 : sum / entered }),

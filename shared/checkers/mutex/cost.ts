@@ -3,11 +3,13 @@
  * Entries are checked one by one (`shared/checkers/mutex/entry-costs.ts`), or together if one message can serve several requests. Disturbed entries are not
  * checked.
  */
+
 import type { MutexAlgorithm } from '../../locks/config.ts';
 import type { Cost, CostOptions } from '../../locks/descriptor.ts';
 import { locks } from '../../locks/index.ts';
 import type { TrueTime } from '../../time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { pluralise } from '../plural.ts';
 import { trackEntryCosts } from './entry-costs.ts';
 import type { LockRun } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
@@ -39,8 +41,9 @@ export function checkMessageCost(run: LockRun, tokens: TokenTracker | undefined)
       const description = `the mean message cost is ${round(mean)}, expected ${limits}`;
       const range = Number.isFinite(most) ? `expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}` : 'no upper limit';
       const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}${range}`;
-      const skippedNote = skipped === 0 ? '' : `; entries not checked because of a disturbance or missing events: ${skipped}`;
-      const summary = `${mean.toFixed(2)} messages per entry (entries: ${entries}, ${expected})${skippedNote}`;
+      const skippedNote =
+        skipped === 0 ? '' : `; ${pluralise(skipped, 'entry was', 'entries were')} not checked because of a disturbance or missing events`;
+      const summary = `${mean.toFixed(2)} messages per entry were delivered for ${pluralise(entries, 'entry', 'entries')} (${expected})${skippedNote}`;
       return [findings.verdict(at, summary, isOutside ? { at, since: at, description, proof: [] } : undefined)];
     },
     sum,

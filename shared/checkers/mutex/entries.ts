@@ -1,6 +1,8 @@
 /** Checks that entries are well formed: a node enters only after a request, exits only after an entry, and earlier incarnations emit no events. */
+
 import type { HistoryEvent } from '../../history.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { formatTimes } from '../plural.ts';
 import type { LockRun } from './run.ts';
 
 export function checkEntries({ observer, cluster, waiting }: LockRun): InvariantChecker {
@@ -25,6 +27,11 @@ export function checkEntries({ observer, cluster, waiting }: LockRun): Invariant
       'mutex.exited': (event) =>
         check(event, inside.get(event.node)?.request === event.request, 'exited the critical section without having entered it'),
     },
-    verdicts: (at) => findings.verdicts(at, count, `entries: ${count}${findings.ifNoViolation(', each after a request')}`),
+    verdicts: (at) =>
+      findings.verdicts(
+        at,
+        count,
+        `nodes entered the critical section ${formatTimes(count)}${findings.ifNoViolation(', and never without a request')}`,
+      ),
   };
 }

@@ -6,6 +6,7 @@
  * was the same one, the only explanation is that it wrongly treated the first node as crashed. Otherwise the later coordinator or token appeared
  * while a node was still inside, and the explanation is whatever hid that node.
  */
+
 import type { MutexAlgorithm, MutexConfig } from '../../locks/config.ts';
 import { locks } from '../../locks/index.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
@@ -18,6 +19,7 @@ import type { Elected } from '../cluster.ts';
 import { assumptionsOf, linkFaultCause, switchAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 import type { Entered } from './run.ts';
 import { hiddenHolderCause, type TokenTracker } from './tokens.ts';
 
@@ -160,10 +162,11 @@ export function checkExclusion(
     on,
     verdicts(at: TrueTime) {
       const { entries, overlaps } = figures;
+      const total = pluralise(entries, 'entry', 'entries');
       return findings.verdicts(
         at,
         entries,
-        `mutual exclusion ${overlaps === 0 ? 'held' : 'was violated'} (entries: ${entries}, overlaps: ${overlaps})`,
+        overlaps === 0 ? `mutual exclusion held in ${total}, with no overlap` : `mutual exclusion was violated in ${overlaps} of ${total}`,
       );
     },
     figures,

@@ -7,12 +7,14 @@
  * that token. A token that the ledger persisted before the history began is found in the same way. Such a refusal is not a violation, unless refusals
  * continue.
  */
+
 import type { EventOf } from '../../history.ts';
 import { compareTokens, type FencingToken, formatToken, type NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 import { type Entered, recoveryTime, sectionKey } from './run.ts';
 
 interface AcceptedWrite {
@@ -98,6 +100,13 @@ export function checkFencing(observer: Observer): InvariantChecker {
       'ledger.accepted': (event) => event.token !== null && handleAccepted(event, event.token),
     },
     verdicts: (at) =>
-      accepted + refused === 0 ? [] : [findings.verdict(at, `writes with a fencing token: ${accepted} accepted, ${refused} refused as stale`)],
+      accepted + refused === 0
+        ? []
+        : [
+            findings.verdict(
+              at,
+              `the ledger accepted ${pluralise(accepted, 'opening or closing write')} with a fencing token, and refused ${refused} as stale`,
+            ),
+          ],
   };
 }

@@ -2,9 +2,11 @@
  * Checks that nodes enter in request order, as the locks of Lamport and of Ricart and Agrawala guarantee: by Lamport time, with ties broken by node
  * id. The order can break if a node restarts and counts from zero, or if a suspected node is skipped.
  */
+
 import type { TrueTime } from '../../time.ts';
 import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { formatPartWithVerb } from '../plural.ts';
 import type { LockRun } from './run.ts';
 
 export function checkRequestOrder({ lock, observer, cluster, waiting }: LockRun): InvariantChecker {
@@ -27,6 +29,6 @@ export function checkRequestOrder({ lock, observer, cluster, waiting }: LockRun)
         findings.recordEvent(event, description, { since, or, of: [node, earlier.node], proof: [earlier, own, event] });
       },
     },
-    verdicts: (at) => findings.verdicts(at, entries, `entries out of request order: ${findings.count} of ${entries}`),
+    verdicts: (at) => findings.verdicts(at, entries, `${formatPartWithVerb(findings.count, entries, 'entry', 'entries')} out of request order`),
   };
 }

@@ -12,6 +12,7 @@ import type { Cause } from '../broken-assumptions.ts';
 import { formatMs } from '../broken-assumptions.ts';
 import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { pluralise } from '../plural.ts';
 import type { LockRun, Requested } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 
@@ -109,8 +110,9 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
         return on.length === 0 ? [] : [`${cluster.name(node)} is waiting for ${cluster.formatNames(on)}`];
       });
       const oldest = Math.min(...[...waiting.values()].map(({ trueUs }) => trueUs));
-      const waitingNote = `nodes waiting: ${waiting.size}${at - oldest > longest ? `, for up to ${formatMs(at - oldest)}` : ''}`;
-      const summary = `${findings.count === 0 ? 'no starvation' : 'starvation'} (entries: ${entered}, longest completed wait: ${formatMs(longest)})`;
+      const waitingNodes = waiting.size === 0 ? 'no node is' : pluralise(waiting.size, 'node is', 'nodes are');
+      const waitingNote = `${waitingNodes} still waiting${at - oldest > longest ? `, for up to ${formatMs(at - oldest)}` : ''}`;
+      const summary = `${findings.count === 0 ? 'no starvation' : 'starvation'}: ${pluralise(entered, 'request was', 'requests were')} granted, and the longest completed wait was ${formatMs(longest)}`;
       return findings.verdicts(at, entered, [summary, waitingNote, ...waits].join('; '));
     },
   };

@@ -6,12 +6,14 @@
  * receiver refuses it in the same step. That is uncertain only if the sender has since crashed: the token may have arrived out of order, and the
  * earlier message may be lost.
  */
+
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { pluralise } from '../plural.ts';
 import { type LockRun, recoveryTime } from './run.ts';
 
 interface Regeneration {
@@ -177,7 +179,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
       },
     },
     verdicts(at) {
-      const summary = `token uniqueness ${findings.count === 0 ? 'held' : 'was violated'} (epochs: ${locations.size}, transfers: ${transfers})`;
+      const summary = `token uniqueness ${findings.count === 0 ? 'held' : 'was violated'} in ${pluralise(locations.size, 'epoch')} with ${pluralise(transfers, 'transfer')}`;
       return findings.verdicts(at, locations.size, [summary, ...regenerations].join('; '));
     },
     newest,

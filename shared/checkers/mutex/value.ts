@@ -1,14 +1,16 @@
 /**
- * Checks that the ledger loses no update. Each critical section stores the value that it read plus one, so the register counts the sections. If a
- * section overwrites a value that another wrote after its read, that update is lost and the register falls behind. Fencing tokens prevent this if the
+ * Checks that the ledger loses no update. Each critical section stores the value that it read plus one, so the value equals the number of sections. If a
+ * section overwrites a value that another wrote after its read, that update is lost and the value is too low. Fencing tokens prevent this if the
  * ledger checks them; locks without tokens rely on mutual exclusion alone. An accepted write must also survive as long as the ledger's disk does.
  */
+
 import type { EventOf } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { seconds } from '../../time.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
+import { pluralise } from '../plural.ts';
 import type { Violation } from '../verdict.ts';
 import type { ExclusionChecker } from './exclusion.ts';
 import { sectionKey } from './run.ts';
@@ -91,11 +93,17 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
         unreported.delete(section);
       }
       const count = findings.count + unreported.size;
-      const lost = count === 0 ? '' : `, lost updates: ${count}`;
+      const lost = count === 0 ? 'no update was' : pluralise(count, 'update was', 'updates were');
       const [first] = unreported.values();
       return closed === 0
         ? []
-        : [findings.verdict(at, `register value: ${value}, writes accepted: ${closed}, acknowledged: ${acknowledged}${lost}`, first)];
+        : [
+            findings.verdict(
+              at,
+              `${lost} lost: the ledger's value is ${value} after ${pluralise(closed, 'closing write')} (${acknowledged} acknowledged)`,
+              first,
+            ),
+          ];
     },
   };
 }

@@ -8,12 +8,14 @@
  * An arbiter that does not know yet of a node's restart may grant the previous incarnation. That grant is void. The message does not show this, but
  * the current incarnation has then sent no request to this arbiter yet.
  */
+
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import { assumptionsOf, linkFaultCause } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { pluralise } from '../plural.ts';
 import type { LockRun } from './run.ts';
 
 /** A wait cycle younger than this may still be resolved by INQUIRE and YIELD. */
@@ -106,7 +108,11 @@ export function checkVotes({ lock, observer, cluster, waiting, maxQueueTime, pur
       const since = (at - maxQueueTime() - minDeadlockAge) as TrueTime;
       if (description !== undefined)
         findings.record({ at, since, assumptions: assumptionsOf(lock).liveness, or: linkFaultCause(lock, at, ['fifo']), description, proof: [] });
-      return findings.verdicts(at, grants, `grants: ${grants}${findings.ifNoViolation(', one at a time from each arbiter')}`);
+      return findings.verdicts(
+        at,
+        grants,
+        `arbiters sent ${pluralise(grants, 'grant')}${findings.ifNoViolation(', and each arbiter granted one request at a time')}`,
+      );
     },
   };
 }
