@@ -72,7 +72,13 @@ describe('a cluster of processes', () => {
     const contained = expect.stringMatching(/^(\d+) of \1 readings were within their error bound$/);
     expect(later.verdicts.slice(0, 3)).toMatchObject([
       { rule: 'clock.bound', verdict: 'holds', detail: contained },
-      { rule: 'clock.steady', verdict: 'holds', detail: contained },
+      {
+        rule: 'clock.steady',
+        verdict: 'holds',
+        detail: expect.stringMatching(
+          /^(\d+) of \1 readings were within their steady-rate bound, a narrower error bound that only some readings have$/,
+        ),
+      },
       { rule: 'clock.monotonic', verdict: 'holds' },
     ]);
     expect(later.verdicts.map(({ rule }) => rule)).toEqual(expect.arrayContaining(['election.one-leader', 'election.agreement']));

@@ -7,7 +7,7 @@ it.each([
   ['timed', 62, 'messages arrived twice'],
   ['ring', 251, 'p4 was up, but was believed to be down'],
   ['bully', 661, 'p7 started'],
-  ['bully', 598, 'which is alive'],
+  ['bully', 598, 'which was running'],
 ] as const)('%s, seed %i: %s', (algorithm, seed, why) => {
   const costs = costsIn(algorithm, seed);
   expect(costs.filter((cost) => aBug.test(cost))).toEqual([]);
@@ -15,5 +15,5 @@ it.each([
 });
 
 it('an election is not over while its winner waits for its detector: seed 661', () => {
-  expect(costsIn('bully', 661)[0]).toBe('holds: 48 delivered, expected 6 to 48');
+  expect(costsIn('bully', 661)[0]).toBe('holds: 48 messages were delivered, and the formula predicts 6 to 48');
 });

@@ -95,7 +95,7 @@ describe('a partition of three and seven', () => {
     const { verdict, detail } = cluster.verdict('election.one-leader');
     expect(verdict).toBe('expected-violation');
     expect(detail).toMatch(
-      /; p10 \(term [\d.]+\) and p7 \(term [\d.]+\) both led for more than \d+\.\d ms; p(?:7|10) suspected p(?:7|10), which is alive$/,
+      /; p10 \(term [\d.]+\) and p7 \(term [\d.]+\) both led for more than \d+\.\d ms; p(?:7|10) suspected p(?:7|10), which was running$/,
     );
     expect(cluster.found('bug')).toEqual([]);
   });

@@ -11,6 +11,6 @@ it('an overloaded console reports no false bug', () => {
   swarm(3, (seed) => {
     const watched = new Watched('central-lease').run(4).busy(30, stream(seed, 'busy room')).run(15);
     expect([...watched.accused, ...watched.bugs()]).toEqual([]);
-    expect(watched.verdict('election.agreement')?.detail).toContain('all 5 live nodes follow master');
+    expect(watched.verdict('election.agreement')?.detail).toContain('all 5 running nodes follow master');
   });
 });

@@ -52,12 +52,13 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
     expect({ crashed, initiators, term }).toMatchObject({ crashed: [], initiators: [5], term: { node: 5, incarnation: 2 } });
     // On a ring, a node that still suspects it skips it. In safe mode, votes for another node have not expired yet.
     if (verdict.verdict !== 'holds') expect(verdict).toEqual({ ...verdict, verdict: expect.not.stringMatching('bug'), detail: explanation });
-    if (algorithm === 'bully' && mode === 'classic') expect(verdict).toMatchObject({ verdict: 'holds', detail: '4 delivered, expected 4' });
+    if (algorithm === 'bully' && mode === 'classic')
+      expect(verdict).toMatchObject({ verdict: 'holds', detail: '4 messages were delivered, and the formula predicts 4' });
   });
 });
 
 const explanation: unknown = expect.stringMatching(
-  /; (?:votes were refused|elections overlapped|a node started more than one election|p\d suspected p\d, which is alive|p5 was up, but was believed to be down)$/,
+  /; (?:votes were refused|elections overlapped|a node started more than one election|p\d suspected p\d, which was running|p5 was up, but was believed to be down)$/,
 );
 
 it.each(electionNames)('under a nemesis, no %s election has an unexplained message cost', (algorithm) => {

@@ -100,7 +100,7 @@ const hazards: Readonly<Record<string, Hazard>> = {
     without: fiveMembers(pausedLeader, { election: { mode: 'classic' } }),
     hardened: fiveMembers(pausedLeader, { election: { mode: 'safe' } }),
     rule: 'election.one-leader',
-    cause: /was paused|which is alive/,
+    cause: /was paused|which was running/,
   },
   'answers that arrive after the timeout': {
     without: fiveMembers(manualElection, { delay: twentyEachWay, election: { answerWithin: milliseconds(30), begins: 'when-told' } }),

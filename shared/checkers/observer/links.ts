@@ -72,7 +72,7 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
     }),
     'message.dropped': (event) => handleLoss(event, `to ${cluster.name(event.to)} was ${event.why === 'cut' ? 'dropped on a cut link' : event.why}`),
     'message.unanswered': (event) => {
-      if (cluster.up.has(event.to)) handleLoss(event, `did not reach ${cluster.name(event.to)}, which is alive`);
+      if (cluster.up.has(event.to)) handleLoss(event, `did not reach ${cluster.name(event.to)}, which was running`);
     },
     'message.received': (event) => {
       const { node, from, message, delayUs } = event;

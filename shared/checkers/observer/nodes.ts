@@ -37,7 +37,7 @@ export function observeNodes(tracker: AssumptionTracker, cuts: Cuts): EventHandl
   function handleFalseSuspicion(event: EventOf<'heartbeat.suspected'>): void {
     const { node, peer, trueUs } = event;
     const cutNote = cuts.towards(peer, node, trueUs);
-    tracker.beginBroken(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which is alive${cutNote}`);
+    tracker.beginBroken(event, 'accurate-detector', [node, peer], `${name(node)} suspected ${name(peer)}, which was running${cutNote}`);
   }
 
   function handleLeaderChange(event: EventOf<'election.elected' | 'election.stepped-down'>, leader: NodeId | undefined): void {

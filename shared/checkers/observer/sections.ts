@@ -69,7 +69,7 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
     'mutex.regenerated': (event) => tracker.recordDisturbance(event),
     'mutex.skipped': (event) => {
       const { node, past: skipped } = event;
-      const description = `${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which is alive, so mutual exclusion depends on the failure detector`;
+      const description = `${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which was running, so mutual exclusion depends on the failure detector`;
       if (cluster.up.has(skipped))
         tracker.beginBroken(event, 'all-permissions', [node, skipped], description + cuts.between(skipped, node, event.trueUs));
     },

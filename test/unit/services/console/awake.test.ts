@@ -32,8 +32,8 @@ describe('a monitor that stalled for five seconds', () => {
   it('notices a node that restarted or was killed meanwhile', () => {
     const cluster = new Watched('central-lease').run(6).restart('mit').sleep(5).run(12);
     expect(cluster.bugs()).toEqual([]);
-    expect(cluster.verdict('election.agreement')?.detail).toContain('all 5 live nodes follow master');
-    expect(cluster.kill('mit').sleep(5).run(12).verdict('election.agreement')?.detail).toContain('all 4 live nodes follow master');
+    expect(cluster.verdict('election.agreement')?.detail).toContain('all 5 running nodes follow master');
+    expect(cluster.kill('mit').sleep(5).run(12).verdict('election.agreement')?.detail).toContain('all 4 running nodes follow master');
     expect(cluster.bugs()).toEqual([]);
   });
 });

@@ -112,7 +112,11 @@ describe('clock.bound of a node that was silent for a while', () => {
     for (const rule of ['clock.bound', 'clock.steady'])
       expect(paused(900, rule)).toMatchObject({
         verdict: 'holds',
-        detail: expect.stringMatching(/^(\d+) of \1 readings were within their error bound$/),
+        detail: expect.stringMatching(
+          rule === 'clock.bound'
+            ? /^(\d+) of \1 readings were within their error bound$/
+            : /^(\d+) of \1 readings were within their steady-rate bound, a narrower error bound that only some readings have$/,
+        ),
       });
   });
 

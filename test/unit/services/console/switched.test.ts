@@ -4,7 +4,7 @@ import { lockNames } from '../../../../shared/locks/index.ts';
 import { Watched } from './at-work.ts';
 
 const checkedEntries = (cluster: Watched): number =>
-  Number(/per entry \(entries: (\d+),/.exec(cluster.verdict('mutex.counts')?.detail ?? '')?.[1] ?? 0);
+  Number(/per entry were delivered for (\d+) entr/.exec(cluster.verdict('mutex.counts')?.detail ?? '')?.[1] ?? 0);
 
 describe('after a switch', () => {
   it.each(lockNames)('to %s, entries are counted and no verdict is a bug', (algorithm) => {
@@ -13,7 +13,7 @@ describe('after a switch', () => {
     expect(cluster.verdict('mutex.exclusion')?.verdict).toBe('holds');
     expect(cluster.verdict('mutex.counts')?.verdict).toBe('holds');
     expect(checkedEntries(cluster)).toBeGreaterThan(30);
-    expect(cluster.verdict('mutex.bypass')?.detail).toMatch(/most entries by other nodes during one wait: [1-9]/);
+    expect(cluster.verdict('mutex.bypass')?.detail).toMatch(/while a node waited, other nodes entered at most (?:once|[1-9]\d* times)/);
   });
 
   it('and a restart of all nodes, the configured lock is checked again', () => {

@@ -207,8 +207,8 @@ describe('berkeley.average', () => {
     [[500_000, 1_000_000], 500_000, 'bug'],
   ] as const)('clocks at 0 and %j us, moved by %i: %s', (errors, average, verdict) => expect(round(errors, average).verdict).toBe(verdict));
   it.each([
-    [1, '3 rounds'],
-    [2, '1 rounds'],
+    [1, '3 rounds were checked'],
+    [2, '1 round was checked'],
   ])('checks a round despite late adjustments from the previous round, but not from older ones (%i behind)', (before, result) => {
     const clocks = new Clocks('gamma').leads(0).segment(0, 1).segment(0, 2);
     for (const n of [1, 2, 3]) {

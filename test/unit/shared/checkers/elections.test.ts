@@ -104,7 +104,7 @@ describe('election.one-leader', () => {
     expect(two().after(2_325).found('one-leader')).toBe('holds');
     expect(two().after(2_326).verdict('one-leader')).toMatchObject({
       verdict: 'bug',
-      detail: 'leaders: 2; p5 (term 1.5.1) and p3 (term 2.3.1) both led for more than 2325.0 ms',
+      detail: '2 terms had a leader; p5 (term 1.5.1) and p3 (term 2.3.1) both led for more than 2325.0 ms',
       evidence: [expect.objectContaining({ node: 5 }), expect.objectContaining({ node: 3 })],
     });
     expect(two().after(2_300).follows(5, 3, 2).after(9_000).found('one-leader')).toBe('holds');
@@ -112,7 +112,7 @@ describe('election.one-leader', () => {
     expect(two().after(2_300).stops(5).after(9_000).found('one-leader')).toBe('holds');
   });
   it('counts a repeated announcement as the same leadership', () => {
-    expect(new ElectionHistory().follows(5, 5).verdict('one-leader').detail).toBe('leaders: 1, one at a time');
+    expect(new ElectionHistory().follows(5, 5).verdict('one-leader').detail).toBe('1 term had a leader, and only one node led at a time');
     expect(two().after(2_000).follows(3, 3, 2).after(2_000).found('one-leader')).toBe('bug');
   });
   it('is violated by two of three leaders, although the third has only just begun', () => {
@@ -125,7 +125,7 @@ describe('election.one-leader', () => {
         .verdict('one-leader'),
     ).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p3 suspected p5, which is alive'),
+      detail: expect.stringContaining('p3 suspected p5, which was running'),
     });
     expect(
       two((e) => e.emit(5, 'heartbeat.stalled', { gap: 1e6 }))
@@ -181,7 +181,7 @@ describe('election.one-lease', () => {
 describe('election.agreement', () => {
   it('holds if all live nodes follow the highest one', () => {
     const agreed = new ElectionHistory();
-    expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 4 live nodes follow p5' });
+    expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 4 running nodes follow p5' });
     expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3, but the leader should be p5' });
     expect(agreed.follows(1, 5, 3).found('agreement')).toBe('holds');
   });
@@ -194,7 +194,7 @@ describe('election.agreement', () => {
     expect(crashed.after(2_324).found('agreement')).toBe('expected-violation');
     expect(crashed.after(1).found('agreement')).toBe('bug');
     for (const node of [3, 2, 1]) crashed.follows(node, 3, 2);
-    expect(crashed.verdict('agreement').detail).toBe('agreement: all 3 live nodes follow p3');
+    expect(crashed.verdict('agreement').detail).toBe('agreement: all 3 running nodes follow p3');
   });
   it('allows exactly ten more seconds after a disturbance', () => {
     const lost = { to: 1, message: { kind: 'bully.coordinator' }, why: 'lost' };
@@ -222,7 +222,7 @@ describe('election.agreement', () => {
   });
   it('in safe mode, is required of the smallest majority', () => {
     const three = new ElectionHistory({ mode: 'safe' }).stops(1).after(90_000);
-    expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 3 live nodes follow p5' });
+    expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 3 running nodes follow p5' });
   });
   it('in safe mode, requires that a minority has no leader', () => {
     const minority = new ElectionHistory({ mode: 'safe' }).stops(1).stops(2).stops(3).after(90_000);
@@ -252,7 +252,7 @@ describe('detector.suspicions', () => {
   it('names a cut only while it lasts', () => {
     const cut = (lasts: number | null) => new ElectionHistory().emit(2, 'link.shaped', { verb: 'partition', to: [1], lasts });
     const detailOf = (e: ElectionHistory): string => e.suspects(1, 2).verdict('agreement').detail;
-    const cutText = 'p1 suspected p2, which is alive: the link from p2 to p1 is cut';
+    const cutText = 'p1 suspected p2, which was running: the link from p2 to p1 is cut';
     expect(detailOf(cut(null).after(60_000))).toContain(cutText);
     expect(detailOf(cut(1e6).after(60_000))).not.toContain(cutText);
     expect(detailOf(cut(null).emit(2, 'link.shaped', { verb: 'heal', to: [], lasts: null }).after(60_000))).not.toContain(cutText);
@@ -291,7 +291,7 @@ it('a switch of the election algorithm resets the checks and keeps past violatio
   const apart = new ElectionHistory().follows(3, 3, 2).after(9_000);
   expect(apart.found('one-leader')).toBe('bug');
   switched(apart.follows(3, 5, 3), 1, 'ring');
-  expect(apart.verdict('one-leader')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('under bully: leaders: 2; p5') });
+  expect(apart.verdict('one-leader')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('under bully: 2 terms had a leader; p5') });
   // A late report of an outdated switch changes nothing: an election on a ring of four takes 3.125 s.
   const late = switched(switched(new ElectionHistory(), 2, 'ring'), 1, 'bully').follows(3, 3, 2);
   expect([late.after(3_125).found('one-leader'), late.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
@@ -301,5 +301,5 @@ it('a switch of the election algorithm resets the checks and keeps past violatio
   restarted.after(60_000).emit(3, 'election.elected', { leader: 3, term: term(3, 3) }, 2);
   expect([restarted.after(2_325).found('one-leader'), restarted.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
   expect(switched(apart, 2, 'ring').verdict('one-leader').detail).not.toContain('under ring');
-  expect(apart.verdict('agreement').detail).toBe('agreement: all 4 live nodes follow p5');
+  expect(apart.verdict('agreement').detail).toBe('agreement: all 4 running nodes follow p5');
 });

@@ -125,7 +125,7 @@ describe('a skipped permission', () => {
   it('explains an overlap with the skipped node, if suspicions count as crashes', () => {
     expect(overlap('suspect', 2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p1 entered without the permission of p2, which is alive'),
+      detail: expect.stringContaining('p1 entered without the permission of p2, which was running'),
     });
     expect(verdictOf(overlap('suspect', 3))).toBe('bug');
     expect(verdictOf(overlap('block', 2))).toBe('bug');
@@ -392,7 +392,7 @@ describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algori
     expect(verdictOf(renewed(inside()))).toBe('bug');
     expect(renewed(inside().emit(...suspects(3, 1))).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p3 suspected p1, which is alive'),
+      detail: expect.stringContaining('p3 suspected p1, which was running'),
     });
     expect(verdictOf(renewed(inside().emit(...suspects(2, 1))))).toBe('bug');
     expect(
@@ -478,7 +478,7 @@ it('reports the most severe overlap, not the first', () => {
     .enters(2, 2, token(4));
   expect(history.verdict('mutex.exclusion')).toMatchObject({
     verdict: 'bug',
-    detail: 'mutual exclusion was violated (entries: 4, overlaps: 2); p2 entered when p1 had been in the critical section for 7.0 ms',
+    detail: 'mutual exclusion was violated in 2 of 4 entries; p2 entered when p1 had been in the critical section for 7.0 ms',
     evidence: [
       { node: 1, incarnation: 1, kind: 'mutex.entered', trueUs: expect.any(Number), seq: expect.any(Number) },
       { node: 2, incarnation: 1, kind: 'mutex.entered', trueUs: expect.any(Number), seq: expect.any(Number) },

@@ -24,7 +24,7 @@ describe('mutex.fencing and ledger.value', () => {
     history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request: 1, part: 'close', token: token(1), highest: token(2) });
     expect(history.verdict('mutex.fencing')).toMatchObject({
       verdict: 'holds',
-      detail: 'writes with a fencing token: 3 accepted, 1 refused as stale',
+      detail: 'the ledger accepted 3 opening or closing writes with a fencing token, and refused 1 as stale',
     });
     expect(verdictOf(history, 'ledger.value')).toBe('holds');
   });
@@ -221,7 +221,7 @@ describe('mutex.bypass', () => {
     const history = new Given({ algorithm: 'token-ring' }).requests(1).runsSection(2, 1).runsSection(3, 1).runsSection(2, 2).runsSection(3, 2);
     expect(history.verdict('mutex.bypass')).toMatchObject({
       verdict: 'holds',
-      detail: 'bounded bypass (limit: 2), most entries by other nodes during one wait: 4',
+      detail: 'while a node waited, other nodes entered at most 4 times (bounded bypass allows 2 after the request is known)',
     });
   });
   it('resets the count at each disturbance, and waits until all nodes trust each other', () => {
@@ -385,7 +385,10 @@ describe('mutex.counts', () => {
     if (granted) history.delivers(3, 1, { kind: 'central-lease.grant', ...ticket });
     history.leaves(1);
     history.delivers(1, 3, { kind: 'central-lease.release', ...ticket });
-    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '1.50 messages per entry (entries: 2, expected 0 or 3 each)' });
+    expect(history.verdict('mutex.counts')).toMatchObject({
+      verdict: 'holds',
+      detail: '1.50 messages per entry were delivered for 2 entries (expected 0 or 3 each)',
+    });
   });
 
   it.each([
@@ -434,7 +437,10 @@ describe('mutex.counts', () => {
       .delivers(1, 3, leaseMessage('release'))
       .requests(1, 2)
       .receives(1, 3, leaseMessage('grant'));
-    expect(history.verdict('mutex.counts')).toMatchObject({ verdict: 'holds', detail: '3.00 messages per entry (entries: 1, expected 0 or 3 each)' });
+    expect(history.verdict('mutex.counts')).toMatchObject({
+      verdict: 'holds',
+      detail: '3.00 messages per entry were delivered for 1 entry (expected 0 or 3 each)',
+    });
   });
 });
 
@@ -446,7 +452,7 @@ describe('a lock has no bug after', () => {
     const history = inside('central').emit(2, suspects).after(1_000).requests(2).after(12_000);
     expect(history.verdict('mutex.progress')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('p2 suspected p1, which is alive'),
+      detail: expect.stringContaining('p2 suspected p1, which was running'),
     });
   });
 
@@ -582,7 +588,7 @@ it('a duplicated token message is counted once', () => {
   history.after(1).receives(1, 3, tokenMessage, sent).enters(1, 1, token(1)).after(1).receives(1, 3, tokenMessage, sent).leaves(1);
   expect(history.verdict('mutex.counts')).toMatchObject({
     verdict: 'holds',
-    detail: expect.stringContaining('3.00 messages per entry (entries: 1,'),
+    detail: expect.stringContaining('3.00 messages per entry were delivered for 1 entry ('),
   });
 });
 
@@ -597,7 +603,7 @@ it('a token of a past epoch, sent by a node that missed the regeneration, is not
   history.enters(1, 1, token(1, 2)).delivers(2, 1, tokenMessage(1)).after(1).leaves(1);
   expect(history.verdict('mutex.counts')).toMatchObject({
     verdict: 'holds',
-    detail: expect.stringContaining('3.00 messages per entry (entries: 1,'),
+    detail: expect.stringContaining('3.00 messages per entry were delivered for 1 entry ('),
   });
 });
 

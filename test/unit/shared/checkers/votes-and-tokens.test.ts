@@ -105,7 +105,7 @@ describe('mutex.census', () => {
         .verdict('mutex.census'),
     ).toMatchObject({
       verdict: 'holds',
-      detail: 'token uniqueness held (epochs: 1, transfers: 2)',
+      detail: 'token uniqueness held in 1 epoch with 2 transfers',
     });
   });
   it('holds if the receiver refuses a token from another sender', () => {

@@ -20,7 +20,7 @@ it('count one leadership if the leader is appointed and never changes', () => ex
 it('count as many leaderships as the checkers', () => {
   const { verdicts, leaderships } = runNamed('split-classic');
   expect(leaderships).toBeGreaterThan(1);
-  expect(verdicts.find(({ rule }) => rule === 'election.one-per-term')?.detail).toContain(`terms: ${leaderships},`);
+  expect(verdicts.find(({ rule }) => rule === 'election.one-per-term')?.detail).toMatch(new RegExp(`^${leaderships} terms? had a leader,`));
 });
 
 function figuresOfFile(fields: object) {

@@ -124,7 +124,7 @@ describe.each(lockNames)('a running cluster with the lock %s', (algorithm) => {
       expect(verdictOf(monitor, 'election.agreement')).toBe('holds');
       const entries = [...retained.values()].flat().filter(({ kind }) => kind === 'mutex.entered').length;
       expect(monitor.snapshot.state.verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail).toContain(
-        `mutual exclusion held (entries: ${entries}, overlaps: 0)`,
+        `mutual exclusion held in ${entries} ${entries === 1 ? 'entry' : 'entries'}, with no overlap`,
       );
     }
   });

@@ -226,9 +226,9 @@ it('the table shows the message cost of the last election', () => {
     messages: {},
     delivered: 15,
     expected: { least: 15, most: 15 },
-    verdict: { rule: 'election.counts', verdict: 'holds' as const, detail: '15 delivered, expected 15' },
+    verdict: { rule: 'election.counts', verdict: 'holds' as const, detail: '15 messages were delivered, and the formula predicts 15' },
   };
   expect(formatStatusTable(state({ elections: { last } }), plain)).toContain(
-    '  last election: started by kmc, sols leads (term 2), holds: 15 delivered, expected 15',
+    '  last election: started by kmc, sols leads (term 2), holds: 15 messages were delivered, and the formula predicts 15',
   );
 });
