@@ -19,11 +19,11 @@ export const zeroExpectedSteps: readonly Step[] = [
 ];
 
 /**
- * The exact increase of a counter over ten seconds (eleven scrapes). `increase` would extrapolate to the whole window, and could report ten for nine.
- * A program that started within the window counts from zero, including what it counted before its first scrape.
+ * The exact increase of a counter over ten seconds (eleven scrapes). PromQL's `increase` extrapolates, so it could report 10 events when there were
+ * 9. A program that started within the window counts from zero, including what it counted before its first scrape.
  *
- * If a graph step is longer than a second, the result is the maximum over the step, so that zooming out hides nothing. The query then runs for every
- * second, so it sums early and uses only functions of a single series.
+ * If a graph step is longer than a second, the result is the maximum over the step, so that zooming out hides nothing. Prometheus then evaluates the
+ * query for every second. To keep that cheap, the query sums early and uses only functions of a single series.
  */
 export function exactIncrease(counter: string, by?: string): string {
   const sum = by === undefined ? 'sum' : `sum by (${by})`;

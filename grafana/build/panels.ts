@@ -126,7 +126,7 @@ export function stat({ steps, decimals, shows = 'value', ...spec }: StatSpec): P
   );
 }
 
-/** A band of colour for each series; equal neighbours are merged, and a gap means that the node was down. */
+/** A band of colour for each series. Consecutive equal values are merged, and a gap means that the node was down. */
 export function timeline(spec: PanelSpec & { readonly states: readonly { readonly text: string; readonly color: string }[] }): Panel {
   const options = Object.fromEntries(spec.states.map(({ text, color }, index) => [String(index), { text, color, index }]));
   return panel(

@@ -53,7 +53,7 @@ const unreachableCodes: ReadonlySet<string> = new Set(['ECONNREFUSED', 'ENOTFOUN
  * objects, which take about four times as much memory, until every node has sent its backlog.
  */
 const maxBacklogChars = 8 * 1024 * 1024;
-/** In characters, excluding the backlog. No node sends this much between two watermarks, even on a slow connection. */
+/** The maximum number of characters between two watermarks, excluding the backlog. A correct node sends far less, even on a slow connection. */
 const maxCharsPerWatermark = 1024 * 1024;
 
 export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, options: CollectorOptions): Collector {
@@ -79,10 +79,10 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
 
   for (const peer of cluster) {
     const node = monitor.nodes.find(({ id }) => id === peer.id);
-    if (node !== undefined) dial(peer, node, 0);
+    if (node !== undefined) connect(peer, node, 0);
   }
 
-  function dial(peer: Peer, node: NodeRecord, attempt: number): void {
+  function connect(peer: Peer, node: NodeRecord, attempt: number): void {
     const socket = new WebSocket(`ws://${peer.host}:${peer.port}/history`, { ...dialLimits(pingMs), ...payloadLimits(maxBatchBytes) });
     sockets.add(socket);
     let failures = attempt + 1;
@@ -121,7 +121,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
           debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${sanitise(closeReason ?? String(reason)) || 'it was closed'}`);
         monitor.handleDisconnect(node, false);
       }
-      if (!isClosed) scheduleReconnect(() => dial(peer, node, failures), backoffMs(failures, random, clusterBackoff));
+      if (!isClosed) scheduleReconnect(() => connect(peer, node, failures), backoffMs(failures, random, clusterBackoff));
     });
   }
 

@@ -130,10 +130,10 @@ export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
   const values = Object.fromEntries(
     Object.entries(variables).map(([name, { type, allowed }]) => {
       // WORLD is the old name of RUNTIME.
-      const used = name === 'RUNTIME' && settingOf(env, name) === undefined ? 'WORLD' : name;
-      const given = settingOf(env, used);
+      const variableName = name === 'RUNTIME' && settingOf(env, name) === undefined ? 'WORLD' : name;
+      const given = settingOf(env, variableName);
       const parsed = type.safeParse(given);
-      if (!parsed.success) errors.push(`${used}=${formatValue(name, given)} is invalid: expected ${allowed}`);
+      if (!parsed.success) errors.push(`${variableName}=${formatValue(name, given)} is invalid: expected ${allowed}`);
       return [name, parsed.data];
     }),
   ) as Values;

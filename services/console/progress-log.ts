@@ -10,7 +10,7 @@ const statusEveryMs = 10_000;
 /** Often enough that the URL is always on the last screen of a quiet cluster's log. */
 const urlEveryMs = 60_000;
 
-/** Returns the function to call with each state. `url` is the web UI's, or `undefined` if a launcher shows it instead. */
+/** Returns the function to call with each state. `url` is the URL of the web UI, or `undefined` if a launcher prints it instead. */
 export function progressLogger(log: Logger, url: string | undefined, nowMs: () => number = () => performance.now()): (state: StateView) => void {
   const wasUp = new Map<string, boolean>();
   let statusDueMs = nowMs() + statusEveryMs;
@@ -34,7 +34,7 @@ export function progressLogger(log: Logger, url: string | undefined, nowMs: () =
     const election = state.elections.last;
     if (election !== null && election.beganUs !== electionBeganUs) {
       logElection(log, election);
-      // An election scrolls the URL off the screen. After the first one, the start report prints it.
+      // The log lines of an election push the URL off the screen, so log it again. After the first election, the start report prints it anyway.
       if (electionBeganUs !== undefined) urlDueMs = now;
       electionBeganUs = election.beganUs;
     }

@@ -36,7 +36,7 @@ export interface Command {
   readonly when?: { readonly term: string | null } | undefined;
 }
 
-/** Applies a link command to the whole cluster. */
+/** Applies a link command to the whole cluster. Here and below, `verb` is the name of a command, as in the HTTP API. */
 export type ApplyLinkCommand = (verb: LinkCommandName | 'drop', args: Command['args']) => Promise<CommandOutcome>;
 
 const command = z.strictObject({
@@ -80,8 +80,8 @@ export function createCommandRouter(
   const timelines = new Timelines(monitor, nowUs, (verb, args) => execute({ id: '', verb, args }));
   const executed = new Map<string, { readonly signature: string; readonly result: Promise<CommandOutcome> }>();
 
-  async function execute({ verb: typed, args, when }: Command): Promise<CommandOutcome> {
-    const verb = typed.toLowerCase();
+  async function execute({ verb: givenName, args, when }: Command): Promise<CommandOutcome> {
+    const verb = givenName.toLowerCase();
     if (!commandNames.includes(verb)) return invalidCommand(`unknown command ${verb}: use one of ${commandNames.join(', ')}`);
     const { leader, term } = monitor.snapshot.state;
     if (when !== undefined && when.term !== term) {

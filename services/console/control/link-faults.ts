@@ -18,11 +18,11 @@ import type { SendCommand } from './process-control.ts';
 
 type TimedLinkFault = Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>;
 const isTimed = (linkFault: LinkFault<string>): linkFault is TimedLinkFault => linkFault.verb !== 'heal' && linkFault.verb !== 'break';
-/** An `--nth` fault is sent to a node only once: the node would start to count again, and hit a second message. */
+/** An `--nth` fault is sent to a node only once. If it were sent again, the node would restart its count and apply the fault to a second message. */
 const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
 
-/** A node that is down or silent gets the fault when it is back. */
-const isRefusal = ({ ok, error = '' }: Awaited<ReturnType<SendCommand>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
+/** Whether the node rejected the command. A node that is down or silent has not rejected it: it receives the fault when it is back. */
+const isRejection = ({ ok, error = '' }: Awaited<ReturnType<SendCommand>>): boolean => !ok && !/ (?:is down|does not answer)$/.test(error);
 
 export class LinkFaults {
   readonly #monitor: Monitor;
@@ -77,7 +77,7 @@ export class LinkFaults {
       return { node, ...result };
     });
     // Wait only for the nodes that are up. A paused node reads the command when it resumes.
-    const rejections = (await Promise.all(replies.filter((_, i) => up.has(nodes[i]?.name ?? '')))).filter(isRefusal);
+    const rejections = (await Promise.all(replies.filter((_, i) => up.has(nodes[i]?.name ?? '')))).filter(isRejection);
     const error = rejections.map(({ node, error: why }) => `${node.name} rejected the command: ${why}`).join('; ');
     const [first] = nodes;
     const result = { ok: rejections.length === 0, ...(error === '' ? {} : { error }) };

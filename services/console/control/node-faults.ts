@@ -36,10 +36,10 @@ export function recordNodeFault(
   activeFaults.end(({ undo }) => JSON.stringify(undo) === commandJson);
   if (!needsRevert(parsedFault)) return;
   const { lasts = maxFaultDuration, ...withoutDuration } = fault as NodeFault<string> & { readonly lasts?: typeof maxFaultDuration };
-  const end = undoActionOf({ ...withoutDuration, lasts } as NodeFault<string>);
-  if (end !== undefined)
+  const undoAction = undoActionOf({ ...withoutDuration, lasts } as NodeFault<string>);
+  if (undoAction !== undefined)
     activeFaults.begin(
-      { ...toCommand(withoutDuration as NodeFault<string>), untilUs: later(nowUs as TrueTime, lasts), undo: toCommand(end) },
+      { ...toCommand(withoutDuration as NodeFault<string>), untilUs: later(nowUs as TrueTime, lasts), undo: toCommand(undoAction) },
       overlapOf(fault),
     );
 }

@@ -15,7 +15,7 @@ export interface Result {
   readonly error?: string;
   /** The fault's number, which `heal` takes to revert it. */
   readonly fault?: number;
-  /** The clock steps that `scramble` took. */
+  /** The clock steps that the command `scramble` applied. */
   readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
 }
 
@@ -75,7 +75,11 @@ export function createProcessControl(
     const send = (): Promise<Result> => sendCommand(node, verb, lasts === undefined ? [] : [`${lasts}us`]);
     let result = await send();
     // After a `kill` command, Docker takes a moment to start the container again. Retry until the container responds.
-    for (let left = maxRestartRetries; verb === 'restart' && !result.ok && left > 0 && monitor.activeFaults.isKilled(node.name); left -= 1) {
+    for (
+      let retriesLeft = maxRestartRetries;
+      verb === 'restart' && !result.ok && retriesLeft > 0 && monitor.activeFaults.isKilled(node.name);
+      retriesLeft -= 1
+    ) {
       await new Promise((resolve) => setTimeout(resolve, restartRetryMs));
       result = await send();
     }
@@ -86,7 +90,7 @@ export function createProcessControl(
   return {
     executors: () => Object.fromEntries(processCommands.map((verb) => [verb, executorOf(verb)])) as Record<ProcessCommandName, CommandExecutor>,
     async act(verb, node, requestedDuration) {
-      // A pause from inside the container gets no default duration: no command could end it early, so the user must state one.
+      // If the node pauses itself (`inside`), there is no default duration. No command can end such a pause early, so the user must state a duration.
       const lasts =
         requestedDuration ??
         (undoCommands[verb] !== undefined && !(verb === 'pause' && executorOf(verb) === 'inside') ? maxFaultDuration : undefined);

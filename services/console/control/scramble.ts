@@ -3,7 +3,7 @@ import { scrambleSteps } from '../../../shared/faults/scramble.ts';
 import type { StateView } from '../protocol/live-frames.ts';
 import type { Result } from './process-control.ts';
 
-/** The result lists the steps that were taken, also if others failed. */
+/** The result lists the steps that succeeded, even if others failed. */
 export async function scramble({ nodes, leader, setup }: StateView, step: (node: string, offset: string) => Promise<Result>): Promise<Result> {
   const running = nodes.filter(({ up }) => up);
   const leaderId = running.find(({ name }) => name === leader)?.id;

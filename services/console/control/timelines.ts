@@ -17,7 +17,7 @@ export const timelineCommands = ['nemesis', 'profile', 'scenario', 'calm'] as co
 export type TimelineCommandName = (typeof timelineCommands)[number];
 export const isTimelineCommand = (verb: string): verb is TimelineCommandName => (timelineCommands as readonly string[]).includes(verb);
 
-type Command = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
+type RunCommand = (verb: string, args: readonly (string | number)[]) => Promise<Result>;
 
 interface NamedTimeline {
   readonly name: string;
@@ -37,28 +37,28 @@ export const runnableScenarios = (nodes: readonly { readonly name: string }[]): 
 export class Timelines {
   readonly #monitor: Monitor;
   readonly #nowUs: () => number;
-  readonly #command: Command;
+  readonly #runCommand: RunCommand;
   #timers: readonly NodeJS.Timeout[] = [];
 
-  constructor(monitor: Monitor, nowUs: () => number, command: Command) {
+  constructor(monitor: Monitor, nowUs: () => number, command: RunCommand) {
     this.#monitor = monitor;
     this.#nowUs = nowUs;
-    this.#command = command;
+    this.#runCommand = command;
   }
 
   /** Returns as soon as the timeline has started, or with an error if it cannot start. */
   async execute(verb: TimelineCommandName, args: readonly (string | number)[]): Promise<Result> {
     const chosen = verb === 'calm' ? undefined : this.#timelineOf(verb, args.map(String));
     if (typeof chosen === 'string') return { ok: false, error: chosen };
-    await this.#calm();
+    await this.#cancelAndUndo();
     if (chosen === undefined) return { ok: true };
     const { name, span, timeline } = chosen;
     this.#monitor.activeFaults.begin({ verb, args: [name], untilUs: this.#nowUs() + span, undo: { verb: 'calm', args: [] } });
     const timers = timeline.map((entry) => {
       const { verb: entryCommand, args: entryArgs } = commandOf(entry);
-      return setTimeout(() => void this.#command(entryCommand, entryArgs), entry.at / 1_000);
+      return setTimeout(() => void this.#runCommand(entryCommand, entryArgs), entry.at / 1_000);
     });
-    this.#timers = [...timers, setTimeout(() => void this.#calm(), span / 1_000)];
+    this.#timers = [...timers, setTimeout(() => void this.#cancelAndUndo(), span / 1_000)];
     return { ok: true };
   }
 
@@ -76,17 +76,17 @@ export class Timelines {
     const plan = parsed.command as FaultPlan;
     const span = plan.lasts ?? defaultPlanDuration;
     if (plan.verb === 'profile') return { name: `${plan.profile} ${plan.node}`, span, timeline: planFaults(plan, nodes) };
-    // A node cannot wipe its own disk.
+    // The fault `amnesia` is not a default here, because a node cannot wipe its own disk.
     const kinds = plan.kinds ?? nemesisKinds.filter((kind) => kind !== 'amnesia');
     return { name: `${plan.seed}`, span, timeline: planFaults({ ...plan, kinds }, nodes) };
   }
 
   /** Cancels the timeline and undoes all active faults. */
-  async #calm(): Promise<void> {
+  async #cancelAndUndo(): Promise<void> {
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers = [];
     const { activeFaults } = this.#monitor;
     activeFaults.end(({ verb }) => isTimelineCommand(verb));
-    await Promise.all(activeFaults.at(this.#nowUs()).map(({ undo }) => this.#command(undo.verb, undo.args)));
+    await Promise.all(activeFaults.at(this.#nowUs()).map(({ undo }) => this.#runCommand(undo.verb, undo.args)));
   }
 }

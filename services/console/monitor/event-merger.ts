@@ -1,13 +1,13 @@
 /**
  * Merges the events of all nodes into the order of true time, which the checkers require.
  *
- * Events are buffered until the snapshot's time has passed them. Nothing is delivered until every node has sent its backlog or a timeout expires,
- * because a console that joins a running cluster receives one backlog after another. The time before all backlogs overlap is delivered as a summary
- * (`services/console/monitor/history-summary.ts`). While a node is silent, delivery lags a little, so that the events of a late or restarted node can
- * still be put in order.
+ * Events are buffered until the snapshot's time has passed them. Nothing is delivered until every node has sent its backlog (its events from before
+ * the console connected) or a timeout expires, because the backlogs arrive one after another. They also begin at different times. Events from before
+ * the latest of these times are delivered as a summary (`services/console/monitor/history-summary.ts`). While a node is silent, delivery lags a
+ * little, so that the events of a late or restarted node can still be put in order.
  *
- * A killed node cannot report its end. The console detects that it is gone, and inserts a crash event after its last event. If a node's events arrive
- * too late or are lost, the history is incomplete.
+ * A killed node cannot report its own crash. The console detects that it is gone, and inserts a crash event after its last event. If a node's events
+ * arrive too late or are lost, the history is incomplete.
  */
 
 import { type EventBody, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
@@ -23,7 +23,7 @@ const startupTimeoutUs = 5_000_000;
 /** How far delivery lags while a node is silent. A restart on a busy machine takes less than this. */
 const lagUs = 2_000_000;
 
-/** `missing` events of `node` were lost. They happened after `since`, and `before` is the first event received after them. */
+/** A gap in a node's events. `missing` is the number of lost events. They happened after the time `since` and before the event `before`. */
 interface Gap {
   readonly node: NodeId;
   readonly incarnation: number;
@@ -40,7 +40,7 @@ export class EventMerger {
   readonly #onMissed: OnMissed;
   #buffer: HistoryEvent[] = [];
   readonly #lastReceived = new Map<NodeId, HistoryEvent>();
-  /** The incarnation of each node whose start was reported or detected, and whose end was not. */
+  /** The current incarnation of each node that has started and has not stopped since. */
   readonly #starts = new Map<NodeId, number>();
   /** The gaps in the buffered events that are not yet handled. */
   #gaps: Gap[] = [];
@@ -78,7 +78,10 @@ export class EventMerger {
     this.#buffer.push(event);
   }
 
-  /** Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up` and those that may only be silent. */
+  /**
+   * Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up`, and the silent nodes that are not known to have
+   * crashed.
+   */
   advanceTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
     const members = nodes.filter(({ role }) => role !== 'device');
     const allUp = members.every((node) => up.has(node.id) && this.#isKnown(node, at));
@@ -139,10 +142,13 @@ export class EventMerger {
     return trueUs < this.#at && !isClockEvent(kind);
   }
 
-  /** Handles late events. A member counts as restarted, with a summary of its late events. The late events of other nodes are delivered first. */
+  /**
+   * Handles late events. A member counts as restarted, and its late events are replaced by a summary. The late events of a device or the ledger are
+   * delivered with the time `#at`, before the events that are on time.
+   */
   #handleLateEvents(nodes: readonly NodeRecord[], late: readonly HistoryEvent[]): void {
     const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
-    // Delivery does not wait for devices, so their events from before it began are late, but no checker needs them.
+    // Delivery begins without waiting for devices. So their earlier events are late, but no checker needs them.
     const relevant = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isStartOrMessage(kind) || trueUs <= this.#beganAt)));
     // One report for each node, because a report explains a violation only if all its nodes are involved in that violation.
     for (const { id, name } of nodes) {
@@ -242,7 +248,7 @@ export class EventMerger {
 /** Returns the clock segment at `at`, or the oldest retained one. After a long silence, the older segments have been dropped. */
 const segmentAtOrFirst = (node: NodeRecord, at: TrueTime): ClockSegment | undefined => clockSegmentAt(node, at) ?? node.segments[0];
 
-/** Only a device's clock segments are checked. Its start and its messages prove nothing, so they may arrive late. */
+/** Only the clock segments of a device are checked. No checker needs its start event or its messages, so they may arrive late. */
 const isStartOrMessage = (kind: HistoryEvent['kind']): boolean => kind === 'node.started' || isMessageEvent(kind);
 
 const sortByTime = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted((a, b) => a.trueUs - b.trueUs);

@@ -13,7 +13,7 @@ export interface HistoryPage {
   readonly next: number;
 }
 
-/** The container's heap is 128 MiB, of which the program itself takes about 30. */
+/** In bytes. The container's heap is 128 MiB, of which the program itself takes about 30 MiB. */
 const defaultBudget = 16 * 1024 * 1024;
 /** The maximum size of a page in characters, so that one response fits into a connection's send buffer. */
 const maxPageChars = 512 * 1024;

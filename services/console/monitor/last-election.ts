@@ -7,9 +7,9 @@ import { type NodeRecord, sumMessageCounts } from './node-record.ts';
 
 export function toElectionView(election: FinishedElection, nodes: readonly NodeRecord[], verdict: VerdictView): ElectionView {
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
-  const theory = new Map(Object.entries(election.expected));
+  const expectedByKind = new Map(Object.entries(election.expected));
   const messages = Object.entries(election.messages).map(([kind, counted]) => {
-    const { attempted, delivered: arrived } = theory.get(kind) ?? { attempted: noneExpected, delivered: noneExpected };
+    const { attempted, delivered: arrived } = expectedByKind.get(kind) ?? { attempted: noneExpected, delivered: noneExpected };
     return [kind, { ...counted, expected: { attempted: toLimitsView(attempted), delivered: toLimitsView(arrived) } }] as const;
   });
   return {

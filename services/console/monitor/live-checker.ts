@@ -34,7 +34,7 @@ export class LiveChecker {
   readonly #exclusion: MutexChecker;
   readonly #observers: readonly Observer[];
   readonly #merger: EventMerger;
-  /** The nodes that were up in the last snapshot. `#silent` holds those that no longer are; their error bounds are not checked. */
+  /** The nodes that were up in the last snapshot. `#silent` holds the nodes that have stopped reporting; their error bounds are not checked. */
   #up: ReadonlySet<NodeId> = new Set();
   readonly #silent: Set<NodeId>;
   /** The nodes that are silent but not known to have crashed. */
@@ -69,10 +69,12 @@ export class LiveChecker {
     return this.#exclusion.overlaps;
   }
 
-  /** Why the collected events cannot prove a bug when they are checked again from a file. */
+  /** The reasons why a saved copy of this history cannot prove a bug: events were lost, or the nodes run on several hosts. */
   get caveats(): readonly string[] {
     const { brokenAssumptions } = this.#elections.observer;
-    return [brokenAssumptions.findFirst('complete-history'), brokenAssumptions.findFirst('common-time')].flatMap((broken) => broken?.description ?? []);
+    return [brokenAssumptions.findFirst('complete-history'), brokenAssumptions.findFirst('common-time')].flatMap(
+      (broken) => broken?.description ?? [],
+    );
   }
 
   addEvent(event: HistoryEvent): void {
@@ -139,7 +141,7 @@ export class LiveChecker {
     return true;
   }
 
-  /** A node that is alive but silent counts as paused. When it is back, its own events show whether it really was. */
+  /** A node that is alive but silent counts as paused. When it is back, its own events show whether it really was paused. */
   #trackSilence(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
     for (const { id, name, role, watermark } of nodes) {
       const isSilent = role !== 'device' && watermark !== undefined && living.has(id) && !up.has(id);

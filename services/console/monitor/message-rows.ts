@@ -30,7 +30,9 @@ interface Batch {
 
 /** A message without an outcome for this long is reported as in flight. */
 const inFlightAfterUs = 200_000;
-/** The rate and capacity of a token bucket. The capacity lets a whole election through, although it falls into one tick. */
+/**
+ * The rate and capacity of a token bucket, in messages. The capacity is enough for all messages of an election, even if they are sent in one tick.
+ */
 const maxPerSecond = 400;
 const retentionUs = 60_000_000;
 /** A new viewer receives the backlog in several frames of about this many messages. */

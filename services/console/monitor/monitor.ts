@@ -158,7 +158,7 @@ export class Monitor {
   /** Takes the next snapshot and checks the history up to its time. */
   tick(nowUs: number): Snapshot {
     const snapshot = takeSnapshot(this.nodes, this.#snapshot.atUs, nowUs, this.runtime, []);
-    // A crashed node cannot report its end, so it counts as silent from its last watermark on.
+    // A crashed node cannot report its own crash, so it counts as silent from the time of its last watermark.
     for (const node of this.nodes) {
       const isUp = snapshot.up.has(node.id);
       if (this.#snapshot.up.has(node.id) && !isUp) {

@@ -25,7 +25,7 @@ export interface NodeRecord {
   readonly name: string;
   readonly role: Role;
   connected: boolean;
-  /** The node's address is unreachable. A node that is only disconnected may be paused or busy, or the console may have been. */
+  /** Whether the node's address is unreachable. A closed connection does not prove this: the node or the console may only be paused or busy. */
   gone: boolean;
   bootId: string | undefined;
   /** The error bound of the host's true time. */
@@ -49,7 +49,7 @@ export interface NodeRecord {
   /** The algorithms that the node runs; `undefined` if it is not a member. */
   setup: SetupView | undefined;
   sections: SectionLog;
-  /** The nodes whose permission it needs to enter the critical section, as of its watermark. */
+  /** The nodes whose permission this node still needs to enter the critical section, at the time of its watermark. */
   awaits: readonly number[];
   /** The write totals, if the node is the ledger. */
   ledger: typeof noWrites;
@@ -115,7 +115,7 @@ export function recordHello(node: NodeRecord, bootId: string, incarnation: Incar
 /** No node emits this many events while it is disconnected. A larger jump means that the event number is wrong. */
 const maxSeqJump = 1e8;
 
-/** Watermarks normally prune the segments. This limit applies if a node sends none, or sends a long backlog first. */
+/** Old segments are normally dropped when a watermark arrives. This limit applies if a node sends no watermark, or sends a long backlog first. */
 const maxSegments = 1_000;
 
 /** Records an event and returns whether it is new. An event of another incarnation than the connected one is ignored. */

@@ -23,7 +23,7 @@ export const sectionLogAfterRestart = ({ changes }: SectionLog): SectionLog => (
   changes: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
 });
 
-/** More changes than a snapshot can lag behind. Watermarks normally prune the list, but a node may fail to send them. */
+/** A snapshot never lags behind by this many changes. The list is normally pruned when a watermark arrives, but a node may fail to send one. */
 const maxChanges = 2_000;
 
 export function recordSectionEvent({ changes }: SectionLog, { kind, trueUs, token, number, generation }: ConsoleEvent): void {

@@ -126,7 +126,7 @@ function viewWithHighestTerm(views: readonly NodeView[]): NodeView | undefined {
   return following.sort((a, b) => compareTerms(b.term, a.term))[0]?.v;
 }
 
-/** Returns the newest setup among the running nodes. A node that missed a switch learns of it from the others. */
+/** Returns the newest setup (choice of algorithms) among the running nodes. A node that missed a switch learns of it from the others. */
 const newestSetup = (nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>): SetupView | null =>
   nodes.flatMap((node) => (up.has(node.id) && node.setup !== undefined ? [node.setup] : [])).toSorted((a, b) => b.number - a.number)[0] ?? null;
 

@@ -24,7 +24,7 @@ interface Suspicion {
 const gapUs = 500_000;
 /** The maximum time that a node's reports take to arrive. */
 const maxReportDelayUs = 1_000_000;
-/** Per node. The suspicions from older periods are already classified. */
+/** The number of periods retained per node. The suspicions from older periods are already classified. */
 const maxUptimes = 8;
 
 export class Suspicions {

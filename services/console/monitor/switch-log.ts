@@ -1,8 +1,8 @@
-/** The switches of a cluster, for the histories that are saved from it. They outlast the events that the console retains. */
+/** Records each switch of algorithms, so that a saved history can list all switches even after the console has dropped their events. */
 import { addSwitch, type Switch } from '../../../shared/formats/run-record.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 
-/** Bounds the memory of a console whose cluster is switched by a script. The oldest are dropped. */
+/** Limits the console's memory use if a script switches algorithms very often. The oldest switches are dropped. */
 const maxSwitches = 1_000;
 
 export class SwitchLog {

@@ -19,7 +19,7 @@ export type Role = 'member' | 'device' | 'ledger';
 export type RuntimeName = 'simulator' | 'processes' | 'docker' | 'browser';
 export type VerdictName = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | 'inconclusive';
 
-/** One node's clock: the true values from the oracle, and the node's own estimates. */
+/** One node's clock: the true values, which the node itself does not use, and the node's own estimates. */
 export interface ClockView {
   /** The disciplined clock minus true time; positive: this clock is fast. */
   readonly errorUs: number | null;
@@ -29,12 +29,15 @@ export interface ClockView {
   readonly trueOffsetUs: number | null;
   /** The node's error bound: the maximum difference between its estimated and its true offset. */
   readonly boundUs: number | null;
-  /** A narrower error bound, which also assumes that the oscillators keep their rates. Absent if the node cannot compute it. */
+  /**
+   * An error bound that is narrower than `boundUs`, because it also assumes that the oscillators keep their rates. Absent if the node cannot compute
+   * it.
+   */
   readonly steadyUs?: number;
   readonly status: SyncStatus;
   /** The reason for the status, as the node reported it; `null` if it reported none. */
   readonly why: string | null;
-  /** The true rate of the raw clock; positive: it runs fast. */
+  /** The true drift of the raw (uncorrected hardware) clock; positive: it runs fast. */
   readonly driftPpm: number | null;
   readonly slewing: boolean;
   /** The reading of the disciplined clock at the state's instant. */

@@ -125,7 +125,7 @@ export function createApp(access: Access, monitor: Monitor, commands: CommandRou
   return app;
 }
 
-/** A class of 200 may open the web UI at once, each browser with several connections, and all from one gateway address. */
+/** A class of 200 students may open the web UI at once, each browser with several connections, and all from one gateway address. */
 const maxAnonymousConnections = 1_024;
 
 export const createHttpPort = (app: Express): Port => openPort(app, maxAnonymousConnections);

@@ -4,9 +4,9 @@
  * A slow viewer must not slow down the others. Only the newest tick matters, so a tick that cannot be sent is dropped. Events must not be dropped, so
  * a viewer that falls too far behind is disconnected, and resumes from the history when it reconnects.
  *
- * A class of 200 may share one network. So each frame is serialised once for all viewers, and data that changes slowly is not sent with every tick. A
- * viewer that accepts compression gets all frames of a turn (one call of `tick`) in one message, one frame per line: receiving a message costs a
- * browser more than parsing it.
+ * A class of 200 students may share one network. So each frame is serialised once for all viewers, and data that changes slowly is not sent with
+ * every tick. A viewer that accepts compression gets all frames of a turn (one call of `tick`) in one message, one frame per line: receiving a
+ * message costs a browser more than parsing it.
  */
 import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
@@ -45,7 +45,7 @@ export interface Live extends SocketEndpoint {
 
 interface Viewer {
   readonly socket: WebSocket;
-  /** Stops counting the connection as unauthenticated. A guest is counted against the guest limit instead. */
+  /** Stops counting the connection as unauthenticated. A guest (a viewer without a token) is counted against the guest limit instead. */
   readonly admit: (isGuest: boolean) => void;
   /** Whether the viewer accepts compressed messages. */
   readonly acceptsCompressed: boolean;
@@ -138,7 +138,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     else if (frame?.type === 'resume') resume(viewer, frame);
     else if (frame?.type === 'want') viewer.messagesUs = frame.messagesSinceUs;
     else if (frame?.type === 'rate') viewer.hz = Math.min(frame.hz, maxHz(viewer));
-    else if (frame === undefined) refuseFrame(viewer);
+    else if (frame === undefined) rejectFrame(viewer);
   }
 
   /** Counts a frame against the viewer's rate limit. If the limit is exceeded, closes the socket and returns `false`. */
@@ -152,7 +152,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     if (epoch === hello.epoch) viewer.cursor = Math.min(seen, monitor.history.newest);
   }
 
-  function refuseFrame(viewer: Viewer): void {
+  function rejectFrame(viewer: Viewer): void {
     viewer.malformed += 1;
     if (viewer.malformed === maxMalformedFrames) viewer.socket.close(closeCodes.policy, 'malformed frames');
   }
@@ -215,7 +215,9 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
   const isDue = ({ admitted, hz }: Viewer): boolean =>
     admitted && Math.floor((turn * hz) / turnsPerSecond) > Math.floor(((turn - 1) * hz) / turnsPerSecond);
 
-  /** A full-rate viewer gets two turns in one message. Its playhead lags by more than that, so the delay is invisible. */
+  /**
+   * A viewer at the full rate gets two turns in one message. The web UI displays the data with a longer delay anyway, so the user notices nothing.
+   */
   const waitsForNext = ({ acceptsCompressed, hz }: Viewer): boolean => acceptsCompressed && hz === turnsPerSecond && turn % 2 === 1;
 
   /** Slow viewers skip ticks, but never a `state` frame. */

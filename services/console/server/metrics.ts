@@ -19,7 +19,7 @@ import type { Live } from './live.ts';
 const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
 const violations: readonly VerdictName[] = ['expected-violation', 'bug'];
 /** The verdicts of elections to which the message count formulas apply, because no fault disturbed them. */
-const covered: readonly VerdictName[] = ['holds', 'bug'];
+const undisturbedVerdicts: readonly VerdictName[] = ['holds', 'bug'];
 
 export function consoleMetrics(
   monitor: Monitor,
@@ -29,12 +29,12 @@ export function consoleMetrics(
   const currentLabels = () => ({ ...labelsOf('console', monitor.running), rules: invariants });
   const registry = createMeters('console', { ...currentLabels(), peers: [], members: [] });
   const lastTotals = new Map<string, number>();
-  let theory: Readonly<Record<string, number>> = {};
+  let expectedByKind: Readonly<Record<string, number>> = {};
   registry.set('lockstep_build_info', { version: own.version, wire: `${wireVersions.most}`, node_version: process.versions.node }, 1);
   registry.set('lockstep_console_info', { url: own.url }, 1);
 
   /** Raises a counter to a total that is counted elsewhere. */
-  function raise(metric: MetricName, labels: Readonly<Record<string, string>>, total: number): void {
+  function raiseCounter(metric: MetricName, labels: Readonly<Record<string, string>>, total: number): void {
     const series = [metric, ...Object.values(labels)].join();
     registry.add({ metric, labels, value: total - (lastTotals.get(series) ?? 0) });
     lastTotals.set(series, total);
@@ -47,9 +47,9 @@ export function consoleMetrics(
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
     registry.set('lockstep_console_viewers', {}, live.viewers());
-    raise('lockstep_mutex_overlaps_total', {}, ledger?.overlaps ?? 0);
-    raise('lockstep_console_frames_dropped_total', {}, live.dropped());
-    raise(
+    raiseCounter('lockstep_mutex_overlaps_total', {}, ledger?.overlaps ?? 0);
+    raiseCounter('lockstep_console_frames_dropped_total', {}, live.dropped());
+    raiseCounter(
       'lockstep_console_events_unreadable_total',
       {},
       monitor.nodes.reduce((sum, { unreadable }) => sum + unreadable, 0),
@@ -58,13 +58,14 @@ export function consoleMetrics(
       const verdict = verdicts.find((found) => found.rule === rule)?.verdict;
       for (const verdictName of verdictNames) registry.set('lockstep_rule_verdict', { rule, verdict: verdictName }, verdictName === verdict ? 1 : 0);
       for (const verdictName of violations)
-        raise('lockstep_rule_violations_total', { rule, verdict: verdictName }, monitor.violations(rule, verdictName));
+        raiseCounter('lockstep_rule_violations_total', { rule, verdict: verdictName }, monitor.violations(rule, verdictName));
     }
     for (const us of monitor.suspicions.takeDetectionTimes())
       registry.add({ metric: 'lockstep_failure_detection_seconds', labels: {}, value: us / 1e6 });
-    raise('lockstep_false_suspicions_total', {}, monitor.suspicions.falseCount);
-    if (elections.last !== null && covered.includes(elections.last.verdict.verdict)) theory = { ...theory, ...expectedOf(elections.last) };
-    for (const kind of labels.kinds) registry.set('lockstep_messages_expected', { kind }, theory[kind] ?? Number.NaN);
+    raiseCounter('lockstep_false_suspicions_total', {}, monitor.suspicions.falseCount);
+    if (elections.last !== null && undisturbedVerdicts.includes(elections.last.verdict.verdict))
+      expectedByKind = { ...expectedByKind, ...expectedOf(elections.last) };
+    for (const kind of labels.kinds) registry.set('lockstep_messages_expected', { kind }, expectedByKind[kind] ?? Number.NaN);
     const algorithm = monitor.running.mutex;
     for (const [edge, messages] of Object.entries(algorithm === undefined ? {} : perEntry(algorithm, monitor)))
       registry.set('lockstep_mutex_messages_per_entry_expected', { algorithm: algorithm ?? '', edge }, messages);

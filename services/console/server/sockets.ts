@@ -21,12 +21,12 @@ export function routeWebSockets(server: Server, access: Access, endpoints: Reado
     socket.on('error', () => socket.destroy());
     const path = pathOf(access, request.url ?? '').split('?')[0] ?? '';
     const endpoint = Object.hasOwn(endpoints, path) ? endpoints[path] : undefined;
-    if (endpoint === undefined) return refuse(socket, '404 Not Found');
-    if (!isAllowedHost(access, request.headers) || !endpoint.admits(request.headers)) return refuse(socket, '403 Forbidden');
+    if (endpoint === undefined) return rejectUpgrade(socket, '404 Not Found');
+    if (!isAllowedHost(access, request.headers) || !endpoint.admits(request.headers)) return rejectUpgrade(socket, '403 Forbidden');
     sockets.handleUpgrade(request, socket, head, (opened) => endpoint.handleOpen(opened, request));
   });
 }
 
-function refuse(socket: Duplex, status: string): void {
+function rejectUpgrade(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`, () => socket.destroy());
 }

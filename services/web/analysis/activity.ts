@@ -1,4 +1,4 @@
-/** A node's most important activity at one instant, and whether it is a leader. Both are read from the bars of its lane. */
+/** A node's most important activity at one instant, and whether it is a leader. Both are read from its bars in services/web/history/lanes.ts. */
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 

@@ -27,7 +27,7 @@ export interface FitResiduals {
   /** The upper bounds on the offset, from requests. `below` holds the lower bounds, from replies. */
   readonly above: readonly Dot[];
   readonly below: readonly Dot[];
-  /** The free margin on each side of the fitted line, in microseconds. */
+  /** The distance from the fitted line to the nearest bound on each side, in microseconds. */
   readonly marginUs: number;
   /** The number of exchanges that the fit used, and the seconds that they span. */
   readonly used: number;
@@ -66,7 +66,7 @@ export function fitResidualsOf(events: readonly ConsoleEvent[], node: number, le
 
 /** How much faster the leader's raw clock runs than this one, in parts per million. */
 export interface Rates {
-  /** Pairs of seconds ago and rate, from the fits. `true` holds the oracle's values. */
+  /** Pairs of seconds ago and rate, from the fits. `true` holds the true rates in the same form. */
   readonly estimated: readonly Dot[];
   readonly true: readonly Dot[];
   /** Seconds since each breakpoint: a fit that used fewer exchanges than the previous one, because the rate had changed. */

@@ -14,8 +14,8 @@ export interface Cone {
   readonly past: ReadonlySet<number>;
   readonly future: ReadonlySet<number>;
   /**
-   * The points where the cone reaches a lane through a frame that is not drawn: the first event after such a frame, or the last event before it.
-   * `undefined` if only drawn messages were followed.
+   * The points where the cone reaches a node through a message that is not drawn, such as a heartbeat: the first event after such a message, or the
+   * last event before it. `undefined` if only drawn messages were followed.
    */
   readonly hiddenEntries: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
   /** The times of the first and the last event that were compared with the message. */
@@ -27,16 +27,16 @@ export interface Cone {
 /** Returns `undefined` if `history` does not contain the message's own events. */
 export function coneAround(of: Message, history: readonly ConsoleEvent[], drawnOnly = false): Cone | undefined {
   const events = history.filter(({ kind }) => kind !== 'clock.line' && !isNote(kind)) as HistoryEvent[];
-  const sendingOf = createSendFinder(events);
+  const sendEventOf = createSendFinder(events);
   const last = events.find(({ seq }) => seq === of.id);
-  const first = last === undefined ? undefined : (sendingOf(last) ?? last);
+  const first = last === undefined ? undefined : (sendEventOf(last) ?? last);
   if (first === undefined || last === undefined) return undefined;
   const byVectors = drawnOnly ? undefined : coneByVectors(events, first, last);
-  const { past, future } = byVectors ?? coneOf(events, first, last, sendingOf);
+  const { past, future } = byVectors ?? coneOf(events, first, last, sendEventOf);
   const receipts = events.filter(({ kind }) => kind === 'message.received');
   const causes = receipts.filter((receipt) => past.has(receipt));
-  const effects = receipts.filter((receipt) => future.has(sendingOf(receipt) ?? receipt));
-  const drawn = new Set([first, last, ...causes.map(sendingOf), ...effects]);
+  const effects = receipts.filter((receipt) => future.has(sendEventOf(receipt) ?? receipt));
+  const drawn = new Set([first, last, ...causes.map(sendEventOf), ...effects]);
   return {
     of,
     past: new Set(causes.map(({ seq }) => seq)),

@@ -19,7 +19,7 @@ export interface StatusLine {
 const formatNames = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
-/** A longer wait for the lock is reported, in microseconds. A critical section lasts at most a fifth of a second. */
+/** In microseconds. A wait for the lock is reported if it is longer than this. A critical section lasts at most a fifth of a second. */
 const longWaitUs = 10_000_000;
 
 /** Describes the cluster at `atUs`. `sinceUs` returns the time at which a node began to wait for the lock. */

@@ -7,8 +7,8 @@ export type WaitEdge = readonly [from: string, to: string];
 export const waitingNodes = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
 /**
- * Returns the graph's edges. A node that is also an arbiter may wait for its own vote. That edge is omitted, because the vote's holder is unknown
- * here.
+ * Returns the graph's edges. In Maekawa's algorithm, a node is also a voter and may wait for its own vote. That edge is omitted, because it is
+ * unknown here which node holds the vote.
  */
 export const waitEdgesOf = (nodes: readonly NodeView[]): readonly WaitEdge[] =>
   waitingNodes(nodes).flatMap(({ name, mutex }) =>

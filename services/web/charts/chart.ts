@@ -54,7 +54,7 @@ export interface Chart {
 }
 
 const easing = 0.22;
-/** Moves a range one animation frame towards its target. It jumps the last, invisible distance. */
+/** Moves a range towards its target by the distance of one animation frame. If the remaining distance is too small to see, returns the target. */
 function easeTowards(range: Range, target: Range): Range {
   const near = (target[1] - target[0]) / 500;
   if (Math.abs(range[0] - target[0]) < near && Math.abs(range[1] - target[1]) < near) return target;
@@ -89,9 +89,9 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
     ctx.clip();
     paintMarkers(ctx, markers, x, width, height);
     if (band !== undefined) paintBand(ctx, times.map(x), curves[0] ?? [], curves[1] ?? [], y, colour(band));
-    for (const [i, { colour: name, width: wide, isDashed }] of series.entries()) {
+    for (const [i, { colour: name, width: widthPx, isDashed }] of series.entries()) {
       ctx.strokeStyle = colour(name);
-      ctx.lineWidth = i === chosen ? 3 : wide;
+      ctx.lineWidth = i === chosen ? 3 : widthPx;
       ctx.setLineDash(isDashed ? [6, 4] : []);
       ctx.beginPath();
       let isGap = true;
@@ -161,9 +161,9 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
 const labelSpacingPx = 34;
 
 function paintAxes(ctx: CanvasRenderingContext2D, width: number, height: number, [low, high]: Range, span: number): void {
-  const line = (x: number, y: number, wide: number, high: number): void => {
+  const line = (x: number, y: number, widthPx: number, high: number): void => {
     ctx.fillStyle = colour('grid');
-    ctx.fillRect(Math.round(x), Math.round(y), wide, high);
+    ctx.fillRect(Math.round(x), Math.round(y), widthPx, high);
     ctx.fillStyle = colour('soft');
   };
   const step = niceStep((labelSpacingPx * (high - low)) / height);
@@ -222,11 +222,11 @@ function paintMarkers(ctx: CanvasRenderingContext2D, markers: readonly Marker[],
     ctx.moveTo(x, 0);
     ctx.lineTo(x, height);
     ctx.stroke();
-    const wide = ctx.measureText(label).width;
-    const start = Math.min(x + 4, width - wide - 4);
+    const widthPx = ctx.measureText(label).width;
+    const start = Math.min(x + 4, width - widthPx - 4);
     const free = rows.findIndex((end) => end < start);
     const row = free === -1 ? rows.length : free;
-    rows[row] = start + wide + 8;
+    rows[row] = start + widthPx + 8;
     ctx.fillText(label, start, 12 + row * 14);
   }
 }

@@ -30,7 +30,7 @@ export function openCompressedSocket(url: URL): Socket {
   return wrapper;
 }
 
-/** Writes and reads the stream directly. A `Blob` would go through the browser's main process, and a `Response` through its loader. */
+/** Writes and reads the stream directly. With a `Blob` or a `Response`, the data would take a slower path through other parts of the browser. */
 async function decompress(data: ArrayBuffer): Promise<string> {
   const { readable, writable } = new DecompressionStream('deflate-raw');
   const [writer, reader, decoder] = [writable.getWriter(), readable.getReader(), new TextDecoder()];

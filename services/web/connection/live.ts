@@ -36,7 +36,7 @@ const openingMs = 15_000;
 const backlogEvents = 6_000;
 /** The requested ticks per second. A hidden tab needs only one, so that the viewer can rewind later. */
 const hz = { visible: 10, hidden: 1 } as const;
-/** A time after every message. Requesting messages from then on stops them. */
+/** A time that is later than every message. A request for the messages after this time stops the stream of messages. */
 const never = Number.MAX_SAFE_INTEGER;
 
 export function connectLive(store: Store, token: string | undefined, { dial, nowMs, random, after }: LiveEnvironment): void {

@@ -10,7 +10,7 @@ export interface OperatorCommand {
   readonly args: readonly (string | number)[];
   /** The text shown after the command succeeds, such as `master was killed`. */
   readonly summary: string;
-  /** Makes the command conditional on the term that the operator saw: `always`, or only if the command targets the `leader`. */
+  /** Whether the command is executed only in the term that the operator saw. `always`: yes. `leader`: only if the command targets the leader. */
   readonly guarded?: 'always' | 'leader';
   readonly undo?: UndoAction | undefined;
 }
@@ -21,7 +21,7 @@ interface UndoAction {
   readonly command: OperatorCommand;
 }
 
-/** The fault durations on offer, in the console's syntax. Ten minutes is the console's maximum. */
+/** The fault durations that the user can choose, in the console's syntax. Ten minutes is the console's maximum. */
 export const faultDurations = [
   { value: '5s', text: '5 s' },
   { value: '10s', text: '10 s' },

@@ -1,8 +1,8 @@
 /**
- * Each node's activities over time, as bars on the node's lane.
+ * Each node's activities over time. A lane is the horizontal line of one node in a diagram, and a bar is the time span of one activity on it.
  *
- * The bars come from events, which are exact to the microsecond. Snapshots fill in for missing events: a killed node emits none, and a viewer that
- * connects late has missed the election.
+ * The bars come from events, which are exact to the microsecond. Snapshots are used if events are missing: a killed node emits none, and a viewer
+ * that connects late has missed the election.
  */
 
 import { isNote } from '../../../shared/history.ts';
@@ -227,7 +227,7 @@ export class Lanes {
   #endAll(node: number, atUs: number): void {
     for (const kind of barKinds) {
       const last = this.bars(node, kind).at(-1);
-      // A snapshot shows late that a node is down. The event gives the earlier time at which it fell silent.
+      // A snapshot shows only after a delay that a node is down. The event gives the earlier time at which the node stopped reporting.
       if (last !== undefined && last.toUs > atUs && atUs >= last.fromUs) last.toUs = atUs;
     }
   }

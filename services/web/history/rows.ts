@@ -12,7 +12,7 @@ export interface Row {
   readonly message?: Message;
 }
 
-/** A viewer who looks for an older row uses the filter. */
+/** To find an older row, the user can set a filter. */
 const maxRows = 2_000;
 
 /** Omits rows after `toUs` and rows that `isWanted` rejects. */

@@ -1,4 +1,7 @@
-/** Replaces `services/web/history/packed.ts` in the static site. Its runs are short and are recomputed after every edit, so packing does not pay. */
+/**
+ * Replaces `services/web/history/packed.ts` in the static site. Its runs are short and are recomputed after every edit, so packing would only cost
+ * time.
+ */
 export const packed =
   <T>(value: T) =>
   (): T =>

@@ -1,8 +1,8 @@
 /**
  * Estimates the current true time in the browser: the time of the newest tick, extrapolated with the browser's clock.
  *
- * A tick always arrives late, never early, so the recent tick with the smallest delay gives the best estimate. The estimate may slip back slowly,
- * because the two clocks drift. It is reset if it is wrong by seconds, which means another server.
+ * A tick always arrives late, never early, so the recent tick with the smallest delay gives the best estimate. The estimate may slowly move back,
+ * because the two clocks drift. It is reset if it is wrong by seconds, because the ticks then come from another server.
  */
 export interface TrueTimeEstimator {
   addTick(atUs: number, nowMs: number): void;

@@ -1,4 +1,6 @@
-/** The span of true time that the timeline strip shows, and how it follows the playhead. Times are in microseconds, and positions are in pixels. */
+/**
+ * The span of true time that the space-time diagram shows, and how it follows the playhead. Times are in microseconds, and positions are in pixels.
+ */
 export interface Viewport {
   readonly fromUs: number;
   readonly usPerPx: number;
@@ -14,15 +16,15 @@ export const snapToPixel = (view: Viewport, ratio: number): Viewport => ({
   fromUs: (Math.round((view.fromUs / view.usPerPx) * ratio) / ratio) * view.usPerPx,
 });
 
-/** At normal speed the strip shows ten seconds. At a slower speed it shows proportionally less, so it always scrolls at the same pace. */
+/** At normal speed the diagram shows ten seconds. At a slower speed it shows proportionally less, so it always scrolls equally fast. */
 const defaultSpanUs = 10_000_000;
-/** A narrower strip shows a shorter span instead of compressing it. */
+/** A diagram that is narrower than this shows a shorter span instead of compressing it. */
 const fullWidthPx = 1_000;
 export const defaultUsPerPx = (width: number): number => defaultSpanUs / Math.max(fullWidthPx, width);
 const minUsPerPx = 1;
 const maxSpanUs = 120_000_000;
 
-/** The allowed positions of the playhead, as fractions of the strip's width. In live mode it is at the right edge. */
+/** The allowed positions of the playhead, as fractions of the diagram's width. In live mode it is at the right edge. */
 const margin = { min: 0.04, max: 0.9, live: 0.98 } as const;
 
 /** In live mode the viewport moves with the playhead. Otherwise it moves only if the playhead would leave it. */

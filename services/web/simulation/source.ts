@@ -44,7 +44,7 @@ export const comparison = computed(
 
 const worker = firstWorker();
 const historyRequests = new Map<number, (found: Extract<FromWorker, { is: 'history' }>) => void>();
-/** These repeat the last requested run, and the last run that worked. */
+/** Functions that start the last requested run again, and the last run that worked. */
 let repeatRequested: (() => void) | undefined;
 let repeatLastGood: typeof repeatRequested;
 /** Whether the requested run is from a file. Playback moves to its start only when its first frames arrive. */
@@ -199,7 +199,7 @@ function setEdits(edits: Experiment['edits']): void {
   runExperiment({ ...now, edits });
 }
 export const undoLastEdit = (): void => setEdits(experiment.peek().edits.slice(0, -1));
-export const removeEdit = (line: number): void => setEdits(experiment.peek().edits.toSpliced(line, 1));
+export const removeEdit = (index: number): void => setEdits(experiment.peek().edits.toSpliced(index, 1));
 
 /** Adds a command at `atUs`, by default at the playhead. Returns the number of the edit, counted from 1. */
 export function addEdit(line: string, atUs = store.playback.at(performance.now())): number {

@@ -159,10 +159,10 @@ function secondsOf(view: Viewport, sinceUs: number, toUs: number, rows: readonly
     for (const row of rows) {
       const from = before.state.nodes.find(({ id }) => id === row.id)?.clock.clockUs;
       const to = after.state.nodes.find(({ id }) => id === row.id)?.clock.clockUs;
-      const passed = after.atUs - before.atUs;
-      if (from == null || to == null || Math.abs(to - from - passed) > jumpUs) continue;
+      const elapsedUs = after.atUs - before.atUs;
+      if (from == null || to == null || Math.abs(to - from - elapsedUs) > jumpUs) continue;
       for (let at = Math.ceil((wallUs + from) / stepUs) * stepUs; at < wallUs + to; at += stepUs) {
-        const x = xOf(view, before.atUs + ((at - wallUs - from) / (to - from)) * passed);
+        const x = xOf(view, before.atUs + ((at - wallUs - from) / (to - from)) * elapsedUs);
         seconds.push({ x, row, isWhole: Math.round(at) % second === 0 });
       }
     }

@@ -15,7 +15,10 @@ const maxTimeShare = 1 / 20;
 const minFps = 8;
 /** Text costs more than the animations, so it is updated at most once in this many frames. */
 const framesPerText = 4;
-/** Measuring a frame costs a task, so only one in this many is measured. The number is coprime to `framesPerText`. */
+/**
+ * Measuring a frame needs an extra browser task, so only one in this many is measured. The number has no common divisor with `framesPerText`, so
+ * frames with and without text are measured.
+ */
 const framesPerMeasure = 3;
 let frames = 0;
 /** The moving average of a frame's cost, including the browser's own work. */

@@ -33,7 +33,7 @@ export const isLecture = signal(false);
 /** The name of the current story. It is part of the URL, so a copied URL opens the same story. */
 export const story = signal<string | undefined>(undefined);
 
-/** The span of true time that the timeline strip shows. */
+/** The span of true time that the space-time diagram shows. */
 export const strip: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
 
 /** Returns the state to store in the URL. It includes the instant only while playback is paused. */

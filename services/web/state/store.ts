@@ -105,7 +105,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   /** The time of each node's newest event from the previous console. */
   let previousConsoleUs: ReadonlyMap<number, number> = new Map();
   let names: readonly string[] = [];
-  let rings = createRing(maxSamples, 0);
+  let ring = createRing(maxSamples, 0);
   let markers: readonly Marker[] = [];
 
   const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
@@ -121,7 +121,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;
     names = now;
-    rings = createRing(maxSamples, now.length * curvesPerNode);
+    ring = createRing(maxSamples, now.length * curvesPerNode);
   }
 
   /**
@@ -140,29 +140,29 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       events.all.clear();
       logHistory = new LogHistory();
       markers = [];
-      rings = createRing(maxSamples, names.length * curvesPerNode);
+      ring = createRing(maxSamples, names.length * curvesPerNode);
     }
     previousConsoleUs = new Map(lastEventUs);
   }
 
   function addBacklog({ atUs, nodes }: PastFrame): void {
     const columns = nodes.flatMap(({ errorUs, deviationUs, boundUs }) => [errorUs, deviationUs, boundUs]);
-    rings = mergeBacklog(
-      rings,
+    ring = mergeBacklog(
+      ring,
       atUs,
       columns.map((column) => column.map(inMs)),
     );
   }
 
   function addState(received: StateView, atUs: number, nowMs: number): void {
-    // Structural sharing does not pay for a simulated run, which is short and is recomputed after every edit.
+    // Skip structural sharing for a simulated run. It is short and is recomputed after every edit, so sharing would only cost time.
     const state = isSimulatedRun() ? received : shareStructure(latest, received);
     time.addTick(atUs, nowMs);
     for (const change of latest === undefined ? [] : changesBetween(latest, state)) reportChange(change, atUs);
     latest = state;
     follower.value ??= (state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0])?.name;
     pushSample(
-      rings,
+      ring,
       atUs,
       names.flatMap((name) => curvesOf(pointsOf(state.nodes.find((n) => n.name === name)))),
     );
@@ -234,7 +234,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     chosen,
     selected,
     time,
-    history: () => ({ ring: rings, markers }),
+    history: () => ({ ring, markers }),
     snapshots,
     nodeAt: (name, atUs) => snapshots.at(atUs)?.state.nodes.find((n) => n.name === name),
     column: (name, curve) => {

@@ -24,7 +24,7 @@ export function parseUrlState(fragment: string): UrlState {
     return Number.isFinite(value) && value > 0 ? value : undefined;
   };
   return {
-    // `overview`, its old name `room` and every unknown name give the first view.
+    // `overview`, its old name `room` and every unknown name select the Overview. In the code, that view is called `room`.
     view: views.find((view) => view === params.get('view')) ?? 'room',
     node: params.get('node') ?? undefined,
     atUs: number('at'),

@@ -29,7 +29,7 @@ export function useInstant(): number {
 
 /**
  * Returns the instant for which critical sections are shown. Nodes enter and leave a dozen times a second, and each change causes a layout. If frames
- * are expensive, the instant of the displayed numbers is used, so that all text changes in one frame. The timeline strip still shows every critical
- * section.
+ * are expensive, the instant of the displayed numbers is used, so that all text changes in one frame. The space-time diagram still shows every
+ * critical section.
  */
 export const sectionsAt = (atUs: number): number => (isThrottled() ? store.shownUs() : atUs);

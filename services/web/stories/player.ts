@@ -6,7 +6,7 @@
  */
 import { effect } from '@preact/signals';
 import { isOperating, sendCommand } from '../control/operator.ts';
-import { story as storyName, nameOf, prefersReducedMotion, store, view } from '../state/model.ts';
+import { nameOf, prefersReducedMotion, store, story as storyName, view } from '../state/model.ts';
 import { stories } from './index.ts';
 import { isStoryListOpen, type StoryPrediction, type StoryProgress, storyProgress } from './progress.ts';
 import { assignRoles, type StepContext, type StepResult, type Story, type StoryStep } from './story.ts';
@@ -121,9 +121,9 @@ function checkStep(): boolean {
   const progress = storyProgress.peek();
   const step = progress && nextStoryStep(progress);
   const nowUs = playback.live(now());
-  const moment = snapshots.at(nowUs);
-  if (progress === undefined || step === undefined || moment === undefined) return true;
-  const context: StepContext = { roles: progress.roles, now: moment.state, nowUs, events: events.between(progress.sinceUs, nowUs), nameOf };
+  const snapshot = snapshots.at(nowUs);
+  if (progress === undefined || step === undefined || snapshot === undefined) return true;
+  const context: StepContext = { roles: progress.roles, now: snapshot.state, nowUs, events: events.between(progress.sinceUs, nowUs), nameOf };
   const result = step.findResult(context);
   if (result !== undefined) completeStep(progress, result, result.atUs === nowUs);
   return result !== undefined;

@@ -16,7 +16,7 @@ export interface StoryPrediction {
 export interface StoryProgress {
   readonly story: Story;
   readonly roles: StoryRoles;
-  /** The results of the steps so far. `at` is the index of the displayed one. */
+  /** The results of the steps so far. `stepIndex` is the index of the displayed one. */
   readonly results: readonly (StepResult & { readonly fromUs: number })[];
   readonly stepIndex: number;
   /** `seen`: a result is displayed. `asks`: the next step's question is displayed. `awaited`: the story waits for the next result. */

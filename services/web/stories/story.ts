@@ -10,7 +10,7 @@ import type { View } from '../state/url-state.ts';
 /** The nodes that the story refers to. They are chosen at its start and do not change. */
 export interface StoryRoles {
   readonly leader: string;
-  /** `second` is the running member with the highest id apart from the leader. `lowest` is the one with the lowest id. */
+  /** `second` is the running member with the highest id apart from the leader. `lowest` is the running member with the lowest id. */
   readonly second: string;
   readonly lowest: string;
   readonly members: readonly string[];

@@ -30,13 +30,13 @@ export function flightAt({ sentUs, delayUs, outcome }: Message, atUs: number, sp
   if (agoUs < 0) return undefined;
   const agoMs = agoUs / 1_000 / speed;
   if (outcome === 'lost' || outcome === 'cut' || outcome === 'unanswered') {
-    const strength = 1 - agoMs / undeliveredFadeMs;
-    return strength <= 0 ? undefined : { is: outcome, progress: outcome === 'lost' ? lostProgress : outcome === 'cut' ? 0.5 : 1, opacity: strength };
+    const opacity = 1 - agoMs / undeliveredFadeMs;
+    return opacity <= 0 ? undefined : { is: outcome, progress: outcome === 'lost' ? lostProgress : outcome === 'cut' ? 0.5 : 1, opacity };
   }
   if (outcome === 'flying') return { is: 'flying', progress: inTransitProgress, opacity: 1 };
   if (!isPaused && delayUs / 1_000 / speed < maxStreakMs) {
-    const strength = 1 - agoMs / fadeMs;
-    return strength <= 0 ? undefined : { is: 'streak', progress: 1, opacity: strength };
+    const opacity = 1 - agoMs / fadeMs;
+    return opacity <= 0 ? undefined : { is: 'streak', progress: 1, opacity };
   }
   return agoUs > delayUs ? undefined : { is: 'dot', progress: delayUs === 0 ? 1 : agoUs / delayUs, opacity: 1 };
 }

@@ -2,8 +2,8 @@
  * Positions the nodes of the topology. The layout depends only on the cluster and the available size, so nodes never move. Members are on an ellipse,
  * clockwise from the top in order of id. The ledger is in the centre, and devices are in the bottom corners.
  *
- * In a small cluster, no link passes through a third node, which could be partitioned from both ends. Devices are then on either side of the top
- * member, and the ledger moves off centre if two members are opposite each other.
+ * In a small cluster, no link passes through a third node, because that would look like two links to that node. To achieve this, devices are placed
+ * on either side of the top member, and the ledger moves away from the centre if two members are opposite each other.
  */
 import type { Role } from '../../console/protocol/live-frames.ts';
 import { distanceToSegment } from '../spacetime/hit.ts';

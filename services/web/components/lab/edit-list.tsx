@@ -33,7 +33,7 @@ export function EditList() {
 }
 
 const secondsPerUnit: Readonly<Record<string, number>> = { us: 1e-6, ms: 1e-3 };
-/** Formats a timeline line for display: its start time in seconds, and other microsecond values in milliseconds. */
+/** Formats an edit for display: its start time in seconds, and other microsecond values in milliseconds. */
 const formatEdit = (line: string): string =>
   line
     .replace(/^(\d+)(us|ms|s)\b/, (_, amount: string, unit: string) => `${+(+amount * (secondsPerUnit[unit] ?? 1)).toFixed(2)} s`)

@@ -32,14 +32,14 @@ const minuteUs = 60e6;
 const [figureWidth, figureHeight] = [320, 150];
 
 interface FigureData {
-  readonly strip: FitResiduals | undefined;
+  readonly residuals: FitResiduals | undefined;
   readonly rates: Rates | undefined;
   readonly histogram: Histogram | undefined;
   /** The Allan deviation of the corrected clock (`allan`) and of its oscillator alone (`raw`). */
   readonly allan: readonly Deviation[];
   readonly raw: readonly Deviation[];
 }
-const noData: FigureData = { strip: undefined, rates: undefined, histogram: undefined, allan: [], raw: [] };
+const noData: FigureData = { residuals: undefined, rates: undefined, histogram: undefined, allan: [], raw: [] };
 
 /** Computes the figures' data at the playhead. Nodes fit a new line every two seconds, so the figures refresh at the same rate. */
 function computeFigures(): FigureData {
@@ -59,7 +59,7 @@ function computeFigures(): FigureData {
   const [deviations = [], errors = []] = curves.map((curve) => curve.flatMap((ms) => (ms === null ? [] : [ms * 1_000])));
   const sampleIntervalS = ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1e6 / Math.max(1, times.length - 1);
   return {
-    strip: node && leader && fitResidualsOf(events, node.id, leader.id),
+    residuals: node && leader && fitResidualsOf(events, node.id, leader.id),
     rates: node && leader && ratesOf(events, node.id, leader.id, drifts, atUs),
     histogram: histogramOf(deviations, bins),
     allan: sampleIntervalS > 0 ? allanDeviationOf(errors, sampleIntervalS) : [],
@@ -90,7 +90,7 @@ export function ClockTracking() {
     return everyInterval(refreshMs, refresh);
   }, [selected]);
 
-  const { strip, rates, histogram, allan, raw } = shown.value;
+  const { residuals, rates, histogram, allan, raw } = shown.value;
   const hue = clocks.value.find((n) => n.name === selected)?.hue ?? 1;
   const isLeader = isLeading(store.shown.value?.nodes.find((n) => n.name === selected));
   return (
@@ -101,7 +101,7 @@ export function ClockTracking() {
         </h2>
       </div>
       <div class="figures">
-        <FitFigure strip={strip} />
+        <FitFigure residuals={residuals} />
         <RatesFigure rates={rates} />
         <HistogramFigure histogram={histogram} boundUs={boundOf(selected)} />
         <AllanFigure allan={allan} raw={raw} />
@@ -112,9 +112,9 @@ export function ClockTracking() {
 
 const boundOf = (name: string | undefined): number | null => store.shown.value?.nodes.find((n) => n.name === name)?.clock.boundUs ?? null;
 
-function FitFigure({ strip }: { readonly strip: FitResiduals | undefined }) {
-  if (strip === undefined) return <EmptyFigure caption="This node has not fitted a line to the leader’s clock." />;
-  const { above, below, marginUs, used, usedS, ratePpm } = strip;
+function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined }) {
+  if (residuals === undefined) return <EmptyFigure caption="This node has not fitted a line to the leader’s clock." />;
+  const { above, below, marginUs, used, usedS, ratePpm } = residuals;
   const distances = [...above, ...below].map(([, us]) => Math.abs(us)).toSorted((a, b) => a - b);
   const halfRange = Math.max(20, 1.5 * marginUs, 1.1 * (distances[Math.floor(distances.length * 0.95)] ?? 0));
   const longest = Math.max(10, ...above.map(([agoS]) => agoS));

@@ -28,7 +28,10 @@ const minDataS = 10;
 export function ErrorPanel() {
   const host = useRef<HTMLDivElement>(null);
   const span = useSignal<number>(60);
-  /** The seconds of data that the y-axis fits. It fits all data until the convergence has scrolled out of view or the user chooses. */
+  /**
+   * The y-axis is scaled to this many of the newest seconds. It covers all data until the initial convergence has left the chart, or the user
+   * chooses.
+   */
   const fit = useSignal<number>(fitAllS);
   const isFitChosen = useRef(false);
   /** The error of each clock under the pointer, in milliseconds. `undefined` if the pointer is outside the chart. */

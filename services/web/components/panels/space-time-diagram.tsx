@@ -178,7 +178,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   const listen = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
     diagram.addEventListener(kind, listener, { passive: false, signal: listeners.signal });
   listen('pointerdown', (event) => {
-    // The diagram may have scrolled under a resting pointer. A click selects the message that the tooltip shows.
+    // The diagram may have scrolled while the pointer did not move. A click selects the message that the tooltip shows.
     const message = hover.peek()?.message ?? messageUnder(event);
     // On the Lamport axis, a position does not correspond to one true time.
     isScrubbing = message === undefined && !isLogical.peek();

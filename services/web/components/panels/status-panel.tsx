@@ -12,7 +12,7 @@ const maxChanges = 3;
 
 const disconnected: StatusSummary = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
 
-/** Snapshots start when the web UI is opened, but events and messages go back further. */
+/** Snapshots begin when the web UI is opened, but older events and messages are available. */
 const noSnapshot: StatusSummary = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
 
 /** Returns the status sentence for the displayed time. */

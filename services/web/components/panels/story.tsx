@@ -34,7 +34,13 @@ function StoryStepPanel(progress: StoryProgress) {
         {progress.guess !== undefined && phase === 'seen' && <PredictionStatus {...progress.guess} />}
       </div>
       <div class="ways">
-        <button type="button" onClick={rewindStory} disabled={phase === 'seen' ? stepIndex <= 0 : stepIndex < 0} aria-keyshortcuts="PageUp" title="Page up">
+        <button
+          type="button"
+          onClick={rewindStory}
+          disabled={phase === 'seen' ? stepIndex <= 0 : stepIndex < 0}
+          aria-keyshortcuts="PageUp"
+          title="Page up"
+        >
           Back
         </button>
         <button type="button" class="onwards" onClick={advanceStory} aria-keyshortcuts="PageDown" title="Page down">

@@ -92,7 +92,7 @@ function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: V
             : flight.is === 'streak'
               ? `arrived after ${formatTimeSpan(message.delayUs)}`
               : flight.is;
-        // Use one text node per item and reuse the elements. The layout of this hidden list costs as much as that of everything visible.
+        // Use one text node per item and reuse the elements. The browser needs as long to lay out this hidden list as all visible elements together.
         return (
           <li key={i} data-id={message.id} data-part={flight.progress} data-at={atUs} data-x={x} data-y={y}>
             {`${message.kind} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}

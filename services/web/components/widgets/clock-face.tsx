@@ -66,7 +66,7 @@ function secondHandPosition(seconds: number, frameMs: number): number {
   return prefersReducedMotion() || frameMs > 500 * tickFraction ? whole : whole - 2.2 * left ** 3 + 1.2 * left ** 2;
 }
 
-/** Angles are rounded to this step, in degrees. A smaller change moves nothing by half a pixel, so it is not worth a redraw. */
+/** Angles are rounded to this step, in degrees. A smaller change moves every part by less than half a pixel, so it needs no redraw. */
 const angleStep = 0.5;
 /** The band uses a coarser step. It is pale, and it grows between readings, so it would otherwise be redrawn on every snapshot. */
 const bandAngleStep = 1.5;

@@ -1,4 +1,4 @@
-/** The figures of a node's clock: its true values and the node's own estimates. */
+/** The numbers that describe a node's clock: its true values and the node's own estimates. */
 import type { ComponentChildren } from 'preact';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import * as format from '../../text/format.ts';

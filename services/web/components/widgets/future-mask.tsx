@@ -1,4 +1,6 @@
-/** Hides the future part of the space-time diagram. Open bars have no end yet, and a simulated run is computed before it is shown. */
+/**
+ * Hides the future part of the space-time diagram. Without it, the user would see unfinished bars, and the rest of a run that is already simulated.
+ */
 import { useEffect, useRef } from 'preact/hooks';
 import { xOf } from '../../playback/viewport.ts';
 import { everyFrame } from '../../state/animation.ts';

@@ -21,7 +21,7 @@ export interface CustomCluster {
    * links.
    */
   readonly searched?: boolean;
-  /** Whether Maekawa's arbiters ask for their votes back. */
+  /** Whether the voters in Maekawa's algorithm ask for their votes back (inquire and yield). */
   readonly yields?: boolean;
 }
 

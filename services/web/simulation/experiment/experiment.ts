@@ -115,8 +115,8 @@ const defaultDelay = '100ms';
 
 /** Returns the edit, or an error message. */
 export function parseEdit(line: string, scenario: Scenario): Edit | string {
-  const frame = messageFaultPattern.exec(line);
-  if (frame !== null) return parseMessageFault(line, frame, scenario);
+  const match = messageFaultPattern.exec(line);
+  if (match !== null) return parseMessageFault(line, match, scenario);
   const [when = '', command, ...args] = line.split(' ');
   const at = parseDuration(when) as Duration & TrueTime;
   if (command === 'switch' && at !== undefined && args.every((arg) => /^\w+=/.test(arg))) {
@@ -129,14 +129,22 @@ export function parseEdit(line: string, scenario: Scenario): Edit | string {
 
 function parseMessageFault(
   line: string,
-  [, when = '', does, kind = '', from, to, took = '', by = defaultDelay]: readonly string[],
+  [, when = '', action, kind = '', from, to, latencyText = '', extraDelayText = defaultDelay]: readonly string[],
   { nodes }: Scenario,
 ): Edit | string {
-  const [sent, latency, extraDelay] = [when, took, by].map(parseDuration);
+  const [sent, latency, extraDelay] = [when, latencyText, extraDelayText].map(parseDuration);
   const [sender, receiver] = [from, to].map((name) => nodes.find((node) => node.name === name)?.id);
   if (sent === undefined || latency === undefined || extraDelay === undefined || sender === undefined || receiver === undefined)
     return `${line}: there is no such message`;
   return {
-    messageFault: { sent: sent as number as TrueTime, action: does as MessageFault['action'], kind, from: sender, to: receiver, latency, extraDelay },
+    messageFault: {
+      sent: sent as number as TrueTime,
+      action: action as MessageFault['action'],
+      kind,
+      from: sender,
+      to: receiver,
+      latency,
+      extraDelay,
+    },
   };
 }

@@ -2,7 +2,7 @@
 import type { HelloFrame, StateView } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from './experiment.ts';
 
-/** The default think time of the live cluster: the mean time between two requests for the critical section. */
+/** The default think time of the live cluster: the mean time from leaving the critical section to the next request. */
 const thinkMs = 2_000;
 /** Commands that the console expands into single faults. Those faults are listed separately. */
 const timelineCommands: readonly string[] = ['nemesis', 'profile', 'scenario'];

@@ -188,8 +188,8 @@ export const guides: readonly Guide[] = [
     options: ['3', '4', '8', '20'],
     answer(result) {
       const { entries } = result.outcome.figures;
-      const each = countDelivered(result, 'ricart-agrawala') / Math.max(1, entries);
-      return { is: `${+each.toFixed(1)}`, because: `${entries} entries, each with one request to every other node and one reply from it.` };
+      const perEntry = countDelivered(result, 'ricart-agrawala') / Math.max(1, entries);
+      return { is: `${+perEntry.toFixed(1)}`, because: `${entries} entries, each with one request to every other node and one reply from it.` };
     },
     steps: [
       { text: 'All nodes request the critical section at the same time.', matches: matchEvent('mutex.requested') },

@@ -2,8 +2,8 @@
 import type { Experiment } from './experiment.ts';
 
 /**
- * A token ring over slow links, so that slow playback nearly always shows a message in flight. With this seed, the first 30 s of playback have no gap
- * of 0.2 s without a message.
+ * A token ring over slow links, so that slow playback nearly always shows a message in flight. With this seed, the screen is never without a message
+ * for 0.2 s during the first 30 s of playback.
  */
 export const landingExperiment: Experiment = {
   scenario: { nodes: 5, thinkMs: 2_000, delay: 'uniform:20ms:60ms' },

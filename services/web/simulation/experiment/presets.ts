@@ -3,10 +3,10 @@
 import type { CustomCluster } from './custom-cluster.ts';
 import type { Experiment } from './experiment.ts';
 
-/** Five members that now and then request the critical section to write to the ledger. */
+/** Five members that request the critical section at random times, to write to the ledger. */
 export const fiveMembers: CustomCluster = { nodes: 5, thinkMs: 1_500 };
 
-/** Three levels: no faults; crashes and pauses; and a partition, a false clock and random faults, without fencing. */
+/** Three levels: no faults; crashes and pauses; and a partition, a node that lies about its clock and random faults, without fencing. */
 export const faultLevels = {
   'No faults': { scenario: fiveMembers, edits: [] },
   'Common faults': {

@@ -20,7 +20,7 @@ export interface SharedRun extends Experiment {
 
 export type SharedRunResult = { readonly ok: true; readonly shared: SharedRun } | { readonly ok: false; readonly error: string };
 
-/** Some messengers cut off longer URLs, so a longer run is shared as a file. */
+/** Some chat programs cut off longer URLs, so a longer run is shared as a file. */
 export const maxUrlLength = 2_000;
 /** The only release that wrote format version 1. */
 const releaseOfVersion1 = '0.1.0';
@@ -28,7 +28,7 @@ const releaseOfVersion1 = '0.1.0';
 const damaged: SharedRunResult = { ok: false, error: 'This URL holds no run that Lockstep can read. It may have been cut off: copy all of it.' };
 
 const tooLong = `this run is longer than ${groupDigits(maxRunLength)} characters, the limit for a run.`;
-const refuseUrl = (error: string): SharedRunResult => ({ ok: false, error: `Cannot open this URL: ${error}` });
+const rejectUrl = (error: string): SharedRunResult => ({ ok: false, error: `Cannot open this URL: ${error}` });
 
 /** Returns the value of `run=` in a URL. */
 export async function encodeSharedRun(shared: SharedRun): Promise<string> {
@@ -42,15 +42,15 @@ export async function decodeSharedRun(text: string): Promise<SharedRunResult> {
   const [, digits, body = ''] = /^(\d+)\.(.*)$/s.exec(text) ?? [];
   if (digits === undefined) return damaged;
   const error = versionError(savedRunFormat, Number(digits));
-  if (error !== undefined) return refuseUrl(error);
-  if (body.length > maxRunLength) return refuseUrl(tooLong);
+  if (error !== undefined) return rejectUrl(error);
+  if (body.length > maxRunLength) return rejectUrl(tooLong);
   try {
     const json = await inflate(Uint8Array.from(atob(body.replaceAll('-', '+').replaceAll('_', '/')), (c) => c.charCodeAt(0)));
-    if (json === undefined) return refuseUrl(tooLong);
+    if (json === undefined) return rejectUrl(tooLong);
     const shared = migrate(JSON.parse(json), Number(digits));
     if (shared === undefined) return damaged;
     const excess = limitError(shared);
-    return excess === undefined ? { ok: true, shared } : refuseUrl(excess);
+    return excess === undefined ? { ok: true, shared } : rejectUrl(excess);
   } catch {
     return damaged;
   }
@@ -96,7 +96,10 @@ export function readSavedRun(text: string, source: string): SharedRunResult | un
   return isMarked ? { ok: false, error: `${source}: a saved run needs a "scenario" and a list of "edits".` } : undefined;
 }
 
-/** A version 1 digest also covered the English text of events, so it cannot be compared with today's and is dropped. */
+/**
+ * Converts a run of any format version to the current one. A version 1 digest also covered the English text of events. It cannot be compared with a
+ * current digest, so it is dropped.
+ */
 function migrate(value: unknown, version: number): SharedRun | undefined {
   if (!isExperiment(value)) return undefined;
   const { scenario, seed, instead, edits, recorded } = value;

@@ -127,8 +127,8 @@ export class SimulatedCluster implements RunSource {
     const { verb, args } = commandOf(entry);
     const shownArgs = (untilUs: number | null) => (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shortenDurations);
     const untilUs = 'lasts' in entry && entry.lasts !== undefined ? later(this.#sim.now(), entry.lasts) : null;
-    const outside = processCommands.find((name) => name === verb);
-    if (outside !== undefined && !isClusterRequest(entry) && 'node' in entry) recordProcessFault(monitor, outside, entry.node, untilUs);
+    const processCommand = processCommands.find((name) => name === verb);
+    if (processCommand !== undefined && !isClusterRequest(entry) && 'node' in entry) recordProcessFault(monitor, processCommand, entry.node, untilUs);
     else if (verb === 'heal') monitor.activeFaults.end(({ undo }) => undo.verb === 'heal');
     else if (!isClusterRequest(entry) && !('node' in entry) && verb !== 'break')
       monitor.activeFaults.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));

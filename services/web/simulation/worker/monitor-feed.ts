@@ -38,8 +38,8 @@ export const needsSnapshot = (event: HistoryEvent): boolean =>
 /** Every tenth frame carries the full state, including the parts that change slowly. */
 const fullStateInterval = 10;
 /**
- * The monitor waits a little longer than this before it treats a node as silent. A simulated node is never late, so its watermarks are backdated by
- * this much and a paused node shows at once.
+ * The monitor waits a little longer than this before it treats a node as silent. A simulated node is never late, so no wait is needed. Its watermarks
+ * are given an arrival time that is earlier by this much, and a paused node is then detected at once.
  */
 const backdateUs = 1_450_000;
 const maxEvents = 10_000;

@@ -75,7 +75,8 @@ export class Recording implements RunSource {
   }
 
   between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
-    // The console numbers all events. An inferred start gets its 0 back, so that a saved copy does not claim to have the real start.
+    // The monitor gives every event a new number. A start event that was only inferred gets `seq` 0 again, so that a saved copy does not present it
+    // as real.
     const inferred = new Set(
       this.run.history.flatMap(({ kind, seq, node, trueUs }) => (kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [])),
     );

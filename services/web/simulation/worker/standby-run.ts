@@ -7,7 +7,7 @@ import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import { type Experiment, parseEdit, prepareExperiment } from '../experiment/experiment.ts';
 import { SimulatedCluster } from './cluster.ts';
 
-/** The distance to the playhead. It lets the user still drop a message that was sent a moment ago. */
+/** How far the standby run stays behind the playhead. The user can then still drop a message that was sent a moment ago. */
 export const standbyLagUs = 300_000;
 
 export class StandbyRun {

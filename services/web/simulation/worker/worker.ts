@@ -104,7 +104,7 @@ function runExperiment(request: Extract<ToWorker, { is: 'run' }>): void {
   });
 }
 
-/** A file or a URL can hold values that no check foresaw. Without an error message the web UI would wait for the run for ever. */
+/** A file or a URL can hold invalid values that validation did not detect. Without an error message, the web UI would wait for the run for ever. */
 function withErrorReport(run: number, work: () => void): void {
   try {
     work();
@@ -127,10 +127,10 @@ function startRun({ run, untilUs, eastMinutes }: RunRequest, found: RunSource | 
 }
 
 /** Sends a finished run from the cache. */
-function sendCachedRun({ run, untilUs, eastMinutes }: RunRequest, before: NonNullable<ReturnType<RunCache['find']>>): void {
-  const { frames, outcome } = before;
-  source = before.source;
-  // Send the frames that are shown first on their own, so that they do not wait for the rest.
+function sendCachedRun({ run, untilUs, eastMinutes }: RunRequest, cached: NonNullable<ReturnType<RunCache['find']>>): void {
+  const { frames, outcome } = cached;
+  source = cached.source;
+  // Send the frames up to `untilUs` in a separate message, so that the web UI can show them before it receives the rest.
   const isSnapshot = (frame: ServerFrame): boolean => 'atUs' in frame && typeof frame.atUs === 'number' && frame.atUs >= untilUs;
   const last = frames.findIndex(isSnapshot);
   const nextSnapshot = frames.findIndex((frame, i) => i > last && isSnapshot(frame));
