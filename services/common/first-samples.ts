@@ -1,9 +1,9 @@
 /**
- * Holds back the first clock correction until Prometheus has recorded how far apart the clocks start. Prometheus begins to scrape five
- * seconds or more after its own start, so no fixed delay is both short and safe: the node asks it how many samples it has.
+ * Delays the first clock correction until Prometheus has recorded the initial offsets of the clocks. Prometheus begins to scrape five seconds or more
+ * after its own start, so no fixed delay is both short and safe. Instead, the node asks Prometheus how many samples it has.
  *
- * Only the timers that begin a clock reading are held. Elections and locks run as usual. The wait ends early if a peer's clock has been
- * corrected already, so a node that returns to a running cluster does not wait, and it ends if Prometheus makes no progress.
+ * Only the timers that begin a clock reading are delayed. Elections and locks run as usual. The wait ends early if a peer's clock has been corrected
+ * already, so a node that returns to a running cluster does not wait. It also ends if Prometheus makes no progress.
  */
 import { Agent, get } from 'node:http';
 import { json } from 'node:stream/consumers';

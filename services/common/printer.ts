@@ -1,6 +1,6 @@
 /**
- * Writes a program's output line by line. If the disk is full, or the reader is gone or too slow, lines are dropped and counted. A logger that
- * insisted on writing would crash the program or block it forever.
+ * Writes a program's output line by line. If the disk is full, or the reader is gone or too slow, lines are dropped and counted. Otherwise a failed
+ * write would crash the program or block it forever.
  */
 import { writeSync } from 'node:fs';
 

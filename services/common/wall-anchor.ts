@@ -18,7 +18,7 @@ export const clampAnchor = (anchor: number, earliest: number): number => Math.mi
 export class WallAnchor {
   #anchor = Number.NEGATIVE_INFINITY;
 
-  /** Reads for a few ticks, so that one reading falls just after a tick. */
+  /** Reads the clocks for 5 ms, so that one reading comes just after a tick of the wall clock. */
   constructor() {
     const end = later(trueNow(), milliseconds(5));
     while (trueNow() < end || this.#anchor === Number.NEGATIVE_INFINITY) this.#read();

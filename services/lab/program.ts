@@ -20,6 +20,21 @@ Examples:
   npx lockstep kill master       kill the leader, which triggers an election
 `;
 
+const terms = `
+Terms:
+  node        one process of the cluster: a member, a device or the ledger
+  member      a node that takes part in elections, clock synchronisation and
+              mutual exclusion
+  device      a node that only reads the time from the members
+  ledger      the node that stores the value that critical sections write
+  raw clock   a node's simulated hardware clock, before any correction
+  verdict     the result of checking one invariant, such as mutual exclusion
+  <node>      a name or an id. The default members are kmc, mit, tapmi, sols
+              and master (ids 1 to 5); the devices are mobile and laptop.
+              "master" is only a name: any member can become the leader
+  <link>      kmc/mit (both directions), kmc:mit (from kmc to mit), kmc (every
+              link of that node) or all`;
+
 /** Receives help, usage and error messages. Commands write their results directly to the process's own output. */
 export interface OutputWriters {
   readonly out: (text: string) => void;
@@ -39,7 +54,8 @@ export async function runLab(
     .commandsGroup('Help:')
     .helpCommand('help [command]', 'show the options and examples of a command')
     .addHelpText('before', examples)
-    // Every command has options, so "[options]" would only push the descriptions aside. Aliases are old names, and are hidden too.
+    .addHelpText('after', terms)
+    // Every command has options, so the list of commands omits "[options]". It also omits aliases, which are old names.
     .configureHelp({ subcommandTerm: (command) => new Help().subcommandTerm(command).replace(/\|\S+| \[options\]/g, '') })
     .exitOverride()
     .configureOutput({ writeOut: out, writeErr: err })
@@ -77,7 +93,10 @@ function normaliseCommandName(program: Command, argv: readonly string[]): readon
   return commandName === undefined ? argv.slice(1) : [first, commandName, ...rest];
 }
 
-/** Joins a value that the shell split, such as `6 s`, and writes options in lower case. The parser itself joins the arguments of `lie`, because that needs the names of the nodes. */
+/**
+ * Joins a value that the shell split, such as `6 s`, and writes options in lower case. The arguments of `lie` are left to the shared parser, because
+ * joining them needs the names of the nodes.
+ */
 function joinValues(argv: readonly string[]): readonly string[] {
   const [commandName = '', ...typed] = argv;
   if (!commandNames.includes(commandName)) return argv;

@@ -76,7 +76,7 @@ const configForFirstStart = (node: NodeConfig): NodeConfig => {
 
 /**
  * Starts a node. `host` reports the error of this host's true time. `exit` is called if the state cannot be persisted, at the start or later. It must
- * end the process at once, because a node must not make a promise that it could forget.
+ * end the process at once, because a node must not send a vote or an acknowledgement that it would forget in a restart.
  */
 export function startNode(
   config: Config,
@@ -247,11 +247,11 @@ export function startNode(
           onResult: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
           onError: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
-  const unwatch = watchStalls((forUs) => {
+  const stopWatchingStalls = watchStalls((forUs) => {
     log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
     meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
   });
-  // Dial only after the port is open: a duplicate process that cannot listen must not replace the running node.
+  // Connect to the peers only after the port is open: a duplicate process that cannot listen must not replace the running node.
   server.once('listening', () => transport.start());
 
   function record(event: HistoryEvent): void {
@@ -300,7 +300,7 @@ export function startNode(
   const frequencyTimer = setInterval(persistFrequency, persistFrequencyEveryMs);
 
   async function stop(): Promise<void> {
-    unwatch();
+    stopWatchingStalls();
     firstSamples.stop();
     clearInterval(frequencyTimer);
     persistFrequency();

@@ -6,8 +6,8 @@
  * oscillator's start time and wander seed, and the oscillator is advanced from there.
  *
  * Writes are atomic. A damaged file is set aside, and the node logs a warning and starts without its state. If the state cannot be written, the node
- * exits, because it could not keep its promises. It also exits, and leaves the file unchanged, if the file has a later version or cannot be read:
- * such a file may hold a valid term and fencing token.
+ * exits, because a restart would lose its votes and acknowledged writes. It also exits, and leaves the file unchanged, if the file has a later
+ * version or cannot be read: such a file may hold a valid term and fencing token.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -98,8 +98,8 @@ function restoreClock(
   { oscillator: { began, seed }, frequency }: NodeState,
   { now, oscillator: { offset, drift, wander: deviation } }: StartContext,
 ): VirtualClock {
-  const wobble = deviation === 0 ? undefined : wander(deviation, stream(seed, 'wander'));
-  const clock = new VirtualClock(createOscillator(began as TrueTime, offset, drift, wobble));
+  const variation = deviation === 0 ? undefined : wander(deviation, stream(seed, 'wander'));
+  const clock = new VirtualClock(createOscillator(began as TrueTime, offset, drift, variation));
   clock.advanceTo(now);
   clock.adjust(now, { how: 'slew', by: none, rate: ppm(0), frequency: ppm(frequency) });
   return clock;

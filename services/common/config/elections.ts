@@ -10,8 +10,9 @@ type ElectionValues = Pick<VariableValues, 'ELECTION' | 'ELECTION_BEGINS' | 'ELE
   NetworkValues;
 
 /**
- * Scales the default timeouts in proportion to HEARTBEAT_MS and ELECTION_OK_MS. A starting node listens for two heartbeat intervals. A lease lasts
- * four, which is longer than it takes to suspect its holder. Without ELECTION_OK_MS, the answer timeout follows from the link delays.
+ * Scales the default timeouts in proportion to HEARTBEAT_MS and ELECTION_OK_MS. A starting node listens for a leader for two heartbeat intervals. A
+ * lease lasts four intervals, which is longer than it takes to suspect its holder. Without ELECTION_OK_MS, the answer timeout follows from the link
+ * delays.
  */
 export function electionConfig(values: ElectionValues): ElectionConfig {
   const { ELECTION: algorithm = 'bully', ELECTION_BEGINS: begins = 'by-itself', MODE: mode = 'classic' } = values;

@@ -1,5 +1,5 @@
 /**
- * Injects faults into a node from inside its process: clock faults, false clock readings (lies), stalls and slowdowns.
+ * Injects faults into a node from inside its process: clock faults, wrong time reports (lies), stalls and slowdowns.
  *
  * A stall stops the whole process: `Atomics.wait` blocks its only thread, like a long computation, but uses no CPU. A slow process stalls for most of
  * every 100 ms, as it would under a CPU limit of the kernel (CFS bandwidth control).

@@ -1,9 +1,12 @@
 /**
  * The handshake by which two programs of a cluster authenticate each other before they accept any other frame.
  *
- * It has three frames: the dialler's `hello`, the acceptor's `accept` (with its proof and the common wire version), and the dialler's `proof`. A node
- * dials another node as `peer`; the console dials a node's history as `console`. Each side is a function from a frame to a reply, and `runHandshake`
- * runs it over a socket. Ids come from the membership list, never from a network address.
+ * The dialler is the side that opens the connection, and the acceptor is the other side. There are three frames: the dialler's `hello`, the
+ * acceptor's `accept` (with its proof and the common wire version), and the dialler's `proof`. A node connects to another node in the role `peer`;
+ * the console connects in the role `console`, to read a node's history.
+ *
+ * Each side is a function from a frame to a reply, and `runHandshake` runs it over a socket. Ids come from the membership list, never from a network
+ * address.
  */
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
@@ -210,7 +213,7 @@ export function runHandshake(socket: WebSocket, side: HandshakeSide, onEnd: (out
   }
 }
 
-/** The most recent dialler nonces, enough to detect a replayed `hello` for as long as a replay could matter. */
+/** Remembers the nonces of the last 1024 `hello` frames, to detect a replayed one. */
 export class SeenNonces {
   readonly #seen = new Set<string>();
 

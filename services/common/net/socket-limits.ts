@@ -18,8 +18,11 @@ export const socketLimits = {
   closeTimeout: 2_000,
 };
 
-/** The connect timeout is six ping intervals, which allows for two lost packets. */
+/**
+ * The connect timeout: 3 s by default, and longer if PING_MS is. TCP waits about a second before it resends a lost packet, so this allows for two
+ * losses.
+ */
 export const connectTimeoutMs = (pingMs: number): number => 6 * pingMs;
 
-/** The limits for the side that dials. */
+/** The limits for the side that opens the connection. */
 export const dialLimits = (pingMs: number) => ({ ...socketLimits, handshakeTimeout: connectTimeoutMs(pingMs), followRedirects: false });

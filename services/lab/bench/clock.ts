@@ -56,7 +56,7 @@ export interface Accuracy {
   readonly meanUs: number;
   readonly p95Us: number;
   readonly boundUs: number;
-  /** The mean of the narrower bounds that assume steady oscillators, or `null` if there were none. */
+  /** The mean of the error bounds that assume a constant drift rate, which are narrower than those in `boundUs`. `null` if there were none. */
   readonly steadyUs: number | null;
   /** The fraction of error bounds that contained the true offset. */
   readonly contained: number;

@@ -2,8 +2,8 @@
  * Runs etcd for the benchmarks: five members on loopback with etcd's defaults (a heartbeat every 100 ms, an election timeout of 1000 ms to 2000 ms).
  * Their data is in a private folder that is removed when they stop.
  *
- * Each member is polled for its leader every few milliseconds. A change of leader is dated at the earlier of the two polls around it, so the
- * uncertainty counts in etcd's favour.
+ * Each member is polled for its leader every few milliseconds. A change of leader happens at an unknown time between two polls. The benchmark uses
+ * the time of the earlier poll, so etcd never appears slower than it is.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -25,7 +25,7 @@ interface Member {
 
 export interface Etcd extends BenchSubject {
   readonly version: string;
-  /** The longest interval between two polls that enclosed a change of leader. */
+  /** The measurement's uncertainty: the longest time between the poll before a change of leader and the poll after it. */
   resolutionMs(): number;
   /** The client ports of the members. */
   readonly clients: readonly number[];
@@ -103,9 +103,9 @@ export async function startEtcd(version: string): Promise<Etcd> {
       startMember(leader);
     }
     const { leader: next } = reports[0] as LeaderReport;
-    const after = statuses.find(({ status }) => status?.self === next)?.member.name ?? 'unknown';
+    const newLeaderName = statuses.find(({ status }) => status?.self === next)?.member.name ?? 'unknown';
     await waitUntilStable();
-    return { ms: (Math.max(...reports.map((s) => s.after)) - began) / 1_000, before: leader.name, after };
+    return { ms: (Math.max(...reports.map((s) => s.after)) - began) / 1_000, before: leader.name, after: newLeaderName };
   }
 
   for (const member of members) startMember(member);

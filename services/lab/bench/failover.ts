@@ -27,7 +27,7 @@ export interface FailoverResult {
 }
 
 const modes = ['classic', 'safe'] as const;
-/** Containers run only the default settings: each further cluster is six more containers on the machine that is being timed. */
+/** Containers run only the default settings, because each extra cluster adds six containers to the load of the machine. */
 const settingsByRuntime: Readonly<Record<RealRuntime, readonly (keyof typeof timingSettings)[]>> = {
   processes: ['default', 'fast'],
   docker: ['default'],
@@ -57,7 +57,7 @@ async function runRounds(subjects: readonly BenchSubject[], trials: number, log:
         const trial = await benchCase.subject.trial(fault);
         benchCase.trials.push(trial);
         log(
-          `${round} of ${trials}: ${[system, mode, settings].filter(Boolean).join(' ')}, ${fault} ${trial.before}: ${trial.after} after ${Math.round(trial.ms)} ms`,
+          `${round} of ${trials}: ${[system, mode, settings].filter(Boolean).join(' ')}, ${fault} the leader ${trial.before}: ${trial.after} took over after ${Math.round(trial.ms)} ms`,
         );
       }
     }

@@ -12,8 +12,8 @@ export interface SimulatorFigures {
 }
 
 /**
- * The number of clusters that run before the measurement. They cover nearly every kind of cluster, because the JavaScript engine recompiles for each
- * new kind. In a swarm test that runs for minutes, this cost is negligible.
+ * The number of clusters that run before the measurement. The JavaScript engine recompiles code for each new kind of cluster, and this many cover
+ * nearly every kind. The compile time is left out because it is negligible in a swarm test that runs for minutes.
  */
 export const warmUpClusters = 60;
 

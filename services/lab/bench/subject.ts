@@ -8,7 +8,9 @@ export type LeaderFault = (typeof leaderFaults)[number];
 export interface FailoverTrial {
   /** The time from just before the signal until the last live member follows the new leader. */
   readonly ms: number;
+  /** The name of the old leader. */
   readonly before: string;
+  /** The name of the new leader. */
   readonly after: string;
 }
 

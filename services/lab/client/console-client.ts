@@ -7,7 +7,7 @@ import type { HistoryResponse, StateView } from '../../console/protocol/live-fra
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';
 
-/** Ten ping intervals. Other connections are monitored by pings; a request gets a timeout on the same scale. */
+/** Ten ping intervals, so that PING_MS scales this timeout as it scales those of the WebSocket connections. */
 const requestTimeoutMs = (): number => 10 * (Number(process.env.PING_MS) || 500);
 const pageSize = 1_000;
 /** The console answers a restart only when the node listens again. */

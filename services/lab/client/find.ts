@@ -30,8 +30,8 @@ export interface RunningCluster {
   /** Kills, pauses or restarts a node or the console from outside its process. */
   readonly control: RunProcessCommand;
   /**
-   * Ends the timed faults that `control` began, unless other faults outlast them. The caller must call it before it exits. Absent if the cluster ends
-   * timed faults without the caller.
+   * Ends the timed faults that `control` began, except on nodes where another fault lasts longer. The caller must call it before it exits. Absent if
+   * the cluster ends timed faults without the caller.
    */
   readonly undoTimedFaults?: () => Promise<readonly ExpiryResult[]>;
 }
@@ -75,7 +75,7 @@ export function selectCluster(
   const own = runs.filter((run) => isThisCheckout(run.checkout));
   if (own.length > 1) throw new Failure(`several clusters were started from this folder: set CONSOLE_PORT to one of ${own.map(portOf).join(', ')}`);
   if (own[0] !== undefined) return processCluster(own[0]);
-  const projects = projectsIn(found.containers()).filter((each) => port === undefined || each.port === port);
+  const projects = projectsIn(found.containers()).filter((candidate) => port === undefined || candidate.port === port);
   const ownProjects = projects.filter(({ folder }) => realPath(folder) === realPath(composeFolder));
   if (ownProjects.length > 1)
     throw new Failure(
@@ -133,7 +133,7 @@ interface Project {
 function projectsIn(all: readonly Container[]): readonly Project[] {
   return all
     .filter(({ service }) => service === 'console')
-    .map(({ project: name, folder, port }) => ({ name, folder, port, containers: all.filter((each) => each.project === name) }));
+    .map(({ project: name, folder, port }) => ({ name, folder, port, containers: all.filter((candidate) => candidate.project === name) }));
 }
 
 function containerCluster({ name, port, containers: all }: Project): RunningCluster {

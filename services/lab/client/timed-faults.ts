@@ -1,4 +1,6 @@
-/** Undoes `kill`, `wipe` and `pause` when their duration has passed. If several overlap on a node, the last to end undoes them. */
+/**
+ * Undoes `kill`, `wipe` and `pause` when their duration has passed. If several faults overlap on a node, the node comes back when the last one ends.
+ */
 import { type ProcessCommandName, type Result, type RunProcessCommand, undoCommands } from '../../console/control/process-control.ts';
 
 /** The command that brings back a node that is down or paused, and when it is due. */
@@ -54,7 +56,7 @@ export function createTimedFaults(control: RunProcessCommand, store: UndoStore =
     const undo = undoCommands[command];
     const pending = store.get(node);
     const same = pending?.undo === undo ? pending : undefined;
-    // The store may be out of date if the user started the node manually. Only a refusal shows that the earlier fault is still active.
+    // The store may be out of date if the user started the node manually. The earlier fault is still active only if this command is refused.
     const first = await control(same !== undefined && command === 'wipe' ? 'kill' : command, node);
     const earlier = first.ok ? undefined : same;
     const result = same !== undefined && command === 'wipe' ? await control(command, node) : first;

@@ -4,8 +4,8 @@ import { type ClusterCommand, optionsOf, parseClusterCommand } from '../../../sh
 import { usageFailure } from '../failure.ts';
 
 /**
- * Needs no cluster, so that a mistake is reported even if none runs. Any argument is therefore accepted as the name of a node, and the caller must look
- * it up. `V` must include the name of `command`.
+ * Parses without a cluster, so that a mistake is reported even if no cluster runs. Any argument is therefore accepted as the name of a node, and the
+ * caller must look it up. `V` must include the name of `command`.
  */
 export function parseCommandLine<V extends ClusterCommand['verb']>(command: Command): ClusterCommand & { readonly verb: V } {
   const options = optionsOf(command.name())

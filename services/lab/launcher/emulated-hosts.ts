@@ -3,7 +3,10 @@
  */
 import type { LabNode } from './cluster.ts';
 
-/** Two host clocks at opposite limits differ by more than a node's error bound allows; two that are near true time do not. */
+/**
+ * The error bound of each emulated host. Two hosts with large opposite offsets differ by more than a node's error bound; two hosts near true time do
+ * not.
+ */
 const errorBoundMs = 5;
 const offsetsMs = [0, 3, -4, 2];
 

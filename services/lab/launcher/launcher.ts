@@ -2,8 +2,10 @@
  * Runs a cluster as processes on loopback: one for each node, and one for the console.
  *
  * The launcher provides what a container runtime would: a key file that only the user can read, a state folder per node that outlives its process, a
- * log file per process, and signals. Its caller can kill, pause and restart nodes, and so can the console, over its IPC channel. On exit, the
- * launcher removes everything except the compile cache, because eight processes that start together spend half of their start-up time compiling.
+ * log file per process, and signals. Its caller can kill, pause and restart nodes, and so can the console, over its IPC channel.
+ *
+ * On exit, the launcher removes all its files except the compile cache. Without that cache, the processes spend half of their start-up time
+ * compiling.
  */
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

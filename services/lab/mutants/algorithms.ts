@@ -37,7 +37,7 @@ const asymmetric: Scenario = {
 };
 /** Scenarios for the clock mutants that the default scenario does not expose. */
 const exposingScenarios: Readonly<Record<string, Scenario>> = {
-  // The error bounds are so narrow that the coordinator's remaining slew exceeds them.
+  // The leader slews its own clock, so a part of its correction is still to come. Here the error bounds are smaller than that part.
   'berkeley/forgets-unfinished-slew': {
     ...berkeleyCluster,
     nodes: [-190, -190, -190, 190].map((drift, i) => member(i + 1, 0, drift)),
@@ -68,7 +68,7 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
   },
 };
 
-/** A device queries five members, and the member that answers second to last lies. */
+/** A device queries five members. Member 4, whose answer is the fourth to arrive, reports a wrong time. */
 const marzulloCluster: Scenario = {
   ...berkeleyCluster,
   nodes: [...berkeleyCluster.nodes, device(101, -90)],

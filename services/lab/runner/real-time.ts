@@ -80,7 +80,10 @@ async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, sta
 const slowestLink = ({ delay, links = [] }: Scenario): Duration =>
   longest(maxDelayOf(delay), ...links.flatMap((entry) => (entry.verb === 'delay' ? [maxDelayOf(entry.delay)] : [])));
 
-/** Returns the most by which a message exceeded the configured maximum delay. A busy machine adds to all delays, and only the oracle sees that. */
+/**
+ * Returns the largest amount by which a message's delay exceeded the configured maximum, and at least `minJitter`. A busy machine makes all delays
+ * longer.
+ */
 function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
   const maxDelay = slowestLink(scenario);
   const excesses = history.flatMap((e) => (e.kind === 'message.received' && e.trueUs > from ? [e.delayUs - maxDelay] : []));

@@ -49,7 +49,7 @@ export function readScenarioFile(path: string): Scenario {
     const more = sorted.length - lines.length;
     return usageFailure([...lines, ...(more > 0 ? [`${path}: ${more} more mistakes`] : [])].join('\n'));
   };
-  // Later syntax errors mostly follow from the first.
+  // Only the first syntax error is reported, because it usually causes the later ones.
   if (document.errors[0] !== undefined) throw failure([syntaxMistake(document.errors[0], text)]);
   const structural = structuralMistakes(document);
   if (structural.length > 0) throw failure(structural);

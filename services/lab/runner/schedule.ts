@@ -57,7 +57,7 @@ class NodeSchedule {
     this.#state = step.verb === 'restart' ? 'running' : 'down';
     if (step.verb === 'restart') this.#faults = new ActiveNodeFaults();
     if (before === 'down' && step.verb !== 'restart' && step.verb !== 'wipe') return [];
-    // A kill also reaches a paused process, and Docker does not start the container again.
+    // A crash is sent as a kill, because a kill also works on a paused process, and Docker does not restart a killed container.
     return [step.verb === 'crash' ? { ...step, verb: 'kill' } : step];
   }
 

@@ -15,7 +15,7 @@ export interface Limits {
 
 export const maxSteps = 200_000_000;
 const defaultLimits: Limits = { heapBytes: getHeapStatistics().heap_size_limit, steps: maxSteps };
-/** Node's limit includes the young generation, and the checkers need memory too. */
+/** A run may fill only this share of the heap: Node's limit includes the space for new objects, and the checkers need memory too. */
 const usableShareOfHeap = 0.85;
 const stepsBetweenHeapChecks = 1_024;
 

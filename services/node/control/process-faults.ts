@@ -34,7 +34,7 @@ export function prepareProcessFault({ action: fault, duration }: LocalProcessFau
       return { ok: false, error: `STATE_DIR=${stateDir} ${describeFileError(error)}` };
     }
   }
-  // SIGKILL runs no handler, so the node sends no goodbye, as in a real crash.
+  // SIGKILL runs no handler, so the node does not notify its peers, as in a real crash.
   return { ok: true, afterwards: () => process.kill(process.pid, 'SIGKILL') };
 }
 

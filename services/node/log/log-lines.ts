@@ -1,7 +1,7 @@
 /**
  * The log level and sentence of each event. The subject of a sentence is the node that logs it.
  *
- * Level info is what a student needs to follow the lab. Whatever happens in every round or critical section is debug.
+ * Level info has the events that a student needs to follow the lab. Events that occur in every round or critical section have level debug.
  */
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
@@ -14,7 +14,7 @@ export interface LogLine {
   readonly text: string;
 }
 
-/** What a sentence depends on besides its event. */
+/** The facts that a sentence needs in addition to its event. */
 export interface LineContext {
   readonly nameOf: NameOf;
   /** The average that Berkeley is configured to use. */
@@ -140,7 +140,7 @@ function correctionLine({ kind, by, how }: Correction, wasCorrected: boolean): L
   return wasCorrected && how === 'slew' ? debug(text) : info(text);
 }
 
-/** The term's number and the count, as the web UI shows a token. */
+/** Formats a fencing token as the web UI does: the term's number, a slash, and the count. */
 const tokenOf = (token: FencingToken | null): string => (token === null ? 'no token' : `token ${token.term.number}/${token.count}`);
 
 function lockLine(event: HistoryEvent, nameOf: NameOf): LogLine | undefined {

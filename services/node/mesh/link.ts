@@ -22,7 +22,7 @@ export interface LinkHandlers {
   onClosed(reason: string): void;
 }
 
-/** WebSocket close codes. `superseded` is Lockstep's own: a later incarnation of the dialling node is already connected. */
+/** WebSocket close codes. `superseded` is Lockstep's own: a later incarnation of the connecting node is already connected. */
 export const closeCodes = { leaving: 1001, policy: 1008, slow: 1013, superseded: 4409 } as const;
 
 const maxMalformedFrames = 3;

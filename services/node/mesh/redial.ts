@@ -1,11 +1,11 @@
 /**
- * When and at which address to dial one peer again, and whether a failed attempt shows that the peer is gone.
+ * Decides when and at which address to reconnect to one peer, and whether a failed attempt shows that the peer is down.
  *
- * Only a refused connection shows that. A live peer can close a connection too, and a name server can fail while the peer is well.
+ * Only a refused connection shows that. A running peer can close a connection too, and a name server can fail while the peer is running.
  *
- * A killed container refuses connections only until the engine removes its network, some tens of milliseconds later. After that its
- * address is silent and its name does not resolve. So the first attempt after a close is made at once, at the address of the closed
- * connection. Later attempts resolve the name, because a recreated container has another address.
+ * A killed container refuses connections only until the engine removes its network, some tens of milliseconds later. After that its address does not
+ * answer and its name does not resolve. So the first attempt after a close is made at once, at the address of the closed connection. Later attempts
+ * resolve the name, because a recreated container has another address.
  */
 import { connect, type Socket } from 'node:net';
 import { backoffMs, clusterBackoff } from '../../../shared/backoff.ts';
@@ -13,7 +13,7 @@ import type { Random } from '../../../shared/random.ts';
 
 export interface NextDial {
   readonly delayMs: number;
-  /** The IP address to dial; `undefined` to resolve the peer's name. */
+  /** The IP address to connect to; `undefined` to resolve the peer's name. */
   readonly address: string | undefined;
   /** True at most once for each closed connection. */
   readonly isPeerGone: boolean;
@@ -39,7 +39,7 @@ export class Redial {
     this.#failures = 0;
     this.#address = address;
     this.#mayBeAlive = true;
-    // A peer that closes every connection at once must not be dialled in a tight loop.
+    // Wait if the connection was short. Otherwise a peer that closes every connection at once would cause a busy loop.
     return { delayMs: Math.max(0, backoffMs(0, this.#random, clusterBackoff) - openMs), address, isPeerGone: false };
   }
 
@@ -55,7 +55,10 @@ export class Redial {
   }
 }
 
-/** Opens a TCP connection, and gives up after `withinMs`: a silent old address must not delay the attempt by name for long. */
+/**
+ * Opens a TCP connection, and gives up after `withinMs`. If an old address does not answer, the next attempt, which resolves the name, must follow
+ * soon.
+ */
 export function connectWithin(address: string, port: number, withinMs: number): Socket {
   const socket = connect({ host: address, port });
   const timer = setTimeout(() => socket.destroy(new Error(`${address} did not answer within ${withinMs} ms`)), withinMs);

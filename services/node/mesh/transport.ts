@@ -1,9 +1,10 @@
 /**
- * The mesh: one connection for each pair of nodes. The node with the lower id dials, and redials until it succeeds.
+ * The mesh: one connection for each pair of nodes that exchange messages. The node with the lower id opens the connection (it "dials"), and retries
+ * until it succeeds.
  *
- * `services/node/mesh/redial.ts` decides when and at which address. If a peer that still seems connected dials again, it has restarted, and the new
- * connection replaces the old one. No action of a peer may stop this node, with one exception: if two processes run with the same id, the earlier
- * incarnation exits.
+ * `services/node/mesh/redial.ts` decides when and at which address to retry. If a peer that still seems connected opens another connection, it has
+ * restarted, and the new connection replaces the old one. No action of a peer may stop this node, with one exception: if two processes run with the
+ * same id, the earlier incarnation exits.
  */
 import { WebSocket } from 'ws';
 import type { NodeId } from '../../../shared/protocol.ts';
@@ -71,7 +72,7 @@ export class Transport {
     this.#handlers = handlers;
   }
 
-  /** Dials every peer with a higher id. Peers with a lower id dial this node. */
+  /** Connects to every peer with a higher id. Peers with a lower id connect to this node. */
   start(): void {
     for (const peer of this.peers) if (peer.id > this.#self.id) this.#dial(peer, new Redial(this.#random));
   }
@@ -97,8 +98,8 @@ export class Transport {
   /** Runs the handshake on an incoming connection, and calls `admit` if it succeeds. */
   accept(socket: WebSocket, admit: () => void): void {
     this.#trackSocket(socket);
-    const mayDialUs = (from: number): boolean => from < this.#self.id && this.peers.some(({ id }) => id === from);
-    const side = createAcceptor(this.#identity, (from, role) => role === 'peer' && mayDialUs(from), this.#seen);
+    const mayConnect = (from: number): boolean => from < this.#self.id && this.peers.some(({ id }) => id === from);
+    const side = createAcceptor(this.#identity, (from, role) => role === 'peer' && mayConnect(from), this.#seen);
     runHandshake(socket, side, (outcome) => {
       if (outcome.ok) admit();
       this.#handleHandshake(socket, undefined, outcome);
@@ -117,7 +118,7 @@ export class Transport {
     for (const socket of this.#sockets) socket.terminate();
   }
 
-  /** Dials `address` if it is given, and otherwise the peer's name. */
+  /** Connects to `address` if it is given, and otherwise to the peer's name. */
   #dial(peer: Peer, redial: Redial, address?: string): void {
     const limits = dialLimits(this.#pingMs);
     // ws applies its handshake timeout only to a socket that it opens itself. Without one, a host that accepts and stays silent would block forever.
@@ -173,12 +174,12 @@ export class Transport {
       });
       return;
     }
-    const allowance = this.#rateLimits.get(peer.id) ?? new TokenBucket(trueNow());
-    this.#rateLimits.set(peer.id, allowance);
+    const rateLimit = this.#rateLimits.get(peer.id) ?? new TokenBucket(trueNow());
+    this.#rateLimits.set(peer.id, rateLimit);
     const link: Link = new Link(
       socket,
       session,
-      { inbox: this.#inbox, rateLimit: allowance, pingMs: this.#pingMs },
+      { inbox: this.#inbox, rateLimit, pingMs: this.#pingMs },
       {
         onFrame: (frame, arrived) => {
           const reason = findImplausibility(frame, this.#cluster, { id: peer.id, incarnation: session.incarnation }, wallNow());

@@ -23,7 +23,7 @@ export function registerEnter(program: Command): void {
   addLiveOptions(
     program
       .command('enter')
-      .description('make a member enter the critical section; fails if the ledger refuses its write')
+      .description('make a member enter the critical section once and write to the ledger; fails if the write is refused')
       .addHelpText('before', examples)
       .argument('<node>', 'the name or the id of a member')
       .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),

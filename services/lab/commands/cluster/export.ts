@@ -91,7 +91,8 @@ async function loadFromConsole(project: string | undefined): Promise<Source> {
   // A console of release 0.1.0 reports neither of these.
   const { run, completeUntilUs } = await fetchRunInfo(endpoint);
   const untilUs = completeUntilUs ?? Number.POSITIVE_INFINITY;
-  // Later events have arrived from some nodes only: an entry without the exit before it would look like an overlap.
+  // Later events are left out, because only some nodes have delivered theirs. If an exit is missing, the next entry would look like two nodes in the
+  // critical section.
   const events = inTimeOrder((await fetchHistory(endpoint)).filter(({ trueUs }) => trueUs <= untilUs));
   if (events.every(({ kind }) => isNote(kind))) throw new Failure('the console has not received any event yet. Try again in a moment.');
   const jsonl = (): string =>

@@ -17,12 +17,22 @@ Examples:
   npx lockstep status --json
 `;
 
+const legend = `
+The table:
+  *        marks the leader
+  error    the node's clock minus true time; the node itself cannot know this
+  offset   the leader's clock minus the node's clock, as the node estimates it
+  bound    the maximum error of that estimate
+  drift    how much too fast the hardware clock runs, in parts per million
+  spread   the largest difference between the clocks of two members`;
+
 const refreshIntervalMs = 500;
 
 export function registerStatus(program: Command): void {
   addLiveOptions(
     program.command('status').description('show the nodes, clocks, leader and verdicts of the running cluster').addHelpText('before', examples),
   )
+    .addHelpText('after', legend)
     .option('--watch', 'refresh twice a second; with --json, print one object per line')
     .action(async ({ json, watch, project }: LiveFlags & { readonly watch?: boolean }) => {
       const cluster = findCluster(project);

@@ -46,7 +46,7 @@ export function registerSwitch(program: Command): void {
   });
 }
 
-/** Sends the command, and waits until the cluster reports the new setup. */
+/** Sends the command, and waits until the cluster reports that it runs the requested algorithms. */
 async function switchSetup(endpoint: ConsoleEndpoint, requested: RequestedSetup, node: string | undefined): Promise<SetupView> {
   await executeCommand(endpoint, 'switch', [...(node === undefined ? [] : [node]), ...switchArguments(requested)]);
   return waitForResult(timeoutMs, 'the leader did not switch', async () => {

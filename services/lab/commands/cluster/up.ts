@@ -119,7 +119,10 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
   }
 }
 
-/** Rejects an invalid combination of election and mode once, before every node does. The environment supplies options that are not given. */
+/**
+ * Rejects an invalid combination of election and mode here, so that the error is printed once and not by every node. The environment supplies options
+ * that are not given.
+ */
 function checkElectionFlags({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
   const values = readVariables({ ...process.env, ...definedVariables({ ELECTION: election, MODE: mode }) }, () => undefined);
   const [error] = validateElection(values);

@@ -44,7 +44,12 @@ export function registerBench(program: Command): void {
     )
     .option('--trials <n>', 'trials per cluster and fault', integerIn(1, 100), 10)
     .addOption(new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd'))
-    .option('--rest <seconds>', 'time without elections before each trial; below 20, election backoff delays the next one', integerIn(0, 120), 21)
+    .option(
+      '--rest <seconds>',
+      'time without elections before each trial; below 20, backoff delays the election that is measured',
+      integerIn(0, 120),
+      21,
+    )
     .option('--seed <n>', 'random seed for the nodes (default: a new one each time)', parseSeedOption)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchFailover);

@@ -48,9 +48,9 @@ export function registerReplay(program: Command): void {
     .addOption(scenarioOption())
     .option('--json', 'print one JSON object')
     .action((path: string, other: string, { of, json }: Flags) => {
-      const runs = [path, other].map((each): readonly [string, Figures] => {
-        const replay = replayAs(loadHistory(each).file, of);
-        return [each, figuresOf(replay.run, checkReplay(replay))];
+      const runs = [path, other].map((historyPath): readonly [string, Figures] => {
+        const replay = replayAs(loadHistory(historyPath).file, of);
+        return [historyPath, figuresOf(replay.run, checkReplay(replay))];
       });
       console.log(json === true ? JSON.stringify(Object.fromEntries(runs)) : formatComparison(runs).join('\n'));
     });

@@ -70,7 +70,7 @@ const runtimePhrases: Readonly<Record<Flags['on'], string>> = {
   docker: 'in containers',
 };
 
-/** npm treats `--on` as an abbreviation of its own `--only`, and removes it without a trace. */
+/** npm treats `--on` as an abbreviation of its own `--only`, and removes it, so this program cannot detect it. */
 const formatNpmHint = (name: string): string => `(If you wrote --on, npm took it as its own option. Use: npx lockstep run ${name} --on processes)`;
 
 /** A history that exceeds the limits is still written, because other programs can read it. Returns the error, if there is one. */

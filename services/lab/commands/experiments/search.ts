@@ -35,7 +35,7 @@ Examples:
   npx lockstep search register --unfenced
 `;
 
-/** Shorter than half a lease, so that a holder leaves before it has to renew. */
+/** The length of a critical section. It is shorter than half a lease, so that a holder leaves before it has to renew the lease. */
 const holdTime = milliseconds(200);
 
 interface Flags {
@@ -61,13 +61,13 @@ export function registerSearch(program: Command): void {
     .command('search <name>')
     .description('model-check an algorithm: explore every interleaving of a small cluster and print the shortest counterexample')
     .addHelpText('before', examples)
-    .option('--nodes <n>', 'number of members; in an election, the highest has crashed', integerIn(1, 5), 3)
+    .option('--nodes <n>', 'number of members; in an election, the member with the highest id has crashed', integerIn(1, 5), 3)
     .option('--entries <n>', 'critical section requests per member', integerIn(1, 5), 1)
     .option('--crashes <n>', 'maximum number of crashes, each followed by a restart', integerIn(0, 3), 0)
     .option('--losses <n>', 'maximum number of lost messages', integerIn(0, 3), 0)
     .option('--timers <n>', 'maximum number of timeouts that expire too early', integerIn(0, 3), 0)
     .option('--reorder', 'allow messages on a link to arrive out of order')
-    .option('--no-yields', "Maekawa's arbiters never ask for a grant back")
+    .option('--no-yields', "in Maekawa's lock, a voter never asks for its vote back, so a deadlock is possible")
     .option('--quorums <sets>', "each member's quorum in Maekawa's lock, including the member itself (default: a grid)", parseQuorumsOption)
     .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
     .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
@@ -182,7 +182,7 @@ function toScenarioFile(name: string, { nodes, mode, yields, quorums: sets }: Fl
     election: isElection ? { algorithm: name, mode, begins: 'manual' } : { begins: 'manual' },
     ...(isElection ? {} : { mutex }),
     delay: 'constant:1ms',
-    // A wait counts as a violation only after more than 10 s.
+    // The checker reports starvation only after a wait of more than 10 s, so a lock needs a longer run.
     span: isElection ? '12s' : '30s',
     timeline: [...(isElection ? [`2s kill p${nodes}`] : []), ...timeline],
   };

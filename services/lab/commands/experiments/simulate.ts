@@ -97,8 +97,8 @@ export function registerSimulate(program: Command): void {
     .option('--accept <round-trip>', 'retry samples with a longer round trip than this', parseDurationOption)
     .option('--attempts <n>', 'maximum exchanges per reading (default: as many as samples, or 200 with --accept)', integerIn(1, 10_000))
     .option('--min-delay <duration>', 'assumed minimum one-way delay (default: none)', parseDurationOption)
-    .option('--gamma <duration>', 'clocks further apart are not averaged together (default: 20ms)', parseDurationOption)
-    .option('--liars <n>', 'number of members, from the lowest id, that report a false time', integerIn(0, 63), 0)
+    .option('--gamma <duration>', 'clocks that differ by more than this are not averaged together (default: 20ms)', parseDurationOption)
+    .option('--liars <n>', 'number of members that report a wrong time; they have the lowest ids', integerIn(0, 63), 0)
     .option('--transactions <n>', 'end the last run with this many sequential transactions, each timestamped by its node', integerIn(0, 100_000), 0)
     .option('--no-wait', 'skip commit wait: transactions do not wait until their timestamp is certainly in the past')
     .option('--entries <n>', 'total critical sections per run', integerIn(1, 1_000_000), 200)
@@ -112,9 +112,9 @@ export function registerSimulate(program: Command): void {
     )
     .addOption(new Option('--tree <shape>', "shape of the tree in Raymond's lock").choices(['star', 'binary', 'line']).default('binary'))
     .addOption(new Option('--quorums <how>', "construction of the quorums in Maekawa's lock").choices(['grid', 'plane']).default('grid'))
-    .option('--no-yields', "Maekawa's arbiters never ask for a grant back")
+    .option('--no-yields', "in Maekawa's lock, a voter never asks for its vote back, so a deadlock is possible")
     .addOption(
-      new Option('--links <kind>', 'perfect links, which the locks assume, or the underlying fair-loss links')
+      new Option('--links <kind>', 'perfect links resend lost messages and keep their order; fair-loss links do neither')
         .choices(['perfect', 'fair-loss'])
         .default('perfect'),
     )

@@ -22,7 +22,7 @@ const linkFaultCommands: Readonly<Record<LinkCommandName, CommandHelp>> = {
     examples: ['partition kmc,mit/tapmi,sols,master', 'partition kmc,mit/master --for 30s', 'partition kmc/mit --one-way'],
   },
   delay: {
-    description: "set a link's one-way latency; <link> is kmc/mit (both directions), kmc:mit (one direction), kmc (every link of that node) or all",
+    description: "set a link's one-way delay",
     args: '<link> <distribution>',
     examples: [
       'delay kmc/mit constant:50ms',
@@ -31,21 +31,25 @@ const linkFaultCommands: Readonly<Record<LinkCommandName, CommandHelp>> = {
       'delay kmc:mit constant:2s --message bully.ok --nth 1',
     ],
   },
-  lose: { description: "lose a fraction of a link's messages", args: '<link> <share>', examples: ['lose kmc/mit 0.2', 'lose all 0.05 --for 30s'] },
+  lose: {
+    description: "lose a share (0 to 1) of a link's messages",
+    args: '<link> <share>',
+    examples: ['lose kmc/mit 0.2', 'lose all 0.05 --for 30s'],
+  },
   burst: {
-    description: "lose a link's messages in bursts; the arguments are the probabilities, per message, that a burst begins and that it ends",
+    description: "lose a link's messages in bursts; at each message, a burst begins with probability <begins>, or ends with probability <ends>",
     args: '<link> <begins> <ends>',
     examples: ['burst kmc/mit 0.02 0.3', 'burst all 0.01 0.2 --for 30s'],
   },
-  duplicate: { description: "deliver a fraction of a link's messages twice", args: '<link> <share>', examples: ['duplicate kmc:mit 0.1'] },
-  reorder: { description: "deliver a fraction of a link's messages out of order", args: '<link> <share>', examples: ['reorder kmc/mit 0.2'] },
+  duplicate: { description: "deliver a share of a link's messages twice", args: '<link> <share>', examples: ['duplicate kmc:mit 0.1'] },
+  reorder: { description: "deliver a share of a link's messages out of order", args: '<link> <share>', examples: ['reorder kmc/mit 0.2'] },
   corrupt: {
-    description: "corrupt a fraction of a link's messages; the receiver rejects them",
+    description: "corrupt a share of a link's messages; the receiver rejects them",
     args: '<link> <share>',
     examples: ['corrupt kmc:mit 0.05'],
   },
   hold: {
-    description: "hold a link's messages for this long, then deliver them together, as TCP does",
+    description: "hold a link's messages for this long, then deliver them together",
     args: '<link> <time>',
     examples: ['hold kmc/mit 2s', 'hold master 500ms'],
   },
@@ -63,6 +67,13 @@ interface Flags extends LiveFlags {
   readonly message?: string;
   readonly nth?: string;
 }
+
+const linkForms = `
+A link is one of:
+  kmc/mit   both directions between two nodes
+  kmc:mit   one direction, from kmc to mit
+  kmc       every link of that node
+  all       every link`;
 
 const forOption = ['--for <time>', 'how long, up to ten minutes, such as 30s (default: 10min)'] as const;
 
@@ -95,7 +106,8 @@ const addCommand = (program: Command, commandName: string, args: string, descrip
   program
     .command(`${commandName} ${args}`.trim())
     .description(description)
-    .addHelpText('before', `\nExamples:\n${examples.map((e) => `  npx lockstep ${e}`).join('\n')}\n`);
+    .addHelpText('before', `\nExamples:\n${examples.map((e) => `  npx lockstep ${e}`).join('\n')}\n`)
+    .addHelpText('after', args.includes('link') ? linkForms : '');
 
 const formatOptions = ({ for: time, oneWay, message, nth }: Flags): readonly string[] => [
   ...Object.entries({ for: time, message, nth }).flatMap(([name, value]) => (value === undefined ? [] : [`--${name}`, value])),

@@ -31,12 +31,12 @@ const nodeFaultCommands: Readonly<Record<string, CommandHelp>> = {
     examples: ['drift kmc 200ppm', 'drift 3 -50ppm', 'drift mit 1200ppm'],
   },
   wander: {
-    description: "make a node's clock rate follow a random walk, with one step of this standard deviation per second",
+    description: "change a node's drift rate every second by a random amount; <rate> is its standard deviation",
     args: '<rate> [for]',
     examples: ['wander kmc 5ppm', 'wander 3 20ppm 1min', 'steady kmc'],
   },
   sine: {
-    description: "vary a node's clock rate as a sine wave, as temperature cycles do",
+    description: "make a node's drift rate rise and fall as a sine wave; <rate> is its amplitude",
     args: '<rate> [period] [for]',
     examples: ['sine kmc 50ppm', 'sine 3 100ppm 1min', 'steady kmc'],
   },
@@ -58,22 +58,24 @@ const nodeFaultCommands: Readonly<Record<string, CommandHelp>> = {
   freeze: { description: "freeze a node's raw clock", args: '[for]', examples: ['freeze kmc', 'freeze 3 10s', 'thaw kmc'] },
   thaw: { description: 'let a frozen clock run again', args: '', examples: ['thaw kmc', 'thaw 3', 'thaw mit'] },
   lie: {
-    description: 'make a node add this offset to the time that it reports, to all nodes or only to those named; 0ms ends the fault',
+    description: 'make a node report a time that is wrong by <duration>, to the listeners (default: all nodes); 0ms ends the fault',
     args: '<duration> [listeners...]',
     examples: ['lie kmc 500ms', 'lie kmc 500ms mobile laptop', 'lie kmc 0ms'],
   },
-  stall: { description: "block a node's event loop for this long", args: '<time>', examples: ['stall kmc 3s', 'stall 3 500ms'] },
+  stall: { description: 'block a node for this long, as a long computation would', args: '<time>', examples: ['stall kmc 3s', 'stall 3 500ms'] },
   slow: {
     description: 'slow a node down by this factor; 1 is normal speed',
     args: '<factor> [for]',
     examples: ['slow kmc 4', 'slow 3 10 30s', 'slow kmc 1'],
   },
   crash: {
-    description: 'make a node exit immediately by itself; works in every runtime',
+    description: 'like kill, but the node ends its own process',
     args: '',
     examples: ['crash kmc', 'crash 3', 'restart kmc'],
   },
 };
+
+const rawClockNote = "\nThe raw clock is a node's simulated hardware clock, before any correction.";
 
 export function registerNodeFaults(program: Command): void {
   for (const [commandName, { description, args, examples }] of Object.entries(nodeFaultCommands)) {
@@ -81,6 +83,7 @@ export function registerNodeFaults(program: Command): void {
       .command(`${commandName} <node> ${args}`.trim())
       .description(description)
       .addHelpText('before', `\nExamples:\n${examples.map((e) => `  npx lockstep ${e}`).join('\n')}\n`)
+      .addHelpText('after', description.includes('raw clock') ? rawClockNote : '')
       // Commander would treat a negative value as an option.
       .allowUnknownOption();
     if (optionsOf(commandName).includes('for')) command.option('--for <time>', 'how long, up to ten minutes, such as 30s');
