@@ -13,7 +13,7 @@ export interface RunResult extends CheckResult {
   readonly figures: Figures;
 }
 
-export function resultOf(source: Pick<RunSource, 'run' | 'judge'>): RunResult {
+export function resultOf(source: Pick<RunSource, 'run' | 'check'>): RunResult {
   const { run } = source;
   const checked = source.check();
   const { title, span } = run.scenario;
