@@ -6,8 +6,8 @@ interface BackoffLimits {
 }
 
 /**
- * Limits for the nodes, the console and the command line. The maximum is low because a restarted node suspects every peer that has not
- * connected to it within three and a half heartbeats (0.9 s).
+ * Limits for the nodes, the console and the command line. The maximum is low, so that peers reconnect to a restarted node before its failure detector
+ * suspects them.
  */
 export const clusterBackoff: BackoffLimits = { minMs: 100, maxMs: 500 };
 

@@ -37,6 +37,7 @@ export type RuntimeEvent =
   /** A transaction takes the latest possible time as its timestamp, and commits once that time has certainly passed. */
   | { readonly kind: 'transaction.stamped'; readonly timestamp: ClockTime; readonly bound: Duration }
   | { readonly kind: 'transaction.committed'; readonly timestamp: ClockTime; readonly waited: Duration }
+  /** A new clock segment starts: see `shared/oracle.ts`. */
   | ({ readonly kind: 'clock.line' } & Omit<ClockSegment, 'trueUs'>)
   | { readonly kind: 'message.sent'; readonly to: NodeId; readonly message: Node['message'] }
   /** `sentLamport` is the Lamport time of the send event, and identifies that event. */

@@ -59,8 +59,8 @@ export type ActiveFaultLabel = (typeof faults)[number];
 const clockFaults = ['step', 'flip', 'drift', 'freeze', 'strobe', 'wander', 'sine'] as const;
 
 /** The values of the message cost formula for one entry: minimum, maximum, and the means under light and saturated load. */
-const edges = ['least', 'most', 'light', 'saturated'] as const;
-export type CostEdge = (typeof edges)[number];
+const costStatistics = ['least', 'most', 'light', 'saturated'] as const;
+export type CostEdge = (typeof costStatistics)[number];
 
 /** Unusual events around a critical section. `asked-again` is a deprecated alias of `recovered`: leave it out of sums. */
 const incidents = ['blocked', 'recovered', 'asked-again', 'skipped', 'lapsed', 'reclaimed', 'regenerated', 'fenced', 'unwritten'] as const;
@@ -227,7 +227,7 @@ export const metrics = {
   lockstep_mutex_messages_per_entry_expected: gauge(
     consoleOnly,
     'Messages per entry according to the formula: minimum, maximum, and the means under light and saturated load. NaN if there is no formula.',
-    { algorithm: 'mutex', edge: edges },
+    { algorithm: 'mutex', edge: costStatistics },
   ),
   lockstep_ledger_writes_total: counter(
     ledgerOnly,

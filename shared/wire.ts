@@ -27,7 +27,7 @@ export type Frame =
       readonly departed: RawTime;
       readonly oracle: { readonly sentUs: TrueTime };
     }
-  /** The sender's clock segment for the oracle, sent at every breakpoint. */
+  /** The sender's clock segment for the oracle, sent at every breakpoint. On the wire a segment is called `line`. */
   | { readonly type: 'line'; readonly line: ClockSegment };
 
 export type Decoded =

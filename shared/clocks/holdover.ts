@@ -95,7 +95,7 @@ export function withHoldover(
 ): FittedLine {
   const used = exchanges.slice(-line.exchanges);
   const span = elapsed((used[0] as Exchange).at, line.at);
-  // One stall delays all exchanges of a burst, and nodes are busiest just after an election. So a burst counts as one exchange.
+  // One stall delays all exchanges that are sent together, and nodes are busiest just after an election. So such exchanges count as one.
   const independent = Math.min(used.length, maxWeight, 1 + Math.max(0, span) / evidence.spacing);
   const jitter = jitterOf(used, line.rate, independent);
   const measured = lineCovariance(scatter(independent) * jitter, span / 1e6, 0);

@@ -35,7 +35,7 @@ export interface ErrorBound {
   readonly asOf: RawTime;
   /** The growth rate of the bound: twice rho, plus the leader's maximum slew rate. */
   readonly growth: Ppm;
-  /** A narrower bound from the same instant, which assumes steady oscillators. */
+  /** A second bound as of `asOf`, which assumes steady oscillators and is therefore narrower. */
   readonly steady?: SteadyBound | undefined;
 }
 
@@ -128,7 +128,7 @@ const sampleErrorAt = (sample: DriftSample, raw: RawTime): Duration => sum(sampl
 export function acceptSample(s: SyncState, errorBound: ErrorBound, sample: DriftSample, round = 0): SyncState {
   const samples = appendDriftSample(s.samples, sample);
   const corrected = recordCorrection({ ...s, samples }, errorBound, round);
-  const limit = ppm(Math.max(...samples.map((each) => each.apart)));
+  const limit = ppm(Math.max(...samples.map((other) => other.apart)));
   const drift = isDriftBelow(samples, limit) ? undefined : estimateDrift(samples);
   if (drift !== undefined && Math.abs(drift.rate) - Math.max(drift.uncertainty, drift.worst) > limit) {
     const why = `the measured drift against the leader is ${drift.rate.toFixed(0)} ppm, but two correct clocks differ by at most ${limit} ppm`;

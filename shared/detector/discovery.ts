@@ -35,8 +35,8 @@ export interface DiscoveryState {
 }
 
 const queryInterval = milliseconds(250);
-/** How often every member is asked before the term is forgotten. More than once, because answers may be lost. */
-const laps = 3;
+/** How many times every member is asked before the term is forgotten. More than once, because answers may be lost. */
+const queriesPerMember = 3;
 
 /** A member's answer: the term of its leader, if it has one. */
 export const leaderMessageOf = ({ leader, term }: Leadership): LeaderMessage => ({
@@ -73,7 +73,7 @@ function recordLeader(state: DiscoveryState, term: Term | null): Step<Discovery>
 
 function askNext({ doubt, ...before }: DiscoveryState): Step<Discovery> {
   const turn = (before.turn + 1) % Math.max(1, before.members.length);
-  const isExpired = doubt !== undefined && doubt.asked >= laps * before.members.length;
+  const isExpired = doubt !== undefined && doubt.asked >= queriesPerMember * before.members.length;
   const counted = doubt && { ...doubt, asked: doubt.asked + 1 };
   const { state, effects } = isExpired ? forgetTerm({ ...before, doubt }, doubt.term) : { state: { ...before, doubt: counted }, effects: [] };
   return { state: { ...state, turn }, effects: [...effects, ...ask(state.members[turn], state.term)] };

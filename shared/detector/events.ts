@@ -12,7 +12,7 @@ export interface Elected {
   readonly term: Term;
 }
 
-/** A device has forgotten `term`, because no member that answers knows it any more. */
+/** A device has stopped following the leader of `term`, because the members answer only with older terms. See `shared/detector/discovery.ts`. */
 export interface Forgotten {
   readonly kind: 'election.forgotten';
   readonly term: Term;
@@ -39,5 +39,5 @@ export type ElectionEvent =
   /** This node voted for `term`, and will vote for no other node until the grant expires. */
   | { readonly kind: 'election.granted'; readonly term: Term }
   | { readonly kind: 'election.refused'; readonly term: Term; readonly why: string }
-  /** This node, the leader of `term`, holds a lease from a majority for `lasts` from now. */
+  /** This node, the leader of `term`, holds a lease from a majority. `lasts` is the remaining duration of the lease. */
   | { readonly kind: 'election.lease'; readonly term: Term; readonly lasts: Duration };

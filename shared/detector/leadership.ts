@@ -79,8 +79,8 @@ export function acceptLeader(leadership: Leadership, term: Term): LeadershipStep
  * Makes the highest member leader without an election. Other nodes do not know its incarnation before its first message, so they start with the
  * lowest possible term.
  *
- * A persisted term of an election or of a former member would make every claim of the appointed leader stale, and no election would repair that. Only
- * the number of such a term is retained, so that the next election is numbered above it.
+ * The node may have persisted a term from an earlier election or from a former member. That term would make every claim of the appointed leader
+ * stale, and no election would repair that. So only its number is retained, and the next election gets a higher number.
  */
 export function appointHighest(leadership: Leadership): LeadershipStep {
   const { self, incarnation: own, members } = leadership.member;

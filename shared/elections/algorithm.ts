@@ -42,7 +42,7 @@ export interface Algorithm<W extends AlgorithmTypes, A = ElectionAction<W>> {
   readonly initial: W['state'];
   /** Whether this node is waiting for something in a running election. */
   isBusy(state: W['state']): boolean;
-  /** Starts an election. `random` is a random number from 0 to 1, drawn for this call. */
+  /** Starts an election. `why` is the reason, for the history. `random` is a new random number from 0 to 1. */
   startElection(state: W['state'], view: View, why: string, random: number): Move<W, A>;
   receive(state: W['state'], from: NodeId, message: W['message'], view: View): Move<W, A>;
   expire(state: W['state'], timer: W['timer'], view: View): Move<W, A>;

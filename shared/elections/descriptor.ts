@@ -26,7 +26,7 @@ export interface ElectionDescriptor extends Descriptor {
    */
   readonly worst: { readonly calls: 'lowest' | 'all' | 'second'; readonly form: string };
   readonly timeouts: readonly TimeoutCondition[];
-  /** The maximum number of laps around all members until a leader is known, or the equivalent time that nodes wait. */
+  /** The maximum duration of an election, in laps. A lap is the time that a message needs to pass through all members. */
   readonly laps: number;
   /** Creates the algorithm, wrapped in the variant that applies its result. */
   variant(options: ElectionOptions): Variant<AlgorithmTypes>;
@@ -39,7 +39,10 @@ export type VariantDescriptor = Omit<ElectionDescriptor, 'safe' | 'name' | 'wors
 /** The model of the classic proofs: crash-stop nodes, reliable links and a known bound on delays (Garcia-Molina 1982). */
 export const synchronousModel: readonly Assumption[] = ['no-long-pause', 'accurate-detector', 'no-loss', 'bounded-delay', 'stable-membership'];
 
-/** A condition on a timeout: `of` must exceed `longerThan`, which is computed from the maximum message delay and the number of members. */
+/**
+ * A condition on a timeout: the timeout `of` must exceed `longerThan`, which is computed from the maximum message delay and the number of members.
+ * `says` describes the condition.
+ */
 export interface TimeoutCondition {
   readonly says: string;
   readonly of: (options: ElectionOptions, members: number) => number;

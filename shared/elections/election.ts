@@ -44,11 +44,11 @@ import type { ElectionConfig } from './config.ts';
 import { isLate, recordDeadlines, removeDeadline } from './deadlines.ts';
 import { type ElectionTimer, electionDescriptorOf } from './index.ts';
 import type { AnyElection, Election, ElectionState } from './types.ts';
-import { andThen, applyLeadership, noEffects, type VariantStep as AnyVariantStep, type Variant } from './variant.ts';
+import { type VariantStep as AnyVariantStep, andThen, applyLeadership, noEffects, type Variant } from './variant.ts';
 
 export type { Election, ElectionState } from './types.ts';
 
-type Turn = AnyVariantStep<AnyElection>;
+type ElectionVariantStep = AnyVariantStep<AnyElection>;
 
 /** The election protocol. `expiredLeaseTimer` returns the lease timer if this node leads and its lease has expired. */
 export interface ElectionProtocol extends Protocol<Election> {
@@ -179,11 +179,11 @@ export function election(config: ElectionConfig): ElectionProtocol {
     return peer === state.leadership.leader ? handleLeaderLost(suspecting, `${peer} is suspected`, now) : { state: suspecting, effects: [] };
   }
 
-  function handleTrusted(state: ElectionState, peer: NodeId, start: Incarnation, now: Reading): Step<Election> {
+  function handleTrusted(state: ElectionState, peer: NodeId, incarnation: Incarnation, now: Reading): Step<Election> {
     const { leadership } = state;
     const suspects = excluding(leadership.suspects, peer);
     const trusting = { ...state, awaited: excluding(state.awaited, peer), leadership: { ...leadership, suspects } };
-    const hasRestarted = leadership.leader === peer && leadership.term?.incarnation !== start;
+    const hasRestarted = leadership.leader === peer && leadership.term?.incarnation !== incarnation;
     if (hasRestarted) return handleLeaderLost(trusting, 'the leader has started anew', now);
     if (leadership.leader !== undefined || mayElect(leadership)) return { state: trusting, effects: [] };
     return requestElection(trusting, 'a majority is there again', now);
@@ -247,8 +247,8 @@ export function election(config: ElectionConfig): ElectionProtocol {
     return applyStep(counted, variant.startElection(counted, why, now), now);
   }
 
-  function applyStep(state: ElectionState, { leadership, progress, effects, call: why }: Turn, now: Reading): Step<Election> {
-    const after: Step<Election> = { state: { ...state, leadership, progress, due: recordDeadlines(state.due, effects, now) }, effects };
-    return why === undefined ? after : chainTransition(after, (next) => requestElection(next, why, now));
+  function applyStep(state: ElectionState, { leadership, progress, effects, call: why }: ElectionVariantStep, now: Reading): Step<Election> {
+    const applied: Step<Election> = { state: { ...state, leadership, progress, due: recordDeadlines(state.due, effects, now) }, effects };
+    return why === undefined ? applied : chainTransition(applied, (next) => requestElection(next, why, now));
   }
 }

@@ -21,32 +21,32 @@ export type RingAlgorithm<W extends RingTypes> = Algorithm<W, RingAction<W>>;
 
 /** `order` lists the ids in ring order. The default is ascending. */
 export function onRing<W extends RingTypes>(order: readonly NodeId[] | undefined, algorithm: RingAlgorithm<W>): Algorithm<W> {
-  /** The first unsuspected node after `past`, or `undefined` if only this node is left. */
-  function nextOf({ member, suspects }: View, past: NodeId, way: Direction): NodeId | undefined {
+  /** The first unsuspected node that follows `position` on the ring, or `undefined` if only this node is left. */
+  function nextOf({ member, suspects }: View, position: NodeId, direction: Direction): NodeId | undefined {
     const ring = order ?? member.members;
-    const from = ring.indexOf(past);
+    const from = ring.indexOf(position);
     for (let step = 1; step <= ring.length; step++) {
-      const next = ring[(from + way * step + ring.length * step) % ring.length];
+      const next = ring[(from + direction * step + ring.length * step) % ring.length];
       if (next === undefined || next === member.self) return undefined;
       if (!suspects.has(next)) return next;
     }
     return undefined;
   }
 
-  function forward(state: W['state'], message: W['message'], view: View, past: NodeId = view.member.self): Move<W> {
+  function forward(state: W['state'], message: W['message'], view: View, position: NodeId = view.member.self): Move<W> {
     if (message.hops >= 2 * view.member.members.length) return [state, { says: { kind: 'election.orphan', hops: message.hops } }];
-    const to = nextOf(view, past, message.way ?? 1);
+    const to = nextOf(view, position, message.way ?? 1);
     return to === undefined ? arrive(state, view.member.self, message, view) : [state, { to, message }];
   }
 
   const arrive = (state: W['state'], from: NodeId, message: W['message'], view: View): Move<W> =>
     routeActions(algorithm.receive(state, from, { ...message, hops: message.hops + 1 }, view), view);
 
-  function routeActions([state, ...acts]: RingMove<W>, view: View): Move<W> {
-    return acts.reduce<Move<W>>(
-      ([before, ...done], act) => {
-        const [after, ...more]: Move<W> = 'passes' in act ? forward(before, act.passes, view) : [before, act];
-        return [after, ...done, ...more];
+  function routeActions([state, ...actions]: RingMove<W>, view: View): Move<W> {
+    return actions.reduce<Move<W>>(
+      ([before, ...done], action) => {
+        const [nextState, ...more]: Move<W> = 'passes' in action ? forward(before, action.passes, view) : [before, action];
+        return [nextState, ...done, ...more];
       },
       [state],
     );
@@ -59,8 +59,8 @@ export function onRing<W extends RingTypes>(order: readonly NodeId[] | undefined
     receive: arrive,
     expire: (state, timer, view) => routeActions(algorithm.expire(state, timer, view), view),
     undelivered(state, to, message, view) {
-      const [next, ...acts] = forward(state, message, view, to);
-      return [next, { says: { kind: 'election.skipped', past: to } }, ...acts];
+      const [next, ...actions] = forward(state, message, view, to);
+      return [next, { says: { kind: 'election.skipped', past: to } }, ...actions];
     },
     endElection: (state) => algorithm.endElection(state) as Move<W>,
   };

@@ -31,8 +31,8 @@ export interface VariantStep<W extends AlgorithmTypes> extends Context<W> {
 }
 
 /**
- * The members are methods so that a variant of one algorithm is assignable to the type of any. Its descriptor ensures that it gets only its own
- * messages and timers.
+ * A variant of one algorithm. The members use method syntax, so that TypeScript accepts it as a `Variant` of any algorithm. Its descriptor ensures
+ * that it gets only its own messages and timers.
  */
 export interface Variant<W extends AlgorithmTypes> {
   start(now: Reading, stored: PersistentState | undefined): W['state'];
@@ -56,10 +56,10 @@ export interface Variant<W extends AlgorithmTypes> {
 
 export const noEffects = <W extends AlgorithmTypes>(context: Context<W>): VariantStep<W> => ({ ...context, effects: [] });
 
-/** Runs `next` on the result of `turn`, and concatenates their effects. */
-export function andThen<W extends AlgorithmTypes>(turn: VariantStep<W>, next: (context: Context<W>) => VariantStep<W>): VariantStep<W> {
-  const after = next({ leadership: turn.leadership, progress: turn.progress });
-  return { ...turn, ...after, effects: [...turn.effects, ...after.effects] };
+/** Runs `next` on the result of `step`, and concatenates their effects. */
+export function andThen<W extends AlgorithmTypes>(step: VariantStep<W>, next: (context: Context<W>) => VariantStep<W>): VariantStep<W> {
+  const nextStep = next({ leadership: step.leadership, progress: step.progress });
+  return { ...step, ...nextStep, effects: [...step.effects, ...nextStep.effects] };
 }
 
 /** Applies a leadership step. If it accepted a new term, this also ends the running election. */
@@ -68,8 +68,8 @@ export function applyLeadership<W extends AlgorithmTypes>(
   { leadership, effects, call }: LeadershipStep,
   endElection: (context: Context<W>) => VariantStep<W>,
 ): VariantStep<W> {
-  const turn: VariantStep<W> = { ...context, leadership, effects, ...(call === undefined ? {} : { call }) };
-  return leadership.term === context.leadership.term ? turn : andThen(turn, endElection);
+  const step: VariantStep<W> = { ...context, leadership, effects, ...(call === undefined ? {} : { call }) };
+  return leadership.term === context.leadership.term ? step : andThen(step, endElection);
 }
 
 export const isSameTerm = (a: Term | undefined, b: Term): boolean => a !== undefined && compareTerms(a, b) === 0;
@@ -78,7 +78,7 @@ export const isSameTerm = (a: Term | undefined, b: Term): boolean => a !== undef
 export function applyMove<W extends AlgorithmTypes>(
   algorithm: Algorithm<W>,
   leadership: Leadership,
-  [progress, ...acts]: Move<W>,
+  [progress, ...actions]: Move<W>,
   wins: (context: Context<W>, number: number) => VariantStep<W>,
 ): VariantStep<W> {
   const endElection = (context: Context<W>): VariantStep<W> =>
@@ -86,22 +86,22 @@ export function applyMove<W extends AlgorithmTypes>(
   const effects: VariantStep<W>['effects'][number][] = [];
   let context: Context<W> = { leadership, progress };
   let call: string | undefined;
-  const append = (turn: VariantStep<W>): void => {
-    effects.push(...turn.effects);
-    context = { leadership: turn.leadership, progress: turn.progress };
-    call = turn.call ?? call;
+  const append = (step: VariantStep<W>): void => {
+    effects.push(...step.effects);
+    context = { leadership: step.leadership, progress: step.progress };
+    call = step.call ?? call;
   };
-  for (const act of acts) {
-    if ('to' in act) effects.push({ kind: 'send', to: act.to, message: act.message });
-    else if ('set' in act) effects.push({ kind: 'set-timer', timer: act.set, after: act.after });
-    else if ('clear' in act) effects.push({ kind: 'clear-timer', timer: act.clear });
-    else if ('says' in act) effects.push({ kind: 'emit', event: act.says });
-    else if ('calls' in act) call = act.calls;
-    else if ('wins' in act) append(wins(context, act.wins));
-    else if ('claims' in act) append(applyLeadership(context, handleClaim(context.leadership, act.claims, act.by), endElection));
+  for (const action of actions) {
+    if ('to' in action) effects.push({ kind: 'send', to: action.to, message: action.message });
+    else if ('set' in action) effects.push({ kind: 'set-timer', timer: action.set, after: action.after });
+    else if ('clear' in action) effects.push({ kind: 'clear-timer', timer: action.clear });
+    else if ('says' in action) effects.push({ kind: 'emit', event: action.says });
+    else if ('calls' in action) call = action.calls;
+    else if ('wins' in action) append(wins(context, action.wins));
+    else if ('claims' in action) append(applyLeadership(context, handleClaim(context.leadership, action.claims, action.by), endElection));
     // Another initiator may have announced the same result already.
-    else if (context.leadership.leader !== act.elects.node || !isSameTerm(context.leadership.term, act.elects))
-      append(applyLeadership(context, acceptLeader(context.leadership, act.elects), endElection));
+    else if (context.leadership.leader !== action.elects.node || !isSameTerm(context.leadership.term, action.elects))
+      append(applyLeadership(context, acceptLeader(context.leadership, action.elects), endElection));
   }
   return { ...context, effects, ...(call === undefined ? {} : { call }) };
 }

@@ -17,8 +17,8 @@ const parserPattern = (time: string): string => String.raw`(?<${time}>\S+) (?<ev
 const plainText = (text: string): string => printable(text).replaceAll(/<(?=[a-z/!?])/gi, String.raw`\u003c`);
 
 /**
- * A host is one word, and the tools use it as the key of a JavaScript object. A name that is empty, taken, or a property of every object gets
- * the node's id appended. `#` is reserved for the number of a restart.
+ * The name of each node as a ShiViz host. A host name must be one word, and the tools use it as the key of a JavaScript object. So the node's id is
+ * appended to a name that is empty, already used, or a built-in property such as `constructor`. `#` is reserved for the number of a restart.
  */
 function hostNames(events: readonly HistoryEvent[], names: Names): Names {
   const ids = new Set(events.map(({ node }) => node));

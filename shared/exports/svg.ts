@@ -17,7 +17,7 @@ export interface Tick {
 export interface SvgStyle {
   /** Resolves the name of a CSS variable, such as `lock`. Default: the light theme. */
   readonly colour?: (name: string) => string;
-  /** For each node id, the N of the colour `hue-N`. */
+  /** The colour of each node id, as an index into the palette: 3 selects the colour `hue-3`. */
   readonly hues?: ReadonlyMap<number, number>;
   /** Default: seconds since the first event of the history. */
   readonly ticks?: readonly Tick[];

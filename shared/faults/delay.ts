@@ -65,7 +65,10 @@ export function formatDelay(delay: Delay): string {
   }
 }
 
-/** One quantile, expressed for each distribution: as a fraction of the range, in standard deviations, in means, and as one frame in `oneIn`. */
+/**
+ * One quantile, expressed for each distribution: as a fraction of the range (`share`), in standard deviations, in multiples of the mean, and as the
+ * delay that one frame in `oneIn` exceeds.
+ */
 interface Quantile {
   readonly share: number;
   readonly deviations: number;

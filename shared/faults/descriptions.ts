@@ -59,7 +59,7 @@ function describeLinks({ from, to, both = false }: LinkEnds<string>): string {
 
 const describeDuration = (lasts: Duration | undefined): string => `, for ${lasts === undefined ? 'ten minutes at most' : formatSeconds(lasts)}`;
 const formatSeconds = (lasts: Duration): string => `${lasts / 1e6} s`;
-const formatPercent = (share: number): string => `${Math.round(share * 1e4) / 100} %`;
+const formatPercent = (fraction: number): string => `${Math.round(fraction * 1e4) / 100} %`;
 /** `50` for a probability of 0.02. */
 const formatReciprocal = (probability: number): string => (probability === 0 ? 'infinitely many' : `${Math.round(10 / probability) / 10}`);
 const listNodes = (side: readonly string[] | undefined): string =>

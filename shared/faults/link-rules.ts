@@ -39,7 +39,7 @@ export type LinkRule = FrameFilter &
     | { readonly does: 'lose' | 'duplicate' | 'reorder' | 'corrupt'; readonly probability: number }
     /** Drops every frame during a burst. `begins` and `ends` are the probabilities that a frame starts or ends a burst (Gilbert 1960). */
     | { readonly does: 'burst'; readonly begins: number; readonly ends: number }
-    /** Holds back every frame until `until`, as TCP does while it waits for a lost segment. */
+    /** Holds back every frame until `until`. TCP does the same with later data while it waits for the retransmission of a lost segment. */
     | { readonly does: 'hold'; readonly until: TrueTime }
     | { readonly does: 'cut' }
   );

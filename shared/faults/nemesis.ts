@@ -108,8 +108,8 @@ export function planNemesis({ seed, nodes, from, until, kinds = nemesisKinds }: 
     const other = pick(random, nodes.length > 1 ? nodes.filter((name) => name !== one) : nodes);
     const max = shortest(random() < 0.5 ? seconds(1.2) : maxDuration, minus(until, at));
     const lasts = milliseconds(Math.max(1, Math.round(between(random, 0, max / 1_000))));
-    const rounds = milliseconds(Math.max(1, Math.round(shortest(seconds(9), minus(until, at)) / 1_000)));
-    const fault: FaultAction<string> = generators[pick(random, kinds)]({ random, nodes, one, other, lasts, rounds });
+    const longDuration = milliseconds(Math.max(1, Math.round(shortest(seconds(9), minus(until, at)) / 1_000)));
+    const fault: FaultAction<string> = generators[pick(random, kinds)]({ random, nodes, one, other, lasts, rounds: longDuration });
     plan.push({ at: milliseconds(Math.round(at / 1_000)), ...fault });
   }
   return plan;

@@ -47,7 +47,7 @@ interface TargetContext<N> {
   readonly node: N;
   /** Resolves a node name or id. */
   readonly known: (text: string) => N | undefined;
-  /** The seed of a `wander` that gives none. */
+  /** The default seed for `wander`, used if the command has no `seed=`. */
   readonly seed: number;
 }
 

@@ -32,7 +32,7 @@ export class ActiveNodeFaults<N> {
     return [...new Map(ended.map((entry) => [entry.group, entry])).values()].flatMap((last) => {
       const rest = this.#active.filter(({ group }) => group === last.group).map(({ fault }) => fault);
       const undo = undoActionOf(last.fault) ?? [];
-      // Lies add up and can only be undone all at once.
+      // Lies add up, and the undo action removes all of them. So the remaining lies are injected again after it.
       if (rest.length === 0 || last.group === 'lie') return [undo, rest].flat();
       const wasNewest = before.findLast(({ group }) => group === last.group) === last;
       return last.overrides && wasNewest ? rest.slice(-1) : [];

@@ -8,7 +8,7 @@ import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type Node
 export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';
 
 export interface Overlap {
-  /** `undefined` for a fault that adds to any other, even to an equal one. */
+  /** Equal for faults of the same kind on the same target. `undefined` for a fault that adds to any other, even to an equal one. */
   readonly key: string | undefined;
   /** Whether the fault has a value, such as a probability, that takes the place of an older fault's. */
   readonly overrides: boolean;

@@ -14,7 +14,7 @@ export const isObject = (value: unknown): value is Fields => typeof value === 'o
 /** Version 1 has no marker, and its clock segments have no frequency correction. */
 export function looksLikeVersion1(lines: readonly Fields[]): boolean {
   const segments = lines.filter(({ kind }) => kind === 'clock.line');
-  return segments.length > 0 && segments.every((line) => !('frequencyPpm' in line));
+  return segments.length > 0 && segments.every((segment) => !('frequencyPpm' in segment));
 }
 
 interface Migration {

@@ -163,8 +163,8 @@ export class Host implements DriverContext<Node>, Sender {
 
   /** Records a link fault in the history. */
   recordLinkFault(fault: LinkFault<NodeId>): void {
-    const shaped = linkFaultRecordOf(fault, this.#setup.member.self);
-    if (shaped !== undefined) this.record({ kind: 'link.shaped', ...shaped });
+    const record = linkFaultRecordOf(fault, this.#setup.member.self);
+    if (record !== undefined) this.record({ kind: 'link.shaped', ...record });
   }
 
   /** Applies a fault to the raw clock. Synchronisation never calls this. */

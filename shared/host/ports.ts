@@ -41,7 +41,7 @@ export interface Envelope {
   readonly departed: RawTime;
   /** The true time of the send. Only the oracle uses it. */
   readonly sent: TrueTime;
-  /** True for a duplicate of a message in transit. The outcome of a duplicate is not counted. */
+  /** True for a duplicate of a message in transit, and for a corrupted copy. The outcome of such a copy is not counted. */
   readonly repeated: boolean;
   /** The message must arrive in an unreadable form. It was already counted as dropped when it was sent. */
   readonly corrupted?: true;

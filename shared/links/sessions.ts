@@ -54,18 +54,18 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
     return { sessions: putSession(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
 
-  function onTrusted(state: Sessions<M>, peer: NodeId, start: Incarnation, now: MonoTime): LinkReceipt<M> {
+  function onTrusted(state: Sessions<M>, peer: NodeId, peerIncarnation: Incarnation, now: MonoTime): LinkReceipt<M> {
     const known = findSession(state, peer);
-    if (known === undefined || known.start < start) {
-      const before = known?.established ? { start: known.start, number: known.number } : known?.previous;
-      return { ...sendHello(state, newSession(peer, start, 0, hasKnown(known), before), now), notifications: [] };
+    if (known === undefined || known.start < peerIncarnation) {
+      const previous = known?.established ? { start: known.start, number: known.number } : known?.previous;
+      return { ...sendHello(state, newSession(peer, peerIncarnation, 0, hasKnown(known), previous), now), notifications: [] };
     }
     // The later incarnation never answered, and this one is alive. Messages sent in between are lost, so start a new session.
-    if (known.start > start && !known.established) {
-      const number = known.previous?.start === start ? known.previous.number + 1 : 0;
-      return { ...sendHello(state, newSession(peer, start, number, hasKnown(known)), now), notifications: [] };
+    if (known.start > peerIncarnation && !known.established) {
+      const number = known.previous?.start === peerIncarnation ? known.previous.number + 1 : 0;
+      return { ...sendHello(state, newSession(peer, peerIncarnation, number, hasKnown(known)), now), notifications: [] };
     }
-    return { ...(known.start === start ? resend(state, now, peer) : { sessions: state, effects: [] }), notifications: [] };
+    return { ...(known.start === peerIncarnation ? resend(state, now, peer) : { sessions: state, effects: [] }), notifications: [] };
   }
 
   function end(state: Sessions<M>, peer: NodeId, now: MonoTime): LinkStep<M> {
@@ -171,10 +171,10 @@ function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>
   const outOfOrder = new Map(session.outOfOrder).set(seq, next);
   const deliveries: LinkDelivery<M>[] = [];
   let { receivedUpTo } = session;
-  for (let after = outOfOrder.get(receivedUpTo + 1); after !== undefined; after = outOfOrder.get(receivedUpTo + 1)) {
+  for (let buffered = outOfOrder.get(receivedUpTo + 1); buffered !== undefined; buffered = outOfOrder.get(receivedUpTo + 1)) {
     receivedUpTo += 1;
     outOfOrder.delete(receivedUpTo);
-    deliveries.push(after);
+    deliveries.push(buffered);
   }
   return { session: { ...withAckDue, receivedUpTo, outOfOrder }, deliveries };
 }

@@ -52,7 +52,8 @@ export interface Context {
 }
 
 /**
- * Declared with method syntax, so that a lock with its own message type is assignable to a general one. It never receives another lock's messages.
+ * A lock algorithm. The members use method syntax, so that TypeScript accepts a lock with its own message type as a general one. A lock never
+ * receives another lock's messages.
  */
 export interface Lock<S, M, T extends string = string> {
   /** `root` is the coordinator or the first token holder; other locks ignore it. `previous` is the final state of the previous epoch. */
@@ -89,7 +90,7 @@ export interface Mutant<S, M, T extends string = string> {
   readonly name: string;
   readonly description: string;
   readonly rule: string;
-  /** The setup that exposes the bug. The default is five nodes under saturated load, where a new request can hide a forgotten one. */
+  /** The workload and quorums that expose the bug. The default is five nodes under saturated load, where a new request can hide a forgotten one. */
   readonly where?: { readonly wants?: 'now-and-then' | 'once'; readonly quorums?: readonly (readonly number[])[] };
   plant(algorithm: Lock<S, M, T>): Partial<Lock<S, M, T>>;
 }

@@ -17,6 +17,7 @@ interface NodeState {
   readonly state: ElectionState;
   readonly timers: readonly Timer[];
   readonly stored: PersistentState | undefined;
+  /** The node's incarnation. */
   readonly start: number;
   /** Whether the node has yet to detect the crash of the leader. */
   readonly mayStart: boolean;
@@ -93,7 +94,7 @@ export function modelCheckElection(
   function nodeTransitions(current: ModelState, id: NodeId, isQuiet: boolean): readonly ModelTransition<ModelState>[] {
     const node = current.nodeStates[id - 1] as NodeState;
     const soonest = Math.min(...current.nodeStates.flatMap(({ timers }) => timers.map(({ after }) => after)));
-    const calls: readonly ModelTransition<ModelState>[] = node.mayStart
+    const detections: readonly ModelTransition<ModelState>[] = node.mayStart
       ? [
           [
             { says: `${id} detects that ${nodes} is down`, acts: id },
@@ -105,13 +106,13 @@ export function modelCheckElection(
       const early = !isQuiet || after > soonest;
       if (early && current.timers === 0) return [];
       const rest = { ...node, timers: node.timers.filter((other) => other.timer !== timer) };
-      const later = { ...current, nodeStates: current.nodeStates.with(id - 1, rest), ...(early && { timers: current.timers - 1, hasFault: true }) };
+      const expired = { ...current, nodeStates: current.nodeStates.with(id - 1, rest), ...(early && { timers: current.timers - 1, hasFault: true }) };
       const says = `${id} times out (${timer})${early ? ' early, before a pending message or timer' : ''}`;
-      return [[{ says, expires: { node: id, timer } }, applyInput(later, id, { kind: 'timer', timer })]];
+      return [[{ says, expires: { node: id, timer } }, applyInput(expired, id, { kind: 'timer', timer })]];
     });
     const restarts: readonly ModelTransition<ModelState>[] =
       current.crashes > 0 ? [[{ says: `${id} crashes and restarts`, crashes: id }, restartNode(current, id)]] : [];
-    return [...calls, ...expirations, ...restarts];
+    return [...detections, ...expirations, ...restarts];
   }
 
   function arrivals(current: ModelState): readonly ModelTransition<ModelState>[] {
@@ -151,15 +152,15 @@ export function modelCheckElection(
   }
 
   function applyEffects(current: ModelState, id: NodeId, node: NodeState, { state, effects }: Step<Election>): ModelState {
-    let after: NodeState = { ...node, state };
+    let updated: NodeState = { ...node, state };
     let { links } = current;
     const returned: Input<Election>[] = [];
     for (const effect of effects) {
-      if (effect.kind === 'persist') after = { ...after, stored: effect.keep };
+      if (effect.kind === 'persist') updated = { ...updated, stored: effect.keep };
       if (effect.kind === 'clear-timer' || effect.kind === 'set-timer') {
-        const others = after.timers.filter(({ timer }) => timer !== effect.timer);
-        after = {
-          ...after,
+        const others = updated.timers.filter(({ timer }) => timer !== effect.timer);
+        updated = {
+          ...updated,
           timers: effect.kind === 'clear-timer' ? others : [...others, { timer: effect.timer, after: effect.after }].toSorted(byName),
         };
       }
@@ -168,7 +169,7 @@ export function modelCheckElection(
       if (to !== nodes) links = addMessage(links, linkOf(id, to), message);
       else if (isForwardedKind(message.kind)) returned.push({ kind: 'undelivered', to, message });
     }
-    const next = { ...current, links, nodeStates: current.nodeStates.with(id - 1, after) };
+    const next = { ...current, links, nodeStates: current.nodeStates.with(id - 1, updated) };
     return returned.reduce<ModelState>((reached, input) => applyInput(reached, id, input), next);
   }
 }

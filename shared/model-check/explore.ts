@@ -45,14 +45,14 @@ export function explore<W>({ initial, steps, findViolation }: Model<W>, maxState
       const rule = findViolation(state, next.length === 0);
       const key = keyOf(state);
       if (rule !== undefined) {
-        const way = pathTo(key);
-        return { states: visited.size, complete: true, violation: { rule, steps: way.map(([{ says }]) => says) }, path: way };
+        const path = pathTo(key);
+        return { states: visited.size, complete: true, violation: { rule, steps: path.map(([{ says }]) => says) }, path };
       }
-      for (const by of next) {
-        const reached = keyOf(by[1]);
+      for (const transition of next) {
+        const reached = keyOf(transition[1]);
         if (visited.has(reached)) continue;
-        visited.set(reached, { from: key, by });
-        nextFrontier.push(by[1]);
+        visited.set(reached, { from: key, by: transition });
+        nextFrontier.push(transition[1]);
       }
       if (visited.size > maxStates) return noViolation(false);
     }
@@ -61,9 +61,9 @@ export function explore<W>({ initial, steps, findViolation }: Model<W>, maxState
   return noViolation(true);
 
   function pathTo(state: string): readonly ModelTransition<W>[] {
-    const way: ModelTransition<W>[] = [];
-    for (let at = visited.get(state); at?.by !== undefined; at = visited.get(at.from)) way.unshift(at.by);
-    return way;
+    const path: ModelTransition<W>[] = [];
+    for (let at = visited.get(state); at?.by !== undefined; at = visited.get(at.from)) path.unshift(at.by);
+    return path;
   }
 }
 

@@ -63,8 +63,8 @@ export function modelCheckLock(
   plant: LockMutator = noMutation,
 ): SearchResult & { readonly timelines: readonly Timeline[] } {
   let found: AnyLock | undefined;
-  const capture: LockMutator = (of, algorithm) => {
-    const mutated = plant(of, algorithm);
+  const capture: LockMutator = (lockName, algorithm) => {
+    const mutated = plant(lockName, algorithm);
     found = mutated as AnyLock;
     return mutated;
   };
@@ -121,9 +121,12 @@ function search(
       ];
     if (phase === 'wanted') return faults;
     if (left === 0) return expirations;
-    const asking: NodeState = { ...node, phase: 'wanted', left: left - 1, clock: clock + 1 };
+    const requesting: NodeState = { ...node, phase: 'wanted', left: left - 1, clock: clock + 1 };
     return [
-      [{ says: `${id} requests the lock`, acts: id }, applyMove(current, id, lock.request(state, asking.clock, contextOf(asking)), asking)],
+      [
+        { says: `${id} requests the lock`, acts: id },
+        applyMove(current, id, lock.request(state, requesting.clock, contextOf(requesting)), requesting),
+      ],
       ...faults,
     ];
   }

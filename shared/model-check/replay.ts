@@ -18,7 +18,7 @@ export type Timeline = readonly string[];
 /** Late enough for all nodes to have connected. */
 const startTime = seconds(4);
 /** The delay of a message that the counterexample never delivers, and the length of a pause. Longer than any election takes to settle. */
-const never = seconds(5);
+const longDelay = seconds(5);
 
 const faultLine = (at: number, fault: LinkFault<string>): string => [`${at}us`, fault.verb, ...formatLinkFaultArguments(fault)].join(' ');
 
@@ -35,7 +35,7 @@ export function timelinesOf<W>(path: readonly ModelTransition<W>[], command: 'el
   const schedules = [[...trace.constraints, ...inOrder], trace.constraints].map((constraints) => schedule(path.length, constraints, startTime));
   const timelines = schedules.flatMap((times) => (times === undefined ? [] : [timelineOf(path, command, trace, times)]));
   // The model has no heartbeats. In a run they spread the leader's term and advance Lamport clocks.
-  const silence = faultLine(startTime - tick, { verb: 'lose', links: {}, probability: 1, message: 'heartbeat.beat', lasts: never });
+  const silence = faultLine(startTime - tick, { verb: 'lose', links: {}, probability: 1, message: 'heartbeat.beat', lasts: longDelay });
   return [...timelines, ...timelines.map((timeline) => [...timeline, silence])];
 }
 
@@ -44,23 +44,25 @@ function timelineOf<W>(path: readonly ModelTransition<W>[], command: string, { m
   const end = Math.max(...times);
 
   function faultFor({ link, kind, nth, sent, outcome }: TracedMessage): string {
-    const which = { links: linksOf(link), message: kind, nth };
-    const delay = typeof outcome === 'number' ? ((timeOf(outcome) - timeOf(sent)) as Duration) : never;
+    const filter = { links: linksOf(link), message: kind, nth };
+    const delay = typeof outcome === 'number' ? ((timeOf(outcome) - timeOf(sent)) as Duration) : longDelay;
     const fault: LinkFault<string> =
-      outcome === 'lost' ? { verb: 'lose', probability: 1, ...which } : { verb: 'delay', delay: constantDelay(delay), ...which };
+      outcome === 'lost' ? { verb: 'lose', probability: 1, ...filter } : { verb: 'delay', delay: constantDelay(delay), ...filter };
     return faultLine(startTime - seconds(1), fault);
   }
 
   const commands = path.flatMap(([{ acts, crashes }], step) => [
     ...(acts === undefined ? [] : [`${timeOf(step)}us ${command} p${acts}`]),
-    ...(crashes === undefined ? [] : ['kill', 'restart'].map((verb) => `${timeOf(step)}us ${verb} p${crashes}`)),
+    ...(crashes === undefined ? [] : ['kill', 'restart'].map((commandName) => `${timeOf(step)}us ${commandName} p${crashes}`)),
   ]);
   // A node whose timer is due before the end, and does not expire in the counterexample, is paused.
   const pauses = [...nodes].flatMap(([node, { last, timers }]) =>
-    [...timers].some(([{ after }, set]) => timeOf(set) + after <= end) ? [`${timeOf(last) + tick / 2}us pause p${node} ${never}us`] : [],
+    [...timers].some(([{ after }, setAtStep]) => timeOf(setAtStep) + after <= end)
+      ? [`${timeOf(last) + tick / 2}us pause p${node} ${longDelay}us`]
+      : [],
   );
   // Nothing may overtake a message that is still in flight.
   const blocked = new Set(messages.flatMap(({ link, outcome }) => (outcome === 'in-flight' ? [link] : [])));
-  const holds = [...blocked].map((link) => faultLine(end, { verb: 'hold', links: linksOf(link), lasts: never }));
+  const holds = [...blocked].map((link) => faultLine(end, { verb: 'hold', links: linksOf(link), lasts: longDelay }));
   return [...messages.map(faultFor), ...commands, ...pauses, ...holds];
 }

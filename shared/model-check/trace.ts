@@ -38,7 +38,7 @@ export function traceOf<W>(path: readonly ModelTransition<W>[], inspector: Inspe
   const nodes = new Map<number, { last: number; timers: ReadonlyMap<Timer, number> }>();
   const inFlight = (link: string): readonly TracedMessage[] => messages.filter((m) => m.link === link && m.outcome === 'in-flight');
 
-  function settle([{ arrives, loses, crashes }]: ModelTransition<W>, step: number): void {
+  function recordOutcomes([{ arrives, loses, crashes }]: ModelTransition<W>, step: number): void {
     const removed = arrives ?? loses;
     const message = removed && inFlight(removed.link)[removed.place];
     if (message !== undefined) message.outcome = arrives === undefined ? 'lost' : step;
@@ -46,7 +46,7 @@ export function traceOf<W>(path: readonly ModelTransition<W>[], inspector: Inspe
     for (const m of messages) if (m.outcome === 'in-flight' && endsOf(m.link).some((end) => end === crashes)) m.outcome = 'lost';
   }
 
-  function send(state: W, step: number): void {
+  function recordSends(state: W, step: number): void {
     for (const [link, kinds] of Object.entries(inspector.kinds(state)))
       for (const kind of kinds.slice(inFlight(link).length)) {
         const nth = messages.filter((m) => m.link === link && m.kind === kind).length + 1;
@@ -54,23 +54,23 @@ export function traceOf<W>(path: readonly ModelTransition<W>[], inspector: Inspe
       }
   }
 
-  function advance(node: number, [{ expires }, state]: ModelTransition<W>, step: number): void {
+  function recordNodeStep(node: number, [{ expires }, state]: ModelTransition<W>, step: number): void {
     const before = nodes.get(node);
     if (before !== undefined) constraints.push({ earlier: before.last, later: step, gap: tick });
-    for (const [{ timer, after }, set] of before?.timers ?? []) {
+    for (const [{ timer, after }, setAtStep] of before?.timers ?? []) {
       const isExpiring = expires?.timer === timer;
-      if (isExpiring) constraints.push({ earlier: set, later: step, gap: after });
-      constraints.push({ earlier: step, later: set, gap: isExpiring ? -after : tick - after });
+      if (isExpiring) constraints.push({ earlier: setAtStep, later: step, gap: after });
+      constraints.push({ earlier: step, later: setAtStep, gap: isExpiring ? -after : tick - after });
     }
     nodes.set(node, { last: step, timers: new Map(inspector.timers(state, node).map((timer) => [timer, before?.timers.get(timer) ?? step])) });
   }
 
   for (const [step, transition] of path.entries()) {
     const [{ acts, arrives, expires, crashes }, state] = transition;
-    settle(transition, step);
-    send(state, step);
+    recordOutcomes(transition, step);
+    recordSends(state, step);
     const node = acts ?? crashes ?? expires?.node ?? (arrives && endsOf(arrives.link)[1]);
-    if (node !== undefined) advance(node, transition, step);
+    if (node !== undefined) recordNodeStep(node, transition, step);
   }
   return { messages, constraints, nodes };
 }

@@ -14,9 +14,9 @@ export interface ClockPartStep {
 }
 
 export interface Clocks {
-  start(rule: Clock['rule'], member: Member, now: Reading): ClockPartStep;
+  start(algorithm: Clock['rule'], member: Member, now: Reading): ClockPartStep;
   /** Switches to another algorithm. The clock is not changed, and its count of corrections continues. */
-  switchAlgorithm(clock: Clock, rule: Clock['rule'], member: Member, now: Reading): ClockPartStep;
+  switchAlgorithm(clock: Clock, algorithm: Clock['rule'], member: Member, now: Reading): ClockPartStep;
   /** Returns `undefined` if the input belongs to another algorithm than the running one. */
   step(clock: Clock, input: Input<Node>, now: Reading): ClockPartStep | undefined;
 }
@@ -24,7 +24,7 @@ export interface Clocks {
 type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
 
 /** Applies the mutant, if there is one. */
-const applyMutant = <R>(plant: ((rule: R) => R) | undefined, rule: R): R => plant?.(rule) ?? rule;
+const applyMutant = <R>(plant: ((algorithm: R) => R) | undefined, algorithm: R): R => plant?.(algorithm) ?? algorithm;
 
 /** Returns a cached lookup of the clock algorithms for each discipline. */
 export function clocksByDiscipline(config: Configured): (discipline: Discipline) => Clocks {
@@ -46,14 +46,14 @@ function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marz
   };
 
   return {
-    start(rule, member, now) {
-      const { state, effects } = algorithms[rule].start(member, now);
-      return { state: { rule, state } as Clock, effects };
+    start(algorithm, member, now) {
+      const { state, effects } = algorithms[algorithm].start(member, now);
+      return { state: { rule: algorithm, state } as Clock, effects };
     },
 
-    switchAlgorithm({ state: { sync } }, rule, member, now) {
-      const { state, effects } = algorithms[rule].start(member, now);
-      return { state: { rule, state: { ...state, sync } } as Clock, effects };
+    switchAlgorithm({ state: { sync } }, algorithm, member, now) {
+      const { state, effects } = algorithms[algorithm].start(member, now);
+      return { state: { rule: algorithm, state: { ...state, sync } } as Clock, effects };
     },
 
     step(clock, input, now) {
@@ -79,8 +79,8 @@ function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marz
 }
 
 /** An input that is neither a message nor a timer belongs to every algorithm. The Marzullo client uses Cristian's messages. */
-function belongsTo(input: Input<Node>, rule: Clock['rule']): boolean {
-  const { purposes, timers } = clockAlgorithms[rule] as ClockDescriptor;
+function belongsTo(input: Input<Node>, algorithm: Clock['rule']): boolean {
+  const { purposes, timers } = clockAlgorithms[algorithm] as ClockDescriptor;
   return input.kind === 'message' ? Object.hasOwn(purposes, input.message.kind) : input.kind !== 'timer' || timers.includes(input.timer);
 }
 const isCristianInput = (input: Input<Node>): input is Input<Cristian> => belongsTo(input, 'cristian');

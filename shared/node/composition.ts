@@ -1,5 +1,5 @@
 /** Helpers that combine the parts of a node. Within one step the parts run one after the other, and each gets only its own inputs. */
-import { chainTransition, type Effect, type Input, type NodeId, type Reading, type Transition as AnyTransition, unchanged } from '../protocol.ts';
+import { type Transition as AnyTransition, chainTransition, type Effect, type Input, type NodeId, type Reading, unchanged } from '../protocol.ts';
 import type { Node, State } from './types.ts';
 
 /** A step of a node in one of its roles. */
@@ -19,7 +19,7 @@ const ignoreMessage = <S extends State>(state: S, { message: { kind: message }, 
 export const ignoreInput = <S extends State>(state: S, input: Input<Node>): NodeStep<S> =>
   input.kind === 'message' ? ignoreMessage(state, input) : unchanged(state);
 
-export const andThen: <S extends State>(turn: NodeStep<S>, next: (state: S) => NodeStep<S>) => NodeStep<S> = chainTransition;
+export const andThen: <S extends State>(step: NodeStep<S>, next: (state: S) => NodeStep<S>) => NodeStep<S> = chainTransition;
 
 /** Passes each event that a part has emitted to `deliver`, so that the other parts see it in the same step. */
 export function relayEvents<S extends State>(
@@ -27,7 +27,7 @@ export function relayEvents<S extends State>(
   now: Reading,
   deliver: (state: S, event: Node['event'], now: Reading) => NodeStep<S>,
 ): NodeStep<S> {
-  let turn = first;
-  for (const effect of first.effects) if (effect.kind === 'emit') turn = andThen(turn, (next) => deliver(next, effect.event, now));
-  return turn;
+  let step = first;
+  for (const effect of first.effects) if (effect.kind === 'emit') step = andThen(step, (next) => deliver(next, effect.event, now));
+  return step;
 }

@@ -45,8 +45,9 @@ export function device(config: NodeConfig): Device {
   };
 
   /**
-   * Ignores replies that belong to another setup number. The device takes the number from the leader even if it is lower, because it returns to zero
-   * when all members restart. If that message was itself stale, the leader corrects the number on the next request.
+   * Ignores replies whose setup number (`shared/node/setup.ts`) differs from the device's. The device takes the number from the leader's
+   * `node.switch` message even if it is lower, because it returns to zero when all members restart. If that message was stale, the leader corrects
+   * the number on the next request.
    */
   function receive(state: DeviceState, input: Message, now: Reading): DeviceStep {
     const { from, message } = input;
@@ -84,12 +85,12 @@ export function device(config: NodeConfig): Device {
   }
 
   function stepClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
-    const turn = clocks(state.discipline).step(state.clock, input, now);
-    if (turn === undefined) return ignoreInput(state, input);
-    const effects = turn.effects.map((e) =>
+    const step = clocks(state.discipline).step(state.clock, input, now);
+    if (step === undefined) return ignoreInput(state, input);
+    const effects = step.effects.map((e) =>
       e.kind === 'send' ? { ...e, message: tagMessage(e.message, { election: 0, clock: state.clockSince, mutex: 0 }) } : e,
     );
-    return { state: { ...state, clock: turn.state }, effects };
+    return { state: { ...state, clock: step.state }, effects };
   }
 
   function handleEvent(state: DeviceState, event: Node['event'], now: Reading): DeviceStep {

@@ -63,11 +63,13 @@ function createMember(config: NodeConfig): SwitchableMember {
       const stopped = keepsLock || state.setup.mutex === null ? switched : clearTimers(switched.state, lockTimersOf(state.setup.mutex));
       const reelecting = setup.election !== state.setup.election || setup.mode !== state.setup.mode;
       const elected = reelecting
-        ? andThen(stopped, (next) => andThen(clearTimers(next, timersOf(state.setup.election)), (after) => switchElection(after, electionPart, now)))
+        ? andThen(stopped, (next) =>
+            andThen(clearTimers(next, timersOf(state.setup.election)), (cleared) => switchElection(cleared, electionPart, now)),
+          )
         : stopped;
       return isSameClock(setup, state.setup)
         ? elected
-        : andThen(elected, (next) => andThen(clearTimers(next, timersOf(state.setup.clock)), (after) => switchClock(after, now)));
+        : andThen(elected, (next) => andThen(clearTimers(next, timersOf(state.setup.clock)), (cleared) => switchClock(cleared, now)));
     },
 
     tokenTerm: ({ setup, mutex: lockPart }) => (lockPart === undefined ? undefined : lockFor(setup)?.term(lockPart)),
@@ -81,7 +83,7 @@ function createMember(config: NodeConfig): SwitchableMember {
       const peerSignals = state.detector.peers.flatMap(signalsOf);
       const leaderSignals: readonly Signal[] = leader === undefined || term === undefined ? [] : [{ kind: 'leader', leader, term }];
       const opened: MemberStep = { state: { ...state, mutex: lockPart }, effects };
-      return [...peerSignals, ...leaderSignals].reduce((turn, signal) => andThen(turn, (next) => stepMutex(next, signal, now)), opened);
+      return [...peerSignals, ...leaderSignals].reduce((step, signal) => andThen(step, (next) => stepMutex(next, signal, now)), opened);
     },
   };
 
@@ -190,7 +192,7 @@ const initialSetup = ({ clock, cristian, berkeley, mutex: lockConfig }: NodeConf
   mutex: lockConfig?.algorithm ?? null,
 });
 
-/** Replays the detector's opinion of a peer for a part that starts later. */
+/** The signals that give the failure detector's current view of a peer to a part that starts later. */
 function signalsOf({ peer, incarnation, suspected }: PeerRecord): readonly Signal[] {
   if (suspected) return [{ kind: 'suspected', peer }];
   return incarnation === undefined ? [] : [{ kind: 'trusted', peer, incarnation }];

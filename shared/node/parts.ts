@@ -40,8 +40,8 @@ export function partsOf(config: NodeConfig) {
   }
 
   function stepClock(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
-    const turn = clocks(state.setup.discipline).step(state.clock, input, now);
-    return turn === undefined ? ignoreInput(state, input) : { state: { ...state, clock: turn.state }, effects: turn.effects };
+    const step = clocks(state.setup.discipline).step(state.clock, input, now);
+    return step === undefined ? ignoreInput(state, input) : { state: { ...state, clock: step.state }, effects: step.effects };
   }
 
   function stepMutex(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
@@ -51,8 +51,8 @@ export function partsOf(config: NodeConfig) {
     return { state: next === state.mutex ? state : { ...state, mutex: next }, effects };
   }
 
-  function relayAll(turn: MemberStep, now: Reading): MemberStep {
-    return relayEvents(turn, now, handleEvent);
+  function relayAll(step: MemberStep, now: Reading): MemberStep {
+    return relayEvents(step, now, handleEvent);
   }
 
   function handleEvent(state: MemberState, event: Node['event'], now: Reading): MemberStep {

@@ -1,4 +1,4 @@
-/** Tags a member's outgoing messages with the number of the setup under which they were sent. */
+/** Tags a member's outgoing messages with the number of the setup (the running algorithms, see `shared/node/setup.ts`) under which they were sent. */
 import type { NodeStep } from './composition.ts';
 import { switchedPartOf } from './routing.ts';
 import type { Setup, Since } from './setup.ts';
@@ -8,10 +8,10 @@ import type { MemberState, Node } from './types.ts';
 export const newestSetup = ({ setup, switchProgress: { due } }: MemberState): Setup => due ?? setup;
 
 /** A heartbeat gets the number of the newest setup. Any other message gets the number at which its part last changed. */
-export function tagOutgoing(turn: NodeStep<MemberState>): NodeStep<MemberState> {
-  const { state, effects } = turn;
+export function tagOutgoing(step: NodeStep<MemberState>): NodeStep<MemberState> {
+  const { state, effects } = step;
   const { number, term } = newestSetup(state);
-  if (number === 0 || effects.length === 0) return turn;
+  if (number === 0 || effects.length === 0) return step;
   const tag = (message: Node['message']): Node['message'] =>
     message.kind === 'heartbeat.beat'
       ? { ...message, setup: number, ...(term === null ? {} : { ordered: term }) }

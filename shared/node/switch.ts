@@ -67,9 +67,9 @@ export function switchable(inner: SwitchableMember): MemberNode {
     start: (member, now, stored) => tagOutgoing(inner.start(member, now, stored)),
 
     step(state, input, now) {
-      const turn = dispatch(state, input, now);
-      const { due } = turn.state.switchProgress;
-      return due === undefined || isInside(turn.state) ? turn : andThen(turn, (next) => adopt(next, due, now));
+      const result = dispatch(state, input, now);
+      const { due } = result.state.switchProgress;
+      return due === undefined || isInside(result.state) ? result : andThen(result, (next) => adopt(next, due, now));
     },
   };
 
@@ -130,9 +130,9 @@ export function switchable(inner: SwitchableMember): MemberNode {
   }
 
   /**
-   * Handles a ledger that has seen a newer token than this lock issues: the members have lost their state, a token was forged, or the only nodes that
-   * knew it have crashed. The leader restarts the lock with a higher generation. It does so only if it trusts a majority, because another leader may
-   * serve the missing nodes with newer tokens, and only one of two leaders can have a majority.
+   * Handles a ledger that has seen a newer fencing token than this lock issues. The members may have lost their state, the token may be forged, or
+   * the only nodes that knew it may have crashed. The leader restarts the lock with a higher generation. It does so only if it trusts a majority:
+   * another leader may serve the missing nodes with newer tokens, and only one of two leaders can have a majority.
    */
   function handleNewerToken(
     state: MemberState,
@@ -159,10 +159,10 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const open = isSameLock(setup, state.setup) && state.switchProgress.open;
-    const turnover = { due: undefined, open, ready: new Set<NodeId>() };
+    const progress = { due: undefined, open, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
-    const switched = andThen(emitEvent<MemberState>({ ...state, switchProgress: turnover }, event), (next) =>
+    const switched = andThen(emitEvent<MemberState>({ ...state, switchProgress: progress }, event), (next) =>
       tagOutgoing(inner.applySetup(next, setup, now)),
     );
     return open ? switched : andThen(switched, (next) => sendReminders(next, now));
@@ -207,12 +207,14 @@ export function switchable(inner: SwitchableMember): MemberNode {
     const { switchProgress, setup, election } = state;
     if (!isClosed(state)) return unchanged(state);
     const { leader, member } = election.leadership;
-    const again = { kind: 'set-timer', timer: 'node.switch', after: remindAfter } as const;
+    const reminderTimer = { kind: 'set-timer', timer: 'node.switch', after: remindAfter } as const;
     if (leader !== member.self) {
-      return { state, effects: leader === undefined ? [again] : [{ kind: 'send', to: leader, message: reportOf(state) }, again] };
+      return { state, effects: leader === undefined ? [reminderTimer] : [{ kind: 'send', to: leader, message: reportOf(state) }, reminderTimer] };
     }
-    const asked = broadcast(state, { kind: 'node.switch', ...setup, opens: false }).filter((e) => e.kind === 'send' && !switchProgress.ready.has(e.to));
-    return andThen({ state, effects: [...asked, again] }, (next) => openIfAllReported(next, now));
+    const asked = broadcast(state, { kind: 'node.switch', ...setup, opens: false }).filter(
+      (e) => e.kind === 'send' && !switchProgress.ready.has(e.to),
+    );
+    return andThen({ state, effects: [...asked, reminderTimer] }, (next) => openIfAllReported(next, now));
   }
 
   /** Opens a lock that the others already use. Their messages to this member were lost, so its report makes them resend. */

@@ -90,7 +90,7 @@ export interface Scenario {
   readonly span: Duration;
   readonly timeline: readonly TimelineEntry[];
   readonly expectations: readonly Expectation[];
-  /** Expected verdicts other than `holds`, by invariant. They are the lesson of the scenario. */
+  /** The lessons of the scenario: for each invariant, the verdict that it expects instead of `holds`. */
   readonly lessons?: Readonly<Record<string, VerdictKind>>;
   /** Formats the run in the lab sheet's wording. Only for scenarios from the lab sheet. */
   readonly labSheet?: (run: Run) => readonly string[];

@@ -34,8 +34,8 @@ const formatExact = (us: Duration): string => (us % 100_000 === 0 ? `${us / 1e6}
 /** Rewrites `constant:3000000us` as `constant:3s`. */
 export const shortenDurations = (arg: string): string => arg.replaceAll(/(\d+)us\b/g, (_, us: string) => formatExact(Number(us) as Duration));
 export const formatTimelineLine = (action: TimelineEntry | (NonNullable<Scenario['links']>[number] & { readonly at?: undefined })): string => {
-  const { verb, args } = commandOf(action as TimelineEntry);
-  return [...(action.at === undefined ? [] : [formatExact(action.at)]), verb, ...args.map(shortenDurations)].join(' ');
+  const { verb: commandName, args } = commandOf(action as TimelineEntry);
+  return [...(action.at === undefined ? [] : [formatExact(action.at)]), commandName, ...args.map(shortenDurations)].join(' ');
 };
 
 const plainNumbers: readonly string[] = ['missed', 'samples', 'attempts', 'probes', 'rho'];

@@ -21,8 +21,8 @@ export interface CommitWaitFigures {
 export function measureCommitWait(sim: Simulator, nodes: readonly NodeId[], transactions: number, wait: boolean): CommitWaitFigures {
   let last = Number.NEGATIVE_INFINITY as ClockTime;
   let [done, inversions, totalWait, totalTwiceBound] = [0, 0, 0, 0];
-  for (let turn = 0; done < transactions; turn++) {
-    const node = nodes[turn % nodes.length] as NodeId;
+  for (let attempt = 0; done < transactions; attempt++) {
+    const node = nodes[attempt % nodes.length] as NodeId;
     const began = sim.now();
     const first = timeIntervalOf(sim.process(node));
     if (first === undefined) {

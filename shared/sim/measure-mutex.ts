@@ -147,8 +147,8 @@ function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event
     mutex: lock,
   });
   const limitedProtocol: Protocol<Node> = {
-    start(member, now, found) {
-      const { state, effects } = protocol.start(member, now, found);
+    start(member, now, stored) {
+      const { state, effects } = protocol.start(member, now, stored);
       return { state, effects: effects.filter((effect) => effect.kind !== 'set-timer' || effect.timer !== 'mutex.want') };
     },
     step: (state, input, now) =>
@@ -181,9 +181,9 @@ function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event
   const before = new Map([...sim.counts].map(([kind, count]) => [kind, { ...count }]));
   const random = stream(seed, 'thoughts');
   for (const { id, down: isDown } of processes) {
-    const after =
+    const thinkTime =
       lock.workload.think === 'saturated' || lock.workload.think === 'off' ? none : microseconds(-log(1 - random()) * lock.workload.think);
-    if (!isDown) sim.at(later(sim.now(), after), () => sim.process(id).deliver({ kind: 'timer', timer: 'mutex.want' }));
+    if (!isDown) sim.at(later(sim.now(), thinkTime), () => sim.process(id).deliver({ kind: 'timer', timer: 'mutex.want' }));
   }
   sim.run(
     seconds(1_000_000),

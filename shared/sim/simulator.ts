@@ -41,7 +41,7 @@ export class Simulator implements ProcessEnvironment {
   readonly shared: ProcessEnvironment['shared'];
   readonly publish: (event: HistoryEvent) => void;
   readonly #processes = new Map<NodeId, Process>();
-  readonly #agenda = new TaskQueue();
+  readonly #tasks = new TaskQueue();
   readonly #links: Links;
   readonly #counts = new MessageCounter();
   readonly #delayedBySender: boolean;
@@ -102,20 +102,20 @@ export class Simulator implements ProcessEnvironment {
   }
 
   at(instant: TrueTime, run: () => void): void {
-    this.#agenda.at(instant, run);
+    this.#tasks.at(instant, run);
   }
 
   /** Schedules an external action before all other tasks of that instant, so that the run does not depend on when the action was scheduled. */
   scheduleFirst(instant: TrueTime, run: () => void): void {
-    this.#agenda.first(instant, run);
+    this.#tasks.first(instant, run);
   }
 
   /** Runs for `span`, or until `isOver` returns true. `isOver` is called after each task. */
   run(span: Duration, isOver: () => boolean = () => false): void {
     const until = later(this.#now, span);
-    for (let next = this.#agenda.next; next !== undefined && next <= until; next = this.#agenda.next) {
+    for (let next = this.#tasks.next; next !== undefined && next <= until; next = this.#tasks.next) {
       this.#now = next;
-      this.#runTask(this.#agenda.take());
+      this.#runTask(this.#tasks.take());
       if (isOver()) return;
     }
     this.#now = until;
@@ -131,15 +131,15 @@ export class Simulator implements ProcessEnvironment {
   }
 
   wakeAt(at: TrueTime, wake: () => void): void {
-    this.#agenda.at(at, wake);
+    this.#tasks.at(at, wake);
   }
 
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
     // The receiver would reject a corrupted frame.
     if (envelope.corrupted === true) return;
     const flight = new MessageInFlight(envelope, sender, this.#processes);
-    if (this.#delayedBySender) this.#agenda.at(at, () => sender.runWhenResumed(() => flight.run()));
-    else this.#agenda.add(at, flight);
+    if (this.#delayedBySender) this.#tasks.at(at, () => sender.runWhenResumed(() => flight.run()));
+    else this.#tasks.add(at, flight);
   }
 }
 

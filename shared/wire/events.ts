@@ -33,11 +33,11 @@ export interface EventOrigin {
 export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: EventOrigin): EventRead {
   const read = parseEvent(value, isNewer);
   if (!read.ok) return read;
-  const { kind, node: of } = read.event;
+  const { kind, node: eventNode } = read.event;
   const tooLarge = findImplausibleNumber(read.event, maxPlausibleNumber(wallUs));
   const why =
-    of !== node
-      ? `the event belongs to node ${of}`
+    eventNode !== node
+      ? `the event belongs to node ${eventNode}`
       : tooLarge !== undefined
         ? `the number ${tooLarge} is implausibly large`
         : findIdentityError(events[kind], read.event, cluster);

@@ -75,8 +75,8 @@ export function findIdentityError(schema: z.core.$ZodType, value: unknown, clust
   if (schema instanceof z.ZodArray)
     return firstError(value as readonly unknown[], (element) => findIdentityError(schema.element, element, cluster, from));
   if (!(schema instanceof z.ZodObject)) return undefined;
-  return firstError(nodeFieldsOf(schema), ([field, of]) => {
-    const found = findIdentityError(of, (value as Readonly<Record<string, unknown>>)[field], cluster, from);
+  return firstError(nodeFieldsOf(schema), ([field, fieldSchema]) => {
+    const found = findIdentityError(fieldSchema, (value as Readonly<Record<string, unknown>>)[field], cluster, from);
     return found === undefined ? undefined : `${field}: ${found}`;
   });
 }
@@ -88,7 +88,7 @@ const fieldCache = new WeakMap<z.ZodObject, readonly (readonly [string, z.core.$
 function nodeFieldsOf(schema: z.ZodObject): readonly (readonly [string, z.core.$ZodType])[] {
   const cached = fieldCache.get(schema);
   if (cached !== undefined) return cached;
-  const fields = Object.entries<z.core.$ZodType>(schema.shape).filter(([, of]) => mayNameNode(of));
+  const fields = Object.entries<z.core.$ZodType>(schema.shape).filter(([, fieldSchema]) => mayNameNode(fieldSchema));
   fieldCache.set(schema, fields);
   return fields;
 }

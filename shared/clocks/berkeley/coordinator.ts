@@ -44,7 +44,7 @@ export function handleReport(config: Config, state: State, from: NodeId, report:
   if (gathering === undefined || isNewer(sync, term) || round !== state.round) return ignoreMessage(state, 'stale-round', from);
   const latestIncarnation = gathering.incarnations.get(from) ?? incarnation;
   if (incarnation < latestIncarnation) return ignoreMessage(state, 'stale-round', from);
-  const answer = addProbeReply(gathering.sent, latestIncarnation === incarnation ? gathering.probed.get(from) : undefined, {
+  const summary = addProbeReply(gathering.sent, latestIncarnation === incarnation ? gathering.probed.get(from) : undefined, {
     peer: clock,
     asked: arrived,
     target: targetOf(now),
@@ -59,7 +59,7 @@ export function handleReport(config: Config, state: State, from: NodeId, report:
     gathering: {
       ...gathering,
       incarnations: new Map(gathering.incarnations).set(from, incarnation),
-      probed: new Map(gathering.probed).set(from, answer),
+      probed: new Map(gathering.probed).set(from, summary),
       inStep: inStep === null ? gathering.inStep : new Map(gathering.inStep).set(from, inStep),
     },
   };
@@ -79,14 +79,14 @@ export function endRound(config: Config, state: State, now: Reading): Step<Berke
 function completeRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const { gathering, sync, round } = state;
   if (gathering === undefined) return { state, effects: [] };
-  const { lines, held } = spread.readPeers(config, state, now);
+  const { lines: fits, held } = spread.readPeers(config, state, now);
   const idle: State = { ...state, gathering: undefined };
   const span = elapsed(gathering.sent.raw, now.raw);
   // An error that is not positive means that the peer's clock jumped during the round.
   const readings =
     config.discipline === 'offset'
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
-      : lines.map(({ reading }) => reading);
+      : fits.map(({ reading }) => reading);
   if (readings.length === 0 && peers(state.member).length > 0) return refuseRound(idle, noPeerAnswered);
   const { voters, rule, agreement } = decideRound(config, state, readings, held?.adopted === true, now);
   if (agreement.kind === 'refused') return refuseRound(idle, agreement.reason);
@@ -96,23 +96,24 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
     held,
     config,
   );
-  const decided = planCorrection(sync, agreement.average, config.policy);
-  if (decided === undefined) return refuseRound(idle, 'the average is beyond the panic limit');
+  const planned = planCorrection(sync, agreement.average, config.policy);
+  if (planned === undefined) return refuseRound(idle, 'the average is beyond the panic limit');
   // The slew rate and the frequency together must stay within the limit that is announced to the peers.
-  const own = decided.how === 'step' ? decided : { ...decided, rate: ppm(ownSlewRate(config, state, decided.by, now) - Math.abs(frequency)) };
+  const ownAdjustment =
+    planned.how === 'step' ? planned : { ...planned, rate: ppm(ownSlewRate(config, state, planned.by, now) - Math.abs(frequency)) };
 
   // The coordinator counts as in sync with the group if it read most peers precisely enough.
   const error = readings.length > 0 ? median(readings.map((r) => r.error)) : none;
   const corrected = asReference(recordCorrection(sync, { error, asOf: now.raw }, round));
-  const ownClock = clockAfterCorrection(config, own, now);
+  const ownClock = clockAfterCorrection(config, ownAdjustment, now);
   const adjustPeer = (r: PeerReading): Effect<Berkeley> => buildAdjustMessage(config, state, r, agreement.average, frequency, ownClock);
   const trusts = assessPeers(config, state, readings, agreement.average, now);
   return {
-    state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: spread.storeFits(state.followed, lines) },
+    state: { ...idle, sync: corrected, trusts, completed: now.raw, followed: spread.storeFits(state.followed, fits) },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       ...readings.map(({ asOf: _, rate: __, steady: ___, ...r }) => ({ kind: 'emit', event: { kind: 'berkeley.sampled', ...r } }) as const),
-      ...lines.map(({ reading, line, newExchanges }) => ({ kind: 'emit', event: fittedEvent(reading.of, line, newExchanges) }) as const),
+      ...fits.map(({ reading, line: fit, newExchanges }) => ({ kind: 'emit', event: fittedEvent(reading.of, fit, newExchanges) }) as const),
       {
         kind: 'emit',
         event: {
@@ -127,8 +128,8 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
       },
       ...exclusionEvents(state.trusts, trusts, readings).map((event) => ({ kind: 'emit', event }) as const),
       ...readings.map(adjustPeer),
-      { kind: 'emit', event: { kind: 'berkeley.adjusted', round, by: own.by, how: own.how } },
-      { kind: 'adjust-clock', adjustment: withFrequency(own, frequency, now) },
+      { kind: 'emit', event: { kind: 'berkeley.adjusted', round, by: ownAdjustment.by, how: ownAdjustment.how } },
+      { kind: 'adjust-clock', adjustment: withFrequency(ownAdjustment, frequency, now) },
       ...statusChange(sync, corrected),
     ],
   };
@@ -181,7 +182,7 @@ function buildAdjustMessage(
   if (term === undefined || incarnation === undefined) throw new Error('the coordinator needs a term and a report from each peer that it adjusts');
   const frequency = spread.frequencyAt(common, rate);
   const limit = spread.extraDivergenceRate(rho, common, frequency, ownClock.limit);
-  const narrower = steadyReading === undefined ? null : spread.peerSteadyBound(steadyReading, common, frequency, ownClock.limit);
+  const steadyBound = steadyReading === undefined ? null : spread.peerSteadyBound(steadyReading, common, frequency, ownClock.limit);
   return {
     kind: 'send',
     to: of,
@@ -194,7 +195,7 @@ function buildAdjustMessage(
       frequency,
       error,
       asOf,
-      steady: narrower,
+      steady: steadyBound,
       ...ownClock,
       limit,
     },

@@ -72,9 +72,11 @@ function withoutJumpedClocks(config: Config, { followed, completed }: State, ref
 const periodsToCatchUp = 5;
 
 /**
- * Whether a coordinator that already serves its clock should skip its own correction. It may slew only at the slow rate that it has announced, so a
- * large correction would leave it apart from its peers for minutes, while they can reach it in seconds. It accepts such a correction only if it is
- * outvoted in a regular round, by readings precise enough to prove that its own clock is wrong. `regular` holds the readings of such a round.
+ * Whether a coordinator that already serves its clock should skip its own correction. It may slew only at the slow rate that it has announced. A
+ * large correction would take it minutes, while its peers could reach its clock in seconds.
+ *
+ * It accepts a large correction only in a regular round (its own clock has a vote, and no fallback applies), and only if the readings are precise
+ * enough to prove that its clock is wrong. `regular` holds the readings of such a round.
  */
 function wouldLag({ period, policy }: Config, { sync }: State, by: Duration, regular: readonly PeerReading[] | undefined, now: Reading): boolean {
   if (sync.status !== 'synchronized') return false;

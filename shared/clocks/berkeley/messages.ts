@@ -48,7 +48,7 @@ export const messages = {
     /** The maximum error of the coordinator's reading of this peer, at `asOf` on the peer's raw clock. */
     error: duration,
     asOf: rawTime,
-    /** The narrower error and its growth rate, assuming steady oscillators, or `null` if they are unknown. */
+    /** The error bound that assumes steady oscillators, and its growth rate, or `null` if they are unknown. It is narrower than `error`. */
     steady: nullable(record({ error: duration, growth: slewLimit })),
     /**
      * The coordinator's clock after its own correction: its target minus its raw clock, the part still to be slewed, and the maximum rate at which it

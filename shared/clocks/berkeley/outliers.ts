@@ -1,7 +1,7 @@
 /**
  * Excludes peers with persistently faulty clocks from the average, like the `timed` daemon of Gusella and Zatti.
  *
- * A clock that is further than gamma from the average in three consecutive rounds is a falseticker. It is readmitted after five good rounds. A frozen
+ * A clock that is further than gamma from the average in three consecutive rounds is excluded. It is readmitted after five good rounds. A frozen
  * clock is excluded at once. Excluded peers still receive adjustments.
  */
 import type { NodeId } from '../../protocol.ts';
@@ -72,8 +72,8 @@ function recordGoodRound(t: Trust): Trust {
 /** The events for the peers that this round excluded or readmitted. */
 export function exclusionEvents(before: Trusts, after: Trusts, readings: readonly PeerReading[]): readonly ExclusionEvent[] {
   return readings.flatMap(({ of, offset }): readonly ExclusionEvent[] => {
-    const [was, is] = [before.get(of)?.excluded, after.get(of)?.excluded];
-    if (was === is) return [];
-    return [is === undefined ? { kind: 'berkeley.readmitted', of, offset } : { kind: 'berkeley.excluded', of, offset, why: is }];
+    const [previous, current] = [before.get(of)?.excluded, after.get(of)?.excluded];
+    if (previous === current) return [];
+    return [current === undefined ? { kind: 'berkeley.readmitted', of, offset } : { kind: 'berkeley.excluded', of, offset, why: current }];
   });
 }

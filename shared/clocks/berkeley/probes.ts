@@ -43,7 +43,7 @@ export interface PeerReading {
   readonly asOf: RawTime;
   /** The estimated rate at which the peer's raw clock gains on ours. */
   readonly rate: Ppm;
-  /** The narrower error and the range of that rate, assuming steady oscillators. */
+  /** The maximum error of `offset` and the possible range of `rate`, assuming steady oscillators. */
   readonly steady?: SteadyReading | undefined;
 }
 

@@ -112,14 +112,14 @@ function readPeer(
   const { track, target: remote, roundTrip, fresh } = peer;
   const prediction = held && peer.held && { ...held, remote: peer.held.clock };
   const { line, bounds, steady, ahead } = evaluateFit(discipline, measured, track, now.raw, rho, prediction);
-  const narrower = steady && ageSteadyBounds(steady, bounds);
+  const steadyBounds = steady && ageSteadyBounds(steady, bounds);
   const target = microseconds(targetAt(remote, now.raw, ahead));
   const offset = minus(target, (targetOf(now) - now.raw) as Duration);
   // Use the earliest possible time on the peer's raw clock, because its bound grows from there.
   const asOf = Math.floor(now.raw + bounds.low) as RawTime;
   const reading = {
     ...{ of, offset, error: maxTargetError(bounds, remote, target), roundTrip, asOf, rate: line.rate },
-    steady: narrower && { error: maxTargetError(narrower, remote, target), rates: rateRangeOf(steady) },
+    steady: steadyBounds && { error: maxTargetError(steadyBounds, remote, target), rates: rateRangeOf(steady) },
   };
   return { reading, line, newExchanges: track.exchanges.slice(-fresh) };
 }

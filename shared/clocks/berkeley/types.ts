@@ -67,6 +67,7 @@ export type Event =
       readonly round: number;
       readonly average: Duration;
       readonly agreeing: number;
+      /** The number of clocks that were read, including the coordinator's. */
       readonly heard: number;
       /** The nodes whose clocks were averaged, and the averaging rule. */
       readonly averaged: readonly NodeId[];

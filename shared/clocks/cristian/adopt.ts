@@ -111,12 +111,12 @@ function finishReading(config: Config, state: State, adoption: Adoption, now: Re
   });
   const group = medianEstimate(estimates, now.raw);
   const target = microseconds(group.ahead);
-  const decided = planCorrection(state.sync, minus(target, (targetOf(now) - now.raw) as Duration), policy);
-  if (decided === undefined) return endAdoption(state, now);
+  const planned = planCorrection(state.sync, minus(target, (targetOf(now) - now.raw) as Duration), policy);
+  if (planned === undefined) return endAdoption(state, now);
 
   const limit = frequencyShare * policy.leader;
   const frequency = ppm(discipline === 'offset' ? 0 : Math.min(Math.max(group.rate, -limit), limit));
-  const adjustment = decided.how === 'step' ? decided : { ...decided, rate: ppm(policy.leader - Math.abs(frequency)) };
+  const adjustment = planned.how === 'step' ? planned : { ...planned, rate: ppm(policy.leader - Math.abs(frequency)) };
   const [of, { track, clock }] = first;
   const error = maxTargetError(ageBounds(track.bounds, now.raw, rho), clock, target);
   const latest = track.exchanges.slice(-samples);

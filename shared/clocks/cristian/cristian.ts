@@ -63,7 +63,7 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
       'cristian.silence': (state) => handleSilenceTimer(state, 'cristian.silence', config.voidAfter),
     },
 
-    // The server read its clock during the round trip. A reply whose round trip exceeds 2U is discarded.
+    // The server read its clock during the round trip. A reply whose round trip exceeds `acceptWithin` (the paper's 2U) is discarded.
     receive(state, from, message, departed, now) {
       if (message.kind !== 'cristian.reply') return unchanged(state);
       const proceed = (updated: State): Step<Cristian> => (isSpread(state) && !isComplete(updated) ? unchanged(updated) : endAttempt(updated, now));

@@ -59,13 +59,13 @@ function computeErrorBound(
   const remote = targetClockOf(reply);
   // The server reported its pending slew when it replied, and may have slewed further since.
   const slewed = maxDriftOver(elapsed(sample.sent, bounds.at), limit);
-  const narrower = computeSteadyBound(steady, bounds, remote, target, frequency, limit);
+  const steadyBound = computeSteadyBound(steady, bounds, remote, target, frequency, limit);
   return {
     leaderPending: pending,
     error: sum(maxTargetError(bounds, remote, target), slewed),
     asOf: bounds.at,
     growth: growthOf(rho, reply.frequency, frequency, limit),
-    steady: narrower && { ...narrower, error: sum(narrower.error, slewed) },
+    steady: steadyBound && { ...steadyBound, error: sum(steadyBound.error, slewed) },
   };
 }
 

@@ -9,7 +9,7 @@ import type { Track } from './track.ts';
 
 interface FitEstimate {
   readonly line: FittedLine;
-  /** The narrower bounds from the same exchanges, assuming steady oscillators. */
+  /** Bounds from the same exchanges that assume steady oscillators. They are narrower than `bounds`. */
   readonly steady: SteadyOffsetBounds | undefined;
   /** The guaranteed bounds on the offset of the other raw clock, as of now. */
   readonly bounds: OffsetBounds;

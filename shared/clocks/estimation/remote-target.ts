@@ -74,10 +74,10 @@ export function computeSteadyBound(
   ours: Ppm,
   limit: Ppm,
 ): SteadyBound | undefined {
-  const narrower = steady && ageSteadyBounds(steady, bounds);
-  if (steady === undefined || narrower === undefined) return undefined;
+  const steadyBounds = steady && ageSteadyBounds(steady, bounds);
+  if (steady === undefined || steadyBounds === undefined) return undefined;
   const divergences = rateRangeOf(steady).map((rate) => Math.abs(matchingFrequency(remote.frequency, rate) - ours));
-  return { error: maxTargetError(narrower, remote, target), growth: ppm(Math.max(...divergences) + limit + 1) };
+  return { error: maxTargetError(steadyBounds, remote, target), growth: ppm(Math.max(...divergences) + limit + 1) };
 }
 
 /**

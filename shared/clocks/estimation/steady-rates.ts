@@ -63,7 +63,10 @@ export function steadyOffsetBounds(exchanges: readonly Exchange[], rho: Ppm): St
 /** Enough steps for a precision of one millionth of the range. */
 const bisectionSteps = 20;
 
-/** Bisects from the feasible rate `from` towards `end`, to find where `gap` becomes negative. The result errs on the outside. */
+/**
+ * Bisects from the feasible rate `from` towards `end`, to find where `gap` becomes negative. The result lies just beyond that point, so no feasible
+ * rate is excluded.
+ */
 function findRateLimit(gap: (rate: number) => number, from: number, end: number): number {
   if (gap(end) >= 0) return end;
   let [inside, outside] = [from, end];

@@ -2,11 +2,12 @@
  * Marzullo's algorithm: selects the interval on which most servers agree (Marzullo 1984, and Marzullo and Owicki 1983, "Maintaining the time in a
  * distributed system").
  *
- * Every correct server's interval contains the true value, so they all overlap there. If more than half of the configured servers overlap, they are
- * the truechimers, and a server outside the overlap is a falseticker. No algorithm can tolerate a majority of colluding liars.
+ * Every correct server's interval contains the true value, so they all overlap there. If more than half of the configured servers overlap, they count
+ * as correct ("truechimers" in NTP), and a server outside the overlap as faulty (a "falseticker"). No algorithm can tolerate a majority of servers
+ * that agree on a wrong time.
  *
  * A faulty interval may also overlap with the others, and narrow the overlap so that it excludes the true value. So the best overlap is only an
- * estimate. The guaranteed range covers all points that lie in at least as many intervals as there must be correct replies.
+ * estimate. If at most f servers are faulty and m have replied, the guaranteed range covers all points that lie in at least m - f intervals.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';

@@ -49,8 +49,8 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTim
       const ok: ElectionAction<Bully> = { to: from, message: { kind: 'bully.ok', number: message.number, highest } };
       if (message.number <= s.number || (term !== undefined && term.number >= message.number)) return [s, ok];
       if (s.phase === 'announced' && term !== undefined) return [s, ok, { to: from, message: { kind: 'bully.coordinator', term } }];
-      const [next, ...acts] = start(message.number, view, `${from} asked`);
-      return [next, ok, ...acts];
+      const [next, ...actions] = start(message.number, view, `${from} asked`);
+      return [next, ok, ...actions];
     },
 
     expire(s, timer, { leader, member, suspects }) {

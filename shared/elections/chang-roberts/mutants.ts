@@ -38,8 +38,8 @@ export const mutants: readonly Mutant<RingAlgorithm<ChangRoberts>>[] = [
     plant: (algorithm) => ({
       ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = algorithm.receive(s, from, message, view);
-        return [next, ...(message.kind === 'chang-roberts.elected' ? acts.filter((act) => !('passes' in act)) : acts)];
+        const [next, ...actions] = algorithm.receive(s, from, message, view);
+        return [next, ...(message.kind === 'chang-roberts.elected' ? actions.filter((action) => !('passes' in action)) : actions)];
       },
     }),
     where: leaderCrashed,

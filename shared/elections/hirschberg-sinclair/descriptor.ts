@@ -18,10 +18,10 @@ export const hirschbergSinclair = {
   safety: synchronousModel,
   liveness: synchronousModel,
   /** Upper bounds for probes and replies, from the paper's O(n log n) analysis. A probe that is discarded early costs less. */
-  cost(_circumstances, { alive }) {
+  cost(_conditions, { alive }) {
     const n = alive.length;
-    const half = n === 1 ? 0 : 4 * n * (1 + (32 - Math.clz32(n - 1)));
-    const limited = { attempted: { least: 0, most: Number.POSITIVE_INFINITY }, delivered: { least: 0, most: half } };
+    const maxPerKind = n === 1 ? 0 : 4 * n * (1 + (32 - Math.clz32(n - 1)));
+    const limited = { attempted: { least: 0, most: Number.POSITIVE_INFINITY }, delivered: { least: 0, most: maxPerKind } };
     return {
       'hirschberg-sinclair.probe': limited,
       'hirschberg-sinclair.reply': limited,

@@ -13,11 +13,13 @@ export const mutants: readonly Mutant<RingAlgorithm<HirschbergSinclair>>[] = [
     plant: (algorithm) => ({
       ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = algorithm.receive(s, from, message, view);
+        const [next, ...actions] = algorithm.receive(s, from, message, view);
         const oneHop = { left: 1 };
         return [
           next,
-          ...acts.map((act) => ('passes' in act && act.passes.kind === 'hirschberg-sinclair.probe' ? { passes: { ...act.passes, ...oneHop } } : act)),
+          ...actions.map((action) =>
+            'passes' in action && action.passes.kind === 'hirschberg-sinclair.probe' ? { passes: { ...action.passes, ...oneHop } } : action,
+          ),
         ];
       },
     }),
@@ -43,8 +45,8 @@ export const mutants: readonly Mutant<RingAlgorithm<HirschbergSinclair>>[] = [
     plant: (algorithm) => ({
       ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = algorithm.receive(s, from, message, view);
-        return [next, ...(message.kind === 'hirschberg-sinclair.elected' ? acts.filter((act) => !('passes' in act)) : acts)];
+        const [next, ...actions] = algorithm.receive(s, from, message, view);
+        return [next, ...(message.kind === 'hirschberg-sinclair.elected' ? actions.filter((action) => !('passes' in action)) : actions)];
       },
     }),
     where: leaderCrashed,

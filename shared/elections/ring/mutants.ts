@@ -14,12 +14,15 @@ export const mutants: readonly Mutant<RingAlgorithm<Ring>>[] = [
     plant: (algorithm) => ({
       ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = algorithm.receive(s, from, message, view);
-        if (message.kind !== 'ring.election' || message.initiator !== view.member.self) return [next, ...acts];
+        const [next, ...actions] = algorithm.receive(s, from, message, view);
+        if (message.kind !== 'ring.election' || message.initiator !== view.member.self) return [next, ...actions];
         const node = Math.min(...message.list) as NodeId;
         const incarnation = message.incarnations[message.list.indexOf(node)] ?? view.member.incarnation;
         const term = { number: message.number, node, incarnation };
-        return [next, ...acts.map((act) => ('elects' in act ? { elects: term } : 'passes' in act ? { passes: { ...act.passes, term } } : act))];
+        return [
+          next,
+          ...actions.map((action) => ('elects' in action ? { elects: term } : 'passes' in action ? { passes: { ...action.passes, term } } : action)),
+        ];
       },
     }),
     where,
@@ -44,8 +47,8 @@ export const mutants: readonly Mutant<RingAlgorithm<Ring>>[] = [
     plant: (algorithm) => ({
       ...algorithm,
       receive(s, from, message, view) {
-        const [next, ...acts] = algorithm.receive(s, from, message, view);
-        return [next, ...(message.kind === 'ring.coordinator' ? acts.filter((act) => !('passes' in act)) : acts)];
+        const [next, ...actions] = algorithm.receive(s, from, message, view);
+        return [next, ...(message.kind === 'ring.coordinator' ? actions.filter((action) => !('passes' in action)) : actions)];
       },
     }),
     where,

@@ -27,9 +27,9 @@ export interface State {
 function electHighest(s: State, { list, incarnations, attempt, number }: RingElectionMessage, view: View): RingMove<Ring> {
   const { self, incarnation } = view.member;
   const node = Math.max(...list) as NodeId;
-  const start = incarnations[list.indexOf(node)];
-  if (start === undefined) return [s];
-  const named: Term = { number, node, incarnation: start };
+  const leaderIncarnation = incarnations[list.indexOf(node)];
+  if (leaderIncarnation === undefined) return [s];
+  const named: Term = { number, node, incarnation: leaderIncarnation };
   // A node may have announced a leader after the list passed it.
   const term = isStale(view, named) ? { ...named, number: view.highest + 1 } : named;
   const outcome: Message = { kind: 'ring.coordinator', initiator: self, incarnation, attempt, term, list, hops: 0 };

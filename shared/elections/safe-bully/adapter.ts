@@ -10,7 +10,7 @@ import type { Context, SafeBully, SafeBullyStep } from './types.ts';
 import { initialVotes } from './votes.ts';
 
 export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Algorithm<SafeBully> {
-  const liftMove = (s: SafeBully['state'], [next, ...acts]: Move<Bully>): Move<SafeBully> => [{ ...s, bully: next }, ...acts];
+  const liftMove = (s: SafeBully['state'], [next, ...actions]: Move<Bully>): Move<SafeBully> => [{ ...s, bully: next }, ...actions];
   return {
     initial: { bully: bully.initial, votes: initialVotes(config, { mono: 0 as MonoTime }, undefined) },
     isBusy: ({ bully: s, votes }) => bully.isBusy(s) || votes.seeking !== undefined,
@@ -18,8 +18,8 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
     receive: (s, from, message, view) => liftMove(s, bully.receive(s.bully, from, message as Bully['message'], view)),
     expire: (s, timer, view) => liftMove(s, bully.expire(s.bully, timer as Bully['timer'], view)),
     endElection(s) {
-      const [next, ...acts] = liftMove(s, bully.endElection(s.bully));
-      return [{ bully: next.bully, votes: { ...s.votes, seeking: undefined } }, ...acts, { clear: 'bully.votes' }, { clear: 'bully.propose' }];
+      const [next, ...actions] = liftMove(s, bully.endElection(s.bully));
+      return [{ bully: next.bully, votes: { ...s.votes, seeking: undefined } }, ...actions, { clear: 'bully.votes' }, { clear: 'bully.propose' }];
     },
     announce: (s, term, view) => liftMove(s, bully.announce?.(s.bully, term, view) ?? [s.bully]),
   };
@@ -27,7 +27,7 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
 
 /**
  * Answers ELECTION without starting an election, or returns `undefined` to let plain Bully handle it. A candidate is already in the election, so it
- * only sends OK. A lease outweighs a suspicion, so a leader that has missed no term confirms its term.
+ * only sends OK. A leader that has missed no term also sends COORDINATOR: its lease is still valid, although the sender suspects it.
  */
 export function answerElection({ leadership, progress }: Context, from: NodeId, number: number): SafeBullyStep | undefined {
   const { term, highest } = leadership;

@@ -27,8 +27,8 @@ export function handleLeaseAck(config: ElectionOptions, context: Context, from: 
   if (!isLeader(leadership) || asked === undefined || !isSameTerm(asked.term, term) || sent > now.mono) return noEffects(context);
   const size = leadership.member.members.length;
   const votes = recordVote(progress.votes, config, from, sent);
-  const after = { leadership, progress: { ...progress, votes } };
-  return leaseEnd(votes, size) > leaseEnd(progress.votes, size) ? { ...after, effects: leaseEffects(after, now) } : noEffects(after);
+  const updated = { leadership, progress: { ...progress, votes } };
+  return leaseEnd(votes, size) > leaseEnd(progress.votes, size) ? { ...updated, effects: leaseEffects(updated, now) } : noEffects(updated);
 }
 
 export const isLeaseExpired = ({ leadership, progress }: Context, now: Reading): boolean =>

@@ -32,6 +32,6 @@ export function expireAnswerTimer(
 ): Move<SafeBully> {
   const since = progress.unansweredSince ?? now.mono;
   const view = elapsed(since, now.mono) < lease ? leadership : { ...leadership, suspects: new Set(leadership.member.members) };
-  const [next, ...acts] = bully.expire(progress, 'bully.answer', view);
-  return [next.bully.phase === 'asking' ? { ...next, unansweredSince: since } : next, ...acts];
+  const [next, ...actions] = bully.expire(progress, 'bully.answer', view);
+  return [next.bully.phase === 'asking' ? { ...next, unansweredSince: since } : next, ...actions];
 }

@@ -31,15 +31,15 @@ export const timed = {
   cost({ ids, down, confirmed }, { alive, first, initiators }) {
     const top = Math.max(...ids);
     const hasLeader = confirmed ?? (!down.includes(top) && first !== top);
-    const of = (n: number): Limits => (initiators === 1 ? exactly(n) : { least: hasLeader ? 0 : n, most: Number.POSITIVE_INFINITY });
+    const limitsOf = (n: number): Limits => (initiators === 1 ? exactly(n) : { least: hasLeader ? 0 : n, most: Number.POSITIVE_INFINITY });
     const [others, livePeers] = [ids.length - 1, alive.length - 1];
-    const both = (n: number) => ({ attempted: of(n), delivered: of(n) });
+    const both = (n: number) => ({ attempted: limitsOf(n), delivered: limitsOf(n) });
     return {
-      'timed.election': { attempted: of(others), delivered: of(livePeers) },
+      'timed.election': { attempted: limitsOf(others), delivered: limitsOf(livePeers) },
       'timed.accept': both(hasLeader ? livePeers - 1 : livePeers),
       'timed.refuse': both(0),
       'timed.quit': both(hasLeader ? 1 : 0),
-      'timed.masterup': hasLeader ? both(0) : { attempted: of(others), delivered: of(livePeers) },
+      'timed.masterup': hasLeader ? both(0) : { attempted: limitsOf(others), delivered: limitsOf(livePeers) },
     };
   },
   worst: { calls: 'second', form: '2(n − 1)' },

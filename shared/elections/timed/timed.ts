@@ -13,10 +13,10 @@ import { broadcast, handleRival, resolveConflict } from './conflict.ts';
 import type { State, Timed, TimedTimeouts } from './types.ts';
 
 export function timed({ answerWithin, yieldsFor, maxCandidacyDelay }: TimedTimeouts): Algorithm<Timed> {
-  const finish = (s: State, ...acts: readonly ElectionAction<Timed>[]): Move<Timed> => [
+  const finish = (s: State, ...actions: readonly ElectionAction<Timed>[]): Move<Timed> => [
     { ...s, phase: 'idle', accepted: undefined },
     { clear: 'timed.wait' },
-    ...acts,
+    ...actions,
   ];
   const startYielding = (s: State, accepted?: NodeId): Move<Timed> => [
     { ...s, phase: 'yielding', accepted },
@@ -43,8 +43,8 @@ export function timed({ answerWithin, yieldsFor, maxCandidacyDelay }: TimedTimeo
           if (isLeader(view) && term !== undefined && !isCandidate) return [s, { to: from, message: { kind: 'timed.quit', term } }];
           // Accept the first candidate, also if it repeats its request, and refuse all others meanwhile.
           if (isCandidate || (s.accepted ?? from) !== from) return [s, { to: from, message: { kind: 'timed.refuse', number, highest } }];
-          const [next, ...acts] = startYielding(s, from);
-          return [next, ...acts, { to: from, message: { kind: 'timed.accept', number, highest } }];
+          const [next, ...actions] = startYielding(s, from);
+          return [next, ...actions, { to: from, message: { kind: 'timed.accept', number, highest } }];
         }
         // Two simultaneous candidates refuse each other, and both try again.
         case 'timed.refuse':

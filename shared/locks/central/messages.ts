@@ -1,4 +1,4 @@
-/** The messages of the central lock. */
+/** The messages of the central lock. `inside` is true if the sender is already in the critical section, with a grant from an earlier coordinator. */
 import { z } from 'zod';
 import { type MessageOf, senderTerm, withEpochField } from '../../model/schema.ts';
 

@@ -59,7 +59,7 @@ export const maekawa = (quorumOf: (self: NodeId, others: readonly NodeId[]) => r
       case 'maekawa.failed':
         return yieldIfFailed({ ...s, failed: including(s.failed, from) });
       default:
-        // An INQUIRE may have crossed this node's RELEASE.
+        // Ignore an INQUIRE that was sent before this node's RELEASE arrived.
         return phase === 'wanted' && s.granted.has(from) ? yieldIfFailed({ ...s, inquired: including(s.inquired, from) }) : [s];
     }
   },

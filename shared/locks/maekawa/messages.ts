@@ -1,4 +1,6 @@
-/** The messages of Maekawa's lock. */
+/**
+ * The messages of Maekawa's lock. `inside` is true if the sender is already in the critical section, and repeats its request to a restarted arbiter.
+ */
 import { z } from 'zod';
 import { count, type MessageOf } from '../../model/schema.ts';
 

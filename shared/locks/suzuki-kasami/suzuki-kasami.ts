@@ -2,9 +2,8 @@
  * Suzuki and Kasami's lock (1985, ACM TOCS 3(4):344-349). A node without the token broadcasts a request, so an entry costs n - 1 requests plus the
  * token. A node that already holds the token enters without any message.
  *
- * The token carries the number of each node's last served request (the paper's LN) and the queue of waiting nodes. The queue is FIFO. With a LIFO
- * queue, as in one published example, a node can starve. Requests are numbered by Lamport time, which continues after a restart; a separate counter
- * would not.
+ * The token carries the number of each node's last served request (the paper's LN) and the queue of waiting nodes. The queue is FIFO, because with a
+ * LIFO queue a node can starve. Requests are numbered by Lamport time, which continues after a restart; a separate counter would not.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, Move, Send } from '../lock.ts';

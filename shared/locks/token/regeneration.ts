@@ -125,7 +125,10 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
     return [{ ...s, epochState, location }, ...stamped];
   }
 
-  /** If the token was sent to this node, start the epoch only if it has arrived. It may have gone to an earlier incarnation. */
+  /**
+   * Handles the announcement of an epoch. If its token was sent to this node, the epoch starts only once the token has arrived, because it may have
+   * gone to an earlier incarnation.
+   */
   function handleRenewed(s: State, { epoch, hop, at }: Renewed, context: Context): Next {
     const root = at === selfOf(s) ? findEarlyTransfer(s, epoch)?.from : at;
     return root === undefined ? [s] : begin(s, epoch, { hop, at: root, count: 0, ended: true }, context);

@@ -114,13 +114,15 @@ export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<
   return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
 }
 
-const findings = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly VerdictKind[];
+const verdictKinds = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly VerdictKind[];
 const expectations = mapping({
   leader: nodeReference.optional().describe('The node that every running member follows at the end, or nobody.'),
   leaders: integer(0).optional().describe('The maximum number of simultaneous leaders.'),
   entries: integer(0).optional().describe('The minimum number of entries into the critical section.'),
   verdicts: z
-    .record(z.string(), choice(findings), { error: ({ input }) => mismatch(input, 'a mapping such as { election.one-leader: expected-violation }') })
+    .record(z.string(), choice(verdictKinds), {
+      error: ({ input }) => mismatch(input, 'a mapping such as { election.one-leader: expected-violation }'),
+    })
     .default({})
     .describe('For each invariant, the expected verdict if it is not holds.'),
 });

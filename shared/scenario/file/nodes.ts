@@ -77,5 +77,8 @@ export function resolveNodes(entries: NodeEntries): { readonly nodes: readonly S
   return { nodes, mistakes };
 }
 
-/** Version 0.1.0 treated nodeA and nodea as two nodes, and its files must still run. It rejected a capital as the first letter. */
+/**
+ * Release 0.1.0 treated nodeA and nodea as two nodes, and its files must still run. It rejected names that begin with a capital letter, so those need
+ * no exception.
+ */
 const areDistinctInFirstRelease = (a: string, b: string): boolean => a !== b && /^[a-z]/.test(a) && /^[a-z]/.test(b);

@@ -27,7 +27,7 @@ const typicalRateError = 100;
 const noiseWindow = 8;
 /** The wander is multiplied or divided by 4 when the score reaches this magnitude. */
 const hysteresis = 16;
-const [inner, outer] = [0.186, 0.936];
+const [lowerThird, upperThird] = [0.186, 0.936];
 
 export function kalman(exchanges: readonly [Exchange, ...Exchange[]], expected: Ppm): FittedLine {
   const [first, ...rest] = exchanges;
@@ -72,9 +72,9 @@ function updateFilter(s: State, before: Exchange, next: Exchange, variance: numb
   };
 }
 
-/** Adapts the wander. `chi` is the squared innovation divided by its expected variance; `inner` and `outer` split its distribution in thirds. */
+/** Adapts the wander. `chi` is the squared prediction error over its expected variance. One third of its values should exceed `upperThird`. */
 function adaptWander({ wander, score: before }: State, chi: number, gain: number): Pick<State, 'wander' | 'score'> {
-  const score = chi > outer ? before + 1 : chi < inner && gain > 0.1 ? before - 1 : before - Math.sign(before);
+  const score = chi > upperThird ? before + 1 : chi < lowerThird && gain > 0.1 ? before - 1 : before - Math.sign(before);
   if (Math.abs(score) < hysteresis) return { wander, score };
   return { wander: score > 0 ? wander * 4 : wander / 4, score: 0 };
 }

@@ -12,13 +12,13 @@ const discipline = 'offset';
 const base = { seed: 1, clock: 'berkeley', delay: constantDelay(none), loss: 0, timeline: [] } as const;
 
 /** Expects these adjustments in a round, in any order, with a tolerance of `within` microseconds. */
-const expectAdjustments = (round: number, by: Readonly<Record<string, Duration>>, within: number): Expectation => ({
-  says: `round ${round} adjusts ${Object.keys(by).join(', ')} by the calculated amounts`,
+const expectAdjustments = (round: number, adjustments: Readonly<Record<string, Duration>>, toleranceUs: number): Expectation => ({
+  says: `round ${round} adjusts ${Object.keys(adjustments).join(', ')} by the calculated amounts`,
   met: ({ history, scenario, jitter }) =>
-    Object.entries(by).every(([name, expected]) => {
+    Object.entries(adjustments).every(([name, expected]) => {
       const id = scenario.nodes.find((n) => n.name === name)?.id;
       return history.some(
-        (e) => e.kind === 'berkeley.adjusted' && e.node === id && e.round === round && Math.abs(e.by - expected) <= within + jitter,
+        (e) => e.kind === 'berkeley.adjusted' && e.node === id && e.round === round && Math.abs(e.by - expected) <= toleranceUs + jitter,
       );
     }),
 });

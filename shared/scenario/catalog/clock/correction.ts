@@ -24,9 +24,11 @@ function slewDuration(run: Run): Duration {
   return first === undefined || end === undefined ? none : elapsed(first.trueUs, end.trueUs);
 }
 
-/** Well below 100 ms, where a first correction becomes a step, because a reading over real links has an error in either direction. */
+/**
+ * The initial offset. It is well below 100 ms, above which the first correction would be a step, because a reading over real links has some error.
+ */
 const offsetMs = 80;
-/** A reading's error is half the delay that a busy machine adds, and slewing an error takes twenty times its size. */
+/** The tolerance is ten times the jitter: a reading can be wrong by half the jitter, and slewing at 5 % takes twenty times as long as the error. */
 const expectedSlew = {
   says: 'the slew takes 1.6 seconds',
   met: (run: Run) => Math.abs(slewDuration(run) - seconds(1.6)) < milliseconds(80) + 10 * run.jitter,
