@@ -4,7 +4,7 @@ const number = '-?\\d+(?:\\.\\d+)?';
 
 /** Descriptions that name no value, because any name or path will do. */
 const freeText =
-  /^(?:the (?:path|name|nodes) of|a name or an address|a whole number, the id of|There is none of that name|That name is unknown|a level of pino|the ring order)/;
+  /^(?:the (?:path|name|nodes) of|a name or an address|a host name or an IP address|a whole number, the id of|There is none of that name|That name is unknown|a level of pino|the ring order)/;
 
 /** The first pattern that matches decides. Each group is a list of values. */
 const forms: readonly (readonly [RegExp, (...groups: string[]) => string[]])[] = [
@@ -12,8 +12,8 @@ const forms: readonly (readonly [RegExp, (...groups: string[]) => string[]])[] =
   [/^JSON such as (\{.*\})/, (json) => [json]],
   [/^what is other about some links, such as (.*)/, (links) => [links]],
   [/^(\d+) to (\d+) letters/, (least, most) => ['a'.repeat(Number(least)), 'a'.repeat(Number(most))]],
-  [/^names without ports/, () => ['one.example,two.example']],
-  [/^an http or https address/, () => ['http://one.example', 'https://one.example']],
+  [/^(?:comma-separated host )?names without ports/, () => ['one.example,two.example']],
+  [/^an http or https (?:address|URL)/, () => ['http://one.example', 'https://one.example']],
   [
     /^(?:the shortest and the longest|a minimum and a maximum).* (\d+) to (\d+), such as (\S+)/,
     (least, most, example) => [`${least}:${most}`, example],
