@@ -87,7 +87,7 @@ export const initialSyncState: SyncState = {
 export function withLeader(s: SyncState, leader: NodeId, term: Term, self: NodeId): SyncState {
   const leading = leader === self;
   const status = s.status === 'synchronized' && !leading ? 'free-running' : s.status;
-  return { ...s, leader, term, leading, status, why: 'a new leader was named, or the same one started anew', errorBound: undefined, samples: [] };
+  return { ...s, leader, term, leading, status, why: 'the leader has changed or restarted', errorBound: undefined, samples: [] };
 }
 
 /** The wait after learning of a leader. Nodes need time to connect when a cluster starts, but not after a change of leader. */
@@ -97,7 +97,7 @@ export const settleDelay = (s: SyncState, settle: Duration): Duration => (s.upda
 export const withoutLeader = (s: SyncState): SyncState => ({
   ...s,
   status: s.status === 'synchronized' ? 'free-running' : s.status,
-  why: 'it leads no more, and knows no other leader',
+  why: 'this node stepped down and knows no other leader',
   leader: undefined,
   leading: false,
   errorBound: undefined,
@@ -154,8 +154,8 @@ export const asReference = (s: SyncState): SyncState => ({
 /** Degrades the status after a time without samples: first to `free-running`, with a bound that keeps growing, then to `unknown`, without a bound. */
 export function degradeStatus(s: SyncState): SyncState {
   if (s.leading) return s;
-  if (s.status === 'synchronized') return { ...s, status: 'free-running', why: 'no sample was accepted for three intervals' };
-  return s.status === 'free-running' ? { ...s, status: 'unknown', why: 'no sample was accepted for too long', errorBound: undefined } : s;
+  if (s.status === 'synchronized') return { ...s, status: 'free-running', why: 'it was not corrected for three periods' };
+  return s.status === 'free-running' ? { ...s, status: 'unknown', why: 'it was not corrected for a long time', errorBound: undefined } : s;
 }
 
 /** Degrades the status and returns the effects. A free-running clock sets the timer again, so that its bound expires after `voidAfter`. */

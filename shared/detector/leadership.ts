@@ -68,7 +68,7 @@ export function ownTerm({ member, seen }: Leadership, number: number): Term {
 
 /** Makes this node follow the leader of `term`. */
 export function acceptLeader(leadership: Leadership, term: Term): LeadershipStep {
-  const steppedDown = isLeader(leadership) && term.node !== leadership.member.self ? stepDownEffects(leadership, 'another leads') : [];
+  const steppedDown = isLeader(leadership) && term.node !== leadership.member.self ? stepDownEffects(leadership, 'another node won an election') : [];
   return {
     leadership: { ...observeTerm(leadership, term), leader: term.node, term },
     effects: [{ kind: 'persist', keep: { term } }, ...steppedDown, { kind: 'emit', event: { kind: 'election.elected', leader: term.node, term } }],
@@ -111,7 +111,7 @@ export function handleClaim(leadership: Leadership, term: Term, message: string,
     return { leadership, effects: [{ kind: 'emit', event: { kind: 'election.stale', from: term.node, message, term } }] };
   if (isFollowed(leadership, term)) return { leadership, effects: [] };
   if (term.node === self && term.incarnation !== incarnation)
-    return { leadership: observeTerm(leadership, term), effects: [], call: 'an earlier start of it was elected' };
+    return { leadership: observeTerm(leadership, term), effects: [], call: 'it was elected, but has restarted since' };
   if (anyLeads || term.node >= self) return acceptLeader(leadership, term);
   const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} claims to lead`);
   return { leadership: withoutLeader, effects, call: lowerLeaderReason(term.node) };

@@ -102,7 +102,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
             ? { state, effects: [] }
             : applyStep(state, variant.undelivered(state, input.to, input.message), now);
         case 'command':
-          return startElection(state, 'it was told to', now);
+          return startElection(state, 'the operator asked for one', now);
         case 'suspected':
           return handleSuspected(state, input.peer, now);
         case 'trusted':
@@ -153,7 +153,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
       case 'election.listen':
         if (leader !== undefined) return { state: { ...state, interrupted: undefined }, effects: [] };
         if (state.interrupted !== undefined) return resume(state, state.interrupted, now);
-        return state.awaited.size > 0 ? listen(state, config.detector.every) : requestElection(state, 'no leader was heard of', now);
+        return state.awaited.size > 0 ? listen(state, config.detector.every) : requestElection(state, 'it knows no leader', now);
       case 'election.retry': {
         const { postponed } = state.backoff;
         const ready: ElectionState = { ...state, backoff: { ...state.backoff, postponed: undefined } };
@@ -184,9 +184,9 @@ export function election(config: ElectionConfig): ElectionProtocol {
     const suspects = excluding(leadership.suspects, peer);
     const trusting = { ...state, awaited: excluding(state.awaited, peer), leadership: { ...leadership, suspects } };
     const hasRestarted = leadership.leader === peer && leadership.term?.incarnation !== incarnation;
-    if (hasRestarted) return handleLeaderLost(trusting, 'the leader has started anew', now);
+    if (hasRestarted) return handleLeaderLost(trusting, 'the leader has restarted', now);
     if (leadership.leader !== undefined || mayElect(leadership)) return { state: trusting, effects: [] };
-    return requestElection(trusting, 'a majority is there again', now);
+    return requestElection(trusting, 'it can reach a majority again', now);
   }
 
   function handleLeaderLost(state: ElectionState, why: string, now: Reading): Step<Election> {
@@ -200,7 +200,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
    */
   function handleStall(state: ElectionState, gap: Duration, now: Reading): Step<Election> {
     if (!isLeader(state.leadership)) return { state, effects: [] };
-    const { leadership, effects } = stepDown(state.leadership, 'it stood still');
+    const { leadership, effects } = stepDown(state.leadership, 'it was paused');
     const ended = applyStep(state, variant.endElection({ leadership, progress: state.progress }), now);
     const missed = gap > 2 * detectorTimeout(config.detector);
     const listening = missed ? listen(ended.state, config.listen) : listen({ ...ended.state, interrupted: state.leadership.term }, catchUpDelay);

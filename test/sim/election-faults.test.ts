@@ -152,7 +152,7 @@ it.each(modes)('%s Bully starts again if the winner crashes between its OK and i
   const sentKinds = cluster.events('message.sent', 4).map((e) => e.message.kind);
   expect(kinds.map((kind) => sentKinds.includes(kind as never))).toEqual([true, false]);
   expect([1, 2, 3].map((id) => cluster.follows(id))).toEqual([3, 3, 3]);
-  expect(cluster.events('election.started').some((e) => e.why === 'nobody announced itself')).toBe(true);
+  expect(cluster.events('election.started').some((e) => e.why === 'no COORDINATOR message arrived in time')).toBe(true);
   expect(cluster.found('bug')).toEqual([]);
 });
 

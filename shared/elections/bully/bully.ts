@@ -56,7 +56,7 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTim
     expire(s, timer, { leader, member, suspects }) {
       if (timer === 'bully.coordinator') {
         const isWaiting = s.phase === 'answered' || (s.phase === 'idle' && leader === undefined);
-        return isWaiting ? [{ ...s, phase: 'idle' }, { calls: 'nobody announced itself' }] : [s];
+        return isWaiting ? [{ ...s, phase: 'idle' }, { calls: 'no COORDINATOR message arrived in time' }] : [s];
       }
       if (s.phase !== 'asking') return [s.phase === 'announced' ? { ...s, phase: 'idle' } : s];
       // A node that still sends heartbeats is slow, not down (Stoller 1997: a failure detector replaces the timeout).

@@ -54,7 +54,7 @@ export function changRoberts(lapWithin: (members: number) => Duration): RingAlgo
       return s.number >= number ? [s] : becomeCandidate(number, view, `${from} passed on ${candidate}`);
     },
 
-    expire: (s, timer) => (s.isCandidate ? [{ ...s, isCandidate: false }, { clear: timer }, { calls: 'nobody was elected' }] : [s]),
+    expire: (s, timer) => (s.isCandidate ? [{ ...s, isCandidate: false }, { clear: timer }, { calls: 'the last election had no winner' }] : [s]),
     endElection: (s) => [{ ...s, isCandidate: false }, { clear: 'chang-roberts.lap' }],
   };
 }

@@ -67,7 +67,7 @@ export function hirschbergSinclair(lapsWithin: (members: number) => Duration): R
       return own.replies === 0 ? [{ ...s, own: { ...own, replies: 1 } }] : probe({ ...s, own }, own.number, own.phase + 1, view.member);
     },
 
-    expire: (s, timer) => (s.own === undefined ? [s] : [{ ...s, own: undefined }, { clear: timer }, { calls: 'nobody was elected' }]),
+    expire: (s, timer) => (s.own === undefined ? [s] : [{ ...s, own: undefined }, { clear: timer }, { calls: 'the last election had no winner' }]),
     endElection: (s) => [{ ...s, own: undefined }, { clear: 'hirschberg-sinclair.lap' }],
   };
 }

@@ -18,7 +18,7 @@ export function createCandidate(config: ElectionOptions, becomeLeader: (context:
 
   /** Requests a vote from every member, starting with this node. A leader first steps down and gives up the votes of its old term. */
   function propose(context: Context, now: Reading): SafeBullyStep {
-    const { leadership, effects } = stepDown(context.leadership, 'it asks for another term');
+    const { leadership, effects } = stepDown(context.leadership, 'it is a candidate for a new term');
     return andThen<SafeBully>({ ...context, leadership, effects }, (next) => requestVotes(next, now));
   }
 
@@ -77,7 +77,7 @@ export function createCandidate(config: ElectionOptions, becomeLeader: (context:
 
   /** Called when the grants that the candidate waited for have expired. */
   function retry(context: Context, now: Reading): SafeBullyStep {
-    return canProposeDirectly(context) ? propose(context, now) : { ...resetToIdle(context), effects: [], call: 'it waited to ask again' };
+    return canProposeDirectly(context) ? propose(context, now) : { ...resetToIdle(context), effects: [], call: 'its last request for votes failed' };
   }
 
   /** Schedules another proposal for when the current grants have expired, plus jitter. */

@@ -37,5 +37,5 @@ export const isLeaseExpired = ({ leadership, progress }: Context, now: Reading):
 /** If the lease has expired, the leader steps down and starts an election. */
 export function expireLease(context: Context, now: Reading): SafeBullyStep {
   if (!isLeader(context.leadership) || !isLeaseExpired(context, now)) return noEffects(context);
-  return { ...resetToIdle(context), ...stepDown(context.leadership, 'its lease ran out'), call: 'its lease ran out' };
+  return { ...resetToIdle(context), ...stepDown(context.leadership, 'its lease as leader expired'), call: 'its lease as leader expired' };
 }

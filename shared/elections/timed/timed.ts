@@ -70,7 +70,7 @@ export function timed({ answerWithin, yieldsFor, maxCandidacyDelay }: TimedTimeo
       if (s.phase === 'candidate') return finish(s, { wins: Math.max(s.number, view.highest + 1) });
       // This node was refused, or the candidate that it accepted did not win.
       const hasFailed = s.phase === 'yielding' && (s.accepted === undefined || view.leader === undefined);
-      return hasFailed ? finish(s, { calls: 'nobody who stood came to lead' }) : finish(s);
+      return hasFailed ? finish(s, { calls: 'the last election had no winner' }) : finish(s);
     },
 
     endElection: (s) => finish(s),

@@ -32,7 +32,7 @@ export function RecentEvents() {
     .slice(-maxEvents)
     .reverse();
   return (
-    <ol class="deeds" aria-label="Recent events of this node">
+    <ol class="recent-events" aria-label="Recent events of this node">
       {recent.map(({ event, text }, i) => (
         <li key={event.seq}>
           <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes()).slice(0, 8)}</time>

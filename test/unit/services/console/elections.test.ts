@@ -150,7 +150,7 @@ describe('the last election', () => {
   it('is a bug if it sent too many messages without a broken assumption', () => {
     const monitor = newRoom();
     const { kmc, mit, master } = startMembers(monitor);
-    master.event('election.started', { trueUs: 4_900_000, number: 2, why: 'it was told to' });
+    master.event('election.started', { trueUs: 4_900_000, number: 2, why: 'the operator asked for one' });
     for (const to of [kmc, mit, kmc]) deliver(master, to, 'bully.coordinator', 4_900_000);
     advance(monitor, [kmc, mit, master], 6_000_000);
     expect(last(monitor)).toMatchObject({ initiators: ['master'], delivered: 3, expected: { least: 2, most: 2 }, verdict: { verdict: 'bug' } });
@@ -163,7 +163,7 @@ describe('the last election', () => {
     for (const s of Object.values(members)) s.hello();
     // The start of master is recorded after its election.
     for (const s of [kmc, mit]) s.event('node.started', { trueUs: 10_000, name: s.node.name, role: 'member' });
-    master.event('election.started', { trueUs: 20_000, number: 2, why: 'it was told to' });
+    master.event('election.started', { trueUs: 20_000, number: 2, why: 'the operator asked for one' });
     for (const to of [kmc, mit]) deliver(master, to, 'bully.coordinator', 20_000);
     master.event('node.started', { trueUs: 30_000, name: 'master', role: 'member' });
     advance(monitor, Object.values(members), 4_000_000);
@@ -179,7 +179,7 @@ describe('the last election', () => {
   it('is inconclusive if events were missed', () => {
     const monitor = newRoom();
     const { kmc, mit, master } = startMembers(monitor);
-    master.event('election.started', { trueUs: 4_900_000, number: 2, why: 'it was told to' });
+    master.event('election.started', { trueUs: 4_900_000, number: 2, why: 'the operator asked for one' });
     for (const to of [kmc, mit]) deliver(master, to, 'bully.coordinator', 4_900_000);
     kmc.event('clock.status', { trueUs: 4_950_000 }, 50);
     advance(monitor, [kmc, mit, master], 6_000_000);

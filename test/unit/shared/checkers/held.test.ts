@@ -22,7 +22,7 @@ class ElectionHistory {
     this.#elections.observe({ node: nodeId(node), incarnation: 1, trueUs: at(ms), ...body } as unknown as HistoryEvent);
     return this;
   }
-  startsElection(ms: number, node: number, number: number, why = 'it was told to'): this {
+  startsElection(ms: number, node: number, number: number, why = 'the operator asked for one'): this {
     return this.emit(ms, node, { kind: 'election.started', number, why });
   }
   lastElection(ms: number): FinishedElection | undefined {
@@ -81,7 +81,7 @@ describe('an election', () => {
         .emit(20, 1, { kind: 'election.elected', leader: nodeId(1), term: term(1, 1) })
         .startsElection(30, 2, 2, why)
         .lastElection(500)?.verdict.verdict;
-    expect([lowerLeaderReason(nodeId(1)), 'it was told to'].map(next)).toEqual(['bug', 'expected-violation']);
+    expect([lowerLeaderReason(nodeId(1)), 'the operator asked for one'].map(next)).toEqual(['bug', 'expected-violation']);
   });
 });
 

@@ -58,7 +58,7 @@ describe('a leadership', () => {
     });
     expect(handleClaim(empty, term(2, 3, 8), 'ring.coordinator')).toMatchObject({
       leadership: { leader: undefined },
-      call: 'an earlier start of it was elected',
+      call: 'it was elected, but has restarted since',
     });
   });
 

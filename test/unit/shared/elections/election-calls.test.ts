@@ -16,7 +16,7 @@ describe('a node that knows no leader', () => {
     const started = createNode().fireTimer('election.listen', 500_000);
     expect(started.effects).toEqual([expect.objectContaining({ kind: 'set-timer', timer: 'election.listen' })]);
     expect(started.trust(one, two, four).fireTimer('election.listen', 900_000).event('election.started')).toMatchObject({
-      why: 'no leader was heard of',
+      why: 'it knows no leader',
     });
   });
 });

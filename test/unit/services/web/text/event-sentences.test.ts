@@ -84,7 +84,7 @@ describe('a sentence', () => {
     ['election.elected', { leader: 5, term: { number: 4, node: 5, incarnation: 7 } }, 'kmc follows master, term 4', 'plain'],
     [
       'election.stepped-down',
-      { term: { number: 3, node: 1, incarnation: 7 }, why: 'another leads' },
+      { term: { number: 3, node: 1, incarnation: 7 }, why: 'another node won an election' },
       'kmc is no longer the leader: another leads',
       'warn',
     ],
