@@ -6,14 +6,14 @@ import { Recording } from '../services/web/simulation/worker/recording.ts';
 import { readHistory } from '../shared/formats/history-reader.ts';
 import { lockstep, temporaryFolder } from './run-command.ts';
 
-export function historyIn(text: string) {
+export function parseHistory(text: string) {
   const read = readHistory(text, 'history.jsonl');
   return read.ok ? read.file : expect.fail(read.error);
 }
 
 /** Plays a history in the web UI's monitor, and returns every frame that the web UI receives. */
-export function playInPage(text: string) {
-  const recording = new Recording(historyIn(text));
+export function playInWebUi(text: string) {
+  const recording = new Recording(parseHistory(text));
   const frames = [];
   while (!recording.isOver) frames.push(...recording.tick());
   return { recording, frames };
@@ -22,7 +22,7 @@ export function playInPage(text: string) {
 const bugsIn = (verdicts) => verdicts.filter(({ verdict }) => verdict === 'bug');
 
 /** Checks that replay, diff, export and the web UI all read the whole history. The history must come from a run without bugs. */
-export async function expectOpensWhole(path: string) {
+export async function expectFullyReadable(path: string) {
   const text = readFileSync(path, 'utf8');
   const stored = text
     .trimEnd()
@@ -32,7 +32,7 @@ export async function expectOpensWhole(path: string) {
   const renamed = stored.map((event) =>
     event.message?.kind === 'mutex.census' ? { ...event, message: { ...event.message, kind: 'mutex.locate' } } : event,
   );
-  expect(historyIn(text).events).toMatchObject(renamed);
+  expect(parseHistory(text).events).toMatchObject(renamed);
 
   const replayed = await lockstep('replay', path, '--json');
   expect(replayed.err).toBe('');
@@ -49,7 +49,7 @@ export async function expectOpensWhole(path: string) {
   await lockstep('export', path, '--jsonl', '--to', exported);
   expect(readFileSync(exported, 'utf8').trimEnd()).toBe(text.trimEnd());
 
-  const { recording, frames } = playInPage(text);
+  const { recording, frames } = playInWebUi(text);
   const nameOf = ({ trueUs, node, kind }) => `${trueUs - stored[0].trueUs} ${node} ${kind}`;
   const shown = new Set(recording.between(0, recording.uptoUs).map((event) => nameOf({ ...event, trueUs: event.trueUs + stored[0].trueUs })));
   // The web UI's monitor detects silent nodes with its own clock.

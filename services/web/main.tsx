@@ -14,7 +14,7 @@ const app = document.getElementById('app') as HTMLElement;
 if (isSimulated) void import('./start-simulation.tsx').then(({ start }) => start(app));
 else {
   connectLive(store, takeToken(), {
-    dial: () => openCompressedSocket(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
+    connect: () => openCompressedSocket(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
     nowMs: () => performance.now(),
     random: Math.random,
     after: (ms, run) => void setTimeout(run, ms),

@@ -54,8 +54,8 @@ type Received = ConsoleEvent & { readonly from: number; readonly delayUs: number
 
 it('draws each message within a pixel of its true position, and none without an event', async () => {
   const history: ConsoleEvent[] = [];
-  for (let seq = lab.room.history.newest - 8_000; seq < lab.room.history.newest; ) {
-    const page = lab.room.history.after(seq, 1_000);
+  for (let seq = lab.monitor.history.newest - 8_000; seq < lab.monitor.history.newest; ) {
+    const page = lab.monitor.history.after(seq, 1_000);
     history.push(...page.events);
     seq = page.next;
   }
@@ -69,7 +69,7 @@ it('draws each message within a pixel of its true position, and none without an 
       return [node.querySelector('.name').textContent, [x - frame.x + width / 2, y - frame.y + width / 2, width / 2]];
     }));
   })()`);
-  const face = (id: number): readonly [number, number, number] => faces[lab.room.nodes.find((node) => node.id === id)?.name ?? ''] ?? [0, 0, 0];
+  const face = (id: number): readonly [number, number, number] => faces[lab.monitor.nodes.find((node) => node.id === id)?.name ?? ''] ?? [0, 0, 0];
 
   // One instant during the transit of each message. Other messages are in transit at the same time.
   const instants = received.map(({ trueUs, delayUs }, i) => Math.round(trueUs - delayUs * (((i * 7) % 10) / 10 + 0.05)));

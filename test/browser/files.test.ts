@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
-import { historyIn } from '../released-history.ts';
+import { parseHistory } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
 import { startLab } from './lab.ts';
@@ -126,7 +126,7 @@ it('saves a history of a live cluster that replay accepts', async () => {
   await page.locator('.fact.leader', { hasText: 'mit' }).waitFor();
   await page.getByRole('navigation').getByText('History').click();
   const path = await saveHistory(page);
-  const { run, events } = historyIn(readFileSync(path, 'utf8'));
+  const { run, events } = parseHistory(readFileSync(path, 'utf8'));
   expect(run).toMatchObject({ runtime: 'processes', config: { election: { algorithm: 'bully' } } });
   const replayed = JSON.parse((await lockstep('replay', path, '--json')).out);
   expect([replayed.events, replayed.verdicts.filter(({ verdict }) => verdict === 'bug')]).toEqual([events.length, []]);

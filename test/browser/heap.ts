@@ -4,7 +4,7 @@ import type { SimulatedLab } from './simulated.ts';
 
 /** Sends `events` more events, as fast as the page can process them. Returns the size of its JavaScript heap and buffers, in megabytes. */
 export async function measureHeapAfter(events: number, lab: SimulatedLab, page: Page): Promise<number> {
-  const { history } = lab.room;
+  const { history } = lab.monitor;
   for (const until = history.newest + events; history.newest < until; await page.evaluate('new Promise((done) => setTimeout(done))'))
     lab.fastForward(0.8);
   const session = await page.context().newCDPSession(page);

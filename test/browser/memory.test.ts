@@ -9,7 +9,7 @@ it('grows by less than 5 MB over 360,000 events, and still shows the state of ni
   await page.locator('.node .crown').waitFor();
   const before = await measureHeapAfter(0, lab, page);
   await measureHeapAfter(215_000, lab, page);
-  const { atUs, state } = lab.room.snapshot;
+  const { atUs, state } = lab.monitor.snapshot;
   const growthMb = (await measureHeapAfter(145_000, lab, page)) - before;
   console.info(`${growthMb.toFixed(1)} MB more`);
   expect(growthMb).toBeLessThan(5);

@@ -26,11 +26,11 @@ import { awaitedBy, structureOf } from '../../shared/view.ts';
 export const tickMs = 100;
 
 /** Differences from the cluster of `npm start`. */
-export type Other = Partial<Pick<Scenario, 'clock' | 'election' | 'mutex' | 'timeline' | 'seed'>> & { readonly members?: number };
+export type ClusterOverrides = Partial<Pick<Scenario, 'clock' | 'election' | 'mutex' | 'timeline' | 'seed'>> & { readonly members?: number };
 
-export interface SimulatedRoom {
-  readonly room: Monitor;
-  readonly operates: CommandRouter;
+export interface SimulatedConsole {
+  readonly monitor: Monitor;
+  readonly router: CommandRouter;
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
   /** In microseconds of true time. */
   nowUs(): number;
@@ -38,7 +38,7 @@ export interface SimulatedRoom {
   advance(s: number, each?: () => void): void;
 }
 
-export function simulatedRoom({ members, ...overrides }: Other = {}): SimulatedRoom {
+export function createSimulatedConsole({ members, ...overrides }: ClusterOverrides = {}): SimulatedConsole {
   const cluster = clusterOf(members).map((node) => ({
     ...node,
     id: nodeId(node.id),
@@ -121,8 +121,8 @@ export function simulatedRoom({ members, ...overrides }: Other = {}): SimulatedR
   };
   const links = new LinkFaults(room, sendCommand, nowUs);
   return {
-    room,
-    operates: createCommandRouter(
+    monitor: room,
+    router: createCommandRouter(
       room,
       createProcessControl(room, nowUs, sendCommand, act, () => undefined),
       sendCommand,

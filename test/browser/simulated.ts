@@ -10,11 +10,11 @@ import { createApp, createHttpPort } from '../../services/console/server/http.ts
 import { serveLive } from '../../services/console/server/live.ts';
 import { routeWebSockets } from '../../services/console/server/sockets.ts';
 import { startChromium } from './chromium.ts';
-import { type Other, type SimulatedRoom, simulatedRoom, tickMs } from './simulated-room.ts';
+import { type ClusterOverrides, createSimulatedConsole, type SimulatedConsole, tickMs } from './simulated-room.ts';
 
 const token = 'operator';
 
-export interface SimulatedLab extends SimulatedRoom {
+export interface SimulatedLab extends SimulatedConsole {
   /** Includes the operator token. */
   readonly url: string;
   /** Simulates this many seconds at once. Open pages receive the frames as usual. */
@@ -23,9 +23,9 @@ export interface SimulatedLab extends SimulatedRoom {
 }
 
 /** Simulates `past` seconds before the first page opens. After that the simulation runs in real time. */
-export async function startSimulated(overrides: Other = {}, pastS = 10): Promise<SimulatedLab> {
-  const simulated = simulatedRoom(overrides);
-  const { room, operates, hello, nowUs, advance } = simulated;
+export async function startSimulated(overrides: ClusterOverrides = {}, pastS = 10): Promise<SimulatedLab> {
+  const simulated = createSimulatedConsole(overrides);
+  const { monitor: room, router: operates, hello, nowUs, advance } = simulated;
   advance(pastS);
   const wallUs = Date.now() * 1_000 - nowUs();
   const access: Access = { hosts: new Set(['127.0.0.1']), origins: new Set(), basePath: '', operatorToken: token, viewerToken: undefined };
@@ -66,7 +66,7 @@ export interface Visit {
 }
 
 /** Starts a simulated cluster and opens its web UI in a new browser, at the size of a small projector. */
-export async function visitSimulated(overrides: Other = {}, pastS?: number): Promise<Visit> {
+export async function visitSimulated(overrides: ClusterOverrides = {}, pastS?: number): Promise<Visit> {
   const [lab, browser] = await Promise.all([startSimulated(overrides, pastS), startChromium()]);
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   page.setDefaultTimeout(60_000);

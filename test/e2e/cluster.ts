@@ -195,7 +195,7 @@ interface Connected {
  * Disconnects the containers from their network, and reconnects them after `meanwhile`. The one with the highest address goes first and gets the
  * lowest free address, so two containers swap addresses.
  */
-export async function apart(here: Cluster, names: readonly string[], meanwhile: () => Promise<unknown>): Promise<void> {
+export async function whileDisconnected(here: Cluster, names: readonly string[], meanwhile: () => Promise<unknown>): Promise<void> {
   const network = `${here.project}_cluster`;
   const cutOff = await Promise.all(names.map(async (name) => ({ name, container: (await here.compose('ps', '--all', '--quiet', name)).trim() })));
   const addresses = async (): Promise<string[]> => {
@@ -212,14 +212,14 @@ export async function apart(here: Cluster, names: readonly string[], meanwhile: 
 }
 
 /** Returns a node's error bound and the actual error of its offset, if both are known. */
-export function claim({ name, clock }: NodeView): { name: string; gapUs: number; boundUs: number } | undefined {
+export function errorBoundOf({ name, clock }: NodeView): { name: string; gapUs: number; boundUs: number } | undefined {
   const { offsetUs, trueOffsetUs, boundUs } = clock;
   if (offsetUs === null || trueOffsetUs === null || boundUs === null) return undefined;
   return { name, gapUs: Math.abs(offsetUs - trueOffsetUs), boundUs };
 }
 
-export const isTrue = (node: NodeView): boolean => {
-  const bound = claim(node);
+export const hasCorrectBound = (node: NodeView): boolean => {
+  const bound = errorBoundOf(node);
   return bound !== undefined && bound.gapUs <= bound.boundUs;
 };
 
@@ -230,14 +230,14 @@ export const named = (state: StateView, name: string): NodeView => {
 };
 
 /** The nodes that synchronise a clock: all except the ledger. */
-export const timed = ({ nodes }: StateView): readonly NodeView[] => nodes.filter(({ role }) => role !== 'ledger');
+export const clockNodes = ({ nodes }: StateView): readonly NodeView[] => nodes.filter(({ role }) => role !== 'ledger');
 
 /** True if all nodes are up and synchronised, and the spread is at most twice the largest error bound. */
 export function inStep(state: StateView, except: readonly string[] = []): boolean {
   const { spreadUs } = state;
-  const rest = timed(state).filter(({ name }) => !except.includes(name));
+  const rest = clockNodes(state).filter(({ name }) => !except.includes(name));
   const bounds = rest.map((node) =>
-    node.up && node.clock.status === 'synchronized' && isTrue(node) ? (node.clock.boundUs ?? Number.NaN) : Number.NaN,
+    node.up && node.clock.status === 'synchronized' && hasCorrectBound(node) ? (node.clock.boundUs ?? Number.NaN) : Number.NaN,
   );
   return spreadUs !== null && spreadUs <= 2 * Math.max(...bounds);
 }

@@ -6,20 +6,20 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { deviations } from '../unit/posture.ts';
 import {
-  apart,
   type Cluster,
-  claim,
+  clockNodes,
+  errorBoundOf,
   eventually,
+  hasCorrectBound,
   inStep,
-  isTrue,
   json,
   named,
   type Running,
   report,
   since,
   start,
-  timed,
   type Watch,
+  whileDisconnected,
 } from './cluster.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
@@ -50,7 +50,7 @@ describe('the clocks', () => {
     );
     report(`in step ${since(upAt)} after up: spread ${state.spreadUs} us, bounds ${state.nodes.map(({ clock }) => clock.boundUs).join(', ')} us`);
     expect(state).toMatchObject({ world: 'docker', leader: 'master', truth: 'one-host' });
-    expect(timed(state).map(({ name }) => name)).toEqual(NODES);
+    expect(clockNodes(state).map(({ name }) => name)).toEqual(NODES);
     expect(state.nodes.filter(({ role, up }) => role === 'ledger' && up)).toHaveLength(1);
   });
 });
@@ -164,7 +164,7 @@ describe('a killed member', () => {
     await eventually('ten seconds on the clocks', DEADLINE, atUs, (now) => now - downUs >= 10 * US_PER_SECOND);
     await eventually('the others in step', DEADLINE, observed.latest, (latest) => inStep(latest, ['mit']));
     const meanwhile = observed.answers.slice(first);
-    const others = meanwhile.flatMap((state) => timed(state).filter(({ name }) => name !== 'mit'));
+    const others = meanwhile.flatMap((state) => clockNodes(state).filter(({ name }) => name !== 'mit'));
     expect(meanwhile.length).toBeGreaterThan(10);
     expect(meanwhile.filter((state) => named(state, 'mit').up)).toEqual([]);
     expect(others.filter(({ up, clock }) => !up || clock.status !== 'synchronized')).toEqual([]);
@@ -179,9 +179,9 @@ describe('a killed member', () => {
       'mit is back within its bound',
       15 * SECOND,
       () => named(observed.latest(), 'mit'),
-      (mit) => mit.up && mit.clock.status === 'synchronized' && isTrue(mit),
+      (mit) => mit.up && mit.clock.status === 'synchronized' && hasCorrectBound(mit),
     );
-    report(`mit within its bound ${since(started)} after its start: ${JSON.stringify(claim(node))}`);
+    report(`mit within its bound ${since(started)} after its start: ${JSON.stringify(errorBoundOf(node))}`);
     expect(node.incarnation).toBeGreaterThan(incarnation);
   });
 });
@@ -246,7 +246,7 @@ describe('two members that were disconnected from the network', () => {
 
   test('reconnect at their new addresses and synchronise, and the highest member leads', async () => {
     let again = 0;
-    await apart(here, cutOff, async () => {
+    await whileDisconnected(here, cutOff, async () => {
       await eventually('both are down', DEADLINE, areUp, (up) => !up.includes(true));
       const atUs = () => named(observed.latest(), 'mit').clock.clockUs ?? 0;
       const cutUs = atUs();
@@ -262,7 +262,7 @@ describe('two members that were disconnected from the network', () => {
 });
 
 test('every error bound in every state was correct', () => {
-  const bounds = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => claim(node) ?? []));
+  const bounds = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => errorBoundOf(node) ?? []));
   report(`${bounds.length} claims in ${observed.answers.length} answers`);
   expect(bounds.length).toBeGreaterThan(50 * NODES.length);
   expect(bounds.filter(({ gapUs, boundUs }) => gapUs > boundUs)).toEqual([]);

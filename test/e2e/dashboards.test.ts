@@ -7,8 +7,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { clockStates, mutexStates } from '../../shared/metrics.ts';
 import { alerts, metricsIn, recording } from '../unit/grafana/expressions.ts';
-import { type Cluster, eventually, inStep, json, type Running, report, start, timed, type Watch } from './cluster.ts';
-import { asked, chosen, dashboards, misshapen, type Prometheus, prometheusAt, type Series } from './prometheus.ts';
+import { type Cluster, clockNodes, eventually, inStep, json, type Running, report, start, type Watch } from './cluster.ts';
+import { chosen, dashboards, findShapeError, type Prometheus, panelQueries, prometheusAt, type Series } from './prometheus.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;
@@ -48,7 +48,7 @@ const waitForLeader = (leader: string, gone: readonly string[] = []): Promise<St
     `${leader} leads, and all are in step`,
     60 * SECOND,
     latest,
-    (state) => timed(state).every(({ name, up, leader: followed }) => gone.includes(name) || (up && followed === leader)) && inStep(state, gone),
+    (state) => clockNodes(state).every(({ name, up, leader: followed }) => gone.includes(name) || (up && followed === leader)) && inStep(state, gone),
   );
 
 /** The message counts of all nodes, by kind and outcome. */
@@ -87,7 +87,7 @@ function figures(state: StateView): ReadonlyMap<string, number> {
   ];
   const { ledger, spreadUs, nodes } = state;
   return new Map([
-    ...timed(state).flatMap(of),
+    ...clockNodes(state).flatMap(of),
     ...nodes.filter(({ role }) => role === 'member').flatMap(inside),
     ['lockstep_clock_spread_seconds console', number(spreadUs, 1e6)],
     ['lockstep_mutex_overlaps_total console', number(ledger?.overlaps)],
@@ -178,7 +178,7 @@ describe('a run', () => {
     }
     if (last?.verdict.verdict !== 'holds') throw new Error('no election to which the closed form applies');
     expect(await changes(), 're-electing the leader is not a change of leader').toBe(changed);
-    const panel = asked.find(({ panel, legend }) => panel === 'lockstep-elections: Election messages by type' && legend === '{{kind}}');
+    const panel = panelQueries.find(({ panel, legend }) => panel === 'lockstep-elections: Election messages by type' && legend === '{{kind}}');
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(
       'the same cost on its panel',
@@ -286,8 +286,8 @@ describe('after the run', () => {
   });
   const queryRun = (expr: string): Promise<readonly Series[]> => prometheus.range(expr, began, ended);
 
-  test.each(asked.map((query) => [query.panel, query] as const))('%s has answers of the right shape', async (_, query) => {
-    const found = misshapen(query, await queryRun(query.expr));
+  test.each(panelQueries.map((query) => [query.panel, query] as const))('%s has answers of the right shape', async (_, query) => {
+    const found = findShapeError(query, await queryRun(query.expr));
     if (query.expr in emptyByDesign) expect(found, 'it is listed as empty').toMatch(/^no /);
     else expect(found, query.expr).toBeUndefined();
   });

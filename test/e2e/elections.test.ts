@@ -7,8 +7,8 @@ import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../services/lab/client/console-client.ts';
 import { prepareHistory } from '../../services/lab/runner/collected-history.ts';
 import { compareTerms } from '../../shared/protocol.ts';
-import { broken, commandsOf, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
-import { type Cluster, claim, eventually, type Running, report, since as sinceThen, start, timed, type Watch } from './cluster.ts';
+import { commandsOf, expectedViolations, lateSteps, leaderships, termOf, unexpectedVerdicts, verdictsOn } from '../integration/course.ts';
+import { type Cluster, clockNodes, errorBoundOf, eventually, type Running, report, since as sinceThen, start, type Watch } from './cluster.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SOLS = 4;
@@ -38,7 +38,7 @@ describe.each(modes)('with elections that are $mode', ({ mode, rule, allowedViol
   async function waitForLeader(leader: string, gone: readonly string[] = []): Promise<void> {
     const began = performance.now();
     const state = await eventually(`all follow ${leader}`, 30 * SECOND, observed.latest, (latest) => {
-      const running = timed(latest).filter(({ name }) => !gone.includes(name));
+      const running = clockNodes(latest).filter(({ name }) => !gone.includes(name));
       const agreed = running.every((node) => node.up && node.leader === leader && node.term === running[0]?.term);
       return (
         agreed &&
@@ -81,8 +81,9 @@ describe.each(modes)('with elections that are $mode', ({ mode, rule, allowedViol
     await waitForLeader('master');
 
     const history = await readHistory();
-    const takeover = reigns(history).find(({ node, term }) => node === SOLS && compareTerms(term, beforePause) > 0) ?? expect.fail('sols never led');
-    const old = reigns(history).findLast(({ node, trueUs }) => node === MASTER && trueUs < takeover.trueUs) ?? expect.fail('master never led');
+    const takeover =
+      leaderships(history).find(({ node, term }) => node === SOLS && compareTerms(term, beforePause) > 0) ?? expect.fail('sols never led');
+    const old = leaderships(history).findLast(({ node, trueUs }) => node === MASTER && trueUs < takeover.trueUs) ?? expect.fail('master never led');
     const afterResume = history.filter(({ node, trueUs }) => node === MASTER && trueUs > takeover.trueUs);
     expect(afterResume.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
     expect(commandsOf(old.term, history, takeover.trueUs)).toEqual([]);
@@ -92,11 +93,11 @@ describe.each(modes)('with elections that are $mode', ({ mode, rule, allowedViol
     const history = await readHistory();
     const verdicts = verdictsOn(history, { mode });
     report(verdicts.map((found) => `${found.rule} ${found.verdict}`).join(', '));
-    expect(broken(verdicts)).toEqual([]);
-    expect(allowedViolations).toEqual(expect.arrayContaining([...lessons(verdicts)]));
+    expect(unexpectedVerdicts(verdicts)).toEqual([]);
+    expect(allowedViolations).toEqual(expect.arrayContaining([...expectedViolations(verdicts)]));
     expect(verdicts.map((v) => v.rule)).toContain(rule);
     expect(lateSteps(history, since)).toEqual([]);
-    const bounds = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => claim(node) ?? []));
+    const bounds = observed.answers.flatMap(({ nodes }) => nodes.flatMap((node) => errorBoundOf(node) ?? []));
     expect(bounds.length).toBeGreaterThan(50 * NODES.length);
     expect(bounds.filter(({ gapUs, boundUs }) => gapUs > boundUs)).toEqual([]);
   });

@@ -5,7 +5,7 @@
 import type { Browser } from 'playwright-core';
 import { startChromium } from '../browser/chromium.ts';
 import { dashboards } from '../unit/grafana/dashboards.ts';
-import { eventually, inStep, report, start, timed } from './cluster.ts';
+import { clockNodes, eventually, inStep, report, start } from './cluster.ts';
 import { checkDashboard, viewport } from './grafana-page.ts';
 
 const timeoutMs = Number(process.argv[2] ?? 120) * 1_000;
@@ -38,7 +38,7 @@ async function checkPage(browser: Browser, url: string, { name, path, dashboard 
 const { here, observed, end } = await start();
 try {
   const state = await eventually('the clocks are synchronised', 120_000, observed.latest, inStep);
-  const nodes = timed(state).map(({ name }) => name);
+  const nodes = clockNodes(state).map(({ name }) => name);
   await using browser = await startChromium();
   for (const page of pages) {
     const problems = await checkPage(browser, here.grafana, page, nodes);

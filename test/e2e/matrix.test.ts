@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
-import { apart, type Cluster, eventually, inStep, named, type Running, report, since, start, timed, type Watch } from './cluster.ts';
+import { type Cluster, clockNodes, eventually, inStep, named, type Running, report, since, start, type Watch, whileDisconnected } from './cluster.ts';
 
 const SECOND = 1_000;
 const TOKEN = randomUUID();
@@ -78,9 +78,9 @@ const faults: Readonly<Record<string, Fault>> = {
   'is stopped': { defaultPhase: 'leader', inject: (node) => here.compose('stop', node) },
   'is paused for a moment': { defaultPhase: 'in a round', inject: paused(0) },
   'is paused for five seconds': { defaultPhase: 'in an election', inject: paused(5 * SECOND) },
-  'is off the network for a moment': { defaultPhase: 'holding the token', inject: (node) => apart(here, [node], waitMs(0)) },
-  'is off the network for eight seconds': { defaultPhase: 'leader', inject: (node) => apart(here, [node], waitMs(8 * SECOND)) },
-  'changes addresses with another': { defaultPhase: 'inside', inject: (node) => apart(here, [node, 'mit'], waitMs(3 * SECOND)) },
+  'is off the network for a moment': { defaultPhase: 'holding the token', inject: (node) => whileDisconnected(here, [node], waitMs(0)) },
+  'is off the network for eight seconds': { defaultPhase: 'leader', inject: (node) => whileDisconnected(here, [node], waitMs(8 * SECOND)) },
+  'changes addresses with another': { defaultPhase: 'inside', inject: (node) => whileDisconnected(here, [node, 'mit'], waitMs(3 * SECOND)) },
   'is restarted': { defaultPhase: 'holding the token', inject: (node) => here.compose('restart', '--timeout', '0', node) },
   'starts without its disk': {
     defaultPhase: 'idle',
@@ -93,7 +93,7 @@ const faults: Readonly<Record<string, Fault>> = {
 
 /** True if all nodes are up, synchronised, and follow the highest member. */
 const isHealthy = (state: ReturnType<Watch['latest']>): boolean =>
-  state.leader === 'master' && inStep(state) && timed(state).every(({ leader }) => leader === 'master');
+  state.leader === 'master' && inStep(state) && clockNodes(state).every(({ leader }) => leader === 'master');
 
 beforeAll(async () => {
   ({ here, observed, end } = await start(SETTINGS, 'console', ...NODES));

@@ -1,6 +1,6 @@
 /** Queries a real Prometheus, and checks that a result has the shape that a panel needs. */
 import { dashboards, panelsOf } from '../unit/grafana/dashboards.ts';
-import { chosen } from '../unit/grafana/expressions.ts';
+import { substituteVariables } from '../unit/grafana/expressions.ts';
 import { json } from './cluster.ts';
 
 export interface Series {
@@ -53,9 +53,9 @@ export function prometheusAt(url: string): Prometheus {
   };
 }
 
-export { chosen, dashboards };
+export { dashboards, substituteVariables as chosen };
 
-export interface Asked {
+export interface PanelQuery {
   readonly panel: string;
   readonly expr: string;
   readonly legend: string;
@@ -64,11 +64,11 @@ export interface Asked {
   readonly states: readonly string[] | undefined;
 }
 
-export const asked: readonly Asked[] = dashboards.flatMap((dashboard) =>
+export const panelQueries: readonly PanelQuery[] = dashboards.flatMap((dashboard) =>
   panelsOf(dashboard).flatMap(({ title, type, repeat, targets, fieldConfig }) =>
     targets.map(({ expr, legendFormat }) => ({
       panel: `${dashboard.uid}: ${title}`,
-      expr: chosen(expr, repeat !== undefined),
+      expr: substituteVariables(expr, repeat !== undefined),
       legend: legendFormat,
       type,
       states: fieldConfig.defaults.mappings?.flatMap(({ options }) => Object.keys(options)),
@@ -77,7 +77,7 @@ export const asked: readonly Asked[] = dashboards.flatMap((dashboard) =>
 );
 
 /** Returns what is wrong with a result, if anything: it has no data, its legend names are missing or not unique, or a value has no label. */
-export function misshapen({ legend, type, states }: Asked, answer: readonly Series[]): string | undefined {
+export function findShapeError({ legend, type, states }: PanelQuery, answer: readonly Series[]): string | undefined {
   const numbers = answer.flatMap(({ values }) => values.map(([, value]) => value)).filter(Number.isFinite);
   if (numbers.length === 0) return answer.length === 0 ? 'no series' : 'no number in any series';
   const labels = [...legend.matchAll(/\{\{(\w+)\}\}/g)].map(([, label = '']) => label).concat(type === 'heatmap' ? ['le'] : []);

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import type { Accuracy } from '../../services/lab/bench/clock.ts';
 import type { ComparedCase } from '../../services/lab/bench/summary.ts';
 import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
-import { lab } from '../integration/lab/command-line.ts';
+import { runLockstep } from '../integration/lab/command-line.ts';
 
 test('failover is measured for each mode, settings and fault', { timeout: 180_000 }, async () => {
-  const { code, out, err } = await lab(['bench', 'failover', '--trials', '1', '--rest', '0', '--with', 'none', '--seed', '7', '--json']);
+  const { code, out, err } = await runLockstep(['bench', 'failover', '--trials', '1', '--rest', '0', '--with', 'none', '--seed', '7', '--json']);
   expect([code, err]).toEqual([0, '']);
   const output = JSON.parse(out) as { readonly cases: readonly ComparedCase[] };
   expect(output).toMatchObject({ ok: true, members: 5, trials: 1, seed: 7, linkDelay: 'none', etcd: null });
@@ -28,7 +28,7 @@ test('failover is measured for each mode, settings and fault', { timeout: 180_00
 // These tests run concurrently, because they mostly wait.
 test.concurrent.each(disciplineNames)('every error bound is correct with the %s discipline', { timeout: 300_000 }, async (discipline) => {
   const flags = ['--link', 'uniform:2ms:8ms', '--with', 'none', '--runs', '1', '--settle', '15', '--seconds', '30', '--seed', '7'];
-  const { code, out, err } = await lab(['bench', 'clock', '--discipline', discipline, ...flags, '--json']);
+  const { code, out, err } = await runLockstep(['bench', 'clock', '--discipline', discipline, ...flags, '--json']);
   expect([code, err]).toEqual([0, '']);
   const { links } = JSON.parse(out) as { readonly links: readonly Accuracy[] };
   expect(links).toMatchObject([{ link: 'uniform:2000us:8000us', contained: 1, chronyUs: null, ofChrony: null }]);

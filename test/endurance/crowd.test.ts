@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { type Launcher, launch } from '../../services/lab/launcher/launcher.ts';
-import { open } from '../integration/console/browser-like.ts';
+import { openViewer } from '../integration/console/browser-like.ts';
 
 const viewers = 200;
 const watchedUs = 10_000_000;
@@ -21,7 +21,7 @@ const resident = (): number => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/
 
 it.skipIf(process.platform !== 'linux')('two hundred viewers need less than 30 Mbit/s and 60 MB', async () => {
   const port = launcher.ports.console;
-  const first = open(port);
+  const first = openViewer(port);
   first.send({ type: 'auth' });
   /** Returns the true time of the first tick at or after `after`, in microseconds. */
   const nextTickUs = async (after: number): Promise<number> => {

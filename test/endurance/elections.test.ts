@@ -9,14 +9,23 @@ import { fetchHistory, sendCommand } from '../../services/lab/client/console-cli
 import { prepareHistory } from '../../services/lab/runner/collected-history.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { compareTerms, type Term } from '../../shared/protocol.ts';
-import { broken, commandsOf, type Held, lateSteps, lessons, reigns, termOf, verdictsOn } from '../integration/course.ts';
-import { type Up, up } from '../integration/lab/command-line.ts';
+import {
+  commandsOf,
+  type ElectionOptions,
+  expectedViolations,
+  lateSteps,
+  leaderships,
+  termOf,
+  unexpectedVerdicts,
+  verdictsOn,
+} from '../integration/course.ts';
+import { type TestCluster, up } from '../integration/lab/command-line.ts';
 
 interface Case {
   readonly what: string;
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  readonly held?: Held;
+  readonly held?: ElectionOptions;
   /** The kind of message that shows that the leader is working. */
   readonly serves?: string;
 }
@@ -26,12 +35,12 @@ const idOf = (name: string): number => members.indexOf(name) + 1;
 
 /** A running cluster. The error bounds of every state that is read are checked. */
 class Cluster {
-  readonly #up: Up;
+  readonly #up: TestCluster;
   readonly #serves: string;
   readonly #down = new Set<string>();
   #checked = 0;
 
-  constructor(started: Up, serves = 'berkeley.adjust') {
+  constructor(started: TestCluster, serves = 'berkeley.adjust') {
     this.#up = started;
     this.#serves = serves;
   }
@@ -118,11 +127,11 @@ it.each(cases)('a leader elected $what is replaced when it is killed or paused, 
 
   const killed = await cluster.history();
   const verdicts = verdictsOn(killed, testCase.held);
-  expect(broken(verdicts)).toEqual([]);
-  expect(lessons(verdicts)).toEqual([]);
+  expect(unexpectedVerdicts(verdicts)).toEqual([]);
+  expect(expectedViolations(verdicts)).toEqual([]);
   expect(lateSteps(killed, since)).toEqual([]);
-  const latest = reigns(killed).findLast(({ node }) => node === idOf('master'));
-  expect(latest?.incarnation).toBeGreaterThan(reigns(killed).find(({ node }) => node === idOf('master'))?.incarnation ?? Number.NaN);
+  const latest = leaderships(killed).findLast(({ node }) => node === idOf('master'));
+  expect(latest?.incarnation).toBeGreaterThan(leaderships(killed).find(({ node }) => node === idOf('master'))?.incarnation ?? Number.NaN);
 
   await cluster.act('pause', 'master');
   const fourth = await cluster.follows('sols', third);
@@ -131,14 +140,16 @@ it.each(cases)('a leader elected $what is replaced when it is killed or paused, 
 
   const history = await cluster.history();
   const found = verdictsOn(history, testCase.held);
-  expect(broken(found)).toEqual([]);
+  expect(unexpectedVerdicts(found)).toEqual([]);
   // A paused leader does not know that it was replaced. Classic elections cannot prevent that, but leases can.
-  expect(['election.one-leader'].filter(() => testCase.held?.mode !== 'safe')).toEqual(expect.arrayContaining([...lessons(found)]));
+  expect(['election.one-leader'].filter(() => testCase.held?.mode !== 'safe')).toEqual(expect.arrayContaining([...expectedViolations(found)]));
   expect(lateSteps(history, since)).toEqual([]);
 
   // The resumed leader steps down before it sends any command in its old term.
-  const takeover = reigns(history).find(({ node, term }) => node === idOf('sols') && compareTerms(term, third) > 0) ?? expect.fail('sols never led');
-  const old = reigns(history).findLast(({ node, trueUs }) => node === idOf('master') && trueUs < takeover.trueUs) ?? expect.fail('master never led');
+  const takeover =
+    leaderships(history).find(({ node, term }) => node === idOf('sols') && compareTerms(term, third) > 0) ?? expect.fail('sols never led');
+  const old =
+    leaderships(history).findLast(({ node, trueUs }) => node === idOf('master') && trueUs < takeover.trueUs) ?? expect.fail('master never led');
   const afterResume = history.filter(({ node, trueUs }) => node === idOf('master') && trueUs > takeover.trueUs);
   expect(afterResume.find(({ kind }) => kind === 'election.stepped-down')).toMatchObject({ term: old.term });
   expect(commandsOf(old.term, history, takeover.trueUs)).toEqual([]);
@@ -153,9 +164,9 @@ describe('elections by Bully', () => {
     await cluster.follows('tapmi', first);
     const history = await cluster.history();
     const verdicts = verdictsOn(history);
-    expect([...broken(verdicts), ...lessons(verdicts)]).toEqual([]);
+    expect([...unexpectedVerdicts(verdicts), ...expectedViolations(verdicts)]).toEqual([]);
     expect(lateSteps(history, since)).toEqual([]);
-    expect(reigns(history).at(-1)?.node).toBe(idOf('tapmi'));
+    expect(leaderships(history).at(-1)?.node).toBe(idOf('tapmi'));
   });
 
   it('elect the same leader in a newer term if it is still running', async () => {
@@ -164,7 +175,7 @@ describe('elections by Bully', () => {
     await cluster.follows('master', first);
     const history = await cluster.history();
     const verdicts = verdictsOn(history);
-    expect([...broken(verdicts), ...lessons(verdicts)]).toEqual([]);
+    expect([...unexpectedVerdicts(verdicts), ...expectedViolations(verdicts)]).toEqual([]);
     expect(lateSteps(history, since)).toEqual([]);
     expect(history.filter(({ kind, node }) => kind === 'election.started' && node === idOf('kmc'))).not.toEqual([]);
   });

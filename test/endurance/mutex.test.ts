@@ -9,7 +9,7 @@ import { prepareHistory } from '../../services/lab/runner/collected-history.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { compareTokens, type FencingToken } from '../../shared/protocol.ts';
-import { inCluster, type Up, up } from '../integration/lab/command-line.ts';
+import { type TestCluster, up, withSharedCluster } from '../integration/lab/command-line.ts';
 
 type Entered = Extract<HistoryEvent, { kind: 'mutex.entered' }>;
 const isEntry = (event: HistoryEvent): event is Entered => event.kind === 'mutex.entered';
@@ -34,10 +34,10 @@ function overlapsIn(reported: readonly HistoryEvent[], killed: ReadonlySet<numbe
 
 /** Collects the history of a running cluster by polling, because the console retains only recent events. */
 class HistoryCollector {
-  readonly #cluster: Up;
+  readonly #cluster: TestCluster;
   readonly #events: HistoryEvent[] = [];
 
-  constructor(cluster: Up) {
+  constructor(cluster: TestCluster) {
     this.#cluster = cluster;
   }
 
@@ -61,7 +61,7 @@ class HistoryCollector {
   }
 }
 
-const send = async (cluster: Up, verb: string, node: string): Promise<void> =>
+const send = async (cluster: TestCluster, verb: string, node: string): Promise<void> =>
   expect(await sendCommand(cluster, { id: randomUUID(), verb, args: [node] })).toEqual({ ok: true });
 
 const entries = (events: readonly HistoryEvent[]): readonly Entered[] => events.filter(isEntry);
@@ -90,7 +90,7 @@ const saturated = { SETTLE_MS: '500', MUTEX_THINK_MS: 'saturated', MUTEX_HOLD_MS
 const slowHeartbeats = { ...saturated, HEARTBEAT_MS: '3000' };
 const idle = { ...saturated, MUTEX_THINK_MS: 'off' };
 
-const sharedTest = inCluster(['--mutex', 'central'], slowHeartbeats);
+const sharedTest = withSharedCluster(['--mutex', 'central'], slowHeartbeats);
 
 describe('one cluster under each lock in turn', () => {
   sharedTest.for(lockNames)('hundreds of entries never overlap under %s, and no write is lost', async (algorithm, { cluster }) => {

@@ -8,9 +8,9 @@ import { once } from 'node:events';
 import { env } from 'node:process';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { type Env, type Lab, lab, synchronized, until } from '../integration/node/lab.ts';
+import { createLocalCluster, type Env, type LocalCluster, until, waitUntilSynchronised } from '../integration/node/lab.ts';
 
-let cluster: Lab;
+let cluster: LocalCluster;
 const sockets: Socket[] = [];
 afterEach(async () => {
   for (const socket of sockets.splice(0)) socket.close();
@@ -88,18 +88,18 @@ const aFewMs = 0.01;
 
 describe("a node's clock", () => {
   it.for([1.234, -0.75])('is read by any client: wrong by %d s', async (error) => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     await startNode(1, { OFFSET_MS: String(error * 1e3) });
-    await synchronized(cluster, 1);
+    await waitUntilSynchronised(cluster, 1);
     expect(await errorOf(1)).toBe(error);
     const seen = await read(1);
     expect(Math.abs(seen.error - error)).toBeLessThan(seen.within + tolerance);
   });
 
   it.for([1.234, -0.75])('is read by chronyd: wrong by %d s', async (error, { skip }) => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     await startNode(1, { OFFSET_MS: String(error * 1e3) });
-    await synchronized(cluster, 1);
+    await waitUntilSynchronised(cluster, 1);
     const found = await chronyd(1);
     if (found === undefined) return skip('chronyd is not installed: apt-get install chrony');
     const [, wrongBy] = /System clock wrong by (-?\d+\.\d+) seconds/.exec(found) ?? expect.fail(found);
@@ -107,7 +107,7 @@ describe("a node's clock", () => {
   });
 
   it('is read with its true error while it follows a leader, and is within its reported distance of that leader', async ({ skip }) => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await startNode(2, { OFFSET_MS: '400', DRIFT_PPM: '50' });
     await startNode(1, { OFFSET_MS: '-300', DRIFT_PPM: '-80' });
     await until('node 1 has slewed to the leader', async () => {
@@ -133,7 +133,7 @@ describe("a node's clock", () => {
   });
 
   it('sets the alarm flag while it has no leader', async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await startNode(1);
     const answer = await ask(1);
     expect([...answer.subarray(0, 2), answer.toString('ascii', 12, 16)]).toEqual([0xe4, 0, 'INIT']);
@@ -145,7 +145,7 @@ describe('the NTP port', () => {
   const requests = (result: string): Promise<number> => cluster.metric(1, `lockstep_ntp_requests_total{result="${result}"}`);
 
   it('ignores arbitrary bytes, and keeps answering', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     await startNode(1);
     const socket = createSocket('udp4');
     sockets.push(socket);
@@ -160,7 +160,7 @@ describe('the NTP port', () => {
   });
 
   it('rate-limits an address, sends it a RATE warning, and answers again later', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     await startNode(1);
     const socket = createSocket('udp4');
     sockets.push(socket);
@@ -188,7 +188,7 @@ describe('the NTP port', () => {
   });
 
   it('reports that it is in use, and is closed by default', async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     const taken = createSocket('udp4');
     sockets.push(taken);
     await new Promise<void>((resolve) => taken.bind(cluster.port(1), '127.0.0.1', resolve));

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
-import { expectOpensWhole } from '../released-history.ts';
+import { expectFullyReadable } from '../released-history.ts';
 import { lockstep } from '../run-command.ts';
 
 const execute = promisify(execFile);
@@ -35,7 +35,7 @@ it.for(releases)('opens the history of every scenario of $commit', { timeout: 90
   for (const { name } of scenarios) {
     const path = join(folder, `${name}.jsonl`);
     const { verdicts } = await run('run', name, '--history', path);
-    await expectOpensWhole(path);
+    await expectFullyReadable(path);
     if (!hasTodaysEvents) continue;
     // With its scenario, a version 2 history shows the same violations as it did then.
     const violations = (found) =>

@@ -7,11 +7,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import { caveatsOf } from '../../services/console/protocol/caveats.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { wireVersions } from '../../shared/wire.ts';
-import { type Up, up } from '../integration/lab/command-line.ts';
+import { type TestCluster, up } from '../integration/lab/command-line.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
 
 /** Stops the node, and starts the other build with the same environment. */
-async function update(cluster: Up, name: string, build: string): Promise<void> {
+async function update(cluster: TestCluster, name: string, build: string): Promise<void> {
   const { pid = 0 } = cluster.nodes.find((node) => node.name === name) ?? {};
   const environ = readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0');
   const env = Object.fromEntries(
@@ -28,7 +28,7 @@ async function update(cluster: Up, name: string, build: string): Promise<void> {
 
 const inStep = ({ nodes }: StateView): boolean => nodes.every(({ up, role, clock }) => up && (role === 'ledger' || clock.status === 'synchronized'));
 
-const metricsOf = (cluster: Up, names: readonly string[]): Promise<readonly string[]> =>
+const metricsOf = (cluster: TestCluster, names: readonly string[]): Promise<readonly string[]> =>
   Promise.all(
     cluster.nodes.filter(({ name }) => names.includes(name)).map(async ({ port }) => (await fetch(`http://127.0.0.1:${port}/metrics`)).text()),
   );

@@ -8,7 +8,7 @@ import type { NodeView, StateView } from '../../services/console/protocol/live-f
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
 import { compareTokens } from '../../shared/protocol.ts';
-import { inCluster, isAlive, type Up } from '../integration/lab/command-line.ts';
+import { isAlive, type TestCluster, withSharedCluster } from '../integration/lab/command-line.ts';
 
 const env = {
   SETTLE_MS: '500',
@@ -18,7 +18,7 @@ const env = {
   MUTEX_LEASE_MS: '500',
   LOG_LEVEL: 'warn',
 };
-const it = inCluster(['--nodes', '3', '--mutex', 'central-lease'], env);
+const it = withSharedCluster(['--nodes', '3', '--mutex', 'central-lease'], env);
 
 const nodeOf = (name: string, { nodes }: StateView): NodeView => nodes.find((n) => n.name === name) ?? expect.fail(`no node ${name}`);
 const synchronized = ({ nodes }: StateView): boolean =>
@@ -37,7 +37,12 @@ const wrongBounds = ({ nodes }: StateView): readonly NodeView[] =>
   );
 
 /** Waits for at least `count` events of a kind after sequence number `since`, and returns them. */
-async function waitForEvents<K extends HistoryEvent['kind']>(cluster: Up, since: number, kind: K, count = 1): Promise<readonly EventOf<K>[]> {
+async function waitForEvents<K extends HistoryEvent['kind']>(
+  cluster: TestCluster,
+  since: number,
+  kind: K,
+  count = 1,
+): Promise<readonly EventOf<K>[]> {
   let events: readonly EventOf<K>[] = [];
   await expect
     .poll(

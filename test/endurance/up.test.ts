@@ -4,7 +4,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { privateFolder } from '../../services/lab/client/run-file.ts';
-import { begin, finishOf, isAlive, lab, up } from '../integration/lab/command-line.ts';
+import { isAlive, runLockstep, spawnLockstep, up, waitForExit } from '../integration/lab/command-line.ts';
 
 describe('stopping', () => {
   it.each<[string, NodeJS.Signals[], number]>([
@@ -27,8 +27,8 @@ describe('stopping', () => {
   });
 
   it('by Ctrl-C during startup leaves nothing either', async () => {
-    const child = begin(['up', '--nodes', '1', '--port-base', '0', '--console-port', '0'], {});
-    const finished = finishOf(child);
+    const child = spawnLockstep(['up', '--nodes', '1', '--port-base', '0', '--console-port', '0'], {});
+    const finished = waitForExit(child);
     const folders = () => readdirSync(privateFolder()).filter((name) => name.startsWith(`cluster-${child.pid}-`));
     await vi.waitUntil(() => folders().length > 0, { timeout: 30_000, interval: 5 });
     child.kill('SIGINT');
@@ -63,12 +63,12 @@ describe('a failed start', () => {
 
   it('says in one line which port is in use, and exits with 78', () =>
     withTakenPort(async (port) => {
-      expect(await lab(['up', '--port-base', '0', '--console-port', `${port}`])).toEqual({
+      expect(await runLockstep(['up', '--port-base', '0', '--console-port', `${port}`])).toEqual({
         code: 78,
         out: '',
         err: expect.stringMatching(new RegExp(`^port ${port} \\(the console\\) is in use: set CONSOLE_PORT=\\d+\n$`)),
       });
-      expect(await lab(['up', '--port-base', `${port - 2}`, '--console-port', '0'])).toMatchObject({
+      expect(await runLockstep(['up', '--port-base', `${port - 2}`, '--console-port', '0'])).toMatchObject({
         code: 78,
         err: expect.stringMatching(new RegExp(`^port ${port} \\(mit\\) is in use: set LOCKSTEP_PORT_BASE=\\d+\n$`)),
       });
@@ -76,13 +76,13 @@ describe('a failed start', () => {
 
   it('names the cluster from the same folder that already uses the ports', async () => {
     const { consoleUrl, url } = await up(['--nodes', '1']);
-    const { code, err } = await lab(['up', '--port-base', '0', '--console-port', new URL(consoleUrl).port]);
+    const { code, err } = await runLockstep(['up', '--port-base', '0', '--console-port', new URL(consoleUrl).port]);
     expect([code, err.split('\n')[0]]).toEqual([78, `a cluster from this folder is already running: ${url}; to start a second one:`]);
   });
 
   it('lists every invalid variable, and leaves nothing running', async () => {
     const env = { LINK_DELAY: 'now and then', CLOCK: 'bogus\r', MUTEX: 'zzz', ELECTION: 'ring\r', CONSOLE_PORT: '' };
-    const { code, out, err } = await lab(['up', '--nodes', '1', '--port-base', '0', '--console-port', '0', '--json'], env);
+    const { code, out, err } = await runLockstep(['up', '--nodes', '1', '--port-base', '0', '--console-port', '0', '--json'], env);
     expect([code, err]).toEqual([78, '']);
     const { ok, error } = JSON.parse(out) as { ok: boolean; error: string };
     expect([ok, error.split('\n').map((line) => line.split(' is invalid')[0])]).toEqual([

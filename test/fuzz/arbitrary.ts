@@ -9,12 +9,12 @@ import { termText, vector } from '../../shared/wire/event-schema.ts';
 import type { Roles, Sender } from '../../shared/wire/plausible.ts';
 
 /** The cluster and the sender. Without them, ids and incarnations are any values that fit the schema. */
-export interface Named {
+export interface SenderContext {
   readonly cluster: Roles;
   readonly from: Sender;
 }
 
-export function arbitrary(schema: z.core.$ZodType, context?: Named): fc.Arbitrary<unknown> {
+export function arbitrary(schema: z.core.$ZodType, context?: SenderContext): fc.Arbitrary<unknown> {
   const of = (part: z.core.$ZodType): fc.Arbitrary<unknown> => arbitrary(part, context);
   if (context !== undefined) {
     const { cluster, from } = context;

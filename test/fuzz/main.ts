@@ -3,7 +3,7 @@
  * sets a number of frames instead of a time.
  */
 import { parseArgs } from 'node:util';
-import { besiege } from './siege.ts';
+import { fuzzCluster } from './siege.ts';
 
 const { values } = parseArgs({
   options: {
@@ -22,7 +22,7 @@ const [members, seed] = [Number(values.members), Number(values.seed)];
 console.log(`fuzzing for ${values.frames === undefined ? `${values.seconds} s` : `${values.frames} frames`}, ${members} members, --seed ${seed}`);
 // The device sends alone for the first half. The member joins it for the second half.
 const phase = values.frames === undefined ? { seconds: Number(values.seconds) / 2 } : { frames: Number(values.frames) / 2 };
-const { deaths, memory, bugs, leaders, makesProgress, ...rest } = await besiege({ members, phase, seed, log: console.log });
+const { deaths, memory, bugs, leaders, makesProgress, ...rest } = await fuzzCluster({ members, phase, seed, log: console.log });
 console.log({ ...rest, memory, leaders, makesProgress, bugs, deaths });
 const survived = deaths.length === 0 && bugs.length === 0 && makesProgress && new Set(leaders).size === 1;
 console.log(survived ? 'the cluster survived' : 'the cluster failed');

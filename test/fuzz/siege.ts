@@ -17,7 +17,7 @@ import { loopback } from '../../services/lab/launcher/ports.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { Intruder } from './intruder.ts';
 
-export interface Siege {
+export interface FuzzOptions {
   readonly members: number;
   /** The length of each phase: first the device alone attacks, then the member too. A number of frames is the same work on any machine. */
   readonly phase: { readonly seconds: number } | { readonly frames: number };
@@ -44,7 +44,7 @@ const defaultSetup = ['election=bully', 'mode=classic', 'clock=berkeley', 'mutex
 /** The time that the cluster has to recover. */
 const recoveryMs = 30_000;
 
-export async function besiege({ members, phase, seed, log = () => undefined }: Siege): Promise<Outcome> {
+export async function fuzzCluster({ members, phase, seed, log = () => undefined }: FuzzOptions): Promise<Outcome> {
   const deaths: UnexpectedExit[] = [];
   const launcher = await launch({
     nodes: clusterOf(members),
@@ -111,7 +111,7 @@ export async function besiege({ members, phase, seed, log = () => undefined }: S
 }
 
 /** Lets the intruder send for this fraction of a phase. Throws if it cannot send any frame for `recoveryMs`. */
-async function runPhase(intruder: Intruder, phase: Siege['phase'], fraction: number): Promise<void> {
+async function runPhase(intruder: Intruder, phase: FuzzOptions['phase'], fraction: number): Promise<void> {
   if ('seconds' in phase) return sleep(phase.seconds * fraction * 1_000);
   const goal = intruder.sent + phase.frames * fraction;
   while (intruder.sent < goal) {

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { type Random, stream } from '../../shared/random.ts';
 import { events } from '../../shared/wire/events.ts';
 import { messages } from '../../shared/wire/messages.ts';
-import { arbitrary, type Named } from './arbitrary.ts';
+import { arbitrary, type SenderContext } from './arbitrary.ts';
 import { places, put } from './places.ts';
 
 const samplesEach = 30;
@@ -14,7 +14,7 @@ const samplesEach = 30;
 type Schemas = Readonly<Record<string, (typeof messages)[keyof typeof messages] | (typeof events)[keyof typeof events]>>;
 
 export class Traitor {
-  readonly #from: Named['from'];
+  readonly #from: SenderContext['from'];
   readonly #random: Random;
   readonly #wallUs: number;
   readonly #malformed: number;
@@ -22,7 +22,7 @@ export class Traitor {
   readonly #events: readonly object[];
 
   /** `wallUs` is the current clock reading in microseconds since 1970. `malformed` is the fraction of values that fit no schema. */
-  constructor(context: Named, seed: number, wallUs: number, malformed: number) {
+  constructor(context: SenderContext, seed: number, wallUs: number, malformed: number) {
     this.#from = context.from;
     this.#random = stream(seed, 'traitor', context.from.id);
     this.#wallUs = wallUs;
@@ -60,7 +60,7 @@ export class Traitor {
   }
 }
 
-const samplesOf = (schemas: Schemas, context: Named, seed: number): readonly unknown[] =>
+const samplesOf = (schemas: Schemas, context: SenderContext, seed: number): readonly unknown[] =>
   Object.values(schemas).flatMap((schema) =>
     fc.sample(arbitrary(schema, context), { numRuns: samplesEach, seed }).filter((value) => schema.safeParse(value).success),
   );

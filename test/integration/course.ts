@@ -8,7 +8,7 @@ import type { HistoryEvent } from '../../shared/history.ts';
 import { compareTerms, incarnation, nodeId, type Term } from '../../shared/protocol.ts';
 import { ppm } from '../../shared/time.ts';
 
-export interface Held {
+export interface ElectionOptions {
   readonly algorithm?: Algorithm;
   readonly mode?: Mode;
 }
@@ -20,7 +20,7 @@ export function termOf(text: string | null | undefined): Term {
 }
 
 /** Returns the verdicts of the clock checker and the election checker. */
-export function verdictsOn(history: readonly HistoryEvent[], settings: Held = {}): readonly Verdict[] {
+export function verdictsOn(history: readonly HistoryEvent[], settings: ElectionOptions = {}): readonly Verdict[] {
   const clocks = new ClockChecker({ rho: ppm(200) });
   const elections = new ElectionChecker({ ...electionDefaults, ...settings });
   for (const event of history) {
@@ -31,7 +31,7 @@ export function verdictsOn(history: readonly HistoryEvent[], settings: Held = {}
 }
 
 /** Returns the bugs, and the verdicts other than `holds` of invariants that must survive any fault of a leader. */
-export function broken(verdicts: readonly Verdict[]): readonly Verdict[] {
+export function unexpectedVerdicts(verdicts: readonly Verdict[]): readonly Verdict[] {
   const always = ['election.one-per-term', 'election.term-order', 'election.no-stale-command', 'clock.bound', 'clock.monotonic'];
   const missing = always.filter((rule) => !verdicts.some((v) => v.rule === rule));
   if (missing.length > 0) throw new Error(`no verdict for ${missing.join(', ')}`);
@@ -39,7 +39,7 @@ export function broken(verdicts: readonly Verdict[]): readonly Verdict[] {
 }
 
 /** Returns the invariants that were violated because a fault broke their assumptions. */
-export const lessons = (verdicts: readonly Verdict[]): readonly string[] =>
+export const expectedViolations = (verdicts: readonly Verdict[]): readonly string[] =>
   verdicts.filter(({ verdict }) => verdict === 'expected-violation').map(({ rule }) => rule);
 
 /** Returns the steps, after `since`, of clocks that were already synchronised. A change of leader must cause none. */
@@ -54,7 +54,7 @@ export function lateSteps(history: readonly HistoryEvent[], since: number): read
 }
 
 /** Returns the events in which a node learned that it is the leader. */
-export const reigns = (history: readonly HistoryEvent[]) =>
+export const leaderships = (history: readonly HistoryEvent[]) =>
   history.flatMap((event) => (event.kind === 'election.elected' && event.leader === event.node ? [event] : []));
 
 /** Returns the commands that the leader of `term` sent after `at`. */

@@ -4,7 +4,7 @@
  */
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 
-export interface Line {
+export interface TcpProxy {
   readonly port: number;
   /** The number of sockets that were open at the failure and are still open. */
   leftOpen(): number;
@@ -14,7 +14,7 @@ export interface Line {
 }
 
 /** With `piece`, the proxy forwards only that many bytes each millisecond. */
-export async function lineTo(port: number, piece?: number): Promise<Line> {
+export async function startTcpProxy(port: number, piece?: number): Promise<TcpProxy> {
   let isDead = false;
   let cutOff: readonly Socket[] = [];
   const pairs = new Set<{ readonly ends: readonly Socket[]; dead: boolean }>();

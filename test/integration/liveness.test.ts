@@ -12,10 +12,10 @@ import { watchState } from '../../services/lab/commands/cluster/status.ts';
 import { connectLive, type Socket } from '../../services/web/connection/live.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { ppm } from '../../shared/time.ts';
-import { steady } from '../unit/services/console/cast.ts';
-import { serve } from './console/served.ts';
-import { type Line, lineTo } from './line.ts';
-import { key, type Lab, lab, until } from './node/lab.ts';
+import { startNodes } from '../unit/services/console/cast.ts';
+import { startTestConsole } from './console/served.ts';
+import { startTcpProxy, type TcpProxy } from './line.ts';
+import { createLocalCluster, key, type LocalCluster, until } from './node/lab.ts';
 
 const PING_MS = '40';
 const cleanUps: (() => unknown)[] = [];
@@ -28,7 +28,7 @@ const closeAfterTest = <T extends { close(): unknown }>(resource: T): T => {
 };
 
 /** Fails the proxy until both ends have closed their sockets, repairs it, and waits until `isUp` is true again. */
-async function expectRecovery(proxy: Line, isUp: () => unknown | Promise<unknown>): Promise<void> {
+async function expectRecovery(proxy: TcpProxy, isUp: () => unknown | Promise<unknown>): Promise<void> {
   await until('connected', async () => (await isUp()) === true);
   proxy.fail();
   await until('one end has noticed', async () => (await isUp()) === false);
@@ -37,14 +37,14 @@ async function expectRecovery(proxy: Line, isUp: () => unknown | Promise<unknown
   await until('connected again', async () => (await isUp()) === true);
 }
 
-async function createCluster(...nodes: string[]): Promise<Lab> {
-  return closeAfterTest(await lab(...nodes));
+async function createCluster(...nodes: string[]): Promise<LocalCluster> {
+  return closeAfterTest(await createLocalCluster(...nodes));
 }
 
 describe('after a silent network failure', () => {
   it('two peers reconnect', async () => {
     const cluster = await createCluster('1', '2');
-    const proxy = closeAfterTest(await lineTo(cluster.port(2)));
+    const proxy = closeAfterTest(await startTcpProxy(cluster.port(2)));
     await cluster.start(2, { PING_MS });
     await cluster.start(1, { PING_MS, CLUSTER: cluster.cluster.replace(`:${cluster.port(2)}`, `:${proxy.port}`) });
     const up = async (id: number): Promise<boolean | undefined> => (await cluster.state(id)).peers[0]?.up;
@@ -56,7 +56,7 @@ describe('after a silent network failure', () => {
 
   it('the console reconnects to a node', async () => {
     const cluster = await createCluster('1');
-    const proxy = closeAfterTest(await lineTo(cluster.port(1)));
+    const proxy = closeAfterTest(await startTcpProxy(cluster.port(1)));
     await cluster.start(1, { PING_MS });
     const parsed = parseCluster(cluster.cluster.replace(`:${cluster.port(1)}`, `:${proxy.port}`));
     if (!parsed.ok) return expect.fail(parsed.errors.join());
@@ -76,10 +76,10 @@ describe('after a silent network failure', () => {
   });
 
   it('the web UI reconnects to the console', async () => {
-    const served = closeAfterTest(await serve({ pingMs: 40 }));
-    steady(served.monitor, {});
+    const served = closeAfterTest(await startTestConsole({ pingMs: 40 }));
+    startNodes(served.monitor, {});
     served.monitor.tick(100_000);
-    const proxy = closeAfterTest(await lineTo(served.port));
+    const proxy = closeAfterTest(await startTcpProxy(served.port));
     const ticks = setInterval(() => served.live.tick(), 20);
     cleanUps.push(() => clearInterval(ticks));
     const store = createStore();
@@ -87,7 +87,7 @@ describe('after a silent network failure', () => {
     cleanUps.push(() => sockets.map((socket) => socket.terminate()));
     const faster = 20;
     connectLive(store, undefined, {
-      dial() {
+      connect() {
         const origin = `http://127.0.0.1:${proxy.port}`;
         const options = { origin, perMessageDeflate: false, closeTimeout: 100 };
         const socket = new WebSocket(`ws://127.0.0.1:${proxy.port}/live`, options);
@@ -107,8 +107,8 @@ describe('after a silent network failure', () => {
   });
 
   it('the command line reconnects to the console, and exits when the console stops', async () => {
-    const served = await serve({ pingMs: 40 });
-    const proxy = closeAfterTest(await lineTo(served.port));
+    const served = await startTestConsole({ pingMs: 40 });
+    const proxy = closeAfterTest(await startTcpProxy(served.port));
     vi.stubEnv('PING_MS', PING_MS);
     cleanUps.push(() => vi.unstubAllEnvs());
     let shownMs = 0;

@@ -5,13 +5,13 @@ import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { between, stream } from '../../shared/random.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { Cluster, delayed } from './cluster.ts';
+import { ClockCluster, delayed } from './cluster.ts';
 
 const minutes = (n: number) => seconds(60 * n);
-const deliveredCount = (cluster: Cluster): number => [...cluster.sim.counts.values()].reduce((n, c) => n + c.delivered, 0);
+const deliveredCount = (cluster: ClockCluster): number => [...cluster.sim.counts.values()].reduce((n, c) => n + c.delivered, 0);
 
 describe('the clocks of the lab sheet: 3:00 at the coordinator, 2:50 and 3:25', () => {
-  const cluster = new Cluster({
+  const cluster = new ClockCluster({
     rule: 'berkeley',
     members: [{ offset: minutes(-10) }, { offset: minutes(25) }, {}],
     rules: [],
@@ -32,13 +32,13 @@ describe('the clocks of the lab sheet: 3:00 at the coordinator, 2:50 and 3:25', 
 });
 
 /** A synchronised group without delay or drift, whose clocks are then stepped by `offsets` milliseconds. The last member leads. */
-function steppedCluster(average: Average, offsets: readonly number[]): Cluster {
-  const cluster = new Cluster({ rule: 'berkeley', members: [...offsets, 0].map(() => ({})), rules: [], berkeley: { average } });
+function steppedCluster(average: Average, offsets: readonly number[]): ClockCluster {
+  const cluster = new ClockCluster({ rule: 'berkeley', members: [...offsets, 0].map(() => ({})), rules: [], berkeley: { average } });
   cluster.run(seconds(3));
   for (const [i, ms] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).applyClockFault({ fault: 'step', by: milliseconds(ms) });
   return cluster.run(seconds(2));
 }
-const lastAdjustments = (cluster: Cluster): readonly number[] =>
+const lastAdjustments = (cluster: ClockCluster): readonly number[] =>
   cluster.members.map((id) => cluster.events('berkeley.adjusted', id).at(-1)?.by ?? Number.NaN);
 
 describe('a synchronised group in which one clock is wrong by a minute', () => {
@@ -67,7 +67,7 @@ describe('five clocks within half a second of each other, drifting by up to 50 p
   const [rho, period] = [ppm(50), seconds(10)];
   const random = stream(10, 'clocks');
   const members = Array.from({ length: 5 }, () => ({ offset: milliseconds(between(random, -500, 500)), drift: ppm(between(random, -50, 50)) }));
-  const cluster = new Cluster({ rule: 'berkeley', rho, members, berkeley: { period } });
+  const cluster = new ClockCluster({ rule: 'berkeley', rho, members, berkeley: { period } });
 
   it('differ by at most their error bounds from the second round on, whenever no clock is slewing', () => {
     cluster.run(seconds(20));
@@ -96,7 +96,7 @@ describe('five clocks within half a second of each other, drifting by up to 50 p
 });
 
 /** The number of messages sent between the end of each round and the end of the next. */
-function roundCosts(cluster: Cluster): readonly number[] {
+function roundCosts(cluster: ClockCluster): readonly number[] {
   const ends = cluster.history.flatMap(({ kind }, i) => (kind === 'berkeley.round-finished' ? [i] : []));
   const sent = (from: number, to: number): number => cluster.history.slice(from, to).filter(({ kind }) => kind === 'message.sent').length;
   return ends.slice(1).map((end, i) => sent(ends[i] ?? 0, end));
@@ -110,7 +110,7 @@ describe('the cost of a round', () => {
     [6, 5, 'strip'],
   ] as const)('for %d peers with %d probes each is 2ms + s, with the discipline %s', (s, m, discipline) => {
     const members = Array.from({ length: s + 1 }, () => ({}));
-    const cluster = new Cluster({ rule: 'berkeley', members, berkeley: { probes: m, discipline } }).run(seconds(8.9));
+    const cluster = new ClockCluster({ rule: 'berkeley', members, berkeley: { probes: m, discipline } }).run(seconds(8.9));
     const each = 2 * m * s + s;
     expect(roundCosts(cluster).slice(0, 3)).toEqual([each, each, each]);
   });
@@ -119,7 +119,12 @@ describe('the cost of a round', () => {
 describe('a group of clocks that drift by +100, +50, 0 and -50 ppm', () => {
   it('runs at the mean of their rates: 15 ms fast in ten minutes', () => {
     const members = [100, 50, 0, -50].map((rate) => ({ drift: ppm(rate) }));
-    const cluster = new Cluster({ rule: 'berkeley', members, rules: delayed(constantDelay(milliseconds(10))), berkeley: { period: seconds(10) } });
+    const cluster = new ClockCluster({
+      rule: 'berkeley',
+      members,
+      rules: delayed(constantDelay(milliseconds(10))),
+      berkeley: { period: seconds(10) },
+    });
     const error = (): number => cluster.members.reduce((sum, id) => sum + cluster.clock(id).errorUs, 0) / 4;
     cluster.run(seconds(60));
     const before = error();
@@ -139,7 +144,7 @@ describe('five clocks that begin a second apart, over links of 2 to 8 ms', () =>
       [30, 15],
     ].map(([offset = 0, drift = 0]) => ({ offset: milliseconds(offset), drift: ppm(drift) }));
     const links = delayed(uniformDelay(milliseconds(2), milliseconds(8)));
-    const cluster = new Cluster({ rule: 'berkeley', members, rules: links }).run(seconds(60));
+    const cluster = new ClockCluster({ rule: 'berkeley', members, rules: links }).run(seconds(60));
     const spreads = Array.from({ length: 60 }, () => {
       const errors = cluster.run(seconds(1)).members.map((id) => cluster.clock(id).errorUs);
       return Math.max(...errors) - Math.min(...errors);

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { formatTerm } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../shared/time.ts';
-import { Electorate } from './electorate.ts';
+import { ElectionCluster } from './electorate.ts';
 
 /** The mean time that a node runs between stalls, and the mean length of a stall. */
 interface Load {
@@ -25,9 +25,9 @@ const exponential = (random: Random, mean: Duration): Duration => microseconds(-
 const stallDuration = (random: Random, { stalls, rare, longest }: Load): Duration =>
   random() < 1 / rare ? microseconds(between(random, stalls, longest)) : exponential(random, stalls);
 
-function coldStart(seed: number): Electorate {
+function coldStart(seed: number): ElectionCluster {
   const random = stream(seed, 'load');
-  const cluster = new Electorate({ seed, size: 5, down: [1, 2, 3, 4, 5], delayedBySender: true });
+  const cluster = new ElectionCluster({ seed, size: 5, down: [1, 2, 3, 4, 5], delayedBySender: true });
   for (const id of cluster.ids) {
     const process = cluster.process(id);
     const scheduleStall = (at: Duration): void => {

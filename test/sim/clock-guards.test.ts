@@ -6,18 +6,18 @@ import { describe, expect, it } from 'vitest';
 import type { ClockFault } from '../../shared/clocks/oscillator.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { Cluster, type Setup } from './cluster.ts';
+import { ClockCluster, type Setup } from './cluster.ts';
 
 const follower = nodeId(1);
 const clockAlgorithms = ['cristian', 'berkeley'] as const;
 
 /** Three clocks that have been synchronised for 20 s. The first gains 80 ppm, and the last leads. */
-const synchronisedCluster = (rule: Setup['rule'], setup: Partial<Setup> = {}): Cluster =>
-  new Cluster({ rule, members: [{ drift: ppm(80) }, { drift: ppm(-40) }, { drift: ppm(20) }], rules: [], ...setup }).run(seconds(20));
-const frequency = (cluster: Cluster, id: NodeId = follower): number => cluster.sim.process(id).reading().frequency;
-const hasBound = (cluster: Cluster): boolean => cluster.clock(follower).boundUs !== null;
-const statuses = (cluster: Cluster): readonly string[] => cluster.events('clock.status', follower).map(({ status }) => status);
-const injectFault = (cluster: Cluster, fault: ClockFault): Cluster => {
+const synchronisedCluster = (rule: Setup['rule'], setup: Partial<Setup> = {}): ClockCluster =>
+  new ClockCluster({ rule, members: [{ drift: ppm(80) }, { drift: ppm(-40) }, { drift: ppm(20) }], rules: [], ...setup }).run(seconds(20));
+const frequency = (cluster: ClockCluster, id: NodeId = follower): number => cluster.sim.process(id).reading().frequency;
+const hasBound = (cluster: ClockCluster): boolean => cluster.clock(follower).boundUs !== null;
+const statuses = (cluster: ClockCluster): readonly string[] => cluster.events('clock.status', follower).map(({ status }) => status);
+const injectFault = (cluster: ClockCluster, fault: ClockFault): ClockCluster => {
   cluster.sim.process(follower).applyClockFault(fault);
   return cluster;
 };
@@ -47,7 +47,7 @@ describe.each(clockAlgorithms)('a clock that is synchronised by %s', (rule) => {
     const cluster = injectFault(synchronisedCluster(rule), { fault: 'drift', rate: ppm(-100) }).run(seconds(20));
     expect(statuses(cluster)).toEqual(['synchronized']);
     expect(Math.abs(cluster.clock(follower).trueOffsetUs ?? Number.NaN)).toBeLessThan(20);
-    expect(cluster.finding('clock.bound')).toBe('holds');
+    expect(cluster.verdictOn('clock.bound')).toBe('holds');
   });
 
   it('restarts with its previous frequency and without an error bound', () => {

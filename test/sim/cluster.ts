@@ -42,7 +42,7 @@ export interface Setup {
 export const lan: Delay = uniformDelay(milliseconds(5), milliseconds(25));
 export const delayed = (delay: Delay): readonly LinkRule[] => [{ does: 'delay', delay }];
 
-export class Cluster {
+export class ClockCluster {
   readonly sim: Simulator;
   readonly history: HistoryEvent[] = [];
   readonly ids: readonly NodeId[];
@@ -115,7 +115,7 @@ export class Cluster {
   }
 
   /** The verdict on one invariant. */
-  finding(rule: string): Verdict['verdict'] | undefined {
+  verdictOn(rule: string): Verdict['verdict'] | undefined {
     return this.verdicts().find((v) => v.rule === rule)?.verdict;
   }
 

@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { microseconds } from '../../shared/time.ts';
 import { oneReading } from './experiment.ts';
-import { play } from './plan.ts';
+import { runRandomClocks } from './plan.ts';
 
 const hash = (seed: number): string =>
   createHash('sha256')
-    .update(JSON.stringify(play(seed).history))
+    .update(JSON.stringify(runRandomClocks(seed).history))
     .digest('hex');
 
 describe('a simulated run', () => {
@@ -17,13 +17,13 @@ describe('a simulated run', () => {
   it('differs for another seed', () => expect(new Set([1, 2, 3, 5, 8, 13, 21].map(hash)).size).toBe(7));
 
   it('numbers its events without a gap, and emits them in the order of true time', () => {
-    const { history } = play(4);
+    const { history } = runRandomClocks(4);
     expect(history.map((e) => e.seq)).toEqual(history.map((_, i) => i + 1));
     expect(history.filter((e, i) => e.trueUs < (history[i - 1]?.trueUs ?? 0))).toEqual([]);
   });
 
   it('records every time in whole microseconds', () => {
-    const instants = [4, 5, 6].flatMap((seed) => play(seed).history.flatMap((e) => [e.trueUs, e.clockUs]));
+    const instants = [4, 5, 6].flatMap((seed) => runRandomClocks(seed).history.flatMap((e) => [e.trueUs, e.clockUs]));
     expect(instants.filter((at) => !Number.isSafeInteger(at))).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 /** Elections whose message cost differs from the closed form. The verdict must name the cause and must not be `bug`. */
 import { expect, it } from 'vitest';
-import { aBug, costsIn } from './election-cost.ts';
+import { bugPattern, electionCostVerdicts } from './election-cost.ts';
 
 it.each([
   ['bully', 25, 'messages are still in flight'],
@@ -9,11 +9,11 @@ it.each([
   ['bully', 661, 'p7 started'],
   ['bully', 598, 'which was running'],
 ] as const)('%s, seed %i: %s', (algorithm, seed, why) => {
-  const costs = costsIn(algorithm, seed);
-  expect(costs.filter((cost) => aBug.test(cost))).toEqual([]);
+  const costs = electionCostVerdicts(algorithm, seed);
+  expect(costs.filter((cost) => bugPattern.test(cost))).toEqual([]);
   expect(costs).toContainEqual(expect.stringMatching(`^expected-violation.*${why}`));
 });
 
 it('an election is not over while its winner waits for its detector: seed 661', () => {
-  expect(costsIn('bully', 661)[0]).toBe('holds: 48 messages were delivered, and the formula predicts 6 to 48');
+  expect(electionCostVerdicts('bully', 661)[0]).toBe('holds: 48 messages were delivered, and the formula predicts 6 to 48');
 });

@@ -7,7 +7,7 @@ import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
 import { electionConfigOf } from '../../shared/tuning.ts';
 
 /** Returns `verdict: detail` for each election. Even seeds run the safe variant, if the algorithm has one. */
-export function costsIn(algorithm: Algorithm, seed: number): readonly string[] {
+export function electionCostVerdicts(algorithm: Algorithm, seed: number): readonly string[] {
   const { mutex, ...scenario } = randomCluster(seed, { election: [algorithm, seed % 2 === 0 ? 'safe' : 'classic'] });
   const members = scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : []));
   const checker = new ElectionChecker(electionConfigOf(scenario), { equalDelays: false, members });
@@ -23,4 +23,4 @@ export function costsIn(algorithm: Algorithm, seed: number): readonly string[] {
   return [...finished].flatMap((election) => (election === undefined ? [] : [`${election.verdict.verdict}: ${election.verdict.detail}`]));
 }
 
-export const aBug = /^bug/;
+export const bugPattern = /^bug/;

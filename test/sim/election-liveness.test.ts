@@ -4,7 +4,7 @@ import { constantDelay } from '../../shared/faults/delay.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { measureElection } from '../../shared/sim/measure-election.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
-import { Electorate } from './electorate.ts';
+import { ElectionCluster } from './electorate.ts';
 
 it.each([
   { seed: 13, runs: 1 },
@@ -17,7 +17,7 @@ it.each([
 });
 
 describe.each([1, 2, 3])('safe mode, seed %i', (seed) => {
-  const cut = (cluster: Electorate, from: readonly number[], to: readonly number[]): void =>
+  const cut = (cluster: ElectionCluster, from: readonly number[], to: readonly number[]): void =>
     cluster.sim.applyLinkFault({ verb: 'partition', sides: [from.map(nodeId), to.map(nodeId)], oneWay: true });
 
   it.each([
@@ -26,20 +26,20 @@ describe.each([1, 2, 3])('safe mode, seed %i', (seed) => {
     { name: 'the leader receives only from the lowest', from: [2, 3, 4], deaf: [5], successor: 4 },
     { name: 'the two highest receive only from each other', from: [1, 2, 3], deaf: [4, 5], successor: 3 },
   ])('the majority elects $successor when $name', ({ from, deaf, successor }) => {
-    const cluster = new Electorate({ seed, size: 5, election: { mode: 'safe' } }).run(seconds(4));
+    const cluster = new ElectionCluster({ seed, size: 5, election: { mode: 'safe' } }).run(seconds(4));
     expect(cluster.leaders()).toEqual([5]);
     cut(cluster, from, deaf);
     cluster.run(seconds(8));
     expect(cluster.leaders()).toEqual([successor]);
-    expect([1, 2, 3].map((id) => cluster.follows(id))).toEqual([successor, successor, successor]);
+    expect([1, 2, 3].map((id) => cluster.leaderOf(id))).toEqual([successor, successor, successor]);
 
     const elected = cluster.events('election.elected').length;
     expect(cluster.run(seconds(15)).events('election.elected')).toHaveLength(elected);
 
     cluster.sim.applyLinkFault({ verb: 'heal' });
     cluster.run(seconds(8));
-    expect(cluster.ids.map((id) => cluster.follows(id))).toEqual([5, 5, 5, 5, 5]);
+    expect(cluster.ids.map((id) => cluster.leaderOf(id))).toEqual([5, 5, 5, 5, 5]);
     expect(cluster.verdict('election.one-lease').verdict).toBe('holds');
-    expect(cluster.found('bug')).toEqual([]);
+    expect(cluster.invariantsWith('bug')).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import type { Node } from '../../shared/node.ts';
 import { type Input, type Member, nodeId, type Protocol } from '../../shared/protocol.ts';
 import { type ElectionExperiment, measureElection } from '../../shared/sim/measure-election.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
-import { Electorate } from './electorate.ts';
+import { ElectionCluster } from './electorate.ts';
 
 type Mutation = (protocol: Protocol<Node>) => Protocol<Node>;
 const correct: Mutation = (protocol) => protocol;
@@ -83,10 +83,10 @@ describe('rings', () => {
       state,
       input.kind === 'message' && 'hops' in input.message ? { ...input, message: { ...input.message, hops: 0 } } : input,
     ]);
-    const crashInitiator = (mutate: Mutation): Electorate => {
-      const cluster = new Electorate({ size: 5, election: { algorithm: 'ring', begins: 'when-told' }, mutate });
+    const crashInitiator = (mutate: Mutation): ElectionCluster => {
+      const cluster = new ElectionCluster({ size: 5, election: { algorithm: 'ring', begins: 'when-told' }, mutate });
       return cluster
-        .at(milliseconds(100), () => cluster.call(2))
+        .at(milliseconds(100), () => cluster.startElection(2))
         .at(milliseconds(101), () => cluster.process(2).crash())
         .run(seconds(2));
     };

@@ -40,7 +40,7 @@ export const algorithms = electionNames.filter((name) => electionDescriptorOf(na
 /** The default link delays of a live cluster. */
 export const links: readonly LinkRule[] = [{ does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(8)) }];
 
-export class Electorate {
+export class ElectionCluster {
   readonly sim: Simulator;
   readonly history: HistoryEvent[] = [];
   readonly ids: readonly NodeId[];
@@ -81,12 +81,12 @@ export class Electorate {
   }
 
   /** Makes node `id` start an election. */
-  call(id: number): void {
+  startElection(id: number): void {
     this.process(id).deliver({ kind: 'command', command: { kind: 'election.call' } });
   }
 
   /** Sends node `id` the command to switch algorithms. Only a leader accepts it. */
-  order(id: number, choice: Partial<Choice>): void {
+  requestSwitch(id: number, choice: Partial<Choice>): void {
     this.process(id).deliver({ kind: 'command', command: { kind: 'node.switch', ...choice } });
   }
 
@@ -102,11 +102,11 @@ export class Electorate {
 
   /** The live nodes that consider themselves leader. */
   leaders(): readonly NodeId[] {
-    return this.ids.filter((id) => this.follows(id) === id);
+    return this.ids.filter((id) => this.leaderOf(id) === id);
   }
 
   /** The leader that a node follows. */
-  follows(id: number): NodeId | undefined {
+  leaderOf(id: number): NodeId | undefined {
     const { state } = this.process(id);
     return state?.role === 'member' ? state.election.leadership.leader : undefined;
   }
@@ -122,7 +122,7 @@ export class Electorate {
   }
 
   /** The names of the invariants that have this verdict. */
-  found(kind: Verdict['verdict']): readonly string[] {
+  invariantsWith(kind: Verdict['verdict']): readonly string[] {
     return this.verdicts().flatMap((v) => (v.verdict === kind ? [v.rule] : []));
   }
 

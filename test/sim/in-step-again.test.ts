@@ -4,12 +4,12 @@ import { constantDelay } from '../../shared/faults/delay.ts';
 import { type LinkRule, partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
-import { Electorate, links } from './electorate.ts';
+import { ElectionCluster, links } from './electorate.ts';
 
 describe('a group converges again', () => {
   it('after a busy leader misread two clocks and crashed', () => {
     const late: LinkRule = { does: 'delay', from: [nodeId(2), nodeId(3)], to: [nodeId(5)], delay: constantDelay(milliseconds(70)) };
-    const cluster = new Electorate({ size: 5, rules: [late, ...links], driftOf: (id) => 20 * id });
+    const cluster = new ElectionCluster({ size: 5, rules: [late, ...links], driftOf: (id) => 20 * id });
     cluster.run(seconds(8));
     expect(spread(cluster, [1, 2, 3, 4])).toBeGreaterThan(25_000);
     cluster.process(5).crash();
@@ -20,7 +20,7 @@ describe('a group converges again', () => {
   });
 
   it('after a minority had no leader for 15 minutes', () => {
-    const cluster = new Electorate({ size: 5, election: { mode: 'safe' }, driftOf: (id) => 60 * (id - 3) });
+    const cluster = new ElectionCluster({ size: 5, election: { mode: 'safe' }, driftOf: (id) => 60 * (id - 3) });
     cluster.run(seconds(8));
     for (const id of [3, 4, 5]) cluster.process(id).crash();
     cluster.run(seconds(900));
@@ -34,7 +34,7 @@ describe('a group converges again', () => {
   });
 
   it.each([150, 600])('after it was split into two halves, each with its own leader, for %d s', (span) => {
-    const cluster = new Electorate({ size: 4, driftOf: (id) => 80 * (id % 2) - 40 });
+    const cluster = new ElectionCluster({ size: 4, driftOf: (id) => 80 * (id % 2) - 40 });
     cluster.run(seconds(8));
     cluster.sim.setLinkRules([
       ...partitionRulesOf([
@@ -54,7 +54,7 @@ describe('a group converges again', () => {
   });
 
   it('after most members were paused for 15 minutes while the leader ran', () => {
-    const cluster = new Electorate({ size: 5, driftOf: (id) => 50 * (id - 2) });
+    const cluster = new ElectionCluster({ size: 5, driftOf: (id) => 50 * (id - 2) });
     cluster.run(seconds(8));
     for (const id of [1, 2, 3]) cluster.process(id).pause();
     cluster.run(seconds(900));
@@ -68,11 +68,11 @@ describe('a group converges again', () => {
 });
 
 /** The number of rounds that computed an average after `since`. */
-const rounds = (cluster: Electorate, since: number): number =>
+const rounds = (cluster: ElectionCluster, since: number): number =>
   cluster.events('berkeley.round-finished').filter(({ trueUs }) => trueUs > since).length;
 
 /** The largest difference between the clocks of `ids`. */
-function spread(cluster: Electorate, ids: readonly number[]): number {
+function spread(cluster: ElectionCluster, ids: readonly number[]): number {
   const clocks = ids.map((id) => cluster.process(id).clock.clockTime(cluster.sim.now()));
   return Math.max(...clocks) - Math.min(...clocks);
 }

@@ -4,13 +4,13 @@ import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
 import type { LockMutator } from '../../shared/locks/options.ts';
 import { incarnation, nodeId } from '../../shared/protocol.ts';
 import { milliseconds } from '../../shared/time.ts';
-import { equal, Locks, onDemand, type Setup } from './mutex-harness.ts';
+import { fixedDelay, LockCluster, onDemand, type Setup } from './mutex-harness.ts';
 
 describe("Lamport's lock over non-FIFO links", () => {
   /** Both nodes request at the same time. The request of node 1 takes 100 times as long as any other message. */
-  const scripted = (links: MutexConfig['links']): Locks => {
+  const scripted = (links: MutexConfig['links']): LockCluster => {
     const delay: NonNullable<Setup['delay']> = (from, _, message) => (from === 1 && message.kind === 'lamport.request' ? 100 : 1);
-    const locks = new Locks({ config: { algorithm: 'lamport', workload: onDemand(200), links }, size: 2, delay, fifo: false });
+    const locks = new LockCluster({ config: { algorithm: 'lamport', workload: onDemand(200), links }, size: 2, delay, fifo: false });
     locks.at(10, () => {
       locks.enter(1);
       locks.enter(2);
@@ -40,7 +40,12 @@ describe.each(['maekawa', 'lamport', 'ricart-agrawala', 'roucairol-carvalho'] as
   it.each(times.flatMap((first) => times.map((second) => [first, second])))(
     'works when the first heartbeats arrive at %d and %d ms',
     (...arrivals) => {
-      const locks = new Locks({ config: { algorithm, workload: onDemand(), links: 'fair-loss' }, size: 2, delay: equal(5), hears: () => false });
+      const locks = new LockCluster({
+        config: { algorithm, workload: onDemand(), links: 'fair-loss' },
+        size: 2,
+        delay: fixedDelay(5),
+        canReach: () => false,
+      });
       for (const id of [1, 2]) {
         locks.enter(id);
         locks.at(arrivals[id - 1], () => locks.signal(id, { kind: 'trusted', peer: nodeId(3 - id), incarnation: incarnation(1) }));
@@ -54,13 +59,13 @@ describe.each(['maekawa', 'lamport', 'ricart-agrawala', 'roucairol-carvalho'] as
 
 describe("Maekawa's lock", () => {
   const [a, b, c] = [nodeId(1), nodeId(2), nodeId(3)];
-  const runCycle = (yields: boolean): Locks => {
+  const runCycle = (yields: boolean): LockCluster => {
     const quorums = [
       [a, b],
       [b, c],
       [c, a],
     ];
-    const locks = new Locks({ config: { algorithm: 'maekawa', workload: onDemand(), quorums, yields }, size: 3, delay: equal(5) });
+    const locks = new LockCluster({ config: { algorithm: 'maekawa', workload: onDemand(), quorums, yields }, size: 3, delay: fixedDelay(5) });
     locks.at(2_000, () => {
       for (const id of [a, b, c]) locks.enter(id);
     });
@@ -89,7 +94,8 @@ describe("Maekawa's lock", () => {
     const countDeadlocks = (plant?: LockMutator): number =>
       Array.from(
         { length: 60 },
-        (_, seed) => new Locks({ config: { algorithm: 'maekawa', workload, ...(plant && { plant }) }, size: 4, each: 20, delay: equal(5), seed }),
+        (_, seed) =>
+          new LockCluster({ config: { algorithm: 'maekawa', workload, ...(plant && { plant }) }, size: 4, each: 20, delay: fixedDelay(5), seed }),
       ).filter((locks) => locks.run().waiting.length > 0).length;
     expect(countDeadlocks()).toBe(0);
     expect(countDeadlocks(uncorrected)).toBeGreaterThan(0);

@@ -5,7 +5,7 @@ import type { HistoryEvent } from '../../shared/history.ts';
 import type { Node } from '../../shared/node.ts';
 import { type NodeId, nodeId, type Protocol } from '../../shared/protocol.ts';
 import { type Duration, milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { Cluster, type Setup } from './cluster.ts';
+import { ClockCluster, type Setup } from './cluster.ts';
 
 /** Slews at twice the speed of time, to finish sooner. */
 const slewsTooFast = (protocol: Protocol<Node>): Protocol<Node> => ({
@@ -23,7 +23,7 @@ describe('with one outlier', () => {
   const offsets = [3, -4, 60_000];
   /** How far the coordinator was moved beyond the range of the correct clocks. An adjustment should lie within that range. */
   function beyondCorrect(average: 'mean' | 'gamma' | 'median' | 'trimmed'): Duration {
-    const cluster = new Cluster({ rule: 'berkeley', members: ms(0, 0, 0, 0), berkeley: { average } }).run(seconds(3));
+    const cluster = new ClockCluster({ rule: 'berkeley', members: ms(0, 0, 0, 0), berkeley: { average } }).run(seconds(3));
     for (const [i, by] of offsets.entries()) cluster.sim.process(nodeId(i + 1)).applyClockFault({ fault: 'step', by: milliseconds(by) });
     cluster.run(seconds(2));
     const { by } = cluster.events('berkeley.adjusted', cluster.leader).at(-1) ?? { by: 0 };
@@ -43,10 +43,10 @@ describe('a slew faster than time itself', () => {
   };
 
   it('is limited by the clock that applies it', () => {
-    const cluster = new Cluster({ ...setup, mutate: slewsTooFast }).run(seconds(12));
+    const cluster = new ClockCluster({ ...setup, mutate: slewsTooFast }).run(seconds(12));
     const rates = cluster.events('clock.line', nodeId(1)).map((e) => e.ratePpm - e.driftPpm);
     expect(Math.min(...rates)).toBeCloseTo(-100_009, -2);
-    expect(cluster.finding('clock.monotonic')).toBe('holds');
+    expect(cluster.verdictOn('clock.monotonic')).toBe('holds');
   });
 
   it.each<[string, (segment: SegmentEvent) => SegmentEvent]>([
@@ -54,8 +54,8 @@ describe('a slew faster than time itself', () => {
     ['an error that falls from one segment to the next', (segment) => ({ ...segment, errorUs: (segment.errorUs - segment.seq) as Duration })],
   ])('is reported as a bug if a clock applies it: %s', (_, corrupt) => {
     const report = (event: HistoryEvent): HistoryEvent => (event.kind === 'clock.line' && event.slewing ? corrupt(event) : event);
-    expect(new Cluster({ ...setup, report }).run(seconds(12)).finding('clock.monotonic')).toBe('bug');
-    expect(new Cluster(setup).run(seconds(12)).failed()).toEqual([]);
+    expect(new ClockCluster({ ...setup, report }).run(seconds(12)).verdictOn('clock.monotonic')).toBe('bug');
+    expect(new ClockCluster(setup).run(seconds(12)).failed()).toEqual([]);
   });
 });
 
@@ -63,11 +63,11 @@ type SegmentEvent = Extract<HistoryEvent, { kind: 'clock.line' }>;
 
 describe('a broken assumption', () => {
   const expectViolation = (of: NodeId, fault: ClockFault): void => {
-    const cluster = new Cluster({ rule: 'cristian', members: ms(60, 0), cristian: { period: seconds(5) } }).run(seconds(7));
+    const cluster = new ClockCluster({ rule: 'cristian', members: ms(60, 0), cristian: { period: seconds(5) } }).run(seconds(7));
     cluster.sim.process(of).applyClockFault(fault);
     cluster.run(seconds(4));
-    expect(cluster.finding('clock.bound')).toBe('expected-violation');
-    expect(cluster.finding('clock.monotonic')).not.toBe('bug');
+    expect(cluster.verdictOn('clock.bound')).toBe('expected-violation');
+    expect(cluster.verdictOn('clock.monotonic')).not.toBe('bug');
   };
 
   it('gives an expected violation, not a bug: a raw clock that jumps ahead', () => {

@@ -15,7 +15,7 @@ type Message = MutexTypes['message'];
 export type Delay = (from: number, to: number, message: Message, random: Random) => number | undefined;
 
 export const lan: Delay = (_, __, ___, random) => between(random, 5, 25);
-export const equal =
+export const fixedDelay =
   (ms: number): Delay =>
   () =>
     ms;
@@ -33,7 +33,7 @@ export interface Setup {
   /** How many times each node enters the critical section. */
   readonly each?: number;
   /** Whether node `by` can currently learn that node `of` has started. */
-  readonly hears?: (by: number, of: number) => boolean;
+  readonly canReach?: (by: number, of: number) => boolean;
   readonly mutate?: (protocol: MutexProtocol) => MutexProtocol;
 }
 
@@ -66,7 +66,7 @@ interface ScheduledTask {
   readonly run: () => void;
 }
 
-export class Locks {
+export class LockCluster {
   readonly sites: ReadonlyMap<number, Site>;
   readonly entries: Entry[] = [];
   readonly events: (MutexEvent & { readonly node: number; readonly at: number })[] = [];
@@ -115,7 +115,7 @@ export class Locks {
     site.state = state;
     this.#perform(site, effects);
     for (const other of this.sites.values()) {
-      if (other === site || !other.up || this.#setup.hears?.(id, other.id) === false) continue;
+      if (other === site || !other.up || this.#setup.canReach?.(id, other.id) === false) continue;
       this.#input(site, { kind: 'trusted', peer: other.id, incarnation: incarnation(other.start) });
       this.#input(other, { kind: 'trusted', peer: site.id, incarnation: incarnation(site.start) });
     }

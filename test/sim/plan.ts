@@ -7,7 +7,7 @@ import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../shared/time.ts';
-import { type Clock, Cluster } from './cluster.ts';
+import { type Clock, ClockCluster } from './cluster.ts';
 
 const span = seconds(24);
 
@@ -28,12 +28,12 @@ function randomDelay(random: Random): Delay {
 }
 
 /** Runs the cluster of `seed` to its end. With `clocksFail`, it also injects faults into raw clocks. */
-export function play(seed: number, clocksFail = false): Cluster {
+export function runRandomClocks(seed: number, clocksFail = false): ClockCluster {
   const random = stream(seed, 'plan');
   const delay = randomDelay(random);
   const loss = pick(random, [0, 0, between(random, 0, 0.2)]);
   const rules = [{ does: 'lose', probability: loss } as const, { does: 'delay', delay } as const];
-  const cluster = new Cluster({
+  const cluster = new ClockCluster({
     seed,
     rule: pick(random, ['berkeley', 'cristian']),
     members: randomClocks(random, randomInt(random, 2, 7)),
@@ -67,7 +67,7 @@ export function play(seed: number, clocksFail = false): Cluster {
 }
 
 /** Kills and restarts a node, pauses it, or changes its drift. The leader is chosen more often than the others. */
-function injectNodeFault(cluster: Cluster, random: Random): void {
+function injectNodeFault(cluster: ClockCluster, random: Random): void {
   const id: NodeId = random() < 0.4 ? cluster.leader : pick(random, cluster.ids);
   const process = cluster.sim.process(id);
   const at = randomDuration(random, span);
@@ -82,7 +82,7 @@ function injectNodeFault(cluster: Cluster, random: Random): void {
 }
 
 /** Makes a raw clock jump, freeze for a while, or wander. */
-function injectClockFault(cluster: Cluster, random: Random): void {
+function injectClockFault(cluster: ClockCluster, random: Random): void {
   const process = cluster.sim.process(random() < 0.4 ? cluster.leader : pick(random, cluster.ids));
   const at = randomDuration(random, span);
   const choice = pick(random, ['step', 'freeze', 'wander'] as const);

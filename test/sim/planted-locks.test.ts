@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
-import { Contended, type Story } from '../swarm/lock-story.ts';
-import { planted } from './planted-locks.ts';
+import { FaultyLockRun, type LockRunSetup } from '../swarm/lock-story.ts';
+import { withFirstMutant } from './planted-locks.ts';
 
 const elections = [
   ['bully', 'classic'],
@@ -17,15 +17,15 @@ const elections = [
 
 describe.each(lockNames)('%s with a bug', (lock) => {
   it('gets the verdict bug whenever critical sections overlap', () => {
-    const setups = [1].map((seed): Story => {
+    const setups = [1].map((seed): LockRunSetup => {
       const [election, mode] = elections[seed % elections.length] ?? elections[0];
-      return { seed, lock, election, mode, loss: 0.03, plant: planted };
+      return { seed, lock, election, mode, loss: 0.03, plant: withFirstMutant };
     });
     const results = setups.map((story) => {
-      const cluster = new Contended(story);
-      cluster.play();
+      const cluster = new FaultyLockRun(story);
+      cluster.run();
       const verdict = cluster.verdicts().find(({ rule }) => rule === 'mutex.exclusion');
-      return { overlaps: cluster.overlaps > 0, verdict: verdict?.verdict, story: `seed ${story.seed}: ${cluster.story.join(', ')}` };
+      return { overlaps: cluster.overlaps > 0, verdict: verdict?.verdict, story: `seed ${story.seed}: ${cluster.faultLog.join(', ')}` };
     });
     expect(results.some(({ overlaps }) => overlaps)).toBe(true);
     expect(results.filter(({ overlaps, verdict }) => overlaps && verdict !== 'bug')).toEqual([]);

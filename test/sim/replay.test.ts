@@ -9,7 +9,7 @@ import { between, pick, stream } from '../../shared/random.ts';
 import { checkReplay, replayOf } from '../../shared/replay/replay.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import { randomCluster } from '../../shared/sim/random-cluster.ts';
-import { historyIn, playInPage } from '../released-history.ts';
+import { parseHistory, playInWebUi } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 
 it.each(scenarios.map(({ name }) => name))('replay gives the verdicts and the exit code of run: %s', async (name) => {
@@ -49,7 +49,7 @@ function save(source, fromUs, untilUs) {
   const events = source.between(fromUs, untilUs).toSorted((a, b) => a.trueUs - b.trueUs);
   return writeHistorySpan({ header: source.header, events, untilUs });
 }
-const check = (text) => checkReplay(replayOf(historyIn(text)));
+const check = (text) => checkReplay(replayOf(parseHistory(text)));
 const verdictLines = ({ verdicts }) => verdicts.map(({ rule, verdict }) => `${rule} ${verdict}`);
 const bugsIn = (text) => check(text).verdicts.filter(({ verdict }) => verdict === 'bug');
 
@@ -66,7 +66,7 @@ describe('a history that the web UI saves', () => {
 
   it('records the switches before its first event, and is checked under them', () => {
     const text = save(switched(), 7e6, 10e6);
-    expect(historyIn(text).run.switches).toMatchObject([
+    expect(parseHistory(text).run.switches).toMatchObject([
       { mode: 'safe', mutex: null },
       { mode: 'safe', mutex: 'raymond' },
     ]);
@@ -75,17 +75,20 @@ describe('a history that the web UI saves', () => {
 
   it('opens in the web UI again, and can be saved from there', () => {
     const text = save(switched(), 7e6, 10e6);
-    const { recording, frames } = playInPage(text);
+    const { recording, frames } = playInWebUi(text);
     expect(frames.at(-3).state?.leader ?? frames.at(-2).state.leader).toBe('tapmi');
     const again = save(recording, 0, recording.uptoUs);
-    expect(historyIn(again).run).toMatchObject({ config: historyIn(text).run.config, caveats: [expect.stringContaining('start of every node')] });
+    expect(parseHistory(again).run).toMatchObject({
+      config: parseHistory(text).run.config,
+      caveats: [expect.stringContaining('start of every node')],
+    });
     expect(bugsIn(again)).toEqual([]);
   });
 
   it('still begins late if it is saved from an old history that does', () => {
     const old = switched().history.filter(({ trueUs }) => trueUs > 7e6);
-    const { recording } = playInPage(old.map((event) => JSON.stringify(event)).join('\n'));
-    expect(replayOf(historyIn(save(recording, 0, recording.uptoUs))).caveats).toEqual([expect.stringContaining('start of every node')]);
+    const { recording } = playInWebUi(old.map((event) => JSON.stringify(event)).join('\n'));
+    expect(replayOf(parseHistory(save(recording, 0, recording.uptoUs))).caveats).toEqual([expect.stringContaining('start of every node')]);
   });
 
   it('has every event, however many', () => {
@@ -93,7 +96,7 @@ describe('a history that the web UI saves', () => {
       prepareExperiment({ scenario: { nodes: 7, thinkMs: 50, spanS: 30 }, instead: { mutex: 'lamport' }, edits: [] }, scenarios),
     );
     expect(cluster.history.length).toBeGreaterThan(10_000);
-    expect(historyIn(save(cluster, 0, cluster.uptoUs)).events).toHaveLength(cluster.history.length);
+    expect(parseHistory(save(cluster, 0, cluster.uptoUs)).events).toHaveLength(cluster.history.length);
   });
 
   it('shows no bug if it ends during an election', () => {

@@ -11,30 +11,30 @@ import { milliseconds } from '../../shared/time.ts';
 
 type Options = Pick<MutexExperiment, 'lock' | 'nodes' | 'entries'> & Partial<MutexExperiment>;
 
-export interface Found extends MeasuredMutex {
+export interface SectionsResult extends MeasuredMutex {
   /** The invariants that have the verdict `bug`. */
   readonly bugs: readonly string[];
-  finding(rule: string): Verdict['verdict'] | undefined;
+  verdictOn(rule: string): Verdict['verdict'] | undefined;
 }
 
-export function sections(options: Options, observe?: (event: HistoryEvent) => void): Found {
+export function measureSections(options: Options, observe?: (event: HistoryEvent) => void): SectionsResult {
   const delay = uniformDelay(milliseconds(5), milliseconds(25));
   const measured = measureMutex({ down: [], delay, loss: 0, runs: 1, seed: 1, ...options }, observe);
   return {
     ...measured,
     bugs: measured.verdicts.flatMap(({ rule, verdict }) => (verdict === 'bug' ? [rule] : [])),
-    finding: (rule) => measured.verdicts.find((v) => v.rule === rule)?.verdict,
+    verdictOn: (rule) => measured.verdicts.find((v) => v.rule === rule)?.verdict,
   };
 }
 
-export interface Played {
+export interface CheckedRun {
   readonly run: Run;
   readonly held: boolean;
-  finding(rule: string): Verdict['verdict'] | undefined;
+  verdictOn(rule: string): Verdict['verdict'] | undefined;
 }
 
-export function played(scenario: Scenario, seed: number): Played {
+export function runAndCheck(scenario: Scenario, seed: number): CheckedRun {
   const run = runScenario(scenario, seed);
   const { verdicts, held } = checkRun(run);
-  return { run, held, finding: (rule) => verdicts.find((v) => v.rule === rule)?.verdict };
+  return { run, held, verdictOn: (rule) => verdicts.find((v) => v.rule === rule)?.verdict };
 }

@@ -7,7 +7,7 @@ import { stories } from '../../services/web/stories/index.ts';
 import { assignRoles, type StepResult, type Story } from '../../services/web/stories/story.ts';
 import { setCatalogue } from '../../services/web/text/algorithms.ts';
 import { catalogue } from '../../shared/node/catalogue.ts';
-import { simulatedRoom } from '../browser/simulated-room.ts';
+import { createSimulatedConsole } from '../browser/simulated-room.ts';
 
 setCatalogue(catalogue);
 
@@ -15,7 +15,7 @@ setCatalogue(catalogue);
 const stepTimeoutS = 60;
 
 async function runStory(story: Story): Promise<readonly StepResult[]> {
-  const { room, operates, advance, nowUs } = simulatedRoom();
+  const { monitor: room, router: operates, advance, nowUs } = createSimulatedConsole();
   // All clocks are synchronised after this time.
   advance(15);
   const roles = assignRoles(room.snapshot.state) ?? expect.fail('there is no leader');

@@ -5,26 +5,26 @@ import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import type { Choice, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { seconds } from '../../shared/time.ts';
-import { algorithms, Electorate, links } from './electorate.ts';
+import { algorithms, ElectionCluster, links } from './electorate.ts';
 
 const highest = nodeId(5);
 
 /** A cluster that is partitioned from second 5 to second 12. */
-function partitionedCluster(side: readonly number[], election: { readonly algorithm: Algorithm; readonly mode?: Mode }, seed = 1): Electorate {
-  const cluster = new Electorate({ seed, size: 5, election });
+function partitionedCluster(side: readonly number[], election: { readonly algorithm: Algorithm; readonly mode?: Mode }, seed = 1): ElectionCluster {
+  const cluster = new ElectionCluster({ seed, size: 5, election });
   const sides = [side.map(nodeId), cluster.ids.filter((id) => !side.includes(id))];
   return cluster
     .at(seconds(5), () => cluster.sim.setLinkRules([...partitionRulesOf(sides), ...links]))
     .at(seconds(12), () => cluster.sim.setLinkRules(links));
 }
 
-const switchAt = (cluster: Electorate, at: number, of: number, choice: Partial<Choice>): Electorate =>
-  cluster.at(seconds(at), () => cluster.order(of, choice));
+const switchAt = (cluster: ElectionCluster, at: number, of: number, choice: Partial<Choice>): ElectionCluster =>
+  cluster.at(seconds(at), () => cluster.requestSwitch(of, choice));
 
-const setups = (cluster: Electorate) => cluster.ids.map((id) => (cluster.process(id).state as MemberState).setup);
-const expectAgreement = (cluster: Electorate): void => {
+const setups = (cluster: ElectionCluster) => cluster.ids.map((id) => (cluster.process(id).state as MemberState).setup);
+const expectAgreement = (cluster: ElectionCluster): void => {
   expect(setups(cluster)).toEqual(cluster.ids.map(() => setups(cluster)[4]));
-  expect(cluster.ids.map((id) => cluster.follows(id))).toEqual(cluster.ids.map(() => highest));
+  expect(cluster.ids.map((id) => cluster.leaderOf(id))).toEqual(cluster.ids.map(() => highest));
 };
 
 describe('a switch of the election algorithm while one member is cut off', () => {

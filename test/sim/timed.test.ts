@@ -2,11 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import { partitionRulesOf } from '../../shared/faults/link-rules.ts';
 import { seconds } from '../../shared/time.ts';
-import { Electorate, links } from './electorate.ts';
+import { ElectionCluster, links } from './electorate.ts';
 
-const cluster = (seed: number): Electorate => new Electorate({ seed, size: 5, election: { algorithm: 'timed' } });
+const cluster = (seed: number): ElectionCluster => new ElectionCluster({ seed, size: 5, election: { algorithm: 'timed' } });
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
-const countReceived = (of: Electorate, kind: string): number => of.events('message.received').filter(({ message }) => message.kind === kind).length;
+const countReceived = (of: ElectionCluster, kind: string): number =>
+  of.events('message.received').filter(({ message }) => message.kind === kind).length;
 
 describe('the timed election', () => {
   it('elects the first candidate, not the highest node', () => {
@@ -25,11 +26,11 @@ describe('the timed election', () => {
       expect(after).not.toBe(before);
       running.process(before).start();
       running.run(seconds(5));
-      running.call(running.ids.find((id) => id !== after) ?? expect.fail());
+      running.startElection(running.ids.find((id) => id !== after) ?? expect.fail());
       running.run(seconds(5));
-      expect(running.ids.map((id) => running.follows(id))).toEqual(running.ids.map(() => after));
+      expect(running.ids.map((id) => running.leaderOf(id))).toEqual(running.ids.map(() => after));
       expect(countReceived(running, 'timed.quit')).toBe(1);
-      expect(running.found('bug')).toEqual([]);
+      expect(running.invariantsWith('bug')).toEqual([]);
     }
   });
 
@@ -43,20 +44,20 @@ describe('the timed election', () => {
       running.sim.setLinkRules(links);
       running.run(seconds(2));
       expect(running.leaders()).toHaveLength(1);
-      expect(new Set(running.ids.map((id) => running.follows(id)))).toEqual(new Set(running.leaders()));
+      expect(new Set(running.ids.map((id) => running.leaderOf(id)))).toEqual(new Set(running.leaders()));
       expect(countReceived(running, 'timed.masterack')).toBeGreaterThan(0);
       conflicts += countReceived(running, 'timed.conflict');
       running.run(seconds(20));
-      expect(running.found('bug')).toEqual([]);
+      expect(running.invariantsWith('bug')).toEqual([]);
     }
     expect(conflicts).toBeGreaterThan(0);
   });
 
   it('gives way to the highest node soon after a switch to another election', () => {
     const running = cluster(seeds.find((seed) => cluster(seed).run(seconds(8)).leaders()[0] !== 5) ?? expect.fail()).run(seconds(8));
-    for (const id of running.ids) running.order(id, { election: 'ring' });
+    for (const id of running.ids) running.requestSwitch(id, { election: 'ring' });
     running.run(seconds(8));
-    expect(running.ids.map((id) => running.follows(id))).toEqual([5, 5, 5, 5, 5]);
-    expect(running.found('bug')).toEqual([]);
+    expect(running.ids.map((id) => running.leaderOf(id))).toEqual([5, 5, 5, 5, 5]);
+    expect(running.invariantsWith('bug')).toEqual([]);
   });
 });

@@ -4,13 +4,13 @@
  */
 import { expect, it } from 'vitest';
 import { stream } from '../../shared/random.ts';
-import { Watched } from '../unit/services/console/at-work.ts';
+import { MonitoredCluster } from '../unit/services/console/at-work.ts';
 import { swarm } from './swarm.ts';
 
 it('an overloaded console reports no false bug', () => {
   swarm(3, (seed) => {
-    const watched = new Watched('central-lease').run(4).busy(30, stream(seed, 'busy room')).run(15);
-    expect([...watched.accused, ...watched.bugs()]).toEqual([]);
+    const watched = new MonitoredCluster('central-lease').run(4).overload(30, stream(seed, 'busy room')).run(15);
+    expect([...watched.bugsUnderLoad, ...watched.bugs()]).toEqual([]);
     expect(watched.verdict('election.agreement')?.detail).toContain('all 5 running nodes follow master');
   });
 });

@@ -7,15 +7,15 @@ import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { Role } from '../../shared/node.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { Cluster, delayed } from '../sim/cluster.ts';
-import { play } from '../sim/plan.ts';
+import { ClockCluster, delayed } from '../sim/cluster.ts';
+import { runRandomClocks } from '../sim/plan.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 /** Invariants that may be violated with correct clocks: the plain mean has no guard against outliers, and rates may change within rho. */
 const mayBeViolated = ['berkeley.average', 'clock.steady'];
 
 /** The problems found in a run. */
-function findProblems(cluster: Cluster): readonly string[] {
+function findProblems(cluster: ClockCluster): readonly string[] {
   const verdicts = cluster.verdicts().filter((v) => v.verdict === 'bug' || (v.verdict !== 'holds' && !mayBeViolated.includes(v.rule)));
   const disruptions = cluster.events('clock.status').filter((e) => e.status === 'disrupted');
   return [
@@ -28,7 +28,7 @@ describe('a swarm of random clusters', () => {
   it('keeps every error bound correct, sets no clock back, and reports no correct clock as disrupted', () => {
     const totals = { bounds: 0, rounds: 0, readings: 0, crashes: 0, lost: 0, stale: 0 };
     swarm(150, (seed) => {
-      const cluster = play(seed);
+      const cluster = runRandomClocks(seed);
       expect(findProblems(cluster)).toEqual([]);
       totals.bounds += Number(cluster.verdicts()[0]?.detail.split(' ')[0]);
       totals.rounds += cluster.events('berkeley.round-finished').length;
@@ -49,7 +49,7 @@ describe('a swarm of random clusters', () => {
    */
   it.each([200_001, 200_013])('finds no bug with seed %d', (seed) => {
     expect(
-      play(seed, true)
+      runRandomClocks(seed, true)
         .verdicts()
         .filter(({ verdict }) => verdict === 'bug'),
     ).toEqual([]);
@@ -58,7 +58,7 @@ describe('a swarm of random clusters', () => {
   it('explains every wrong error bound by a broken assumption while raw clocks jump, freeze and wander', () => {
     const totals = { bounds: 0, disruptions: 0 };
     swarm(60, (seed) => {
-      const cluster = play(seed, true);
+      const cluster = runRandomClocks(seed, true);
       expect(cluster.verdicts().filter(({ verdict }) => verdict === 'bug')).toEqual([]);
       totals.bounds += Number(cluster.verdicts()[0]?.detail.split(' ')[0]);
       totals.disruptions += cluster.events('clock.status').filter(({ status }) => status === 'disrupted').length;
@@ -76,7 +76,7 @@ describe('the cluster of `npm start`', () => {
   it.each(['berkeley', 'cristian'] as const)('has a spread below 0.3 ms after a minute of %s, in most runs', (rule) => {
     const spreads = Array.from({ length: 21 }, (_, seed) => {
       const rules = delayed(uniformDelay(milliseconds(2), milliseconds(8)));
-      const cluster = new Cluster({ seed, rule, rules, members: clocksOf('member'), devices: clocksOf('device') }).run(seconds(60));
+      const cluster = new ClockCluster({ seed, rule, rules, members: clocksOf('member'), devices: clocksOf('device') }).run(seconds(60));
       const errors = cluster.ids.map((id) => cluster.clock(id).errorUs);
       return Math.max(...errors) - Math.min(...errors);
     });

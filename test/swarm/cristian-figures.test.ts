@@ -5,7 +5,7 @@ import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { Cluster, delayed, lan } from '../sim/cluster.ts';
+import { ClockCluster, delayed, lan } from '../sim/cluster.ts';
 import { oneReading as usual } from '../sim/experiment.ts';
 import { amount } from './swarm.ts';
 
@@ -15,7 +15,7 @@ const oneReading = { ...usual, runs: readings };
 const mean = (xs: readonly number[]): number => xs.reduce((a, x) => a + x, 0) / xs.length;
 
 /** The estimated offset minus the true offset at the end of each second, in milliseconds. */
-function errors(cluster: Cluster, readings: number, of: NodeId = client): readonly number[] {
+function errors(cluster: ClockCluster, readings: number, of: NodeId = client): readonly number[] {
   return Array.from({ length: readings }, () => {
     const { offsetUs, trueOffsetUs } = cluster.run(seconds(1), seconds(1)).clock(of);
     return ((offsetUs ?? Number.NaN) - (trueOffsetUs ?? Number.NaN)) / 1_000;
@@ -60,7 +60,7 @@ describe('paths that take 5 to 25 ms out and 25 to 45 ms back', () => {
     { does: 'delay', delay: uniformDelay(milliseconds(25), milliseconds(45)) },
   ];
   const cluster = (estimator: 'single' | 'min-rtt' | 'intersection') =>
-    new Cluster({ rule: 'cristian', members: [{}, {}], rules: asymmetric, cristian: { estimator, period: seconds(1) } });
+    new ClockCluster({ rule: 'cristian', members: [{}, {}], rules: asymmetric, cristian: { estimator, period: seconds(1) } });
 
   it.each([
     ['single', 1_500],
@@ -76,9 +76,9 @@ describe('paths that take 5 to 25 ms out and 25 to 45 ms back', () => {
   it('show nearly always that a minimum delay of 15 ms is a false assumption', () => {
     const runs = amount(60, 300);
     const flagged = Array.from({ length: runs }, (_, seed) => {
-      const one = new Cluster({ seed, rule: 'cristian', members: [{}, {}], rules: asymmetric, cristian: { leastDelay: milliseconds(15) } });
+      const one = new ClockCluster({ seed, rule: 'cristian', members: [{}, {}], rules: asymmetric, cristian: { leastDelay: milliseconds(15) } });
       one.run(seconds(1.4));
-      return one.events('cristian.failed').some((e) => e.reason === 'contradiction') || one.finding('clock.bound') === 'bug';
+      return one.events('cristian.failed').some((e) => e.reason === 'contradiction') || one.verdictOn('clock.bound') === 'bug';
     });
     expect(flagged.filter((f) => f).length).toBeGreaterThan(amount(0.8, 0.9) * runs);
   });
@@ -86,7 +86,7 @@ describe('paths that take 5 to 25 ms out and 25 to 45 ms back', () => {
 
 describe('a device that accepts round trips of at most 20 ms', () => {
   it('needs eight attempts for a reading, and then has an error bound of 5 ms', () => {
-    const cluster = new Cluster({
+    const cluster = new ClockCluster({
       rule: 'cristian',
       members: [{}, {}],
       cristian: { samples: 1, attempts: 100, acceptWithin: milliseconds(20), leastDelay: milliseconds(5), period: seconds(5), discipline: 'offset' },
@@ -106,7 +106,7 @@ describe('a client that is cut off', () => {
   const cut: readonly LinkRule[] = [{ does: 'cut' }];
   const rho = ppm(50);
   const createCluster = () =>
-    new Cluster({
+    new ClockCluster({
       rule: 'cristian',
       rho,
       members: [{ offset: milliseconds(80), drift: ppm(50) }, { drift: ppm(-50) }],
@@ -151,7 +151,7 @@ describe('a correction', () => {
     ['by a step', milliseconds(-420)],
     ['by a slew', milliseconds(80)],
   ])('is applied to the clock: %s', (_, offset) => {
-    const cluster = new Cluster({ rule: 'cristian', members: [{ offset }, {}], rules: delayed(constantDelay(milliseconds(10))) });
+    const cluster = new ClockCluster({ rule: 'cristian', members: [{ offset }, {}], rules: delayed(constantDelay(milliseconds(10))) });
     const apart = () => cluster.clock(client).errorUs - cluster.clock(server).errorUs;
     cluster.run(milliseconds(400));
     expect(apart()).toBe(offset);

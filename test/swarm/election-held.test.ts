@@ -8,13 +8,13 @@ import { ElectionChecker } from '../../shared/checkers/election.ts';
 import { electionDefaults } from '../../shared/elections/config.ts';
 import { electionNames } from '../../shared/elections/index.ts';
 import { seconds } from '../../shared/time.ts';
-import { aBug, costsIn } from '../sim/election-cost.ts';
-import { algorithms, Electorate } from '../sim/electorate.ts';
+import { bugPattern, electionCostVerdicts } from '../sim/election-cost.ts';
+import { algorithms, ElectionCluster } from '../sim/electorate.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const), ['bully', 'safe'] as const])('%s, %s', (algorithm, mode) => {
-  function lastElection(seed: number, schedule: (cluster: Electorate) => void): FinishedElection {
-    const cluster = new Electorate({ seed, size: 5, election: { algorithm, mode } });
+  function lastElection(seed: number, schedule: (cluster: ElectionCluster) => void): FinishedElection {
+    const cluster = new ElectionCluster({ seed, size: 5, election: { algorithm, mode } });
     schedule(cluster);
     cluster.run(seconds(28));
     const elections = new ElectionChecker({ ...electionDefaults, algorithm, mode }, { equalDelays: false, members: cluster.ids });
@@ -24,7 +24,7 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
 
   it.each([1, 3, 5])('an election that node %i starts on command matches the closed form', (initiator) => {
     swarm(3, (seed) => {
-      const found = lastElection(seed, (cluster) => cluster.at(seconds(8), () => cluster.call(initiator)));
+      const found = lastElection(seed, (cluster) => cluster.at(seconds(8), () => cluster.startElection(initiator)));
       expect(found.verdict).toMatchObject({ verdict: 'holds' });
       expect(found).toMatchObject({ members: [1, 2, 3, 4, 5], crashed: [], initiators: [initiator], term: { node: 5 } });
       expect(found.began).toBe(seconds(8));
@@ -62,5 +62,5 @@ const explanation: unknown = expect.stringMatching(
 );
 
 it.each(electionNames)('under a nemesis, no %s election has an unexplained message cost', (algorithm) => {
-  swarm(4, (seed) => expect(costsIn(algorithm, seed).filter((cost) => aBug.test(cost))).toEqual([]));
+  swarm(4, (seed) => expect(electionCostVerdicts(algorithm, seed).filter((cost) => bugPattern.test(cost))).toEqual([]));
 });

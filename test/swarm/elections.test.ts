@@ -13,7 +13,7 @@ import type { ClockAlgorithmName, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../shared/time.ts';
-import { algorithms, Electorate } from '../sim/electorate.ts';
+import { algorithms, ElectionCluster } from '../sim/electorate.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 const faultPeriod = seconds(40);
@@ -22,19 +22,19 @@ const quietPeriod = seconds(30);
 const randomInt = (random: Random, low: number, high: number): number => Math.floor(between(random, low, high + 1));
 const randomDuration = (random: Random, max: Duration): Duration => microseconds(between(random, 0, max));
 
-function runWithFaults(seed: number, algorithm: Algorithm, mode: Mode): Electorate {
+function runWithFaults(seed: number, algorithm: Algorithm, mode: Mode): ElectionCluster {
   const random = stream(seed, 'plan');
   const size = randomInt(random, 3, 7);
   const delay: LinkRule = { does: 'delay', delay: uniformDelay(milliseconds(2), milliseconds(random() < 0.5 ? 8 : 25)) };
   const lossy: readonly LinkRule[] = [{ does: 'lose', probability: random() < 0.5 ? 0 : between(random, 0, 0.1) }, delay];
   const drifts = new Map(Array.from({ length: size }, (_, i) => [i + 1, between(random, -200, 200)]));
-  const cluster = new Electorate({ seed, size, election: { algorithm, mode }, rules: lossy, driftOf: (id) => drifts.get(id) ?? 0 });
+  const cluster = new ElectionCluster({ seed, size, election: { algorithm, mode }, rules: lossy, driftOf: (id) => drifts.get(id) ?? 0 });
   for (let at = seconds(3); at < faultPeriod; at = sum(at, randomDuration(random, seconds(3)))) injectFault(cluster, random, at, lossy);
   return scheduleRecovery(cluster, delay).run(sum(faultPeriod, quietPeriod));
 }
 
 /** Some time after the last fault, starts and resumes every node and stops the message loss. */
-const scheduleRecovery = (cluster: Electorate, delay: LinkRule): Electorate =>
+const scheduleRecovery = (cluster: ElectionCluster, delay: LinkRule): ElectionCluster =>
   cluster.at(sum(faultPeriod, seconds(5)), () => {
     cluster.sim.setLinkRules([delay]);
     for (const id of cluster.ids) {
@@ -43,7 +43,7 @@ const scheduleRecovery = (cluster: Electorate, delay: LinkRule): Electorate =>
     }
   });
 
-function injectFault(cluster: Electorate, random: Random, at: Duration, usual: readonly LinkRule[]): void {
+function injectFault(cluster: ElectionCluster, random: Random, at: Duration, usual: readonly LinkRule[]): void {
   const id = randomInt(random, 1, cluster.ids.length);
   const process = cluster.process(id);
   const over = sum(at, randomDuration(random, seconds(4)));
@@ -70,7 +70,7 @@ function injectFault(cluster: Electorate, random: Random, at: Duration, usual: r
       break;
     }
     default:
-      cluster.at(at, () => cluster.call(id));
+      cluster.at(at, () => cluster.startElection(id));
   }
 }
 
@@ -87,7 +87,7 @@ function runWithSwitches(seed: number): readonly string[] {
   const lossy: readonly LinkRule[] = [{ does: 'lose', probability: random() < 0.5 ? 0 : between(random, 0, 0.3) }, delay];
   const clockFactors = new Map([...Array.from({ length: size }, (_, i) => i + 1), device].map((id) => [id, between(random, -1, 1)]));
   const checker = new ClockChecker({ rho: ppm(200), average: 'gamma' });
-  const cluster = new Electorate({
+  const cluster = new ElectionCluster({
     seed,
     size,
     election: { algorithm, mode },
@@ -107,17 +107,17 @@ function runWithSwitches(seed: number): readonly string[] {
 }
 
 /** Sends every node a different switch command. */
-function scheduleSwitches(cluster: Electorate, random: Random, at: Duration): void {
+function scheduleSwitches(cluster: ElectionCluster, random: Random, at: Duration): void {
   for (const id of cluster.ids) {
     const election = pick(random, algorithms);
     const mode: Mode = election === 'bully' && random() < 0.5 ? 'safe' : 'classic';
     const choice = { election, mode, ...(random() < 0.4 ? { clock: pick(random, rules) } : {}) };
-    cluster.at(at, () => cluster.order(id, choice));
+    cluster.at(at, () => cluster.requestSwitch(id, choice));
   }
 }
 
 /** The problems at the end of a run, in leadership, setup and clock synchronisation. */
-function findProblems(cluster: Electorate): readonly string[] {
+function findProblems(cluster: ElectionCluster): readonly string[] {
   const states = cluster.ids.map((id) => cluster.process(id).state as MemberState);
   const highest = Math.max(...cluster.ids);
   const followers = cluster.ids.filter((id) => id !== highest);
@@ -128,7 +128,7 @@ function findProblems(cluster: Electorate): readonly string[] {
   const correctionKind = states[0]?.setup.clock === 'berkeley' ? 'berkeley.adjusted' : 'cristian.read';
   const unsynchronised = cluster.ids.filter((_, i) => states[i]?.clock.state.sync.status !== 'synchronized');
   return [
-    ...cluster.ids.filter((id) => cluster.follows(id) !== highest).map((id) => `${id} follows ${cluster.follows(id) ?? 'no leader'}`),
+    ...cluster.ids.filter((id) => cluster.leaderOf(id) !== highest).map((id) => `${id} follows ${cluster.leaderOf(id) ?? 'no leader'}`),
     ...(terms.size > 1 ? [`terms: ${[...terms].join(' ')}`] : []),
     ...(setups.size > 1 ? [`setups: ${[...setups].join(' ')}`] : []),
     ...followers.filter((id) => !isRecent(correctionKind, id)).map((id) => `${id} has no recent ${correctionKind}`),
@@ -138,7 +138,7 @@ function findProblems(cluster: Electorate): readonly string[] {
 }
 
 /** The verdicts that fail the test. */
-const bugs = (cluster: Electorate): readonly string[] =>
+const bugs = (cluster: ElectionCluster): readonly string[] =>
   cluster
     .verdicts()
     .filter((v) => v.verdict === 'bug' || (v.verdict !== 'holds' && unconditional.includes(v.rule)))

@@ -8,12 +8,12 @@ import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { Checkers, type Scenario } from '../../shared/scenario/scenario.ts';
 import { randomCluster } from '../../shared/sim/random-cluster.ts';
 import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
-import type { Reached } from './marks.ts';
+import type { Coverage } from './marks.ts';
 
 /** The bugs that the checkers find in a run, by invariant. */
-export function bugsIn(scenario: Scenario, reached?: Reached): ReadonlyMap<string, string> {
+export function bugsIn(scenario: Scenario, reached?: Coverage): ReadonlyMap<string, string> {
   const checkers = new Checkers(scenario);
-  reached?.anew();
+  reached?.startRun();
   const sim = createScenarioSimulator(scenario, {
     seed: scenario.seed,
     vectors: false,
@@ -41,7 +41,7 @@ interface HoursResult {
 const hourUs = 3_600e6;
 
 /** Runs seeds 1, 2, ... until the clusters have run for `hours` of simulated time in total. */
-export async function playHours(hours: number): Promise<HoursResult> {
+export async function runClusterHours(hours: number): Promise<HoursResult> {
   const work: Work = { seeds: Math.ceil((hours * hourUs) / randomCluster(1).span), taken: new Int32Array(new SharedArrayBuffer(4)) };
   const threads = Array.from({ length: availableParallelism() }, () => new Worker(new URL(import.meta.url), { workerData: { work }, execArgv: [] }));
   const shares = (await Promise.all(threads.map((thread) => once(thread, 'message')))).flat() as ReturnType<typeof runShare>[];

@@ -19,7 +19,7 @@ import { between, type Random, stream } from '../../shared/random.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
 import { type Duration, later, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../../shared/time.ts';
 
-export interface Story {
+export interface LockRunSetup {
   readonly seed: number;
   readonly lock: MutexAlgorithm;
   readonly election: Algorithm;
@@ -39,15 +39,15 @@ const workload = { think: milliseconds(300), shortest: milliseconds(20), longest
 const [first, last, healed, calm, end] = [3, 16, 20, 38, 46].map(seconds) as unknown as readonly [Duration, Duration, Duration, Duration, Duration];
 
 /** Runs the cluster and returns its problems, each with the seed and the faults. Returns an empty list if there are none. */
-export function told(story: Story): readonly string[] {
+export function findLockProblems(story: LockRunSetup): readonly string[] {
   const { seed, lock, election, mode } = story;
-  const cluster = new Contended(story);
-  const problems = cluster.play();
-  return problems.map((what) => `seed ${seed} (${lock}, ${election}, ${mode}): ${what}; ${cluster.story.join(', ')}`);
+  const cluster = new FaultyLockRun(story);
+  const problems = cluster.run();
+  return problems.map((what) => `seed ${seed} (${lock}, ${election}, ${mode}): ${what}; ${cluster.faultLog.join(', ')}`);
 }
 
-export class Contended {
-  readonly story: string[] = [];
+export class FaultyLockRun {
+  readonly faultLog: string[] = [];
   readonly #random: Random;
   readonly #checker: MutexChecker;
   readonly #sim: Simulator;
@@ -55,7 +55,7 @@ export class Contended {
   readonly #links: readonly LinkRule[];
   #cuts = 0;
 
-  constructor({ seed, lock, election, mode, loss = 0, plant = noMutation }: Story) {
+  constructor({ seed, lock, election, mode, loss = 0, plant = noMutation }: LockRunSetup) {
     this.#links = loss === 0 ? links : [{ does: 'lose', probability: loss }, ...links];
     this.#random = stream(seed, 'story', lock, election, mode);
     const mutex = { ...mutexDefaults, algorithm: lock, ledger, workload, plant };
@@ -85,7 +85,7 @@ export class Contended {
     return this.#checker.verdicts(this.#sim.now());
   }
 
-  play(): readonly string[] {
+  run(): readonly string[] {
     for (let left = 1 + Math.floor(this.#random() * 6); left > 0; left--) this.#injectFault();
     this.#at(healed, () => {
       this.#sim.setLinkRules(links);
@@ -154,7 +154,7 @@ export class Contended {
   }
 
   #log(what: string): this {
-    this.story.push(what);
+    this.faultLog.push(what);
     return this;
   }
 

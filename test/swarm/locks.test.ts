@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
-import { told } from './lock-story.ts';
+import { findLockProblems } from './lock-story.ts';
 import { swarm } from './swarm.ts';
 
 const elections = [
@@ -17,6 +17,6 @@ const elections = [
 
 describe.each(elections)('with the election %s (%s)', (election, mode) => {
   it.each(lockNames)('%s recovers from random faults', (lock) => {
-    swarm(1, (seed) => expect(told({ seed, lock, election, mode })).toEqual([]));
+    swarm(1, (seed) => expect(findLockProblems({ seed, lock, election, mode })).toEqual([]));
   });
 });

@@ -10,11 +10,11 @@ import { type ClockSegment, errorAt } from '../../shared/oracle.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../shared/time.ts';
-import { Cluster, lan } from '../sim/cluster.ts';
+import { ClockCluster, lan } from '../sim/cluster.ts';
 import { amount } from './swarm.ts';
 
 /** Five clocks with offsets of up to half a second. Messages are lost and delayed, and the history records every message. */
-const cluster = new Cluster({
+const cluster = new ClockCluster({
   seed: 25,
   rule: 'berkeley',
   members: [-500, -130, 40, 310, 0].map((offset, i) => ({ offset: milliseconds(offset), drift: ppm(40 * i - 80) })),

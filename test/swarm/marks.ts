@@ -64,7 +64,7 @@ const goals: Readonly<Record<string, (event: HistoryEvent, before: Cluster) => b
 };
 
 /** Cluster options that make a rare goal more likely. */
-export const aims: Readonly<Record<string, RandomClusterOptions & { readonly timeline?: Scenario['timeline'] }>> = {
+export const goalOptions: Readonly<Record<string, RandomClusterOptions & { readonly timeline?: Scenario['timeline'] }>> = {
   'a majority is up, and no node leads': { kinds: ['crash'] },
   'a leader steps down after a stall': { kinds: ['pause'] },
   'a ring skips an unreachable node': { election: ['ring', 'classic'], kinds: ['crash'] },
@@ -84,7 +84,7 @@ export const aims: Readonly<Record<string, RandomClusterOptions & { readonly tim
 };
 
 /** Tracks which goals the runs of a swarm have reached. */
-export class Reached {
+export class Coverage {
   readonly #unreached = new Map(Object.entries(goals));
   #cluster = new Cluster();
 
@@ -93,7 +93,7 @@ export class Reached {
   }
 
   /** Resets the cluster state for the next run. */
-  anew(): void {
+  startRun(): void {
     this.#cluster = new Cluster();
   }
 

@@ -5,9 +5,9 @@
 import type { MutexConfig } from '../../shared/locks/config.ts';
 import { incarnation, nodeId } from '../../shared/protocol.ts';
 import { between, stream } from '../../shared/random.ts';
-import { Locks, lan, light, type Setup } from '../sim/mutex-harness.ts';
+import { LockCluster, lan, light, type Setup } from '../sim/mutex-harness.ts';
 
-export interface Misfortunes {
+export interface LockFaults {
   readonly crashes?: number;
   readonly cuts?: number;
   /** The number of pauses. A resumed node handles all its queued inputs at once. */
@@ -24,13 +24,13 @@ const faultsEndMs = 8_500;
 const runLengthMs = 240_000;
 
 /** Runs a period with faults, and then a period without, in which every waiting node should enter. */
-export function troubled(
+export function runLockWithFaults(
   config: Partial<MutexConfig>,
   size: number,
   seed: number,
-  { crashes = 0, cuts = 0, pauses = 0, gaps = 0, loss = 0 }: Misfortunes,
+  { crashes = 0, cuts = 0, pauses = 0, gaps = 0, loss = 0 }: LockFaults,
   mutate: NonNullable<Setup['mutate']> = (protocol) => protocol,
-): Locks {
+): LockCluster {
   const random = stream(seed, 'misfortunes');
   const cut = new Map<string, number>();
   const isCut = (a: number, b: number): boolean => (cut.get(`${Math.min(a, b)}/${Math.max(a, b)}`) ?? 0) > 0;
@@ -43,14 +43,14 @@ export function troubled(
   const isLost = (a: number, b: number, draw: () => number): boolean =>
     isCut(a, b) || (sides.get(a) ?? 0) !== (sides.get(b) ?? 0) || (lossy && draw() < loss);
   const randomNode = (): number => 1 + Math.floor(random() * size);
-  const locks = new Locks({
+  const locks = new LockCluster({
     config: { workload: light(60, 20), ...config },
     size,
     seed,
     each: 60,
     mutate,
     delay: (from, to, message, draw) => (isLost(from, to, draw) ? undefined : lan(from, to, message, draw)),
-    hears: (by, of) => !isCut(by, of),
+    canReach: (by, of) => !isCut(by, of),
   });
   locks.at(faultsEndMs, () => {
     lossy = false;

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
-import { Locks, light, saturated } from '../sim/mutex-harness.ts';
+import { LockCluster, light, saturated } from '../sim/mutex-harness.ts';
 import { amount } from './swarm.ts';
 
-const run = (algorithm: MutexAlgorithm, size: number, load: 'light' | 'saturated', each: number): Locks => {
+const run = (algorithm: MutexAlgorithm, size: number, load: 'light' | 'saturated', each: number): LockCluster => {
   const workload = load === 'saturated' ? saturated() : light(10_000);
-  const locks = new Locks({ config: { algorithm, workload }, size, each, fifo: algorithm === 'lamport', seed: size });
+  const locks = new LockCluster({ config: { algorithm, workload }, size, each, fifo: algorithm === 'lamport', seed: size });
   locks.lead(size);
   return locks.run();
 };
@@ -51,7 +51,7 @@ describe.each([...exact, ...means])('%s of %i', (algorithm, size, lightCost, sat
 
 describe('one entry', () => {
   const costOfOneEntry = (algorithm: MutexAlgorithm, size: number, id: number): number => {
-    const locks = new Locks({ config: { algorithm, workload: { ...saturated(), think: 'off' } }, size });
+    const locks = new LockCluster({ config: { algorithm, workload: { ...saturated(), think: 'off' } }, size });
     locks.lead(size);
     locks.at(2_000, () => locks.enter(id));
     locks.run();
@@ -78,7 +78,7 @@ describe('one entry', () => {
 
 describe('a lease', () => {
   it('costs two messages for each renewal', () => {
-    const locks = new Locks({ config: { algorithm: 'central-lease', workload: { ...saturated(1_200), think: 'off' } }, size: 3 });
+    const locks = new LockCluster({ config: { algorithm: 'central-lease', workload: { ...saturated(1_200), think: 'off' } }, size: 3 });
     locks.lead(3);
     locks.at(2_000, () => locks.enter(1));
     locks.run();

@@ -5,12 +5,12 @@
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm, MutexConfig } from '../../shared/locks/config.ts';
 import { milliseconds } from '../../shared/time.ts';
-import { Locks, light } from '../sim/mutex-harness.ts';
-import { type Misfortunes, troubled } from './mutex-chaos.ts';
+import { LockCluster, light } from '../sim/mutex-harness.ts';
+import { type LockFaults, runLockWithFaults } from './mutex-chaos.ts';
 import { swarm } from './swarm.ts';
 
 const algorithms: readonly MutexAlgorithm[] = ['central', 'central-lease', 'lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'];
-const detectedFaults: readonly (readonly [string, Misfortunes])[] = [
+const detectedFaults: readonly (readonly [string, LockFaults])[] = [
   ['crashes', { crashes: 12 }],
   ['cut links', { cuts: 6 }],
   ['crashes and cut links', { crashes: 8, cuts: 4 }],
@@ -18,17 +18,17 @@ const detectedFaults: readonly (readonly [string, Misfortunes])[] = [
 ];
 
 /** These link faults cause no suspicion. */
-const undetectedFaults: readonly (readonly [string, Misfortunes])[] = [
+const undetectedFaults: readonly (readonly [string, LockFaults])[] = [
   ['short partitions', { gaps: 4 }],
   ['5% loss', { loss: 0.05 }],
   ['5% loss and crashes', { loss: 0.05, crashes: 4 }],
 ];
 
 /** Runs clusters of two, three and `maxSize` nodes in turn. */
-const expectTolerated = (config: Partial<MutexConfig>, maxSize: number, faults: Misfortunes, minSeeds: number) =>
+const expectTolerated = (config: Partial<MutexConfig>, maxSize: number, faults: LockFaults, minSeeds: number) =>
   swarm(minSeeds, (seed) => {
     const size = [2, 3, maxSize][seed % 3] ?? maxSize;
-    const { overlaps, waiting, entries } = troubled(config, size, seed, faults);
+    const { overlaps, waiting, entries } = runLockWithFaults(config, size, seed, faults);
     expect({ size, overlaps, waiting, finished: entries.length >= size * 30 }).toEqual({ size, overlaps: 0, waiting: [], finished: true });
   });
 
@@ -45,12 +45,12 @@ describe.each([...algorithms, 'token-ring', 'suzuki-kasami', 'raymond'] as const
 });
 
 it('sends no token to a node before the session handshake: Suzuki and Kasami, seed 95', () => {
-  expect(troubled({ algorithm: 'suzuki-kasami' }, 5, 95, { loss: 0.05 }).entries.length).toBe(300);
+  expect(runLockWithFaults({ algorithm: 'suzuki-kasami' }, 5, 95, { loss: 0.05 }).entries.length).toBe(300);
 });
 
 describe.each(['central', 'central-lease'] as const)('a leader that is the last to learn that it leads, under %s', (algorithm) => {
-  const runWithLeaders = (leaders: readonly number[], seed: number): Locks => {
-    const locks = new Locks({ config: { algorithm, workload: light(60, 20) }, size: 4, seed, each: 60 });
+  const runWithLeaders = (leaders: readonly number[], seed: number): LockCluster => {
+    const locks = new LockCluster({ config: { algorithm, workload: light(60, 20) }, size: 4, seed, each: 60 });
     // Requests reach the leader before it knows that it leads. It may or may not have a queue from an earlier term.
     leaders.forEach((leader, i) => {
       locks.at(1 + 1_700 * i, () => locks.lead(leader, i + 1, 60));
@@ -73,15 +73,15 @@ describe.each(['central', 'central-lease'] as const)('a leader that is the last 
 describe('on a projective plane, where two quorums share a single arbiter', () => {
   it('a restarted arbiter learns which node holds the lock', () => {
     swarm(6, (seed) => {
-      const { overlaps, waiting } = troubled({ algorithm: 'maekawa', quorums: 'plane' }, 7, seed, { crashes: 20 });
+      const { overlaps, waiting } = runLockWithFaults({ algorithm: 'maekawa', quorums: 'plane' }, 7, seed, { crashes: 20 });
       expect({ overlaps, waiting }).toEqual({ overlaps: 0, waiting: [] });
     });
   });
 });
 
 describe('unsafe settings', () => {
-  const overlaps = (config: Partial<MutexConfig>, faults: Misfortunes): boolean =>
-    Array.from({ length: 40 }, (_, seed) => seed + 1).some((seed) => troubled(config, 4, seed, faults).overlaps > 0);
+  const overlaps = (config: Partial<MutexConfig>, faults: LockFaults): boolean =>
+    Array.from({ length: 40 }, (_, seed) => seed + 1).some((seed) => runLockWithFaults(config, 4, seed, faults).overlaps > 0);
 
   it('a false suspicion violates mutual exclusion if suspected nodes are skipped', () =>
     expect(overlaps({ algorithm: 'ricart-agrawala', onCrash: 'suspect' }, { crashes: 12, cuts: 4 })).toBe(true));
@@ -92,8 +92,8 @@ describe('unsafe settings', () => {
 
 describe('a holder that crashes', () => {
   /** Node 1 enters at 2 s and crashes at 2.1 s. Node 2 then requests the lock. */
-  const crashHolder = (config: Partial<MutexConfig>): Locks => {
-    const locks = new Locks({ config: { workload: { ...light(1, 500), think: 'off' }, ...config }, size: 3 });
+  const crashHolder = (config: Partial<MutexConfig>): LockCluster => {
+    const locks = new LockCluster({ config: { workload: { ...light(1, 500), think: 'off' }, ...config }, size: 3 });
     locks.lead(3);
     locks.at(2_000, () => locks.enter(1));
     locks.at(2_100, () => locks.crash(1));

@@ -11,8 +11,8 @@ import { linkCommandNames } from '../../shared/faults/types.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
 import { toScenarioFile } from '../../shared/scenario/text.ts';
 import { randomCluster } from '../../shared/sim/random-cluster.ts';
-import { bugsIn, playHours } from './hours.ts';
-import { aims, Reached } from './marks.ts';
+import { bugsIn, runClusterHours } from './hours.ts';
+import { Coverage, goalOptions } from './marks.ts';
 import { hasBudget, hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
 
 /** Shrinks the timeline to the faults that the first bug needs, and returns a message that says how to reproduce it. */
@@ -31,7 +31,7 @@ const faultCommands = [...linkCommandNames.filter((verb) => verb !== 'heal'), 'k
 const clockFaults = ['step', 'strobe', 'freeze', 'wander', 'sine', 'flip'];
 
 it('a swarm of random clusters finds no bug under any fault, and reaches every coverage goal', () => {
-  const coverage = new Reached();
+  const coverage = new Coverage();
   const injected = new Set<string>();
   const runAndCheck = (scenario: Scenario): void => {
     for (const fault of scenario.timeline) injected.add(fault.verb === 'clock' ? fault.fault.fault : fault.verb);
@@ -40,7 +40,7 @@ it('a swarm of random clusters finds no bug under any fault, and reaches every c
   };
   swarm(isLong ? 16 : 5, (seed) => runAndCheck(randomCluster(seed)));
   if (!isLong || isReplay) return;
-  for (const [goal, { timeline, ...options }] of Object.entries(aims))
+  for (const [goal, { timeline, ...options }] of Object.entries(goalOptions))
     for (let seed = 1; seed <= 30 && coverage.missing.includes(goal); seed += 1)
       runAndCheck({ ...randomCluster(seed, options), ...(timeline === undefined ? {} : { timeline }) });
   expect(coverage.missing).toEqual([]);
@@ -48,7 +48,7 @@ it('a swarm of random clusters finds no bug under any fault, and reaches every c
 });
 
 it.runIf(hoursAsked > 0)(`a swarm of ${hoursAsked} cluster-hours at the default pace finds no bug`, async () => {
-  const { hours, failed } = await playHours(hoursAsked);
+  const { hours, failed } = await runClusterHours(hoursAsked);
   expect(failed, `to run and shrink the first failure: npm run test:swarm -- --seed ${failed[0]} nemesis -t 'of random clusters'`).toEqual([]);
   expect(hours).toBeGreaterThanOrEqual(hoursAsked);
 });

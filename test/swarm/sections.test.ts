@@ -4,7 +4,7 @@ import { lockNames } from '../../shared/locks/index.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
-import { played, sections } from '../sim/sections.ts';
+import { measureSections, runAndCheck } from '../sim/sections.ts';
 import { amount, swarm } from './swarm.ts';
 
 const scenarioNamed = (name: string): Scenario => scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);
@@ -13,7 +13,7 @@ const entryCount = amount(1_000, 10_000);
 describe('thousands of entries', () => {
   it.each(lockNames)('do not overlap: %s', (algorithm) => {
     const stay = milliseconds(1);
-    const { mutex, bugs, verdicts } = sections({
+    const { mutex, bugs, verdicts } = measureSections({
       lock: { algorithm, workload: { think: 'saturated', shortest: stay, longest: stay } },
       nodes: 4,
       entries: entryCount,
@@ -26,7 +26,7 @@ describe('thousands of entries', () => {
 
 describe('an entry', () => {
   const perEntry = (algorithm: (typeof lockNames)[number], nodes: number, lock = {}, each = amount(50, 100)): number => {
-    const { mutex, finding } = sections({ lock: { algorithm, ...lock }, nodes, entries: each * nodes });
+    const { mutex, verdictOn: finding } = measureSections({ lock: { algorithm, ...lock }, nodes, entries: each * nodes });
     expect(finding('mutex.counts')).toBe('holds');
     return mutex.messagesPerEntry;
   };
@@ -37,7 +37,7 @@ describe('an entry', () => {
     ['ricart-agrawala', 4, 6],
     ['ricart-agrawala', 9, 16],
   ] as const)('under %s with %i nodes costs exactly %i messages', (algorithm, nodes, cost) => {
-    const { delivered, mutex } = sections({ lock: { algorithm }, nodes, entries: 200 });
+    const { delivered, mutex } = measureSections({ lock: { algorithm }, nodes, entries: 200 });
     expect(mutex.messagesPerEntry).toBe(cost);
     expect(delivered).toBe(200 * cost);
   });
@@ -65,7 +65,7 @@ describe('an entry', () => {
     expect(Math.abs(perEntry('maekawa', 9, { workload }, 25) / 12 - 1)).toBeLessThan(0.03);
   });
   it('has the same measurement for the same seed, and a different one for another seed', () => {
-    const bytes = (seed: number): string => JSON.stringify(sections({ lock: { algorithm: 'raymond' }, nodes: 5, entries: 100, seed }));
+    const bytes = (seed: number): string => JSON.stringify(measureSections({ lock: { algorithm: 'raymond' }, nodes: 5, entries: 100, seed }));
     expect(bytes(3)).toBe(bytes(3));
     expect(bytes(3)).not.toBe(bytes(4));
   });
@@ -74,24 +74,26 @@ describe('an entry', () => {
 describe('the order of entries', () => {
   it.each(['lamport', 'ricart-agrawala'] as const)('is that of (timestamp, id): %s', (algorithm) => {
     const workload = { think: milliseconds(60), shortest: milliseconds(5), longest: milliseconds(20) };
-    swarm(2, (seed) => expect(sections({ lock: { algorithm, workload }, nodes: 6, entries: 300, seed }).finding('mutex.order')).toBe('holds'));
+    swarm(2, (seed) =>
+      expect(measureSections({ lock: { algorithm, workload }, nodes: 6, entries: 300, seed }).verdictOn('mutex.order')).toBe('holds'),
+    );
   });
   it('under Suzuki-Kasami bypasses no node more than n - 1 times', () => {
-    expect(sections({ lock: { algorithm: 'suzuki-kasami' }, nodes: 9, entries: amount(500, 2_000) }).finding('mutex.bypass')).toBe('holds');
+    expect(measureSections({ lock: { algorithm: 'suzuki-kasami' }, nodes: 9, entries: amount(500, 2_000) }).verdictOn('mutex.bypass')).toBe('holds');
   });
 });
 
 describe('a holder that is paused past its lease', () => {
   it('has its late write refused, every time', () => {
     swarm(8, (seed) => {
-      const { held, run, finding } = played(scenarioNamed('holder-paused'), seed);
+      const { held, run, verdictOn: finding } = runAndCheck(scenarioNamed('holder-paused'), seed);
       expect([held, finding('mutex.fencing'), finding('ledger.value')]).toEqual([true, 'holds', 'holds']);
       expect(run.history.some((e) => e.kind === 'mutex.fenced')).toBe(true);
     });
   });
   it('corrupts the register without fencing, and that is reported', () => {
     swarm(3, (seed) => {
-      const { finding } = played(scenarioNamed('holder-paused-unfenced'), seed);
+      const { verdictOn: finding } = runAndCheck(scenarioNamed('holder-paused-unfenced'), seed);
       expect([finding('ledger.value'), finding('mutex.fencing')]).toEqual(['expected-violation', 'expected-violation']);
     });
   });
@@ -103,7 +105,7 @@ describe('a paused token holder', () => {
     (algorithm) => {
       const scenario = scenarioNamed('holder-paused');
       swarm(2, (seed) => {
-        const { run, finding } = played(
+        const { run, verdictOn: finding } = runAndCheck(
           { ...scenario, mutex: { ...scenario.mutex, algorithm, workload: { think: 'off', shortest: seconds(1), longest: seconds(1) } } },
           seed,
         );
@@ -119,7 +121,7 @@ describe('a paused token holder', () => {
 describe('a crash', () => {
   it.each(['token-ring', 'suzuki-kasami', 'raymond'])('of the holder makes exactly one new token: %s', (algorithm) => {
     swarm(3, (seed) => {
-      const { held, finding, run } = played(scenarioNamed(`holder-killed-${algorithm}`), seed);
+      const { held, verdictOn: finding, run } = runAndCheck(scenarioNamed(`holder-killed-${algorithm}`), seed);
       expect(held).toBe(true);
       expect(finding('mutex.census')).toBe('holds');
       const killed = run.history.find((e) => e.kind === 'node.stopped')?.trueUs ?? 0;
@@ -128,16 +130,16 @@ describe('a crash', () => {
     });
   });
   it.each(['coordinator-killed', 'permission-missing', 'permission-skipped'])('has the expected outcome with any seed: %s', (name) => {
-    swarm(3, (seed) => expect(played(scenarioNamed(name), seed).held).toBe(true));
+    swarm(3, (seed) => expect(runAndCheck(scenarioNamed(name), seed).held).toBe(true));
   });
   it('blocks a lock that needs every permission, and the verdict names the missing node', () => {
-    const { mutex, verdicts, finding } = sections({ lock: { algorithm: 'ricart-agrawala' }, nodes: 4, entries: 10, down: [2] });
+    const { mutex, verdicts, verdictOn: finding } = measureSections({ lock: { algorithm: 'ricart-agrawala' }, nodes: 4, entries: 10, down: [2] });
     expect(mutex.entries).toBe(0);
     expect(finding('mutex.progress')).toBe('expected-violation');
     expect(verdicts.find(({ rule }) => rule === 'mutex.progress')?.detail).toContain('p1 is waiting for node 2');
-    const suspecting = sections({ lock: { algorithm: 'ricart-agrawala', onCrash: 'suspect' }, nodes: 4, entries: 100, down: [2] });
+    const suspecting = measureSections({ lock: { algorithm: 'ricart-agrawala', onCrash: 'suspect' }, nodes: 4, entries: 100, down: [2] });
     expect(suspecting.mutex).toMatchObject({ entries: 100, overlaps: 0 });
     // The skipped node really was down.
-    expect(suspecting.finding('mutex.exclusion')).toBe('holds');
+    expect(suspecting.verdictOn('mutex.exclusion')).toBe('holds');
   });
 });

@@ -6,13 +6,13 @@
 import type { MutexConfig } from '../../shared/locks/config.ts';
 import { incarnation, nodeId, type Term } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
-import { Locks, lan, light } from '../sim/mutex-harness.ts';
-import { TokenWatch } from './token-watch.ts';
+import { LockCluster, lan, light } from '../sim/mutex-harness.ts';
+import { TokenChecker } from './token-watch.ts';
 
 const detectionMs = 800;
 const electionMs = 100;
 
-export interface Misfortunes {
+export interface TokenFaults {
   readonly crashes?: number;
   readonly pauses?: number;
   readonly splits?: number;
@@ -20,9 +20,9 @@ export interface Misfortunes {
   readonly loss?: number;
 }
 
-export class Troubled {
-  readonly locks: Locks;
-  readonly watch = new TokenWatch();
+export class TokenCluster {
+  readonly locks: LockCluster;
+  readonly watch = new TokenChecker();
   readonly #size: number;
   readonly #random: Random;
   /** The side of the partition that each node is on. */
@@ -35,7 +35,7 @@ export class Troubled {
   constructor(config: Partial<MutexConfig>, size: number, seed: number, loss = 0) {
     this.#size = size;
     this.#random = stream(seed, 'token chaos');
-    this.locks = new Locks({
+    this.locks = new LockCluster({
       config: { workload: light(60, 20), ...config },
       size,
       seed,
@@ -43,7 +43,7 @@ export class Troubled {
       delay: (from, to, message, draw) => {
         return this.#isSeparated(from, to) || draw() < loss ? undefined : lan(from, to, message, draw);
       },
-      hears: (by, of) => !this.#isSeparated(by, of),
+      canReach: (by, of) => !this.#isSeparated(by, of),
       mutate: this.watch.watch,
     });
     this.elect();
@@ -113,7 +113,7 @@ export class Troubled {
     if (this.#silent.has(id)) return;
     this.#silent.add(id);
     this.locks.crash(id);
-    this.watch.gone(nodeId(id));
+    this.watch.forget(nodeId(id));
     this.#suspects.delete(id);
     this.#detect();
     this.locks.at(this.locks.now + durationMs, () => {
@@ -148,7 +148,7 @@ export class Troubled {
   }
 
   /** Schedules the faults at random times in the first `during` milliseconds. */
-  suffer({ crashes = 0, pauses = 0, splits = 0 }: Misfortunes, during = 12_000): this {
+  injectFaults({ crashes = 0, pauses = 0, splits = 0 }: TokenFaults, during = 12_000): this {
     const atRandomTime = (run: () => void): void => this.locks.at(between(this.#random, 100, during), run);
     for (let i = 0; i < crashes; i++) atRandomTime(() => this.crash(this.#randomNode, between(this.#random, 1, 2_500)));
     for (let i = 0; i < pauses; i++) atRandomTime(() => this.pause(this.#randomNode, between(this.#random, 10, 3_000)));

@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
 import { lockMutants, mutateLock } from '../../shared/locks/mutants.ts';
 import { microseconds } from '../../shared/time.ts';
-import { Locks, light, onDemand, saturated } from '../sim/mutex-harness.ts';
+import { LockCluster, light, onDemand, saturated } from '../sim/mutex-harness.ts';
 import { amount } from './swarm.ts';
 
 /** Delays are uniform from 5 to 25 ms, and messages overtake each other. */
-function run(config: Partial<MutexConfig>, size: number, workload: Workload, { each = 200, seed = 1, forMs = 1e7 } = {}): Locks {
-  const locks = new Locks({ config: { ...config, workload }, size, seed, fifo: false, ...(each > 0 ? { each } : {}) });
+function run(config: Partial<MutexConfig>, size: number, workload: Workload, { each = 200, seed = 1, forMs = 1e7 } = {}): LockCluster {
+  const locks = new LockCluster({ config: { ...config, workload }, size, seed, fifo: false, ...(each > 0 ? { each } : {}) });
   locks.lead(size);
   return locks.run(forMs);
 }
@@ -54,7 +54,7 @@ describe('the token ring', () => {
 
   it('costs n messages a lap when idle', () => {
     const pause = 20;
-    const locks = new Locks({ config: { algorithm: 'token-ring', workload: onDemand() }, size: 9, delay: () => 5 });
+    const locks = new LockCluster({ config: { algorithm: 'token-ring', workload: onDemand() }, size: 9, delay: () => 5 });
     locks.lead(9);
     locks.run(10);
     const before = locks.messages;
@@ -96,7 +96,7 @@ describe("Suzuki and Kasami's lock", () => {
 
   it('starves a node with the mutant that serves the last request first', () => {
     const plant = mutateLock('suzuki-kasami', lockMutants['suzuki-kasami'].find(({ name }) => name === 'serves-the-last-first') ?? expect.fail());
-    const locks = new Locks({ config: { algorithm: 'suzuki-kasami', workload: saturated(40), plant }, size: 9, seed: 1 });
+    const locks = new LockCluster({ config: { algorithm: 'suzuki-kasami', workload: saturated(40), plant }, size: 9, seed: 1 });
     locks.lead(9);
     expect(maxBypass(locks.run(60_000))).toBeGreaterThan(100);
   });
@@ -146,7 +146,7 @@ describe("Raymond's lock", () => {
 });
 
 /** The largest number of entries by others while one node waits, counted from when all nodes know its request. Includes nodes that still wait. */
-function maxBypass({ entries, sites, now }: Locks, settled = 0): number {
+function maxBypass({ entries, sites, now }: LockCluster, settled = 0): number {
   const known = 25;
   const waiting = [...sites.values()].flatMap(({ id, wanting }) => (wanting === undefined ? [] : [{ node: id as number, ...wanting, entered: now }]));
   const bypasses = [...entries, ...waiting]

@@ -3,8 +3,8 @@ import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/locks/m
 import type { RegenerationState } from '../../shared/locks/token/regeneration.ts';
 import { compareTerms, formatTerm, type NodeId, type Step, type Term } from '../../shared/protocol.ts';
 
-export class TokenWatch {
-  readonly breaches: string[] = [];
+export class TokenChecker {
+  readonly violations: string[] = [];
   /** The state of each node after its last step. */
   readonly states = new Map<NodeId, MutexState>();
   readonly #seen = new Set<string>();
@@ -16,7 +16,7 @@ export class TokenWatch {
     step: (state, input, now) => this.#checkStep(state, protocol.step(state, input, now)),
   });
 
-  gone(id: NodeId): void {
+  forget(id: NodeId): void {
     this.states.delete(id);
   }
 
@@ -35,18 +35,18 @@ export class TokenWatch {
     // A token may arrive and leave within one step.
     const name = held === undefined ? undefined : `${formatTerm(held.epoch)} at hop ${held.hop}`;
     if (held !== undefined && name !== undefined && !(had?.hop === held.hop && compareTerms(had.epoch, held.epoch) === 0)) {
-      if (this.#seen.has(name)) this.breaches.push(`${self} has ${name}, which was seen before`);
+      if (this.#seen.has(name)) this.violations.push(`${self} has ${name}, which was seen before`);
       this.#seen.add(name);
       for (const [id, other] of others) {
         const theirs = tokenOf(other);
-        if (theirs !== undefined && compareTerms(theirs.epoch, held.epoch) === 0) this.breaches.push(`${self} and ${id} have ${name}`);
+        if (theirs !== undefined && compareTerms(theirs.epoch, held.epoch) === 0) this.violations.push(`${self} and ${id} have ${name}`);
       }
     }
     for (const effect of step.effects) {
       if (effect.kind !== 'emit' || effect.event.kind !== 'mutex.entered') continue;
       const { token } = effect.event;
       for (const [id, { section }] of others) {
-        if (token && section?.token && compareTerms(section.token.term, token.term) === 0) this.breaches.push(`${self} and ${id} are inside`);
+        if (token && section?.token && compareTerms(section.token.term, token.term) === 0) this.violations.push(`${self} and ${id} are inside`);
       }
     }
     return step;

@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import type { Locks } from '../sim/mutex-harness.ts';
+import type { LockCluster } from '../sim/mutex-harness.ts';
 import { swarm } from './swarm.ts';
-import { type Misfortunes, Troubled } from './token-chaos.ts';
+import { TokenCluster, type TokenFaults } from './token-chaos.ts';
 
 const algorithms: readonly Partial<MutexConfig>[] = [
   { algorithm: 'token-ring' },
@@ -16,10 +16,10 @@ const algorithms: readonly Partial<MutexConfig>[] = [
   { algorithm: 'raymond', tree: 'binary' },
   { algorithm: 'raymond', tree: 'line' },
 ];
-const regenerated = ({ events }: Locks) => events.filter((event) => event.kind === 'mutex.regenerated');
+const regenerated = ({ events }: LockCluster) => events.filter((event) => event.kind === 'mutex.regenerated');
 
 /** Calls `run` at the first time from `atMs` on at which a node has the token. */
-function whenTokenHeld(cluster: Troubled, atMs: number, run: (holder: number) => void): void {
+function whenTokenHeld(cluster: TokenCluster, atMs: number, run: (holder: number) => void): void {
   cluster.locks.at(atMs, () => {
     const [holder] = cluster.watch.holders;
     if (holder === undefined) whenTokenHeld(cluster, atMs + 1, run);
@@ -27,7 +27,7 @@ function whenTokenHeld(cluster: Troubled, atMs: number, run: (holder: number) =>
   });
 }
 
-const faultMixes: Readonly<Record<string, Misfortunes>> = {
+const faultMixes: Readonly<Record<string, TokenFaults>> = {
   'crashes and restarts': { crashes: 8 },
   'pauses that cause false suspicions': { pauses: 8 },
   'partitions with two leaders': { splits: 2 },
@@ -35,7 +35,7 @@ const faultMixes: Readonly<Record<string, Misfortunes>> = {
 };
 
 it('no two neighbours point at each other after one passed the token on and restarted: Raymond, seed 3669', () => {
-  const { locks } = new Troubled({ algorithm: 'raymond' }, 5, 3669, 0.1).suffer({ crashes: 5, pauses: 5, splits: 1 });
+  const { locks } = new TokenCluster({ algorithm: 'raymond' }, 5, 3669, 0.1).injectFaults({ crashes: 5, pauses: 5, splits: 1 });
   expect(new Set(locks.run(32_000).entries.flatMap(({ entered, node }) => (entered > 20_000 ? [node] : []))).size).toBe(5);
 });
 
@@ -44,17 +44,17 @@ for (const config of algorithms) {
     for (const [name, faults] of Object.entries(faultMixes)) {
       it(`keeps one token per epoch under ${name}, and makes progress afterwards`, () => {
         swarm(4, (seed) => {
-          const cluster = new Troubled(config, 5, seed, faults.loss).suffer(faults);
+          const cluster = new TokenCluster(config, 5, seed, faults.loss).injectFaults(faults);
           cluster.locks.run(32_000);
           const later = new Set(cluster.locks.entries.filter(({ entered }) => entered > 20_000).map(({ node }) => node));
-          expect([cluster.watch.breaches, later.size]).toEqual([[], 5]);
+          expect([cluster.watch.violations, later.size]).toEqual([[], 5]);
         });
       });
     }
 
     it('makes exactly one new token, of the next epoch, if its holder is killed', () => {
       swarm(4, (seed) => {
-        const cluster = new Troubled(config, 5, seed);
+        const cluster = new TokenCluster(config, 5, seed);
         let killedAt = Number.NaN;
         whenTokenHeld(cluster, 2_000, (holder) => {
           killedAt = cluster.locks.now;
@@ -71,12 +71,12 @@ for (const config of algorithms) {
 
     it('refuses the token of a holder that was presumed crashed but was only paused', () => {
       swarm(4, (seed) => {
-        const cluster = new Troubled(config, 5, seed);
+        const cluster = new TokenCluster(config, 5, seed);
         whenTokenHeld(cluster, 2_000, (holder) => cluster.pause(holder, 4_000));
         cluster.locks.run(12_000);
         const entered = cluster.locks.events.filter((event) => event.kind === 'mutex.entered' && event.at > 8_000);
         const epochs = new Set(entered.map((event) => (event.kind === 'mutex.entered' ? event.token?.term.number : undefined)));
-        expect([cluster.watch.breaches, [...epochs]]).toEqual([[], [2]]);
+        expect([cluster.watch.violations, [...epochs]]).toEqual([[], [2]]);
       });
     });
   });

@@ -19,7 +19,7 @@ export interface Socket {
 }
 
 export interface LiveEnvironment {
-  dial(): Socket;
+  connect(): Socket;
   nowMs(): number;
   random(): number;
   after(ms: number, run: () => void): void;
@@ -39,7 +39,7 @@ const hz = { visible: 10, hidden: 1 } as const;
 /** A time that is later than every message. A request for the messages after this time stops the stream of messages. */
 const never = Number.MAX_SAFE_INTEGER;
 
-export function connectLive(store: Store, token: string | undefined, { dial, nowMs, random, after }: LiveEnvironment): void {
+export function connectLive(store: Store, token: string | undefined, { connect: dial, nowMs, random, after }: LiveEnvironment): void {
   let attempt = 0;
   let lastReceivedMs = 0;
 

@@ -3,7 +3,7 @@
 import { replayOf } from '../playback/replay.ts';
 import { xOf, zoomViewport } from '../playback/viewport.ts';
 import { requestRepaint } from '../state/animation.ts';
-import { store, strip } from '../state/model.ts';
+import { diagram, store } from '../state/model.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();
@@ -17,13 +17,13 @@ export function stepToEvent(to: 'before' | 'after'): void {
 
 /** Moves the playhead by a fraction of the space-time diagram's width. */
 export function movePlayhead(fraction: number): void {
-  const { width, usPerPx } = strip.view;
+  const { width, usPerPx } = diagram.view;
   playback.seek(Math.min(playback.live(now()), playback.at(now()) + fraction * width * usPerPx));
 }
 
 /** Multiplies the time span of the space-time diagram by `factor`. */
 export function zoomDiagram(factor: number): void {
-  strip.view = zoomViewport(strip.view, factor, xOf(strip.view, playback.at(now())));
+  diagram.view = zoomViewport(diagram.view, factor, xOf(diagram.view, playback.at(now())));
   requestRepaint();
 }
 

@@ -26,7 +26,7 @@ export interface Layers {
   readonly playhead: HTMLElement;
 }
 
-export class StripCanvas {
+export class DiagramCanvas {
   readonly #layers: Layers;
   readonly #ctx: CanvasRenderingContext2D;
   readonly #source: () => Source;
@@ -92,7 +92,7 @@ export class StripCanvas {
   }
 
   #drawOverlay(view: Viewport, atUs: number, cone: Cone | undefined): void {
-    const { messages, moments } = this.#source();
+    const { messages, snapshots: moments } = this.#source();
     const sinceUs = Math.min(moments.sinceUs, messages.firstUs);
     const isEmpty = !this.isLogical && cone === undefined && sinceUs <= view.fromUs;
     const key = isEmpty

@@ -18,7 +18,7 @@ export interface Row {
 export interface Source {
   readonly messages: Messages;
   readonly lanes: Lanes;
-  readonly moments: SnapshotHistory;
+  readonly snapshots: SnapshotHistory;
   /** The wall clock minus true time. */
   readonly wallUs: number;
 }
@@ -148,7 +148,13 @@ function markOverlaps(spans: readonly Span[]): readonly Span[] {
 }
 
 /** The points where each node's clock reads a whole second, or a fraction if there is space. The marks of synchronised clocks line up vertically. */
-function secondsOf(view: Viewport, sinceUs: number, toUs: number, rows: readonly Row[], { moments, wallUs }: Source): readonly SecondMark[] {
+function secondsOf(
+  view: Viewport,
+  sinceUs: number,
+  toUs: number,
+  rows: readonly Row[],
+  { snapshots: moments, wallUs }: Source,
+): readonly SecondMark[] {
   const stepUs = [second, second / 10, second / 100, second / 1_000].findLast((us) => us / view.usPerPx >= minMarkGapPx);
   if (stepUs === undefined) return [];
   const seconds: SecondMark[] = [];

@@ -34,7 +34,7 @@ export const isLecture = signal(false);
 export const story = signal<string | undefined>(undefined);
 
 /** The span of true time that the space-time diagram shows. */
-export const strip: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
+export const diagram: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
 
 /** Returns the state to store in the URL. It includes the instant only while playback is paused. */
 export function currentUrlState(run = runText.value): UrlState {

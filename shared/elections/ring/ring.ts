@@ -63,7 +63,11 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
   expire({ attempt, gathering }, timer, { term, leader }) {
     // No leader was elected while the list was travelling, or the elected leader has been lost again.
     const isUnsettled = gathering !== undefined && (gathering.since === term || leader === undefined);
-    return [{ attempt, gathering: undefined }, { clear: timer }, ...(isUnsettled ? [{ calls: 'its ELECTION message did not come back around the ring' }] : [])];
+    return [
+      { attempt, gathering: undefined },
+      { clear: timer },
+      ...(isUnsettled ? [{ calls: 'its ELECTION message did not come back around the ring' }] : []),
+    ];
   },
 
   // An initiator still waits for its own list, because every initiator announces the result.

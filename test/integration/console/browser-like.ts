@@ -4,7 +4,7 @@ import { inflateRawSync } from 'node:zlib';
 import { WebSocket } from 'ws';
 import type { ServerFrame, ViewerFrame } from '../../../services/console/protocol/live-frames.ts';
 
-export interface Page {
+export interface Viewer {
   readonly frames: ServerFrame[];
   readonly closed: Promise<number>;
   readonly socket: WebSocket;
@@ -13,7 +13,7 @@ export interface Page {
   waitForFrame(matches: (frame: ServerFrame) => boolean): Promise<ServerFrame>;
 }
 
-export function open(port: number, headers: Readonly<Record<string, string>> = {}, path = '/live'): Page {
+export function openViewer(port: number, headers: Readonly<Record<string, string>> = {}, path = '/live'): Viewer {
   const socket = new WebSocket(`ws://127.0.0.1:${port}${path}`, {
     headers: { origin: `http://127.0.0.1:${port}`, ...headers },
     perMessageDeflate: false,
@@ -47,21 +47,21 @@ export function open(port: number, headers: Readonly<Record<string, string>> = {
 }
 
 /** Resolves with the HTTP status of a refused WebSocket upgrade. */
-export const refused = ({ socket }: Page): Promise<number> =>
+export const refusalStatus = ({ socket }: Viewer): Promise<number> =>
   new Promise((resolve) => socket.once('unexpected-response', (_, response) => resolve(response.statusCode ?? 0)));
 
-export interface Answer {
+export interface HttpResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   readonly text: string;
 }
 
 /** Sends an HTTP request. Unlike `fetch`, it can set any header. */
-export function ask(
+export function sendRequest(
   port: number,
   path: string,
   { method = 'GET', headers = {}, body }: { method?: string; headers?: Record<string, string>; body?: string } = {},
-): Promise<Answer> {
+): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
     const outgoing = request({ host: '127.0.0.1', port, path, method, headers }, (response) => {
       let text = '';

@@ -8,7 +8,7 @@ import { type Collector, startCollector } from '../../../services/console/collec
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
-import { lineTo } from '../line.ts';
+import { startTcpProxy } from '../line.ts';
 
 const key = Buffer.alloc(32, 1);
 
@@ -111,7 +111,7 @@ describe('a connection to a node', () => {
   });
 
   it('works when the data arrives in small pieces', async () => {
-    const connection = await lineTo((server.address() as AddressInfo).port, 500);
+    const connection = await startTcpProxy((server.address() as AddressInfo).port, 500);
     onTestFinished(() => connection.close());
     cluster = cluster.map((peer) => ({ ...peer, port: connection.port }));
     connectConsole();

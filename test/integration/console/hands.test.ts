@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
-import { ask } from './browser-like.ts';
-import { type Served, serve } from './served.ts';
+import { sendRequest } from './browser-like.ts';
+import { startTestConsole, type TestConsole } from './served.ts';
 
-let served: Served;
+let served: TestConsole;
 beforeEach(async () => {
-  served = await serve({ isLaunched: false });
+  served = await startTestConsole({ isLaunched: false });
 });
 afterEach(() => served.close());
 
@@ -23,7 +23,7 @@ it('the console passes commands to the agent while the agent is connected', asyn
     agent.send(JSON.stringify({ type: 'acted', id, ok: false, error: `${verb} ${node}: asked` }));
   });
   const postCommand = (id: string) =>
-    ask(served.port, '/api/commands', {
+    sendRequest(served.port, '/api/commands', {
       method: 'POST',
       headers: { ...bearer(), 'content-type': 'application/json' },
       body: JSON.stringify({ id, verb: 'resume', args: ['kmc'] }),

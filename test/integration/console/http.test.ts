@@ -2,14 +2,14 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { steady } from '../../unit/services/console/cast.ts';
-import { ask } from './browser-like.ts';
-import { type Served, serve } from './served.ts';
+import { startNodes } from '../../unit/services/console/cast.ts';
+import { sendRequest } from './browser-like.ts';
+import { startTestConsole, type TestConsole } from './served.ts';
 
-let served: Served;
+let served: TestConsole;
 beforeAll(async () => {
-  served = await serve();
-  steady(served.monitor, { kmc: 700 });
+  served = await startTestConsole();
+  startNodes(served.monitor, { kmc: 700 });
   served.monitor.tick(100_000);
 });
 afterAll(() => served.close());
@@ -18,12 +18,12 @@ const json = 'application/json';
 const postCommand = (change: Record<string, string | undefined> = {}, body = '{"id":"a","verb":"kill","args":["kmc"]}') => {
   const headers: Record<string, string | undefined> = { authorization: `Bearer ${served.token}`, 'content-type': json, ...change };
   const set = Object.entries(headers).filter((header): header is [string, string] => header[1] !== undefined);
-  return ask(served.port, '/api/commands', { method: 'POST', headers: Object.fromEntries(set), body });
+  return sendRequest(served.port, '/api/commands', { method: 'POST', headers: Object.fromEntries(set), body });
 };
 
 describe('GET', () => {
   it('answers with the state', async () => {
-    const { status, headers, text } = await ask(served.port, '/api/state');
+    const { status, headers, text } = await sendRequest(served.port, '/api/state');
     expect([status, headers['content-type'], headers['cache-control']]).toEqual([200, `${json}; charset=utf-8`, 'no-store']);
     expect(JSON.parse(text)).toMatchObject({ world: 'processes', leader: 'master', spreadUs: 700, truth: 'one-host' });
   });
@@ -38,32 +38,32 @@ describe('GET', () => {
   });
 
   it('answers with the history in pages, including clock segments', async () => {
-    const whole = JSON.parse((await ask(served.port, '/api/history')).text);
+    const whole = JSON.parse((await sendRequest(served.port, '/api/history')).text);
     expect(whole.events).toHaveLength(4);
     expect(whole.events[0]).toMatchObject({ seq: 1, kind: 'clock.line', errorUs: 700 });
-    const page = JSON.parse((await ask(served.port, '/api/history?since=1&limit=2')).text);
+    const page = JSON.parse((await sendRequest(served.port, '/api/history?since=1&limit=2')).text);
     expect(page).toMatchObject({ events: [{ seq: 2 }, { seq: 3 }], next: 3 });
   });
 
   it.each(['since=x', 'since=-1', 'limit=0', 'limit=1001', 'since=1&since=2'])('refuses the history query %s', async (query) => {
-    expect(await ask(served.port, `/api/history?${query}`)).toMatchObject({ status: 400, text: expect.stringContaining('"ok":false') });
+    expect(await sendRequest(served.port, `/api/history?${query}`)).toMatchObject({ status: 400, text: expect.stringContaining('"ok":false') });
   });
 
   it('explains how to build the web UI if it is not built', async () => {
-    const { status, text } = await ask(served.port, '/');
+    const { status, text } = await sendRequest(served.port, '/');
     expect([status, text]).toEqual([200, expect.stringContaining('npm run build:page')]);
   });
 
   it.each(['/nothing', '/api/nothing', '/metrics', '/healthz', '/../package.json', '/%2e%2e/package.json'])(
     'answers %s with the standard 404 error',
     async (path) => {
-      expect(await ask(served.port, path)).toMatchObject({ status: 404, text: '{"ok":false,"error":"not found"}' });
+      expect(await sendRequest(served.port, path)).toMatchObject({ status: 404, text: '{"ok":false,"error":"not found"}' });
     },
   );
 
   it('serves the built web UI with a strict content security policy', async () => {
-    const other = await serve({ page: '<p>the page</p>' });
-    const { text, headers } = await ask(other.port, '/');
+    const other = await startTestConsole({ page: '<p>the page</p>' });
+    const { text, headers } = await sendRequest(other.port, '/');
     await other.close();
     expect(text).toBe('<p>the page</p>');
     expect(headers['content-security-policy']).toBe(
@@ -75,15 +75,15 @@ describe('GET', () => {
   });
 
   it('accepts only its own host names', async () => {
-    expect((await ask(served.port, '/api/state', { headers: { host: 'evil.example' } })).status).toBe(403);
-    expect((await ask(served.port, '/', { headers: { host: 'localhost:1' } })).status).toBe(200);
+    expect((await sendRequest(served.port, '/api/state', { headers: { host: 'evil.example' } })).status).toBe(403);
+    expect((await sendRequest(served.port, '/', { headers: { host: 'localhost:1' } })).status).toBe(200);
   });
 
   it('requires a token from viewers if a viewer token is set', async () => {
-    const closed = await serve({ viewerToken: 'viewer-viewer-viewer' });
+    const closed = await startTestConsole({ viewerToken: 'viewer-viewer-viewer' });
     const statuses = await Promise.all(
       [{}, { authorization: 'Bearer viewer-viewer-viewer' }, { authorization: `Bearer ${closed.token}` }].map(
-        async (headers) => (await ask(closed.port, '/api/state', { headers })).status,
+        async (headers) => (await sendRequest(closed.port, '/api/state', { headers })).status,
       ),
     );
     await closed.close();
@@ -112,16 +112,16 @@ describe('POST /api/commands', () => {
     expect(await postCommand(headers, body)).toMatchObject({ status, text: expect.stringMatching(/^\{"ok":false,"error":".+"\}$/) });
   });
 
-  it('accepts only POST', async () => expect((await ask(served.port, '/api/commands')).status).toBe(404));
+  it('accepts only POST', async () => expect((await sendRequest(served.port, '/api/commands')).status).toBe(404));
 
   it('rate-limits wrong tokens, and still accepts the right one', async () => {
-    const other = await serve();
+    const other = await startTestConsole();
     const guess = () =>
-      ask(other.port, '/api/commands', { method: 'POST', headers: { authorization: 'Bearer guess', 'content-type': json }, body: '{}' });
+      sendRequest(other.port, '/api/commands', { method: 'POST', headers: { authorization: 'Bearer guess', 'content-type': json }, body: '{}' });
     const statuses = [];
     for (let i = 0; i < 120; i += 1) statuses.push((await guess()).status);
     const headers = { authorization: `Bearer ${other.token}`, 'content-type': json };
-    const { status } = await ask(other.port, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"kill","args":["kmc"]}' });
+    const { status } = await sendRequest(other.port, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"kill","args":["kmc"]}' });
     await other.close();
     expect(statuses.slice(0, 20)).toEqual(Array.from({ length: 20 }, () => 401));
     expect(statuses.slice(20)).toEqual(Array.from({ length: 100 }, () => 429));

@@ -1,14 +1,14 @@
 /** The live stream over real sockets: which viewers are admitted, what they receive, and when they are disconnected. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type Speaker, steady } from '../../unit/services/console/cast.ts';
-import { open, type Page, refused } from './browser-like.ts';
-import { type Served, serve } from './served.ts';
+import { type FakeNode, startNodes } from '../../unit/services/console/cast.ts';
+import { openViewer, refusalStatus, type Viewer } from './browser-like.ts';
+import { startTestConsole, type TestConsole } from './served.ts';
 
-let served: Served;
-let fakeNodes: Readonly<Record<string, Speaker>>;
+let served: TestConsole;
+let fakeNodes: Readonly<Record<string, FakeNode>>;
 beforeEach(async () => {
-  served = await serve();
-  fakeNodes = steady(served.monitor, {});
+  served = await startTestConsole();
+  fakeNodes = startNodes(served.monitor, {});
   served.monitor.tick(100_000);
 });
 afterEach(() => served.close());
@@ -26,8 +26,8 @@ function afterTick<T>(read: () => T): T {
 }
 
 /** Connects as the operator, who receives every tick. An empty token connects as a guest. */
-async function admitViewer(token: string | undefined = served.token): Promise<Page> {
-  const viewer = open(served.port);
+async function admitViewer(token: string | undefined = served.token): Promise<Viewer> {
+  const viewer = openViewer(served.port);
   viewer.send({ type: 'auth', ...(token === '' ? {} : { token }) });
   await viewer.waitForFrame(({ type }) => type === 'state');
   return viewer;
@@ -48,7 +48,7 @@ describe('a viewer', () => {
 
   it('without a token is disconnected to admit a new one when the limit is reached', async () => {
     await served.close();
-    served = await serve({ guests: 2 });
+    served = await startTestConsole({ guests: 2 });
     const [operator, first, second, third] = [await admitViewer(), await admitViewer(''), await admitViewer(''), await admitViewer('')];
     await first.closed;
     expect([operator, second, third].map(({ socket }) => socket.readyState)).toEqual([1, 1, 1]);
@@ -110,7 +110,7 @@ describe('a viewer', () => {
     const receivedSeqs = (): number[] => viewer.frames.flatMap((f) => (f.type === 'events' ? f.events.map(({ seq }) => seq) : []));
     await expect.poll(() => afterTick(() => receivedSeqs().at(-1)), { interval: 20 }).toBe(last);
     expect(receivedSeqs()).toEqual(Array.from({ length: last - 100 }, (_, i) => 101 + i));
-    fakeNodes.kmc?.bend({ trueUs: 100_000 });
+    fakeNodes.kmc?.sendSegment({ trueUs: 100_000 });
     fakeNodes.kmc?.event('message.sent', { to: 2 });
     fakeNodes.kmc?.event('berkeley.adjusted', {});
     served.live.tick();
@@ -155,7 +155,7 @@ describe('a viewer', () => {
   });
 
   it('that accepts compression receives the frames of two ticks in one message', async () => {
-    const viewer = open(served.port, {}, '/live?packed');
+    const viewer = openViewer(served.port, {}, '/live?packed');
     let messages = 0;
     viewer.socket.on('message', () => {
       messages += 1;
@@ -195,27 +195,27 @@ describe('a viewer is refused', () => {
     ['from another port of this host', 403, { origin: 'http://127.0.0.1:1' }],
     ['without an origin', 403, { origin: '' }],
     ['with a foreign Host header', 403, { host: 'evil.example', origin: 'http://evil.example' }],
-  ])('%s', async (_, status, headers) => expect(await refused(open(served.port, headers))).toBe(status));
+  ])('%s', async (_, status, headers) => expect(await refusalStatus(openViewer(served.port, headers))).toBe(status));
 
   it('if it sends nothing for three seconds, with a code that allows it to reconnect', async () => {
-    const viewer = open(served.port);
+    const viewer = openViewer(served.port);
     expect(await viewer.closed).toBe(4408);
     expect(viewer.frames).toEqual([]);
   });
 
-  it.each<[string, Parameters<Page['send']>[0]]>([
+  it.each<[string, Parameters<Viewer['send']>[0]]>([
     ['if its first frame is not auth', { type: 'resume', seq: 0 }],
     ['if its first message is not a frame', 'hello?'],
   ])('%s', async (_, first) => {
-    const viewer = open(served.port);
+    const viewer = openViewer(served.port);
     viewer.send(first);
     expect(await viewer.closed).toBe(4401);
     expect(viewer.frames).toEqual([]);
   });
 
   it('without the viewer token, if one is set', async () => {
-    const closed = await serve({ viewerToken: 'viewer-viewer-viewer' });
-    const [without, withToken] = [open(closed.port), open(closed.port)];
+    const closed = await startTestConsole({ viewerToken: 'viewer-viewer-viewer' });
+    const [without, withToken] = [openViewer(closed.port), openViewer(closed.port)];
     without.send({ type: 'auth', token: 'wrong' });
     withToken.send({ type: 'auth', token: 'viewer-viewer-viewer' });
     expect(await without.closed).toBe(4401);

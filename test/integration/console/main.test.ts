@@ -7,7 +7,7 @@ import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment } from '../../../services/lab/launcher/environment.ts';
 import { type Launcher, launch } from '../../../services/lab/launcher/launcher.ts';
 import { choosePorts } from '../../../services/lab/launcher/ports.ts';
-import { ask } from './browser-like.ts';
+import { sendRequest } from './browser-like.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
 const nodes = clusterOf(1);
@@ -68,7 +68,7 @@ describe('the console', () => {
     expect(last).toMatch(/^ {2}Leader kmc \(term 1\) {3}spread not known yet {5}Try: {2}docker compose kill kmc$/);
 
     const headers = { authorization: 'Bearer token-token-token', 'content-type': 'application/json' };
-    const response = await ask(console, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"stop","args":["kmc"]}' });
+    const response = await sendRequest(console, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"stop","args":["kmc"]}' });
     expect(response).toMatchObject({ status: 200, text: '{"ok":false,"error":"run: docker compose stop kmc"}' });
 
     program.stop();
@@ -87,16 +87,16 @@ describe('the console', () => {
     const { env, metrics } = await secondConsoleSettings();
     const program = startConsole(env);
     await program.waitForLine(/started, monitoring/);
-    expect(await ask(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
-    await expect.poll(async () => (await ask(metrics, '/readyz')).status).toBe(200);
-    const readiness = async () => JSON.parse((await ask(metrics, '/readyz')).text);
+    expect(await sendRequest(metrics, '/healthz')).toMatchObject({ status: 200, text: '{"ok":true}' });
+    await expect.poll(async () => (await sendRequest(metrics, '/readyz')).status).toBe(200);
+    const readiness = async () => JSON.parse((await sendRequest(metrics, '/readyz')).text);
     await expect.poll(readiness, { timeout: 30_000 }).toEqual({ ready: true, missing: [], ok: true, up: nodes.length, nodes: nodes.length });
     for (const path of ['/healthz', '/metrics']) {
-      expect(await ask(metrics, path, { method: 'HEAD' })).toMatchObject({ status: 200, text: '' });
-      expect((await ask(metrics, `${path}?probe=1`)).status).toBe(200);
+      expect(await sendRequest(metrics, path, { method: 'HEAD' })).toMatchObject({ status: 200, text: '' });
+      expect((await sendRequest(metrics, `${path}?probe=1`)).status).toBe(200);
     }
-    expect((await ask(metrics, '/metrics', { headers: { host: 'evil.example' } })).status).toBe(403);
-    const { text, headers } = await ask(metrics, '/metrics');
+    expect((await sendRequest(metrics, '/metrics', { headers: { host: 'evil.example' } })).status).toBe(403);
+    const { text, headers } = await sendRequest(metrics, '/metrics');
     expect(headers['content-type']).toContain('text/plain');
     for (const line of [
       'lockstep_clock_spread_seconds Nan',
@@ -107,7 +107,7 @@ describe('the console', () => {
     ])
       expect(text).toContain(line);
     expect(text).toMatch(/^lockstep_build_info\{version="[\d.]+",wire="\d+",node_version="24\.[\d.]+"\} 1$/m);
-    const unknown = await ask(metrics, '/api/state');
+    const unknown = await sendRequest(metrics, '/api/state');
     expect([unknown.status, JSON.parse(unknown.text)]).toEqual([404, { ok: false, error: 'not found' }]);
   });
 
@@ -116,7 +116,7 @@ describe('the console', () => {
     const absent = await choosePorts(nodes, { base: 0, console: 0 });
     const { CLUSTER } = consoleEnvironment(nodes, {}, { ...launcher.workspace, ports: absent });
     await startConsole({ ...env, CLUSTER }).waitForLine(/started, monitoring/);
-    const { status, text } = await ask(metrics, '/readyz');
+    const { status, text } = await sendRequest(metrics, '/readyz');
     expect([status, JSON.parse(text)]).toMatchObject([503, { ready: false, ok: false, up: 0, nodes: nodes.length }]);
   });
 

@@ -2,7 +2,7 @@
 import { createServer, type IncomingMessage, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-export interface Manner {
+export interface ProxyOptions {
   /** The prefix of every public path. It is removed unless `keepsPath` is set. */
   readonly path?: string;
   readonly keepsPath?: boolean;
@@ -15,7 +15,7 @@ export interface Proxy {
   close(): void;
 }
 
-export async function proxyTo(port: number, { path = '', keepsPath = false, host }: Manner): Promise<Proxy> {
+export async function proxyTo(port: number, { path = '', keepsPath = false, host }: ProxyOptions): Promise<Proxy> {
   const forwardedOptions = ({ method, url = '/', headers }: IncomingMessage) => ({
     host: '127.0.0.1',
     port,

@@ -12,9 +12,9 @@ import { createApp, createHttpPort } from '../../../services/console/server/http
 import { type Live, serveLive } from '../../../services/console/server/live.ts';
 import { routeWebSockets } from '../../../services/console/server/sockets.ts';
 import { switchable } from '../../../shared/node/switch-arguments.ts';
-import { newRoom } from '../../unit/services/console/cast.ts';
+import { createMonitor } from '../../unit/services/console/cast.ts';
 
-export interface Served {
+export interface TestConsole {
   readonly port: number;
   readonly monitor: Monitor;
   readonly live: Live;
@@ -24,7 +24,7 @@ export interface Served {
   close(): Promise<void>;
 }
 
-export interface Serving {
+export interface TestConsoleOptions {
   readonly viewerToken?: string;
   /** The HTML of the web UI. If it is omitted, the web UI counts as not built. */
   readonly page?: string;
@@ -36,17 +36,17 @@ export interface Serving {
   readonly isLaunched?: boolean;
 }
 
-export async function serve({
+export async function startTestConsole({
   viewerToken,
   page,
   pingMs = 1_000,
   access: accessOverrides,
   guests = 1_000,
   isLaunched = true,
-}: Serving = {}): Promise<Served> {
+}: TestConsoleOptions = {}): Promise<TestConsole> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
   if (page !== undefined) writeFileSync(join(folder, 'index.html'), page);
-  const monitor = newRoom();
+  const monitor = createMonitor();
   const token = 'operator-operator';
   const access: Access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken: token, viewerToken, ...accessOverrides };
   const wall = { us: 0 };

@@ -18,7 +18,7 @@ export interface Finished {
   readonly err: string;
 }
 
-export function begin(args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess {
+export function spawnLockstep(args: readonly string[], env: Readonly<Record<string, string>>): ChildProcess {
   // The variables of the test runner must not reach the command line.
   const { NODE_OPTIONS: _, MODE: __, VITEST: ___, ...inherited } = process.env;
   const NODE_COMPILE_CACHE = join(privateFolder(), 'compiled');
@@ -29,7 +29,7 @@ export function begin(args: readonly string[], env: Readonly<Record<string, stri
   });
 }
 
-export function finishOf(child: ChildProcess): Promise<Finished> {
+export function waitForExit(child: ChildProcess): Promise<Finished> {
   let out = '';
   let err = '';
   child.stdout?.setEncoding('utf8').on('data', (text: string) => {
@@ -42,9 +42,10 @@ export function finishOf(child: ChildProcess): Promise<Finished> {
 }
 
 /** Runs one command until it exits. */
-export const lab = (args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Finished> => finishOf(begin(args, env));
+export const runLockstep = (args: readonly string[], env: Readonly<Record<string, string>> = {}): Promise<Finished> =>
+  waitForExit(spawnLockstep(args, env));
 
-export interface Up {
+export interface TestCluster {
   readonly consoleUrl: string;
   readonly url: string;
   readonly token: string;
@@ -63,10 +64,11 @@ export interface Up {
 }
 
 /** Runs `lockstep up` on free ports. The cluster stops at the end of the test at the latest. */
-export const up = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}): Promise<Up> => startCluster(args, env, onTestFinished);
+export const up = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}): Promise<TestCluster> =>
+  startCluster(args, env, onTestFinished);
 
 /** Returns a `test` whose tests share one cluster, because starting it is slow. Each test waits for the state it needs, and undoes its faults. */
-export const inCluster = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}) =>
+export const withSharedCluster = (args: readonly string[] = [], env: Readonly<Record<string, string>> = {}) =>
   // biome-ignore lint/correctness/noEmptyPattern: vitest reads the dependencies of a fixture from this pattern.
   test.extend('cluster', { scope: 'file' }, ({}, { onCleanup }) => startCluster(args, env, onCleanup));
 
@@ -76,9 +78,9 @@ async function startCluster(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
   registerCleanUp: (cleanUp: CleanUp) => void,
-): Promise<Up> {
-  const child = begin(['up', '--json', '--port-base', '0', '--console-port', '0', ...args], env);
-  const finished = finishOf(child);
+): Promise<TestCluster> {
+  const child = spawnLockstep(['up', '--json', '--port-base', '0', '--console-port', '0', ...args], env);
+  const finished = waitForExit(child);
   const cleanUp = async (): Promise<void> => {
     if (child.exitCode === null && child.signalCode === null) child.kill('SIGTERM');
     await finished;
@@ -88,7 +90,7 @@ async function startCluster(
     if (child.stdout !== null) createInterface(child.stdout).once('line', resolve);
     void finished.then(({ code, err }) => reject(new Error(`lockstep up exited with ${code}: ${err}`)));
   });
-  const started = JSON.parse(line) as { readonly ok: boolean } & Pick<Up, 'consoleUrl' | 'url' | 'token' | 'folder' | 'nodes'>;
+  const started = JSON.parse(line) as { readonly ok: boolean } & Pick<TestCluster, 'consoleUrl' | 'url' | 'token' | 'folder' | 'nodes'>;
   if (!started.ok) throw new Error(line);
   const state = (): Promise<StateView> => fetchState(started);
   return {
@@ -97,7 +99,7 @@ async function startCluster(
     launcher: child.pid ?? 0,
     signal: (signal) => void child.kill(signal),
     state,
-    lockstep: (...command) => lab(command, { CONSOLE_PORT: new URL(started.consoleUrl).port }),
+    lockstep: (...command) => runLockstep(command, { CONSOLE_PORT: new URL(started.consoleUrl).port }),
     send: async (verb, ...args) => expect(await sendCommand(started, { id: randomUUID(), verb, args })).toEqual({ ok: true }),
     async until(matches, withinMs = 60_000) {
       const deadline = performance.now() + withinMs;

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { historyIn } from '../../released-history.ts';
+import { parseHistory } from '../../released-history.ts';
 import { lockstep, temporaryFolder } from '../../run-command.ts';
 import { up } from './command-line.ts';
 
@@ -19,7 +19,7 @@ it('replay finds no bug in the export of a cluster that was switched and lost a 
 
   const path = join(temporaryFolder(), 'history.jsonl');
   expect(await cluster.lockstep('export', '--jsonl', '--to', path)).toMatchObject({ code: 0 });
-  const { run, events } = historyIn(readFileSync(path, 'utf8'));
+  const { run, events } = parseHistory(readFileSync(path, 'utf8'));
   expect(run).toMatchObject({
     runtime: 'processes',
     config: { clock: 'cristian', berkeley: { average: 'median' }, election: { mode: 'classic' }, mutex: { yields: false } },

@@ -3,16 +3,16 @@ import { WebSocket } from 'ws';
 import { consoleId, fingerprint, parseCluster } from '../../../services/common/cluster.ts';
 import { type ConnectionRole, createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../../../services/common/net/handshake.ts';
 import type { HistoryEvent, MessageCount } from '../../../shared/history.ts';
-import { key, type Lab } from './lab.ts';
+import { key, type LocalCluster } from './lab.ts';
 
-export interface Guest {
+export interface TestClient {
   readonly socket: WebSocket;
   readonly frames: string[];
   readonly closed: Promise<{ readonly code: number; readonly reason: string }>;
 }
 
 /** Opens a WebSocket and sends nothing. */
-export async function connect(cluster: Lab, to: number, path: string, headers: Readonly<Record<string, string>> = {}): Promise<Guest> {
+export async function connect(cluster: LocalCluster, to: number, path: string, headers: Readonly<Record<string, string>> = {}): Promise<TestClient> {
   const socket = new WebSocket(`ws://127.0.0.1:${cluster.port(to)}${path}`, { perMessageDeflate: false, headers });
   const frames: string[] = [];
   socket.on('error', () => undefined);
@@ -28,25 +28,25 @@ export async function connect(cluster: Lab, to: number, path: string, headers: R
   return { socket, frames, closed };
 }
 
-export const identityOf = (cluster: Lab, id: number, change: Partial<Identity> = {}): Identity => {
+export const identityOf = (cluster: LocalCluster, id: number, change: Partial<Identity> = {}): Identity => {
   const parsed = parseCluster(cluster.cluster);
   if (!parsed.ok) throw new Error(parsed.errors.join('\n'));
   return { key, cluster: fingerprint(parsed.cluster), id, incarnation: Date.now() * 1_000, ...change };
 };
 
-export async function join(
-  cluster: Lab,
+export async function authenticate(
+  cluster: LocalCluster,
   from: Identity,
   to: number,
   as: ConnectionRole = 'peer',
-): Promise<Guest & { readonly outcome: HandshakeOutcome }> {
+): Promise<TestClient & { readonly outcome: HandshakeOutcome }> {
   const client = await connect(cluster, to, as === 'peer' ? '/peer' : '/history');
   const outcome = await new Promise<HandshakeOutcome>((resolve) => runHandshake(client.socket, createDialler(from, to, as), resolve));
   return { ...client, outcome };
 }
 
 /** A test console. It holds the frames that it received, in order. */
-export interface Watching extends Guest {
+export interface Watcher extends TestClient {
   readonly hello: Readonly<Record<string, unknown>>[];
   readonly events: HistoryEvent[];
   readonly upto: { readonly trueUs: number; readonly messages: Readonly<Record<string, MessageCount>> }[];
@@ -55,10 +55,10 @@ export interface Watching extends Guest {
   readonly late: HistoryEvent[];
 }
 
-export async function watch(cluster: Lab, id: number, since = 0): Promise<Watching> {
-  const client = await join(cluster, identityOf(cluster, consoleId), id, 'console');
+export async function watch(cluster: LocalCluster, id: number, since = 0): Promise<Watcher> {
+  const client = await authenticate(cluster, identityOf(cluster, consoleId), id, 'console');
   if (!client.outcome.ok) throw new Error(client.outcome.detail);
-  const watcher: Watching = { ...client, hello: [], events: [], upto: [], results: [], late: [] };
+  const watcher: Watcher = { ...client, hello: [], events: [], upto: [], results: [], late: [] };
   client.socket.on('message', (data) => {
     const frame = JSON.parse(String(data));
     if (frame.type === 'hello') watcher.hello.push(frame);

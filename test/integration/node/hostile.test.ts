@@ -2,18 +2,18 @@
 import { connect as connectTcp } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
-import { ask } from '../console/browser-like.ts';
-import { connect, type Guest, identityOf, join } from './guests.ts';
-import { type Lab, lab, synchronized, until } from './lab.ts';
+import { sendRequest } from '../console/browser-like.ts';
+import { authenticate, connect, identityOf, type TestClient } from './guests.ts';
+import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './lab.ts';
 
 // The test acts as node 1. Node 2 receives the invalid input, and node 3 is the leader.
 const victim = 2;
-let cluster: Lab;
+let cluster: LocalCluster;
 beforeAll(async () => {
-  cluster = await lab('1', '2', '3');
+  cluster = await createLocalCluster('1', '2', '3');
   await cluster.start(victim, { OFFSET_MS: '200' });
   await cluster.start(3);
-  await synchronized(cluster, victim);
+  await waitUntilSynchronised(cluster, victim);
   initialSeries = await fetchSeries();
 });
 afterAll(() => cluster.close());
@@ -34,8 +34,8 @@ async function expectStillSynchronised(): Promise<void> {
   expect((await cluster.state(victim)).status).toBe('synchronized');
 }
 
-async function connectPeer(): Promise<Guest> {
-  const joined = await join(cluster, identityOf(cluster, 1), victim);
+async function connectPeer(): Promise<TestClient> {
+  const joined = await authenticate(cluster, identityOf(cluster, 1), victim);
   expect(joined.outcome.ok).toBe(true);
   return joined;
 }
@@ -97,11 +97,11 @@ describe('an authenticated peer', () => {
   });
 
   it.each([
-    ['a frame that is too large', 1009, ({ socket }: Guest) => socket.send('x'.repeat(70_000))],
+    ['a frame that is too large', 1009, ({ socket }: TestClient) => socket.send('x'.repeat(70_000))],
     [
       'two hundred tiny fragments',
       1008,
-      ({ socket }: Guest) => {
+      ({ socket }: TestClient) => {
         for (let i = 0; i < 200; i++) socket.send('x', { fin: false });
       },
     ],
@@ -147,11 +147,11 @@ describe('an authenticated peer', () => {
     const first = await connectPeer();
     const second = await connectPeer();
     expect((await first.closed).code).toBe(1001);
-    const { closed } = await join(cluster, identityOf(cluster, 1, { incarnation: 1 }), victim);
+    const { closed } = await authenticate(cluster, identityOf(cluster, 1, { incarnation: 1 }), victim);
     expect((await closed).code).toBe(4409);
     // A later incarnation that no longer answers does not block an earlier one for long.
     second.socket.pause();
-    expect((await (await join(cluster, identityOf(cluster, 1, { incarnation: 1 }), victim)).closed).code).toBe(1001);
+    expect((await (await authenticate(cluster, identityOf(cluster, 1, { incarnation: 1 }), victim)).closed).code).toBe(1001);
     second.socket.resume();
     second.socket.terminate();
   });
@@ -189,7 +189,7 @@ describe('a dialler', () => {
       return;
     }
     const before = await authFailed(reason);
-    const { closed } = await join(cluster, identity, victim, as);
+    const { closed } = await authenticate(cluster, identity, victim, as);
     expect(await closed).toEqual({ code: 4401, reason });
     expect((await authFailed(reason)) - before).toBe(1);
   });
@@ -242,7 +242,7 @@ describe('a dialler', () => {
       for (const socket of idleSockets) socket.destroy();
     });
     await Promise.all(idleSockets.map((socket) => new Promise((resolve) => socket.write(partialRequest || '\r\n', resolve))));
-    const { outcome, socket } = await join(cluster, identityOf(cluster, 1), victim);
+    const { outcome, socket } = await authenticate(cluster, identityOf(cluster, 1), victim);
     expect(outcome.ok).toBe(true);
     expect((await fetch(cluster.url(victim, '/healthz'))).status).toBe(200);
     expect(socket.readyState).toBe(socket.OPEN);
@@ -262,7 +262,7 @@ describe('a dialler', () => {
 describe('the routes', () => {
   it("accept only the cluster's names and IP addresses as Host", async () => {
     const port = cluster.port(victim);
-    const statusFor = async (host: string) => (await ask(port, '/state', { headers: { host } })).status;
+    const statusFor = async (host: string) => (await sendRequest(port, '/state', { headers: { host } })).status;
     for (const host of [`localhost:${port}`, `127.0.0.1:${port}`, '[::1]', 'n2', 'N3:4100', '10.1.2.3'])
       expect(await statusFor(host), host).toBe(200);
     for (const host of ['evil.example', `evil.example:${port}`, 'localhost.evil.example']) expect(await statusFor(host), host).toBe(403);
@@ -271,7 +271,7 @@ describe('the routes', () => {
 
   it('answer in HTTP/1.1 if a client offers an upgrade to HTTP/2', async () => {
     const headers = { connection: 'Upgrade, HTTP2-Settings', upgrade: 'h2c', 'http2-settings': '' };
-    expect(await ask(cluster.port(victim), '/healthz', { headers })).toMatchObject({ status: 200, text: '{"ok":true}' });
+    expect(await sendRequest(cluster.port(victim), '/healthz', { headers })).toMatchObject({ status: 200, text: '{"ok":true}' });
   });
 
   it.each([
@@ -288,7 +288,7 @@ describe('the routes', () => {
   });
 
   it('report why a node is not ready', async () => {
-    const alone = await lab('1', '2', '3');
+    const alone = await createLocalCluster('1', '2', '3');
     await alone.start(1);
     const response = await fetch(alone.url(1, '/readyz'));
     expect(response.status).toBe(503);

@@ -20,7 +20,7 @@ const fullDisk = process.platform === 'linux' ? openSync('/dev/full', 'w') : 'ig
 
 export type Env = Readonly<Record<string, string>>;
 
-export interface Ended {
+export interface Exit {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   readonly stderr: string;
@@ -30,16 +30,18 @@ export interface Ended {
 export interface Child {
   readonly process: ChildProcess;
   readonly ready: Promise<void>;
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<Exit>;
 }
 
 /** Each of `nodes` is an id. A role other than member follows after a colon, as in `101:device`. */
-export async function lab(...nodes: readonly string[]): Promise<Lab> {
+export async function createLocalCluster(...nodes: readonly string[]): Promise<LocalCluster> {
   const ports = await freePorts(nodes.length);
-  return new Lab(nodes.map((node, i) => ({ id: Number.parseInt(node, 10), role: node.split(':')[1] ?? 'member', port: ports[i] as number })));
+  return new LocalCluster(
+    nodes.map((node, i) => ({ id: Number.parseInt(node, 10), role: node.split(':')[1] ?? 'member', port: ports[i] as number })),
+  );
 }
 
-export class Lab {
+export class LocalCluster {
   readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-world-'));
   readonly cluster: string;
   readonly #ports: ReadonlyMap<number, number>;
@@ -105,7 +107,7 @@ export class Lab {
     });
     // The exit and the end of stderr come in either order. The child emits no `close` after a disconnect.
     const stderrClosed = new Promise((resolve) => child.stderr?.once('close', resolve));
-    const ended = new Promise<Ended>((resolve) => {
+    const ended = new Promise<Exit>((resolve) => {
       child.once('exit', (code, signal) => void stderrClosed.then(() => resolve({ code, signal, stderr })));
     });
     const ready = new Promise<void>((resolve, reject) => {
@@ -166,7 +168,7 @@ export async function until<T>(what: string, met: () => Promise<T | undefined | 
   }
 }
 
-export const synchronized = (cluster: Lab, id: number): Promise<State> =>
+export const waitUntilSynchronised = (cluster: LocalCluster, id: number): Promise<State> =>
   until(`node ${id} is synchronized`, async () => {
     const state = await cluster.state(id);
     return state.status === 'synchronized' && state.clock.trueOffsetUs !== null && state;

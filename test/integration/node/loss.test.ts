@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
 import { watch } from './guests.ts';
-import { type Child, type Lab, lab, type State, until } from './lab.ts';
+import { type Child, createLocalCluster, type LocalCluster, type State, until } from './lab.ts';
 
-let cluster: Lab;
+let cluster: LocalCluster;
 afterEach(() => cluster.close());
 
 const waitForLeader = (id: number, leader: string): Promise<State> =>
@@ -26,7 +26,7 @@ describe('a peer', () => {
     ['that was killed is suspected as soon as a redial fails', 'SIGKILL', 'unreachable'],
     ['that was paused closes no connection, and is suspected once its heartbeats are missed', 'SIGSTOP', 'missed'],
   ] as const)('%s', async (_, signal, why) => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await cluster.start(1);
     const child = cluster.fork(cluster.env(2));
     await child.ready;
@@ -43,7 +43,7 @@ describe('a peer', () => {
 describe('a node that restarts', () => {
   /** Lets node 1 lead alone, restarts it, and returns both term numbers. The second shows whether it remembered the first. */
   async function terms(between: (file: string) => void): Promise<readonly [before: number, after: number]> {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     const env = cluster.env(1);
     const first = cluster.fork(env);
     await first.ready;
@@ -69,7 +69,7 @@ describe('a node that restarts', () => {
 
 describe('heartbeats and leader queries', () => {
   it('are sent, but are neither counted nor recorded as messages', async () => {
-    cluster = await lab('1', '2', '101:device');
+    cluster = await createLocalCluster('1', '2', '101:device');
     for (const id of [1, 2, 101]) await cluster.start(id);
     const watchers = await Promise.all([1, 2, 101].map((id) => watch(cluster, id)));
     // Members monitor each other with heartbeats. The device asks for the leader.

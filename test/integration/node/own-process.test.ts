@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { connect, join as dial, identityOf, watch } from './guests.ts';
-import { type Child, type Lab, lab, until } from './lab.ts';
+import { connect, authenticate as dial, identityOf, watch } from './guests.ts';
+import { type Child, createLocalCluster, type LocalCluster, until } from './lab.ts';
 
-let cluster: Lab;
+let cluster: LocalCluster;
 let node: Child;
 /** The folder in which the node writes the id of the process that times its pause. */
 const TMPDIR = tmpdir();
 beforeEach(async () => {
-  cluster = await lab('1', '2');
+  cluster = await createLocalCluster('1', '2');
   node = cluster.fork(cluster.env(2, { TMPDIR }));
   await node.ready;
 });

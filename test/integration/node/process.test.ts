@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { compareTerms } from '../../../shared/protocol.ts';
 import { termOf } from '../course.ts';
-import { type Lab, lab, type State, until } from './lab.ts';
+import { createLocalCluster, type LocalCluster, type State, until } from './lab.ts';
 
-let cluster: Lab;
+let cluster: LocalCluster;
 afterEach(() => cluster.close());
 
 /** Waits until node `id` is synchronised and follows `leader`, which may be the node itself. */
@@ -21,7 +21,7 @@ const isOlder = (a: State, b: State): boolean => compareTerms(termOf(a.term), te
 
 describe('a node', () => {
   it.each(['SIGTERM', 'SIGINT'] as const)('shuts down gracefully on %s', async (signal) => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await cluster.start(1);
     const child = cluster.fork(cluster.env(2));
     await child.ready;
@@ -33,7 +33,7 @@ describe('a node', () => {
   });
 
   it('exits when its launcher is gone', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     const child = cluster.fork(cluster.env(1));
     await child.ready;
     child.process.disconnect();
@@ -41,7 +41,7 @@ describe('a node', () => {
   });
 
   it('prints every error in its environment, without a stack trace', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     const { code, stderr } = await cluster.fork(
       cluster.env(1, { CLUSTER: '1=n1,2=n2:king@x:1', NODE_ID: 'one', CLOCK: 'ntp', LINK_DELAY: '5', KEY_FILE: '/nowhere' }),
     ).ended;
@@ -52,7 +52,7 @@ describe('a node', () => {
   });
 
   it.skipIf(process.platform !== 'linux')('explains what to do about a full disk, at startup and later', async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     const env = cluster.env(1);
     const child = cluster.fork(env);
     await child.ready;
@@ -66,7 +66,7 @@ describe('a node', () => {
   });
 
   it('exits with 78 if its state file is of a later version, and leaves the file unchanged', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     const env = cluster.env(1);
     const file = join(env.STATE_DIR ?? '', 'node.json');
     const text = '{"format":"lockstep-state","version":4,"terms":[]}';
@@ -79,7 +79,7 @@ describe('a node', () => {
   });
 
   it('explains what to do about a port that is in use', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     const taken = createServer();
     await new Promise<void>((resolve) => taken.listen(cluster.port(1), '127.0.0.1', resolve));
     const { code, stderr } = await cluster.fork(cluster.env(1)).ended;
@@ -90,7 +90,7 @@ describe('a node', () => {
   });
 
   it('exits with an explanation if a later process uses its id', async () => {
-    cluster = await lab('1', '2', '9');
+    cluster = await createLocalCluster('1', '2', '9');
     const PING_MS = '20';
     await cluster.start(2, { PING_MS });
     const child = cluster.fork(cluster.env(1, { PING_MS }));
@@ -104,7 +104,7 @@ describe('a node', () => {
   });
 
   it('that is killed as leader is replaced, and leads again in a newer term after its restart', async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await cluster.start(1, { OFFSET_MS: '150' });
     const first = cluster.fork(cluster.env(2));
     await first.ready;
@@ -122,7 +122,7 @@ describe('a node', () => {
   });
 
   it('that is paused counts as down, and reconnects when it resumes', async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await cluster.start(1);
     const child = cluster.fork(cluster.env(2));
     await child.ready;

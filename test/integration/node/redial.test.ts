@@ -3,9 +3,9 @@ import dns from 'node:dns';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
 import { watch } from './guests.ts';
-import { type Lab, lab, until } from './lab.ts';
+import { createLocalCluster, type LocalCluster, until } from './lab.ts';
 
-let cluster: Lab;
+let cluster: LocalCluster;
 afterEach(async () => {
   vi.restoreAllMocks();
   await cluster.close();
@@ -56,7 +56,7 @@ async function startLeader() {
 
 describe('a live leader whose connection closes', () => {
   it.each(behaviours)('stays the leader if the name server %s', async (behaviour) => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     const leader = await startLeader();
     const follower = await startFollower();
     follower.setNameServer(behaviour);
@@ -70,7 +70,7 @@ describe('a live leader whose connection closes', () => {
   });
 
   it('stays the leader if its last address resets and the name server fails for a while', async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     const leader = await startLeader();
     const follower = await startFollower();
     const lookups = () => vi.mocked(dns.lookup).mock.calls.filter(([name]) => name === 'n2').length;
@@ -89,7 +89,7 @@ describe('a live leader whose connection closes', () => {
 });
 
 it.each(behaviours)('a killed leader is suspected without waiting for heartbeats if the name server %s', async (behaviour) => {
-  cluster = await lab('1', '2');
+  cluster = await createLocalCluster('1', '2');
   const leader = cluster.fork(cluster.env(2, env));
   await leader.ready;
   const follower = await startFollower();

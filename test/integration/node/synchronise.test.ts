@@ -3,21 +3,21 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { ppm } from '../../../shared/time.ts';
 import { watch } from './guests.ts';
-import { type Lab, lab, synchronized, until } from './lab.ts';
+import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './lab.ts';
 
-let cluster: Lab;
+let cluster: LocalCluster;
 afterEach(() => cluster.close());
 
 describe('a cluster', () => {
   it("of three members and a device synchronises by Berkeley's algorithm, with correct error bounds", async () => {
-    cluster = await lab('1', '2', '3', '101:device');
+    cluster = await createLocalCluster('1', '2', '3', '101:device');
     await cluster.start(1, { OFFSET_MS: '-300', DRIFT_PPM: '80' });
     await cluster.start(2, { OFFSET_MS: '40', DRIFT_PPM: '-50', WANDER_PPM: '1' });
     await cluster.start(3, { OFFSET_MS: '250', DRIFT_PPM: '10' });
     await cluster.start(101, { OFFSET_MS: '-120' });
     const watchers = await Promise.all([1, 2, 3, 101].map((id) => watch(cluster, id)));
     for (const id of [1, 2, 3, 101]) {
-      const { leader, clock } = await synchronized(cluster, id);
+      const { leader, clock } = await waitUntilSynchronised(cluster, id);
       expect(leader).toBe('n3');
       expect(Math.abs((clock.offsetUs ?? Number.NaN) - (clock.trueOffsetUs ?? Number.NaN))).toBeLessThanOrEqual((clock.boundUs ?? 0) + 3);
     }
@@ -43,10 +43,10 @@ describe('a cluster', () => {
   });
 
   it("synchronises by Cristian's algorithm, and every request is answered", async () => {
-    cluster = await lab('1', '2');
+    cluster = await createLocalCluster('1', '2');
     await cluster.start(1, { CLOCK: 'cristian', OFFSET_MS: '80' });
     await cluster.start(2, { CLOCK: 'cristian' });
-    await synchronized(cluster, 1);
+    await waitUntilSynchronised(cluster, 1);
     const { events, upto } = await watch(cluster, 1);
     await until('a watermark', () => upto.length > 0);
     expect(events[0]).toMatchObject({ kind: 'node.started', seq: 1, lamport: 0 });
@@ -61,10 +61,10 @@ describe('a cluster', () => {
   });
 
   it('counts the messages that links lose, and those sent to a node that is down', async () => {
-    cluster = await lab('1', '2', '3');
+    cluster = await createLocalCluster('1', '2', '3');
     await cluster.start(2, { LINK_LOSS: '0.5' });
     await cluster.start(3, { LINK_LOSS: '0.5' });
-    await synchronized(cluster, 2);
+    await waitUntilSynchronised(cluster, 2);
     const { messages } = await until('polls were lost', async () => {
       const state = await cluster.state(3);
       return (state.messages['berkeley.poll']?.dropped ?? 0) > 0 && state;
@@ -78,7 +78,7 @@ describe('a cluster', () => {
 
 describe('a console', () => {
   it("resumes where it left off, and receives every event once, including the node's stop", async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     const node = await cluster.start(1);
     const first = await watch(cluster, 1);
     await until('a round', () => first.events.some(({ kind }) => kind.startsWith('berkeley.')));
@@ -94,7 +94,7 @@ describe('a console', () => {
   });
 
   it('receives all events if it resumes from a position of an earlier incarnation', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     await cluster.start(1);
     const { events } = await watch(cluster, 1, 1_000_000);
     await until('events', () => events.length > 0);
@@ -102,7 +102,7 @@ describe('a console', () => {
   });
 
   it('receives an error for an unknown command', async () => {
-    cluster = await lab('1');
+    cluster = await createLocalCluster('1');
     await cluster.start(1);
     const { socket, results } = await watch(cluster, 1);
     socket.send(JSON.stringify({ type: 'command', id: 'a', verb: 'dance', args: [] }));

@@ -48,7 +48,7 @@ export const metricsIn = (expr: string): readonly string[] =>
  * Substitutes variables as Grafana does: "All" for each, or one node if the panel is repeated. `step` is in seconds, and is 1 for a range of five
  * minutes. The rate interval is four scrapes, or a step plus one scrape if that is longer.
  */
-export const chosen = (expr: string, repeated = false, step = 1): string =>
+export const substituteVariables = (expr: string, repeated = false, step = 1): string =>
   expr
     .replaceAll('$__rate_interval', `${Math.max(4, step + 1)}s`)
     .replaceAll('$__interval', `${step}s`)
@@ -58,7 +58,7 @@ export const chosen = (expr: string, repeated = false, step = 1): string =>
 const isDifference = (expr: string, selector: string): boolean => expr.includes(`${selector} - last_over_time(${selector}[`);
 
 /** The errors in an expression: an unknown metric, label or label value, or a metric that is read in the wrong way for its type. */
-export function wrong(expr: string): string[] {
+export function findErrors(expr: string): string[] {
   return selectorsIn(expr).flatMap(({ name, matchers, ranged }) => {
     if (recorded.has(name)) return [];
     const [base, metric] = find(name);

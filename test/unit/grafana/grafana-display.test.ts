@@ -8,7 +8,7 @@ import { assignHues, ledgerHue } from '../../../services/web/styles/hues.ts';
 import { electionKinds, electionNames } from '../../../shared/elections/index.ts';
 import { kindsOf, lockNames } from '../../../shared/locks/index.ts';
 import { allValues, dashboards, panels } from './dashboards.ts';
-import { chosen } from './expressions.ts';
+import { substituteVariables } from './expressions.ts';
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 const ofType = (type) => panels.filter((panel) => panel.type === type).map((panel) => [panel.title, panel]);
@@ -127,7 +127,7 @@ describe('colours', () => {
 });
 
 describe('"All"', () => {
-  const selects = (pattern, values) => values.filter((value) => new RegExp(`^(?:${chosen(pattern)})$`).test(value));
+  const selects = (pattern, values) => values.filter((value) => new RegExp(`^(?:${substituteVariables(pattern)})$`).test(value));
   const kinds = { election: electionNames.flatMap(kindsOfElection), mutex: lockNames.flatMap(kindsOf) };
 
   test('never depends on the values that Grafana has fetched', () => {

@@ -10,7 +10,7 @@ import { layout } from '../../../grafana/build/layout.ts';
 import { timeSeries } from '../../../grafana/build/panels.ts';
 import { type MetricName, metrics } from '../../../shared/metrics.ts';
 import { dashboards, panels, panelsOf } from './dashboards.ts';
-import { alerts, metricsIn, recording, wrong } from './expressions.ts';
+import { alerts, findErrors, metricsIn, recording } from './expressions.ts';
 
 const at = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const yaml = (path: string) => parse(readFileSync(at(path), 'utf8'), { merge: true });
@@ -25,11 +25,11 @@ const elsewhere: Partial<Record<MetricName, string>> = {
 describe('expressions', () => {
   test.each(panels.map((panel) => [panel.title, panel] as const))('of "%s" are valid', (_, { targets }) => {
     expect(targets.length).toBeGreaterThan(0);
-    expect(targets.flatMap(({ expr }) => wrong(expr))).toEqual([]);
+    expect(targets.flatMap(({ expr }) => findErrors(expr))).toEqual([]);
   });
 
   test('of annotations are valid', () => {
-    expect(annotationQueries.flatMap(wrong)).toEqual([]);
+    expect(annotationQueries.flatMap(findErrors)).toEqual([]);
   });
 
   test('of annotations return only values above zero, because Grafana marks no others', () => {
@@ -60,9 +60,9 @@ describe('expressions', () => {
   test('of variables are valid', () => {
     const definitions = dashboards.flatMap(({ templating }) => templating.list.map(({ definition }) => definition));
     // A variable reads only the labels of a counter, so a range is added to pass the check.
-    expect(definitions.flatMap((each) => wrong(each.replace(/label_values\((lockstep_\w+_total),/, 'label_values($1[1s],'))).filter(Boolean)).toEqual(
-      [],
-    );
+    expect(
+      definitions.flatMap((each) => findErrors(each.replace(/label_values\((lockstep_\w+_total),/, 'label_values($1[1s],'))).filter(Boolean),
+    ).toEqual([]);
   });
 
   test('use every metric', () => {
@@ -84,7 +84,7 @@ describe('expressions', () => {
     ['buckets of a counter', 'rate(lockstep_sync_rounds_total_bucket[5s])'],
     ['an unknown label value among several', 'increase(lockstep_messages_total{outcome=~"dropped|lost"}[5s])'],
     ['an unknown recorded series', 'cluster:lockstep_election_is_leader:max'],
-  ])('with %s are caught', (_, expr) => expect(wrong(expr)).toHaveLength(1));
+  ])('with %s are caught', (_, expr) => expect(findErrors(expr)).toHaveLength(1));
 });
 
 describe('dashboards', () => {

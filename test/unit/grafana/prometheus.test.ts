@@ -12,7 +12,7 @@ import { parse } from 'yaml';
 import { exactIncrease, orNone, verdictsOn } from '../../../grafana/build/expressions.ts';
 import { files } from '../../../grafana/build/files.ts';
 import { panels, panelsOf } from './dashboards.ts';
-import { alerts, chosen, recording, wrong } from './expressions.ts';
+import { alerts, findErrors, recording, substituteVariables } from './expressions.ts';
 
 const folder = fileURLToPath(new URL('../../../grafana/prometheus', import.meta.url));
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
@@ -33,7 +33,7 @@ const alertTests = tests.flatMap(({ alert_rule_test = [] }) => alert_rule_test);
 describe('rules', () => {
   test.each([...alerts.map(({ alert, expr }) => [alert, expr] as const), ...recording.map(({ record, expr }) => [record, expr] as const)])(
     '%s is a valid expression',
-    (_, expr) => expect(wrong(expr)).toEqual([]),
+    (_, expr) => expect(findErrors(expr)).toEqual([]),
   );
 
   test.each(alerts.map(({ alert }) => alert))('%s has a test in which it is silent, fires and resolves', (alert) => {
@@ -59,7 +59,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
   /** Checks each query as a recording rule, because promtool 2.42 cannot check a query alone. */
   function check(queries: readonly string[]): string {
-    const rules = queries.map((expr, at) => ({ record: `query:${at}`, expr: chosen(expr) }));
+    const rules = queries.map((expr, at) => ({ record: `query:${at}`, expr: substituteVariables(expr) }));
     const path = join(scratch, 'queries.yml');
     writeFileSync(path, JSON.stringify({ groups: [{ name: 'queries', rules }] }));
     return promtool('check', 'rules', path);
@@ -96,7 +96,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
   describe('exactIncrease', () => {
     const sent = 'lockstep_messages_total{node="kmc",kind="bully.election"}';
     const began = 'process_start_time_seconds{node="kmc"}';
-    const live = chosen(exactIncrease('lockstep_messages_total', 'kind'));
+    const live = substituteVariables(exactIncrease('lockstep_messages_total', 'kind'));
     const bully = (count: number) => ({ '{kind="bully.election"}': count });
     const old = '-1000x100';
 
@@ -116,7 +116,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
     test('gives the maximum of any ten seconds in a long step', () => {
       const scrapes = { [sent]: '0x20 9x10 12x60', [began]: old };
-      const zoomed = chosen(exactIncrease('lockstep_messages_total', 'kind'), false, 20);
+      const zoomed = substituteVariables(exactIncrease('lockstep_messages_total', 'kind'), false, 20);
       expect(checkResults(zoomed, scrapes, { '20s': bully(0), '40s': bully(9), '60s': bully(3), '80s': bully(0) })).toBe('ok');
     });
 
@@ -149,7 +149,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
   /** The first query of the graph with this title. */
   function queryOfGraph(graph: string): string {
-    return chosen(panels.find(({ type, title }) => type === 'timeseries' && title === graph)?.targets[0]?.expr ?? '');
+    return substituteVariables(panels.find(({ type, title }) => type === 'timeseries' && title === graph)?.targets[0]?.expr ?? '');
   }
 
   test('counts the stalls of a node, even if scrapes failed during the pause', () => {
@@ -170,7 +170,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     const [file] = files.map(
       ([, text]) => JSON.parse(text) as { readonly annotations: { readonly list: readonly { readonly name: string; readonly expr: string }[] } },
     );
-    return chosen(file?.annotations.list.find((each) => each.name === name)?.expr ?? '');
+    return substituteVariables(file?.annotations.list.find((each) => each.name === name)?.expr ?? '');
   };
 
   test('shows no verdict on an invariant that has not been checked', () => {

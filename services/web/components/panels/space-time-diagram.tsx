@@ -11,9 +11,9 @@ import type { Message } from '../../history/messages.ts';
 import { useFocus } from '../../input/focus.ts';
 import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
 import { defaultUsPerPx, followPlayhead, instantAt, xOf, zoomViewport } from '../../playback/viewport.ts';
-import { type Layers, StripCanvas } from '../../spacetime/canvas.ts';
+import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
 import { everyFrame, requestRepaint } from '../../state/animation.ts';
-import { allNodes, prefersReducedMotion, store, strip, utcOffsetMinutes, view } from '../../state/model.ts';
+import { allNodes, prefersReducedMotion, store, diagram as strip, utcOffsetMinutes, view } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
@@ -138,7 +138,7 @@ function layersOf(diagram: HTMLElement): Layers {
 /** Draws on every frame and handles pointer events. Returns a function that stops both. */
 function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
   const { playback, messages, lanes, snapshots } = store;
-  const drawing = new StripCanvas(layersOf(diagram), () => ({ messages, lanes, moments: snapshots, wallUs: store.hello.peek()?.wallUs ?? 0 }));
+  const drawing = new DiagramCanvas(layersOf(diagram), () => ({ messages, lanes, snapshots, wallUs: store.hello.peek()?.wallUs ?? 0 }));
   let pace = 1;
   let shownUs = 0;
   let isScrubbing = false;

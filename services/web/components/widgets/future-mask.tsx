@@ -4,7 +4,7 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { xOf } from '../../playback/viewport.ts';
 import { everyFrame } from '../../state/animation.ts';
-import { store, strip } from '../../state/model.ts';
+import { diagram, store } from '../../state/model.ts';
 import './future-mask.css';
 
 export function FutureMask() {
@@ -12,7 +12,7 @@ export function FutureMask() {
   useEffect(
     () =>
       everyFrame((nowMs) => {
-        const x = xOf(strip.view, store.playback.live(nowMs));
+        const x = xOf(diagram.view, store.playback.live(nowMs));
         cover.current?.style.setProperty('--seen', `${Math.max(0, x)}px`);
       }),
     [],

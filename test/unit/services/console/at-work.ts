@@ -22,10 +22,10 @@ const delay = uniformDelay(milliseconds(2), milliseconds(8));
 /** A longer gap between ticks counts as a stall, as in the console. */
 const stallThresholdUs = 1_000_000;
 
-export class Watched {
-  readonly room: Monitor;
+export class MonitoredCluster {
+  readonly monitor: Monitor;
   /** The `bug` verdicts that appeared during `overload`. */
-  readonly accused: string[] = [];
+  readonly bugsUnderLoad: string[] = [];
   readonly #sim: Simulator;
   #unreported: HistoryEvent[] = [];
   /** The last sequence number of each node. */
@@ -35,7 +35,7 @@ export class Watched {
     const workload = { think: milliseconds(150), shortest: milliseconds(5), longest: milliseconds(20) };
     const mutex = { ...mutexDefaults, algorithm, ledger: nodeId(103), workload };
     const protocol = (role: 'member' | 'ledger') => node({ role, election: electionDefaults, clock: 'berkeley', cristian, berkeley, mutex });
-    this.room = new Monitor(nodes, 'processes', { rho: ppm(200) }, electionDefaults, { ...mutex, fencing: true });
+    this.monitor = new Monitor(nodes, 'processes', { rho: ppm(200) }, electionDefaults, { ...mutex, fencing: true });
     this.#sim = new Simulator({
       seed: 5,
       rules: [{ does: 'delay', delay }],
@@ -58,32 +58,32 @@ export class Watched {
 
   /** A killed node reports nothing; the monitor only sees its connection close. */
   kill(name: string): this {
-    const record = this.room.nodes.find((n) => n.name === name) ?? expect.fail(name);
+    const record = this.monitor.nodes.find((n) => n.name === name) ?? expect.fail(name);
     this.#sim.process(record.id).crash();
-    this.room.handleDisconnect(record);
+    this.monitor.handleDisconnect(record);
     return this;
   }
 
   /** Kills the node and starts it again at once. */
   restart(name: string): this {
-    const record = this.room.nodes.find((n) => n.name === name) ?? expect.fail(name);
+    const record = this.monitor.nodes.find((n) => n.name === name) ?? expect.fail(name);
     this.#sim.process(record.id).crash();
     this.#sim.process(record.id).start();
     return this;
   }
 
   /** For `s` seconds, a second process with the same name and no knowledge of the cluster alternates with the real node. */
-  double(name: string, s: number): this {
-    const record = this.room.nodes.find((n) => n.name === name) ?? expect.fail(name);
+  duplicate(name: string, s: number): this {
+    const record = this.monitor.nodes.find((n) => n.name === name) ?? expect.fail(name);
     for (let i = 0; i < 4 * s; i++) {
       this.#sim.run(milliseconds(250));
       const at = this.#sim.now();
       const incarnation = 1_000 as Incarnation;
       const header = { seq: 1, node: record.id, incarnation, trueUs: at, clockUs: at, lamport: 1, vector: {}, hybrid: { l: at, c: 0 } };
-      this.room.handleFrame(record, { type: 'hello', bootId: 'b', name, role: record.role, incarnation, trueUs: at }, at);
-      this.room.handleFrame(record, { type: 'events', events: [{ ...header, kind: 'node.started', name, role: record.role }] }, at);
-      this.room.handleFrame(record, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
-      this.room.tick(at);
+      this.monitor.handleFrame(record, { type: 'hello', bootId: 'b', name, role: record.role, incarnation, trueUs: at }, at);
+      this.monitor.handleFrame(record, { type: 'events', events: [{ ...header, kind: 'node.started', name, role: record.role }] }, at);
+      this.monitor.handleFrame(record, { type: 'upto', trueUs: at, messages: {}, awaits: [] }, at);
+      this.monitor.tick(at);
       this.#report();
     }
     return this;
@@ -91,13 +91,13 @@ export class Watched {
 
   /** Steps the raw clock of a node. */
   step(name: string, ms: number): this {
-    const record = this.room.nodes.find((n) => n.name === name) ?? expect.fail(name);
+    const record = this.monitor.nodes.find((n) => n.name === name) ?? expect.fail(name);
     this.#sim.process(record.id).applyClockFault({ fault: 'step', by: milliseconds(ms) });
     return this;
   }
 
   bugs(): readonly string[] {
-    return this.room.snapshot.state.verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
+    return this.monitor.snapshot.state.verdicts.flatMap(({ rule, verdict, detail }) => (verdict === 'bug' ? [`${rule}: ${detail}`] : []));
   }
 
   switch(mutex: MutexAlgorithm): this {
@@ -106,14 +106,14 @@ export class Watched {
   }
 
   verdict(rule: string) {
-    return this.room.snapshot.state.verdicts.find((v) => v.rule === rule);
+    return this.monitor.snapshot.state.verdicts.find((v) => v.rule === rule);
   }
 
   /** Stalls the monitor for `s` seconds while the cluster runs. The nodes then report one after the other, in the given order. */
-  sleep(s: number, order = names): this {
+  stall(s: number, order = names): this {
     this.#sim.run(milliseconds(1_000 * s));
-    this.room.handleStall(1e6 * s);
-    this.room.tick(this.#sim.now());
+    this.monitor.handleStall(1e6 * s);
+    this.monitor.tick(this.#sim.now());
     for (const name of [...order, 'ledger']) {
       this.#sim.run(milliseconds(50));
       this.#report(new Set([name]));
@@ -125,23 +125,23 @@ export class Watched {
    * Overloads the console for `s` seconds: it stalls at random, its connections close and reopen, and reports arrive late. The cluster itself has no
    * fault.
    */
-  busy(s: number, random: () => number): this {
+  overload(s: number, random: () => number): this {
     const until = this.#sim.now() + 1e6 * s;
     const delayedUntil = new Map<NodeId, number>();
     while (this.#sim.now() < until) {
       const gap = random() < 0.1 ? 8e6 * random() : 1e5;
       this.#sim.run(microseconds(Math.round(gap)));
       const now = this.#sim.now();
-      if (gap > stallThresholdUs) this.room.handleStall(gap);
-      for (const record of this.room.nodes) {
+      if (gap > stallThresholdUs) this.monitor.handleStall(gap);
+      for (const record of this.monitor.nodes) {
         if (random() < 0.02) {
-          if (random() < 0.7) this.room.handleDisconnect(record, random() < 0.2);
+          if (random() < 0.7) this.monitor.handleDisconnect(record, random() < 0.2);
           delayedUntil.set(record.id, now + 8e6 * random());
         }
         if ((delayedUntil.get(record.id) ?? 0) <= now) this.#reportUpTo(record, now - (random() < 0.1 ? 2e6 * random() : 1e3));
       }
-      this.room.tick(now);
-      this.accused.push(...this.bugs());
+      this.monitor.tick(now);
+      this.bugsUnderLoad.push(...this.bugs());
     }
     return this;
   }
@@ -152,24 +152,24 @@ export class Watched {
     const events = this.#unreported.filter((event) => event.node === record.id && event.trueUs <= upto);
     this.#unreported = this.#unreported.filter((event) => event.node !== record.id || event.trueUs > upto);
     if (!record.connected)
-      this.room.handleFrame(record, { type: 'hello', bootId: 'b', name: record.name, role: record.role, incarnation, trueUs: now }, now);
-    this.room.handleFrame(record, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
-    if (upto >= (record.watermark ?? 0)) this.room.handleFrame(record, { type: 'upto', trueUs: upto, messages: {}, awaits: [] }, now);
+      this.monitor.handleFrame(record, { type: 'hello', bootId: 'b', name: record.name, role: record.role, incarnation, trueUs: now }, now);
+    this.monitor.handleFrame(record, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
+    if (upto >= (record.watermark ?? 0)) this.monitor.handleFrame(record, { type: 'upto', trueUs: upto, messages: {}, awaits: [] }, now);
   }
 
   #report(only?: ReadonlySet<string>): void {
     const now = this.#sim.now();
-    for (const record of this.room.nodes.filter(({ name }) => only === undefined || only.has(name))) {
+    for (const record of this.monitor.nodes.filter(({ name }) => only === undefined || only.has(name))) {
       const { up, incarnation } = this.#sim.process(record.id);
       const events = this.#unreported.filter((event) => event.node === record.id && event.kind !== 'node.stopped');
       if ((record.incarnation !== incarnation || !record.connected) && up)
-        this.room.handleFrame(record, { type: 'hello', bootId: 'b', name: record.name, role: record.role, incarnation, trueUs: 0 }, now);
-      this.room.handleFrame(record, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
-      if (up) this.room.handleFrame(record, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
+        this.monitor.handleFrame(record, { type: 'hello', bootId: 'b', name: record.name, role: record.role, incarnation, trueUs: 0 }, now);
+      this.monitor.handleFrame(record, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
+      if (up) this.monitor.handleFrame(record, { type: 'upto', trueUs: now, messages: {}, awaits: [] }, now);
     }
     this.#unreported = this.#unreported.filter(
-      (event) => only !== undefined && !this.room.nodes.some((n) => n.id === event.node && only.has(n.name)),
+      (event) => only !== undefined && !this.monitor.nodes.some((n) => n.id === event.node && only.has(n.name)),
     );
-    this.room.tick(now);
+    this.monitor.tick(now);
   }
 }

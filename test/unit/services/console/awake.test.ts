@@ -1,6 +1,6 @@
 /** The monitor reports no bug if it stalled itself, if a raw clock was stepped, or if two processes share a name. */
 import { describe, expect, it } from 'vitest';
-import { Watched } from './at-work.ts';
+import { MonitoredCluster } from './at-work.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 
@@ -10,9 +10,9 @@ describe('a monitor that stalled for five seconds', () => {
     ['from the last to the first', names.toReversed()],
     ['with the leader first', ['master', 'mit', 'kmc', 'sols', 'tapmi']],
   ])('reports no bug if the nodes then report %s, and resumes checking', (_, order) => {
-    const cluster = new Watched('central-lease').run(6);
+    const cluster = new MonitoredCluster('central-lease').run(6);
     expect(cluster.verdict('election.agreement')?.verdict).toBe('holds');
-    cluster.sleep(5, order);
+    cluster.stall(5, order);
     expect(cluster.bugs()).toEqual([]);
     expect(cluster.verdict('mutex.exclusion')?.verdict).toMatch(/^(?:inconclusive|holds)$/);
     cluster.run(6);
@@ -21,25 +21,25 @@ describe('a monitor that stalled for five seconds', () => {
       expect(cluster.verdict(rule)?.verdict, cluster.verdict(rule)?.detail).toBe('holds');
   });
   it('gives the stall as the reason for an inconclusive verdict', () => {
-    const cluster = new Watched('central-lease').run(6);
-    cluster.room.handleStall(5e6);
-    cluster.room.tick(6e6);
+    const cluster = new MonitoredCluster('central-lease').run(6);
+    cluster.monitor.handleStall(5e6);
+    cluster.monitor.tick(6e6);
     expect(cluster.verdict('election.agreement')).toMatchObject({
       verdict: 'inconclusive',
       detail: expect.stringContaining('the console stalled for 5.0 s'),
     });
   });
   it('notices a node that restarted or was killed meanwhile', () => {
-    const cluster = new Watched('central-lease').run(6).restart('mit').sleep(5).run(12);
+    const cluster = new MonitoredCluster('central-lease').run(6).restart('mit').stall(5).run(12);
     expect(cluster.bugs()).toEqual([]);
     expect(cluster.verdict('election.agreement')?.detail).toContain('all 5 running nodes follow master');
-    expect(cluster.kill('mit').sleep(5).run(12).verdict('election.agreement')?.detail).toContain('all 4 running nodes follow master');
+    expect(cluster.kill('mit').stall(5).run(12).verdict('election.agreement')?.detail).toContain('all 4 running nodes follow master');
     expect(cluster.bugs()).toEqual([]);
   });
 });
 
 it('a backward step of the raw clock is an expected violation, not a bug', () => {
-  const cluster = new Watched('central').run(6).step('kmc', -20).run(6);
+  const cluster = new MonitoredCluster('central').run(6).step('kmc', -20).run(6);
   expect(cluster.verdict('clock.monotonic')).toMatchObject({
     verdict: 'expected-violation',
     detail: expect.stringContaining('the raw clock of kmc jumped by -20.0 ms'),
@@ -48,7 +48,7 @@ it('a backward step of the raw clock is an expected violation, not a bug', () =>
 });
 
 it('two processes with the same name do not cause a bug verdict', () => {
-  const cluster = new Watched('central').run(6).double('mit', 5);
+  const cluster = new MonitoredCluster('central').run(6).duplicate('mit', 5);
   expect(cluster.bugs()).toEqual([]);
   expect(cluster.verdict('election.agreement')).toMatchObject({ detail: expect.stringContaining('two processes are running as mit') });
   cluster.run(15);

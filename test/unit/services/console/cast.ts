@@ -14,7 +14,7 @@ export const cluster = [
   { id: nodeId(101), name: 'mobile', role: 'device' as const },
 ];
 
-export const newRoom = (rho = 200): Monitor => new Monitor(cluster, 'processes', { rho: ppm(rho) });
+export const createMonitor = (rho = 200): Monitor => new Monitor(cluster, 'processes', { rho: ppm(rho) });
 
 /** Numbers without their brands. */
 type Loose<T> = { readonly [K in keyof T]?: T[K] extends number | undefined ? number : T[K] extends number | null ? number | null : T[K] };
@@ -38,23 +38,23 @@ const segment = (change: Loose<ClockSegment> = {}): Loose<ClockSegment> => ({
   ...change,
 });
 
-export interface Speaker {
+export interface FakeNode {
   readonly node: NodeRecord;
   /** Sends the hello frame of this incarnation. */
   hello(incarnation?: number, bootId?: string): void;
   event(kind: string, fields: Readonly<Record<string, unknown>>, seq?: number): void;
-  bend(change: Loose<ClockSegment>): void;
+  sendSegment(change: Loose<ClockSegment>): void;
   upto(trueUs: number, nowUs?: number, messages?: Readonly<Record<string, number>>, awaits?: readonly number[]): void;
 }
 
 /** Returns a fake node that sends frames to the monitor under this name. */
-export function speaker(monitor: Monitor, name: string): Speaker {
+export function fakeNodeOf(monitor: Monitor, name: string): FakeNode {
   const node = monitor.nodes.find((n) => n.name === name);
   if (node === undefined) throw new Error(`no node ${name}`);
   let seq = 0;
   let now = 0;
   let currentIncarnation = 1;
-  const event: Speaker['event'] = (kind, fields, at = seq + 1) => {
+  const event: FakeNode['event'] = (kind, fields, at = seq + 1) => {
     seq = at;
     const consoleEvent = {
       seq,
@@ -78,7 +78,7 @@ export function speaker(monitor: Monitor, name: string): Speaker {
       monitor.handleFrame(node, { type: 'hello', bootId, name, role: node.role, incarnation, trueUs: now }, now);
     },
     event,
-    bend: (change) => event('clock.line', segment(change)),
+    sendSegment: (change) => event('clock.line', segment(change)),
     upto(trueUs, nowUs = trueUs, messages = {}, awaits = []) {
       now = trueUs;
       const counts = Object.entries(messages).map(([kind, n]) => [kind, { attempted: n, delivered: n, dropped: 0, unanswered: 0 }]);
@@ -88,12 +88,16 @@ export function speaker(monitor: Monitor, name: string): Speaker {
 }
 
 /** Starts all nodes except those in `later`. master leads with a perfect clock, and the others have the given errors. */
-export function steady(monitor: Monitor, errors: Readonly<Record<string, number>>, ...later: readonly string[]): Readonly<Record<string, Speaker>> {
-  const nodes = Object.fromEntries(cluster.map(({ name }) => [name, speaker(monitor, name)]));
+export function startNodes(
+  monitor: Monitor,
+  errors: Readonly<Record<string, number>>,
+  ...later: readonly string[]
+): Readonly<Record<string, FakeNode>> {
+  const nodes = Object.fromEntries(cluster.map(({ name }) => [name, fakeNodeOf(monitor, name)]));
   for (const [name, node] of Object.entries(nodes)) {
     if (later.includes(name)) continue;
     node.hello();
-    node.bend({ errorUs: errors[name] ?? 0, offsetUs: -(errors[name] ?? 0), ...(name === 'master' ? { boundUs: 0, offsetUs: 0 } : {}) });
+    node.sendSegment({ errorUs: errors[name] ?? 0, offsetUs: -(errors[name] ?? 0), ...(name === 'master' ? { boundUs: 0, offsetUs: 0 } : {}) });
     node.upto(100_000);
   }
   return nodes;

@@ -7,7 +7,7 @@ import { readConfig } from '../../../../services/console/config.ts';
 import { writeHistory } from '../../../../shared/formats/history.ts';
 import { replayOf } from '../../../../shared/replay/replay.ts';
 import { clockAssumptionsOf } from '../../../../shared/scenario/scenario.ts';
-import { historyIn } from '../../../released-history.ts';
+import { parseHistory } from '../../../released-history.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -85,7 +85,7 @@ function configWith(env) {
 function replayed({ recorded }) {
   const run = { release: '0.2.0', runtime: 'docker', config: recorded, switches: [], caveats: [], fromUs: 0, untilUs: 1 };
   const header = { seq: 1, node: 1, incarnation: 1, trueUs: 0, clockUs: 0, lamport: 1, vector: {}, hybrid: { l: 0, c: 0 } };
-  return replayOf(historyIn(writeHistory({ version: 3, run }, [{ ...header, kind: 'node.started', name: 'kmc', role: 'member' }]))).run.scenario;
+  return replayOf(parseHistory(writeHistory({ version: 3, run }, [{ ...header, kind: 'node.started', name: 'kmc', role: 'member' }]))).run.scenario;
 }
 
 it.each([

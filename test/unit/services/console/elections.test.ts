@@ -2,35 +2,35 @@
 import { describe, expect, it } from 'vitest';
 import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import type { VerdictView } from '../../../../services/console/protocol/live-frames.ts';
-import { newRoom, type Speaker, speaker } from './cast.ts';
+import { createMonitor, type FakeNode, fakeNodeOf } from './cast.ts';
 
 const names = ['kmc', 'mit', 'master'] as const;
-type Members = Readonly<Record<(typeof names)[number], Speaker>>;
+type Members = Readonly<Record<(typeof names)[number], FakeNode>>;
 
 const verdictOf = (monitor: Monitor, rule: string): VerdictView | undefined => monitor.snapshot.state.verdicts.find((v) => v.rule === rule);
 const termOf = (node: number, number = 1) => ({ number, node, incarnation: 1 });
 
 /** All members follow master from 50 ms on. */
 function startMembers(monitor: Monitor): Members {
-  const members = Object.fromEntries(names.map((name) => [name, speaker(monitor, name)])) as unknown as Members;
+  const members = Object.fromEntries(names.map((name) => [name, fakeNodeOf(monitor, name)])) as unknown as Members;
   for (const s of Object.values(members)) {
     s.hello();
     s.event('node.started', { trueUs: 10_000, name: s.node.name, role: 'member' });
-    s.bend({ trueUs: 10_000 });
+    s.sendSegment({ trueUs: 10_000 });
     s.event('election.elected', { trueUs: 50_000, leader: 5, term: termOf(5) });
   }
   advance(monitor, Object.values(members), 4_000_000);
   return members;
 }
 
-function advance(monitor: Monitor, nodes: readonly Speaker[], at: number): void {
+function advance(monitor: Monitor, nodes: readonly FakeNode[], at: number): void {
   for (const s of nodes) s.upto(at);
   monitor.tick(at);
 }
 
 describe('a cluster with one leader', () => {
   it('satisfies the election invariants', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     startMembers(monitor);
     for (const rule of ['one-per-term', 'term-order', 'one-leader', 'agreement']) {
       expect(verdictOf(monitor, `election.${rule}`), rule).toMatchObject({ verdict: 'holds' });
@@ -41,7 +41,7 @@ describe('a cluster with one leader', () => {
   });
 
   it('agrees on a new leader after the old one is killed', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     monitor.handleDisconnect(master.node);
     // The correct suspicion comes before the next snapshot.
@@ -54,7 +54,7 @@ describe('a cluster with one leader', () => {
   });
 
   it('has a bug if a second leader appears without a broken assumption', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     mit.event('election.elected', { trueUs: 4_300_000, leader: 2, term: termOf(2, 2) });
     advance(monitor, [kmc, mit, master], 9_000_000);
@@ -63,7 +63,7 @@ describe('a cluster with one leader', () => {
   });
 
   it('keeps a node whose connection to the console was lost briefly', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     kmc.event('clock.status', { trueUs: 4_400_000, status: 'synchronized', why: 'a reading' });
     monitor.handleDisconnect(kmc.node);
@@ -75,7 +75,7 @@ describe('a cluster with one leader', () => {
   });
 
   it('still agrees after the connection to one node was lost for a while', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     monitor.handleDisconnect(kmc.node);
     advance(monitor, [mit, master], 5_000_000);
@@ -96,13 +96,13 @@ describe('the last election', () => {
   const frame = (kind: string, number: number) => (kind === 'bully.coordinator' ? { kind, term: termOf(2, number) } : { kind, number });
 
   /** Sends a message that arrives a millisecond later. */
-  function deliver(from: Speaker, to: Speaker, kind: string, at: number): void {
+  function deliver(from: FakeNode, to: FakeNode, kind: string, at: number): void {
     from.event('message.sent', { trueUs: at, to: to.node.id, message: frame(kind, 2) });
     to.event('message.received', { trueUs: at + 1_000, from: from.node.id, message: frame(kind, 2), delayUs: 1_000 });
   }
 
   it('is compared with the closed forms once it is over', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     expect(last(monitor)).toBeNull();
     monitor.handleDisconnect(master.node);
@@ -148,7 +148,7 @@ describe('the last election', () => {
   });
 
   it('is a bug if it sent too many messages without a broken assumption', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     master.event('election.started', { trueUs: 4_900_000, number: 2, why: 'the operator asked for one' });
     for (const to of [kmc, mit, kmc]) deliver(master, to, 'bully.coordinator', 4_900_000);
@@ -157,8 +157,8 @@ describe('the last election', () => {
   });
 
   it('is not compared with the closed forms of a cluster without live members', () => {
-    const monitor = newRoom();
-    const members = Object.fromEntries(names.map((name) => [name, speaker(monitor, name)])) as unknown as Members;
+    const monitor = createMonitor();
+    const members = Object.fromEntries(names.map((name) => [name, fakeNodeOf(monitor, name)])) as unknown as Members;
     const { kmc, mit, master } = members;
     for (const s of Object.values(members)) s.hello();
     // The start of master is recorded after its election.
@@ -177,7 +177,7 @@ describe('the last election', () => {
   });
 
   it('is inconclusive if events were missed', () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
     master.event('election.started', { trueUs: 4_900_000, number: 2, why: 'the operator asked for one' });
     for (const to of [kmc, mit]) deliver(master, to, 'bully.coordinator', 4_900_000);

@@ -1,15 +1,15 @@
 /** A lasting suspicion of a running member is a bug only if nothing kept its heartbeats from arriving. */
 import { expect, it } from 'vitest';
 import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
-import { newRoom, speaker } from './cast.ts';
+import { createMonitor, fakeNodeOf } from './cast.ts';
 
 /** kmc and master suspect mit from 5 s on. `disturb` runs at 4 s. */
-function verdictAfter(disturb: (mit: ReturnType<typeof speaker>, monitor: Monitor) => unknown, isPaused = false, monitor = newRoom()) {
-  const [kmc, mit, master] = [speaker(monitor, 'kmc'), speaker(monitor, 'mit'), speaker(monitor, 'master')];
+function verdictAfter(disturb: (mit: ReturnType<typeof fakeNodeOf>, monitor: Monitor) => unknown, isPaused = false, monitor = createMonitor()) {
+  const [kmc, mit, master] = [fakeNodeOf(monitor, 'kmc'), fakeNodeOf(monitor, 'mit'), fakeNodeOf(monitor, 'master')];
   for (const member of [kmc, mit, master]) {
     member.hello();
     member.event('node.started', { trueUs: 10_000, name: member.node.name, role: 'member' });
-    member.bend({ trueUs: 10_000 });
+    member.sendSegment({ trueUs: 10_000 });
   }
   const verdicts = new Set<string>();
   for (let at = 500_000; at <= 200e6; at += 500_000) {

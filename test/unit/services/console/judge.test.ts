@@ -3,19 +3,19 @@ import { describe, expect, it } from 'vitest';
 import type { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import type { VerdictView } from '../../../../services/console/protocol/live-frames.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
-import { newRoom, type Speaker, steady } from './cast.ts';
+import { createMonitor, type FakeNode, startNodes } from './cast.ts';
 
 const verdict = (monitor: Monitor, rule: string): VerdictView | undefined => monitor.snapshot.state.verdicts.find((v) => v.rule === rule);
 
-function advance(nodes: Readonly<Record<string, Speaker>>, monitor: Monitor, at: number): void {
+function advance(nodes: Readonly<Record<string, FakeNode>>, monitor: Monitor, at: number): void {
   for (const { node, upto } of Object.values(nodes)) if (node.connected) upto(at);
   monitor.tick(at);
 }
 
 describe('clock.bound', () => {
   it('holds while every error bound is correct, and counts the readings', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, { kmc: 700 });
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, { kmc: 700 });
     advance(nodes, monitor, 100_000);
     advance(nodes, monitor, 200_000);
     expect(verdict(monitor, 'clock.bound')).toMatchObject({
@@ -25,12 +25,12 @@ describe('clock.bound', () => {
   });
 
   it('is a bug if a bound is wrong at only one end of a segment, and remains a bug', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
     advance(nodes, monitor, 100_000);
     // The clock drifts out of its bound, and has a correct bound again before the next snapshot.
-    nodes.kmc?.bend({ trueUs: 110_000, errorUs: 0, ratePpm: 150, offsetUs: 0, offsetPpm: 0, boundUs: 5 });
-    nodes.kmc?.bend({ trueUs: 210_000, errorUs: 15, offsetUs: -15, boundUs: 5 });
+    nodes.kmc?.sendSegment({ trueUs: 110_000, errorUs: 0, ratePpm: 150, offsetUs: 0, offsetPpm: 0, boundUs: 5 });
+    nodes.kmc?.sendSegment({ trueUs: 210_000, errorUs: 15, offsetUs: -15, boundUs: 5 });
     advance(nodes, monitor, 300_000);
     advance(nodes, monitor, 400_000);
     expect(verdict(monitor, 'clock.bound')).toMatchObject({
@@ -41,19 +41,19 @@ describe('clock.bound', () => {
   });
 
   it("is a bug if the leader's clock moves out of a follower's bound", () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
     advance(nodes, monitor, 100_000);
-    nodes.master?.bend({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
+    nodes.master?.sendSegment({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
     advance(nodes, monitor, 200_000);
     expect(verdict(monitor, 'clock.bound')?.verdict).toBe('bug');
   });
 
   it('is at risk, and then an expected violation, if a clock drifts more than assumed', () => {
-    const monitor = newRoom(100);
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor(100);
+    const nodes = startNodes(monitor, {});
     advance(nodes, monitor, 100_000);
-    nodes.kmc?.bend({ trueUs: 110_000, driftPpm: 400, ratePpm: 400, boundUs: 50, boundPpm: 200 });
+    nodes.kmc?.sendSegment({ trueUs: 110_000, driftPpm: 400, ratePpm: 400, boundUs: 50, boundPpm: 200 });
     advance(nodes, monitor, 200_000);
     expect(verdict(monitor, 'clock.bound')).toMatchObject({ verdict: 'at-risk', detail: expect.stringContaining('400 ppm') });
     advance(nodes, monitor, 900_000);
@@ -61,23 +61,23 @@ describe('clock.bound', () => {
   });
 
   it('checks segments in true-time order, whatever their order of arrival', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
     advance(nodes, monitor, 100_000);
     // The leader steps. Its followers withdraw their bounds before that, and kmc has a new one afterwards. The events of kmc arrive first.
-    for (const name of ['kmc', 'mit', 'mobile']) nodes[name]?.bend({ trueUs: 140_000, offsetUs: null, boundUs: null });
-    nodes.kmc?.bend({ trueUs: 160_000, offsetUs: 2_000 });
-    nodes.master?.bend({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
+    for (const name of ['kmc', 'mit', 'mobile']) nodes[name]?.sendSegment({ trueUs: 140_000, offsetUs: null, boundUs: null });
+    nodes.kmc?.sendSegment({ trueUs: 160_000, offsetUs: 2_000 });
+    nodes.master?.sendSegment({ trueUs: 150_000, errorUs: 2_000, offsetUs: 0, boundUs: 0 });
     advance(nodes, monitor, 200_000);
     expect(verdict(monitor, 'clock.bound')?.verdict).toBe('holds');
   });
 
   it('ignores a bound that refers to a former leader', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
     advance(nodes, monitor, 100_000);
     nodes.master?.hello(8);
-    nodes.master?.bend({ trueUs: 150_000, errorUs: 90_000, term: '1.5.8' });
+    nodes.master?.sendSegment({ trueUs: 150_000, errorUs: 90_000, term: '1.5.8' });
     advance(nodes, monitor, 300_000);
     expect(verdict(monitor, 'clock.bound')?.verdict).toBe('holds');
   });
@@ -85,10 +85,10 @@ describe('clock.bound', () => {
 
 describe('clock.bound of a node that was silent for a while', () => {
   /** All nodes except `silent` report for 5.5 s, while the leader slews backwards for four seconds and then forwards. */
-  function silence(monitor: Monitor, nodes: Readonly<Record<string, Speaker>>, silent: Speaker | undefined): void {
+  function silence(monitor: Monitor, nodes: Readonly<Record<string, FakeNode>>, silent: FakeNode | undefined): void {
     for (let at = 1_000_000; at <= 5_500_000; at += 500_000) {
-      if (at === 1_000_000) nodes.master?.bend({ trueUs: at, ratePpm: -500, boundUs: 0 });
-      if (at === 5_000_000) nodes.master?.bend({ trueUs: at, ratePpm: 500, errorUs: -2_000, boundUs: 0 });
+      if (at === 1_000_000) nodes.master?.sendSegment({ trueUs: at, ratePpm: -500, boundUs: 0 });
+      if (at === 5_000_000) nodes.master?.sendSegment({ trueUs: at, ratePpm: 500, errorUs: -2_000, boundUs: 0 });
       for (const node of Object.values(nodes)) if (node !== silent) node.upto(at);
       monitor.tick(at);
     }
@@ -97,10 +97,10 @@ describe('clock.bound of a node that was silent for a while', () => {
 
   /** kmc keeps one segment throughout: its offset is zero, and its error bound grows by `boundPpm`. */
   function paused(boundPpm: number, rule = 'clock.bound'): VerdictView | undefined {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
-    for (const name of ['mit', 'mobile']) nodes[name]?.bend({ trueUs: 50_000, offsetUs: null, boundUs: null });
-    nodes.kmc?.bend({ trueUs: 50_000, boundPpm, steadyUs: 1_000, steadyPpm: boundPpm });
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
+    for (const name of ['mit', 'mobile']) nodes[name]?.sendSegment({ trueUs: 50_000, offsetUs: null, boundUs: null });
+    nodes.kmc?.sendSegment({ trueUs: 50_000, boundPpm, steadyUs: 1_000, steadyPpm: boundPpm });
     advance(nodes, monitor, 100_000);
     silence(monitor, nodes, nodes.kmc);
     advance(nodes, monitor, 5_600_000);
@@ -130,52 +130,52 @@ describe('clock.bound of a node that was silent for a while', () => {
 
 describe('clock.monotonic', () => {
   it('is a bug if a clock goes back without a step', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
-    nodes.kmc?.bend({ trueUs: 50_000, errorUs: -500 });
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
+    nodes.kmc?.sendSegment({ trueUs: 50_000, errorUs: -500 });
     monitor.tick(100_000);
     expect(verdict(monitor, 'clock.monotonic')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('kmc went back by 0.5 ms') });
   });
 
   it('allows a step that is recorded, and a new clock of a new incarnation', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
     nodes.kmc?.event('berkeley.adjusted', { how: 'step', by: -500 });
-    nodes.kmc?.bend({ trueUs: 150_000, errorUs: -500 });
+    nodes.kmc?.sendSegment({ trueUs: 150_000, errorUs: -500 });
     nodes.mit?.hello(2);
-    nodes.mit?.bend({ trueUs: 150_000, errorUs: -9_000 });
+    nodes.mit?.sendSegment({ trueUs: 150_000, errorUs: -9_000 });
     advance(nodes, monitor, 200_000);
     expect(verdict(monitor, 'clock.monotonic')?.verdict).toBe('holds');
   });
 });
 
 it('checks a device that starts late from its current segment onwards', () => {
-  const monitor = newRoom();
-  const { mobile, ...nodes } = steady(monitor, {}, 'mobile');
+  const monitor = createMonitor();
+  const { mobile, ...nodes } = startNodes(monitor, {}, 'mobile');
   for (const at of [200_000, 400_000, 600_000]) advance(nodes, monitor, at);
   mobile?.hello();
   mobile?.event('node.started', { trueUs: 250_000, name: 'mobile', role: 'device' });
-  mobile?.bend({ trueUs: 260_000, errorUs: 10_000, ratePpm: -50_000, offsetUs: null, boundUs: null });
+  mobile?.sendSegment({ trueUs: 260_000, errorUs: 10_000, ratePpm: -50_000, offsetUs: null, boundUs: null });
   mobile?.event('message.sent', { trueUs: 270_000, to: 5, message: { kind: 'cristian.request' } });
-  mobile?.bend({ trueUs: 460_000 });
+  mobile?.sendSegment({ trueUs: 460_000 });
   for (const at of [700_000, 800_000]) {
     mobile?.upto(at);
     advance(nodes, monitor, at);
   }
   expect(monitor.snapshot.state.verdicts.filter((v) => v.verdict === 'bug' || v.verdict === 'inconclusive')).toEqual([]);
-  mobile?.bend({ trueUs: 810_000, errorUs: -500 });
+  mobile?.sendSegment({ trueUs: 810_000, errorUs: -500 });
   mobile?.upto(900_000);
   advance(nodes, monitor, 900_000);
   expect(verdict(monitor, 'clock.monotonic')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('mobile went back by 0.5 ms') });
 });
 
 it('stays conclusive if a device reports early events after the members have reported', () => {
-  const monitor = newRoom();
-  const { mobile, ...nodes } = steady(monitor, {}, 'mobile');
+  const monitor = createMonitor();
+  const { mobile, ...nodes } = startNodes(monitor, {}, 'mobile');
   for (const at of [200_000, 400_000]) advance(nodes, monitor, at);
   mobile?.hello();
   mobile?.event('election.elected', { trueUs: 50_000, leader: 5, term: { number: 1, node: 5, incarnation: 7 } });
-  mobile?.bend({ trueUs: 60_000 });
+  mobile?.sendSegment({ trueUs: 60_000 });
   mobile?.upto(500_000);
   advance(nodes, monitor, 500_000);
   advance({ ...nodes, ...(mobile && { mobile }) }, monitor, 600_000);
@@ -183,10 +183,10 @@ it('stays conclusive if a device reports early events after the members have rep
 });
 
 it('names a device whose start event is missing', () => {
-  const monitor = newRoom();
-  const nodes = steady(monitor, {});
+  const monitor = createMonitor();
+  const nodes = startNodes(monitor, {});
   advance(nodes, monitor, 100_000);
-  nodes.mobile?.bend({ trueUs: 110_000, errorUs: 5_000 });
+  nodes.mobile?.sendSegment({ trueUs: 110_000, errorUs: 5_000 });
   advance(nodes, monitor, 200_000);
   advance(nodes, monitor, 300_000);
   expect(verdict(monitor, 'clock.bound')?.detail).toContain('mobile reports an offset of +0.000ms ±1.000ms, but the true offset is -5.000ms');
@@ -197,8 +197,8 @@ describe('a verdict is inconclusive', () => {
     [3, 'one event of kmc was never received'],
     [12, '10 events of kmc were never received'],
   ])('if events are missing before number %i', (seq, expected) => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {});
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {});
     nodes.kmc?.event('clock.status', {}, seq);
     advance(nodes, monitor, 200_000);
     expect(verdict(monitor, 'clock.bound')).toMatchObject({
@@ -208,10 +208,10 @@ describe('a verdict is inconclusive', () => {
   });
 
   it('if it compares clocks on different hosts', () => {
-    const monitor = newRoom();
-    const nodes = steady(monitor, {}, 'kmc');
+    const monitor = createMonitor();
+    const nodes = startNodes(monitor, {}, 'kmc');
     nodes.kmc?.hello(1, 'elsewhere');
-    nodes.kmc?.bend({ offsetUs: null, boundUs: null });
+    nodes.kmc?.sendSegment({ offsetUs: null, boundUs: null });
     advance(nodes, monitor, 200_000);
     // Bounds between nodes on one host can still be checked, and monotonicity needs only the node's own host.
     const conclusive = monitor.snapshot.state.verdicts.filter((v) => v.verdict !== 'inconclusive').map((v) => `${v.rule} ${v.verdict}`);
@@ -220,8 +220,8 @@ describe('a verdict is inconclusive', () => {
 });
 
 it('records a repeated event once', () => {
-  const monitor = newRoom();
-  const { kmc } = steady(monitor, {});
+  const monitor = createMonitor();
+  const { kmc } = startNodes(monitor, {});
   const before = monitor.history.newest;
   kmc?.event('clock.status', {}, 1);
   kmc?.event('clock.status', {}, 2);

@@ -1,7 +1,7 @@
 /** The snapshot that the monitor computes from clock segments and watermarks, and its instant. */
 import { describe, expect, it } from 'vitest';
 import type { NodeView } from '../../../../services/console/protocol/live-frames.ts';
-import { newRoom, speaker, steady } from './cast.ts';
+import { createMonitor, fakeNodeOf, startNodes } from './cast.ts';
 
 const viewOf = (name: string, nodes: readonly NodeView[]): NodeView => {
   const view = nodes.find((node) => node.name === name);
@@ -11,18 +11,18 @@ const viewOf = (name: string, nodes: readonly NodeView[]): NodeView => {
 
 describe('the instant of a snapshot', () => {
   it('is the smallest watermark of the nodes that are up', () => {
-    const monitor = newRoom();
-    const { kmc, mit } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc, mit } = startNodes(monitor, {});
     kmc?.upto(180_000);
     mit?.upto(140_000);
     expect(monitor.tick(200_000).atUs).toBe(100_000);
-    for (const name of ['master', 'mobile']) speaker(monitor, name).upto(190_000);
+    for (const name of ['master', 'mobile']) fakeNodeOf(monitor, name).upto(190_000);
     expect(monitor.tick(200_000).atUs).toBe(140_000);
   });
 
   it('never goes back: a lagging node must catch up before it counts as up', () => {
-    const monitor = newRoom();
-    const { kmc, ...others } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc, ...others } = startNodes(monitor, {});
     monitor.handleDisconnect(kmc?.node ?? expect.fail());
     for (const s of Object.values(others)) s.upto(900_000);
     expect(monitor.tick(900_000)).toMatchObject({ atUs: 900_000 });
@@ -37,8 +37,8 @@ describe('the instant of a snapshot', () => {
   });
 
   it('is held back by a node that falls silent, until that node counts as down', () => {
-    const monitor = newRoom();
-    const { kmc: _, ...others } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc: _, ...others } = startNodes(monitor, {});
     for (const s of Object.values(others)) s.upto(1_600_000);
     expect(monitor.tick(1_599_999)).toMatchObject({ atUs: 100_000 });
     expect(monitor.tick(1_600_001)).toMatchObject({ atUs: 1_600_000 });
@@ -54,8 +54,8 @@ describe('the instant of a snapshot', () => {
     ['does not advance', 0],
     ['advances slowly', 1_000],
   ])('is not held back for long by a node that keeps reporting while its watermark %s', (_, step) => {
-    const monitor = newRoom();
-    const { kmc, ...others } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc, ...others } = startNodes(monitor, {});
     for (let turn = 1; turn <= 20; turn++) {
       const now = 100_000 + turn * 100_000;
       for (const s of Object.values(others)) s.upto(now);
@@ -69,8 +69,8 @@ describe('the instant of a snapshot', () => {
   });
 
   it('does not advance while no node is up', () => {
-    const monitor = newRoom();
-    for (const s of Object.values(steady(monitor, {}))) monitor.handleDisconnect(s.node);
+    const monitor = createMonitor();
+    for (const s of Object.values(startNodes(monitor, {}))) monitor.handleDisconnect(s.node);
     expect(monitor.tick(9_000_000)).toMatchObject({ atUs: 0, state: { leader: null, term: null, spreadUs: null } });
   });
 });
@@ -80,9 +80,9 @@ describe('a clock', () => {
     ['at the start of its segment', 100_000, { errorUs: 2_000, offsetUs: -1_500, trueOffsetUs: -2_000, boundUs: 900 }],
     ['later in its segment', 1_100_000, { errorUs: 1_950, offsetUs: -1_450, trueOffsetUs: -1_950, boundUs: 1_300 }],
   ])('is read %s', (_, at, expected) => {
-    const monitor = newRoom();
-    const { kmc, ...others } = steady(monitor, {});
-    kmc?.bend({
+    const monitor = createMonitor();
+    const { kmc, ...others } = startNodes(monitor, {});
+    kmc?.sendSegment({
       trueUs: 100_000,
       errorUs: 2_000,
       ratePpm: -50,
@@ -102,48 +102,48 @@ describe('a clock', () => {
     [100_000, 'synchronized'],
     [-100_001, 'catching-up'],
   ])('with a known offset of %i us is %s', (errorUs, status) => {
-    const monitor = newRoom();
-    steady(monitor, { kmc: errorUs });
+    const monitor = createMonitor();
+    startNodes(monitor, { kmc: errorUs });
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.status).toBe(status);
   });
 
   it("follows the segment at the snapshot's instant, not the newest one", () => {
-    const monitor = newRoom();
-    const { kmc } = steady(monitor, { kmc: 700 });
-    kmc?.bend({ trueUs: 150_000, errorUs: 0 });
+    const monitor = createMonitor();
+    const { kmc } = startNodes(monitor, { kmc: 700 });
+    kmc?.sendSegment({ trueUs: 150_000, errorUs: 0 });
     expect(viewOf('kmc', monitor.tick(150_000).state.nodes).clock.errorUs).toBe(700);
   });
 
   it('follows the last of several segments that begin at the same instant', () => {
-    const monitor = newRoom();
-    const { kmc } = steady(monitor, {});
-    kmc?.bend({ trueUs: 90_000, errorUs: 1 });
-    kmc?.bend({ trueUs: 90_000, errorUs: 2 });
+    const monitor = createMonitor();
+    const { kmc } = startNodes(monitor, {});
+    kmc?.sendSegment({ trueUs: 90_000, errorUs: 1 });
+    kmc?.sendSegment({ trueUs: 90_000, errorUs: 2 });
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.errorUs).toBe(2);
   });
 
   it('has no true offset if its leader is down or in another term', () => {
-    const monitor = newRoom();
-    const { kmc, master } = steady(monitor, { kmc: 700 });
-    kmc?.bend({ trueUs: 50_000, term: '1.5.3' });
+    const monitor = createMonitor();
+    const { kmc, master } = startNodes(monitor, { kmc: 700 });
+    kmc?.sendSegment({ trueUs: 50_000, term: '1.5.3' });
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.trueOffsetUs).toBeNull();
-    kmc?.bend({ trueUs: 60_000 });
+    kmc?.sendSegment({ trueUs: 60_000 });
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.trueOffsetUs).toBe(0);
     monitor.handleDisconnect(master?.node ?? expect.fail());
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock).toMatchObject({ trueOffsetUs: null, errorUs: 0 });
   });
 
   it('is unknown before its first segment, although its node is up', () => {
-    const monitor = newRoom();
-    const kmc = speaker(monitor, 'kmc');
+    const monitor = createMonitor();
+    const kmc = fakeNodeOf(monitor, 'kmc');
     kmc.hello();
     kmc.upto(5_000);
     expect(viewOf('kmc', monitor.tick(5_000).state.nodes)).toMatchObject({ up: true, clock: { status: 'unknown', errorUs: null } });
   });
 
   it('does not use the segments of an earlier incarnation', () => {
-    const monitor = newRoom();
-    const { kmc } = steady(monitor, { kmc: 700 });
+    const monitor = createMonitor();
+    const { kmc } = startNodes(monitor, { kmc: 700 });
     kmc?.hello(2);
     kmc?.upto(120_000);
     expect(viewOf('kmc', monitor.tick(120_000).state.nodes).clock.errorUs).toBeNull();
@@ -152,33 +152,33 @@ describe('a clock', () => {
 
 describe('the cluster', () => {
   it('has the spread of its members, without devices', () => {
-    const monitor = newRoom();
-    steady(monitor, { kmc: 700, mit: -400, mobile: 90_000 });
+    const monitor = createMonitor();
+    startNodes(monitor, { kmc: 700, mit: -400, mobile: 90_000 });
     expect(monitor.tick(100_000).state.spreadUs).toBe(1_100);
   });
 
   it('has the leader of the highest term, compared numerically', () => {
-    const monitor = newRoom();
-    const { kmc, mit, mobile } = steady(monitor, {});
-    kmc?.bend({ trueUs: 1, term: '9.5.7' });
-    mit?.bend({ trueUs: 1, term: '10.2.1', leader: 2 });
-    mobile?.bend({ trueUs: 1, term: null, leader: null });
+    const monitor = createMonitor();
+    const { kmc, mit, mobile } = startNodes(monitor, {});
+    kmc?.sendSegment({ trueUs: 1, term: '9.5.7' });
+    mit?.sendSegment({ trueUs: 1, term: '10.2.1', leader: 2 });
+    mobile?.sendSegment({ trueUs: 1, term: null, leader: null });
     expect(monitor.tick(100_000).state).toMatchObject({ leader: 'mit', term: '10.2.1' });
     monitor.handleDisconnect(mit?.node ?? expect.fail());
     expect(monitor.tick(100_000).state).toMatchObject({ leader: 'master', term: '9.5.7' });
   });
 
   it('has no leader after the leader steps down, even if the followers still name it', () => {
-    const monitor = newRoom();
-    const { master } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { master } = startNodes(monitor, {});
     expect(monitor.tick(100_000).state.leader).toBe('master');
-    master?.bend({ trueUs: 1, term: null, leader: null });
+    master?.sendSegment({ trueUs: 1, term: null, leader: null });
     expect(monitor.tick(100_000).state).toMatchObject({ leader: null, term: null });
   });
 
   it('adds up messages over nodes and over incarnations', () => {
-    const monitor = newRoom();
-    const { kmc, mit } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc, mit } = startNodes(monitor, {});
     kmc?.upto(100_000, 100_000, { 'berkeley.report': 7 });
     mit?.upto(100_000, 100_000, { 'berkeley.report': 4, 'cristian.reply': 1 });
     kmc?.hello(2);
@@ -189,8 +189,8 @@ describe('the cluster', () => {
   });
 
   it('reports when its nodes run on several hosts', () => {
-    const monitor = newRoom();
-    const { kmc } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc } = startNodes(monitor, {});
     expect(monitor.tick(100_000).state.truth).toBe('one-host');
     kmc?.hello(2, 'another boot');
     expect(monitor.tick(100_000).state.truth).toBe('several-hosts');
@@ -199,12 +199,12 @@ describe('the cluster', () => {
 
 describe('the reason for a status', () => {
   it('is the last reported reason, if it belongs to the current status', () => {
-    const monitor = newRoom();
-    const { kmc } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc } = startNodes(monitor, {});
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock.why).toBeNull();
     kmc?.event('clock.status', { status: 'disrupted', why: 'a clock jumped' });
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock).toMatchObject({ status: 'synchronized', why: null });
-    kmc?.bend({ trueUs: 100_000, status: 'disrupted' });
+    kmc?.sendSegment({ trueUs: 100_000, status: 'disrupted' });
     expect(viewOf('kmc', monitor.tick(100_000).state.nodes).clock).toMatchObject({ status: 'disrupted', why: 'a clock jumped' });
   });
 });

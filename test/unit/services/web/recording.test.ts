@@ -4,7 +4,7 @@ import { writeHistorySpan } from '../../../../shared/formats/history.ts';
 import { scenarioConfigOf } from '../../../../shared/formats/run-record.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
 import { runScenario } from '../../../../shared/sim/run-scenario.ts';
-import { historyIn, playInPage } from '../../../released-history.ts';
+import { parseHistory, playInWebUi } from '../../../released-history.ts';
 
 it('keeps every switch from before its first event', () => {
   const { scenario, history, from } = runScenario(scenarios.find(({ name }) => name === 'berkeley-four'));
@@ -12,7 +12,7 @@ it('keeps every switch from before its first event', () => {
   const switches = ['ring', 'chang-roberts', 'bully'].map((election, i) => ({ ...setup, election, trueUs: from + i, number: i + 1, generation: 1 }));
   const run = { release: '0.2.0', runtime: 'processes', config: scenarioConfigOf(scenario), switches, caveats: [] };
   const events = history.filter(({ trueUs }) => trueUs > from + 1e6);
-  const { recording } = playInPage(writeHistorySpan({ header: { version: 3, run }, events, untilUs: from + scenario.span }));
+  const { recording } = playInWebUi(writeHistorySpan({ header: { version: 3, run }, events, untilUs: from + scenario.span }));
   const saved = writeHistorySpan({ header: recording.header, events: recording.between(0, recording.uptoUs), untilUs: recording.uptoUs });
-  expect(historyIn(saved).run.switches).toEqual(switches.map((one) => ({ ...one, trueUs: 0 })));
+  expect(parseHistory(saved).run.switches).toEqual(switches.map((one) => ({ ...one, trueUs: 0 })));
 });

@@ -7,11 +7,11 @@ import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
 import type { EventBody } from '../../../../shared/history.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../../../shared/time.ts';
-import { Given, term, token } from './given.ts';
+import { MutexHistory, term, token } from './given.ts';
 
 type Fault = readonly [node: number, body: EventBody];
-const verdictOf = (historyOf: Given): string => historyOf.verdict('mutex.exclusion').verdict;
-const historyOf = (lock: MutexCheckerConfig): Given => new Given(lock, 4).after(600_000);
+const verdictOf = (historyOf: MutexHistory): string => historyOf.verdict('mutex.exclusion').verdict;
+const historyOf = (lock: MutexCheckerConfig): MutexHistory => new MutexHistory(lock, 4).after(600_000);
 const stalls = (node: number, ms = 3_000) => [node, { kind: 'heartbeat.stalled', gap: milliseconds(ms) }] as const;
 const suspects = (node: number, peer: number) =>
   [node, { kind: 'heartbeat.suspected', peer: nodeId(peer), silent: milliseconds(900), why: 'missed' }] as const;
@@ -29,7 +29,7 @@ describe('consecutive critical sections', () => {
     expect(history.checker).toMatchObject({ entries: 2, overlaps: 0 });
   });
   it('end with a crash, but not with a pause', () => {
-    const inside = (): Given => historyOf({ algorithm: 'ricart-agrawala' }).requests(1).enters(1).after(1);
+    const inside = (): MutexHistory => historyOf({ algorithm: 'ricart-agrawala' }).requests(1).enters(1).after(1);
     expect(verdictOf(inside().emit(1, { kind: 'node.stopped', how: 'crashed' }).requests(2).enters(2))).toBe('holds');
     expect(
       verdictOf(
@@ -69,12 +69,12 @@ describe.each(['lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'] as
 
 describe('a Maekawa arbiter that restarts', () => {
   /** p1 is in the critical section. Its quorum shares p2 and p3 with the quorum of p4. */
-  const inside = (): Given => historyOf({ algorithm: 'maekawa' }).requests(1).enters(1).after(5);
-  const restarted = (arbiter: number): Given =>
+  const inside = (): MutexHistory => historyOf({ algorithm: 'maekawa' }).requests(1).enters(1).after(5);
+  const restarted = (arbiter: number): MutexHistory =>
     inside()
       .emit(arbiter, { kind: 'node.stopped', how: 'crashed' })
       .emit(arbiter, { kind: 'node.started', name: `p${arbiter}`, role: 'member' }, 2);
-  const secondEnters = (overlap: Given, after = 1_000): Given => overlap.after(after).requests(4).enters(4);
+  const secondEnters = (overlap: MutexHistory, after = 1_000): MutexHistory => overlap.after(after).requests(4).enters(4);
   const request = { kind: 'maekawa.request', time: 1, inside: true } as never;
 
   it('explains nothing by itself, because the holder reports to it', () => {
@@ -91,13 +91,13 @@ describe('a Maekawa arbiter that restarts', () => {
     expect(verdictOf(secondEnters(inside().emit(...fault)))).toBe('bug');
   });
   it('explains an overlap with a paused node that enters with a grant from before the restart', () => {
-    const restarted = (history: Given): Given =>
+    const restarted = (history: MutexHistory): MutexHistory =>
       history
         .after(5)
         .emit(2, { kind: 'node.stopped', how: 'crashed' })
         .emit(2, { kind: 'node.started', name: 'p2', role: 'member' }, 2)
         .after(1_000);
-    const entered = (history: Given, stalledNode: number): string =>
+    const entered = (history: MutexHistory, stalledNode: number): string =>
       verdictOf(
         history
           .requests(1)
@@ -113,7 +113,7 @@ describe('a Maekawa arbiter that restarts', () => {
 
 describe('a skipped permission', () => {
   const skips = (past: number) => [1, { kind: 'mutex.skipped', request: 1, past: nodeId(past) }] as const;
-  const overlap = (onCrash: 'suspect' | 'block', past: number): Given =>
+  const overlap = (onCrash: 'suspect' | 'block', past: number): MutexHistory =>
     historyOf({ algorithm: 'ricart-agrawala', onCrash })
       .requests(2)
       .enters(2)
@@ -150,7 +150,7 @@ describe("a reordered message of Lamport's lock", () => {
   const ack = { kind: 'lamport.ack' };
   const request = { kind: 'lamport.request', time: 1 };
   /** The request is sent first, but the ACK arrives first. */
-  const overtaken = (to: number, from: number, links: 'perfect' | 'fair-loss' = 'fair-loss'): Given => {
+  const overtaken = (to: number, from: number, links: 'perfect' | 'fair-loss' = 'fair-loss'): MutexHistory => {
     const sent = historyOf({ algorithm: 'lamport', links }).requests(1).requests(2).sends(from, to, request);
     const first = sent.seq;
     return sent.sends(from, to, ack).receives(to, from, ack, sent.seq).receives(to, from, request, first);
@@ -171,12 +171,12 @@ describe("a reordered message of Lamport's lock", () => {
 
 describe('a lease', () => {
   const lock: MutexCheckerConfig = { algorithm: 'central-lease' };
-  const inside = (): Given =>
+  const inside = (): MutexHistory =>
     historyOf(lock)
       .emit(...leads(3, 1))
       .requests(1)
       .enters(1, 1, token(1));
-  const second = (overlap: Given): Given => overlap.requests(2).enters(2, 1, token(2));
+  const second = (overlap: MutexHistory): MutexHistory => overlap.requests(2).enters(2, 1, token(2));
 
   it('explains an overlap only after it has expired', () => {
     expect(verdictOf(second(inside().after(998)))).toBe('bug');
@@ -194,7 +194,7 @@ describe('a lease', () => {
     expect(verdictOf(second(inside().after(500).delivers(3, 1, granted).after(1_100)))).toBe('expected-violation');
   });
   it('has an overlap explained by a pause of the holder or the coordinator, once the pause is reported', () => {
-    const early = (node: number): Given =>
+    const early = (node: number): MutexHistory =>
       inside()
         .after(900)
         .emit(...stalls(node, 800));
@@ -289,7 +289,7 @@ describe('a lease', () => {
 });
 
 describe('the textbook central lock', () => {
-  const inside = (onCrash: 'block' | 'suspect' = 'block'): Given =>
+  const inside = (onCrash: 'block' | 'suspect' = 'block'): MutexHistory =>
     historyOf({ algorithm: 'central', onCrash })
       .emit(...leads(4, 1))
       .emit(...follows(1, 4, 1))
@@ -297,7 +297,7 @@ describe('the textbook central lock', () => {
       .requests(1)
       .enters(1)
       .after(5);
-  const secondEnters = (overlap: Given, after = 1_000): Given =>
+  const secondEnters = (overlap: MutexHistory, after = 1_000): MutexHistory =>
     overlap
       .emit(...leads(3, 2))
       .emit(...follows(2, 3, 2))
@@ -338,7 +338,7 @@ describe('the textbook central lock', () => {
     ['gets no report because the link is cut', [1, { kind: 'message.dropped', to: nodeId(3), message: request, why: 'cut' }]],
     ['gets no report because the holder is paused', stalls(1)],
   ] as readonly (readonly [string, Fault])[])('may overlap if a new coordinator %s', (_, fault) => {
-    const alone = (): Given => inside().emit(4, { kind: 'node.stopped', how: 'crashed' });
+    const alone = (): MutexHistory => inside().emit(4, { kind: 'node.stopped', how: 'crashed' });
     expect(verdictOf(secondEnters(alone()))).toBe('bug');
     expect(verdictOf(secondEnters(alone().emit(...fault)))).toBe('expected-violation');
     // The coordinator did not wait for the holder's report, so the fault explains nothing.
@@ -347,12 +347,12 @@ describe('the textbook central lock', () => {
 });
 
 describe('two coordinators of the central lock', () => {
-  const led = (): Given =>
+  const led = (): MutexHistory =>
     historyOf({ algorithm: 'central' })
       .emit(...leads(4, 1))
       .emit(...follows(1, 4, 1));
-  const next = (history: Given): Given => history.after(5).emit(...leads(3, 2));
-  const secondEnters = (history: Given): Given =>
+  const next = (history: MutexHistory): MutexHistory => history.after(5).emit(...leads(3, 2));
+  const secondEnters = (history: MutexHistory): MutexHistory =>
     history
       .after(5)
       .emit(...follows(2, 3, 2))
@@ -366,13 +366,13 @@ describe('two coordinators of the central lock', () => {
 });
 
 describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algorithm) => {
-  const inside = (): Given =>
+  const inside = (): MutexHistory =>
     historyOf({ algorithm })
       .emit(...leads(3, 1))
       .requests(1)
       .enters(1, 1, token(1))
       .after(5);
-  const renewed = (overlap: Given): Given =>
+  const renewed = (overlap: MutexHistory): MutexHistory =>
     overlap
       .emit(...regenerates(3, 2))
       .after(5)
@@ -419,7 +419,7 @@ describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algori
     ).toBe('bug');
   });
   it('may have no second token after a suspicion of another node, once the holder is known', () => {
-    const regenerates = (suspected: number): Given =>
+    const regenerates = (suspected: number): MutexHistory =>
       inside()
         .after(1_995)
         .emit(...suspects(3, suspected));
@@ -427,7 +427,7 @@ describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algori
     expect([2, 1].map((id) => verdictOf(renewed(regenerates(id).after(1))))).toEqual(['bug', 'expected-violation']);
   });
   it('may have a second token if its creator does not know yet that a node has restarted', () => {
-    const returned = (isTrusted: boolean): Given => {
+    const returned = (isTrusted: boolean): MutexHistory => {
       const history = historyOf({ algorithm })
         .emit(1, { kind: 'node.stopped', how: 'crashed' })
         .emit(...suspects(3, 1))
@@ -441,7 +441,7 @@ describe.each(['token-ring', 'suzuki-kasami', 'raymond'] as const)('%s', (algori
     expect(verdictOf(renewed(returned(true)))).toBe('bug');
   });
   it('may have two tokens if the creator of the later one had a false suspicion, whichever term is higher', () => {
-    const two = (wrong: number): Given =>
+    const two = (wrong: number): MutexHistory =>
       historyOf({ algorithm })
         .emit(...regenerates(3, 1))
         .emit(...regenerates(3, 2))

@@ -11,7 +11,7 @@ type Message = Extract<EventBody, { kind: 'message.sent' }>['message'];
 export const term = (number: number, node = 3): Term => ({ number, node: nodeId(node), incarnation: incarnation(1) });
 export const token = (count: number, number = 1): FencingToken => ({ term: term(number), count });
 
-export class Given<J extends Pick<MutexChecker, 'observe' | 'verdicts'> = MutexChecker> {
+export class MutexHistory<J extends Pick<MutexChecker, 'observe' | 'verdicts'> = MutexChecker> {
   readonly #checker: J;
   #ms = 0;
   #seq = 0;

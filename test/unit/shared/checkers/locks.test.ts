@@ -4,20 +4,21 @@ import { MutexChecker } from '../../../../shared/checkers/mutex.ts';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { type Duration, seconds } from '../../../../shared/time.ts';
-import { Given, term, token } from './given.ts';
+import { MutexHistory, term, token } from './given.ts';
 
-const under = (algorithm: MutexAlgorithm): Given<MutexChecker> => new Given<MutexChecker>({ algorithm }, 3, new MutexChecker({ algorithm }));
+const under = (algorithm: MutexAlgorithm): MutexHistory<MutexChecker> =>
+  new MutexHistory<MutexChecker>({ algorithm }, 3, new MutexChecker({ algorithm }));
 const crash = { kind: 'node.stopped', how: 'crashed' } as const;
-const verdictOf = (history: Given<MutexChecker>, rule: string): string => history.verdict(rule).verdict;
+const verdictOf = (history: MutexHistory<MutexChecker>, rule: string): string => history.verdict(rule).verdict;
 
 /** The members in `by` switch to `mutex`, and the new lock opens. */
-function switched(history: Given<MutexChecker>, mutex: MutexAlgorithm, by = [1, 2, 3], generation = 1): Given<MutexChecker> {
+function switched(history: MutexHistory<MutexChecker>, mutex: MutexAlgorithm, by = [1, 2, 3], generation = 1): MutexHistory<MutexChecker> {
   for (const node of by) history.after(1).emit(node, { kind: 'node.switched', number: generation, generation, mutex } as never);
   for (const node of by) history.after(1).emit(node, { kind: 'node.opened', number: generation });
   return history;
 }
 /** One Ricart-Agrawala entry, with all its messages. */
-function entersWithMessages(history: Given<MutexChecker>, node: number, request: number, setup: number): Given<MutexChecker> {
+function entersWithMessages(history: MutexHistory<MutexChecker>, node: number, request: number, setup: number): MutexHistory<MutexChecker> {
   const others = [1, 2, 3].filter((id) => id !== node);
   history.requests(node, request).after(1);
   for (const to of others) history.delivers(node, to, { kind: 'ricart-agrawala.request', incarnation: 1, request, timestamp: 1, setup });
@@ -34,7 +35,7 @@ describe('the checker of a new lock', () => {
     });
   });
   it('skips an entry that did not ask a node which still runs the old lock', () => {
-    const entry = (by: readonly number[]): Given<MutexChecker> => {
+    const entry = (by: readonly number[]): MutexHistory<MutexChecker> => {
       const history = switched(under('roucairol-carvalho').runsSection(1), 'ricart-agrawala', [...by])
         .requests(1, 1)
         .after(1);
@@ -87,7 +88,7 @@ describe('the checker of a new lock', () => {
   it('allows a wait as long as failure detection takes, if heartbeats are rare', () => {
     const waiting = (ms: number, heartbeat?: Duration): string =>
       verdictOf(
-        new Given({ algorithm: 'central' }, 3, new MutexChecker({ algorithm: 'central' }, heartbeat))
+        new MutexHistory({ algorithm: 'central' }, 3, new MutexChecker({ algorithm: 'central' }, heartbeat))
           .after(60_000)
           .runsSection(2)
           .requests(1)
@@ -106,7 +107,7 @@ describe('the checker of a new lock', () => {
 });
 
 describe('a node that still runs the old lock', () => {
-  const inside = (): Given<MutexChecker> => {
+  const inside = (): MutexHistory<MutexChecker> => {
     const history = under('ricart-agrawala');
     history
       .emit(1, { kind: 'node.started', name: 'p1', role: 'member', seq: 1 } as never, 2)
@@ -184,7 +185,7 @@ describe('a node that still runs the old lock', () => {
 });
 
 describe('a verdict across a switch', () => {
-  const overlaps = (history: Given<MutexChecker>, request: number): Given<MutexChecker> =>
+  const overlaps = (history: MutexHistory<MutexChecker>, request: number): MutexHistory<MutexChecker> =>
     history.requests(1, request).requests(2, request).enters(1, request).after(5).enters(2, request).leaves(1, request).leaves(2, request);
 
   it('keeps a violation through several switches', () => {
@@ -202,13 +203,13 @@ describe('a verdict across a switch', () => {
     expect([risky('central'), risky('ricart-agrawala')]).toEqual(['at-risk', 'holds']);
   });
   it('is a bug for an overlap between the two locks, unless a fault hid the holder', () => {
-    const across = (fault: (history: Given<MutexChecker>) => unknown): string => {
+    const across = (fault: (history: MutexHistory<MutexChecker>) => unknown): string => {
       const history = under('ricart-agrawala').after(600_000).requests(1).enters(1);
       fault(history);
       return verdictOf(switched(history, 'lamport', [2, 3]).requests(2).enters(2), 'mutex.exclusion');
     };
     expect(across(() => undefined)).toBe('bug');
-    const suspects = (node: number, peer: number) => (history: Given<MutexChecker>) =>
+    const suspects = (node: number, peer: number) => (history: MutexHistory<MutexChecker>) =>
       history.emit(node, { kind: 'heartbeat.suspected', peer: nodeId(peer), silent: 900_000, why: 'missed' } as never);
     expect(across(suspects(3, 1))).toBe('expected-violation');
     expect(across(suspects(3, 2))).toBe('bug');

@@ -3,13 +3,13 @@ import { describe, expect, it } from 'vitest';
 import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { microseconds, seconds } from '../../../../shared/time.ts';
-import { Given, term, token } from './given.ts';
+import { MutexHistory, term, token } from './given.ts';
 
-const verdictOf = (history: Given, rule: string): string => history.verdict(rule).verdict;
+const verdictOf = (history: MutexHistory, rule: string): string => history.verdict(rule).verdict;
 
 describe('mutex.fencing and ledger.value', () => {
   /** Node 1 opens, then node 2 opens and closes with a higher token. The write that closes the section of node 1 is still to come. */
-  const late = (history: Given): Given =>
+  const late = (history: MutexHistory): MutexHistory =>
     history
       .requests(1)
       .enters(1, 1, token(1))
@@ -20,7 +20,7 @@ describe('mutex.fencing and ledger.value', () => {
       .accepts(2, 1, 'close', token(2), 1);
 
   it('hold if the late write is refused', () => {
-    const history = late(new Given({ algorithm: 'central-lease' })).emit(2, { kind: 'mutex.written', request: 1, value: 1 });
+    const history = late(new MutexHistory({ algorithm: 'central-lease' })).emit(2, { kind: 'mutex.written', request: 1, value: 1 });
     history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request: 1, part: 'close', token: token(1), highest: token(2) });
     expect(history.verdict('mutex.fencing')).toMatchObject({
       verdict: 'holds',
@@ -32,7 +32,7 @@ describe('mutex.fencing and ledger.value', () => {
     [true, 'bug'],
     [false, 'expected-violation'],
   ] as const)('with fencing %s, a late write that is accepted is: %s', (fencing, verdict) => {
-    const history = late(new Given({ algorithm: 'central-lease', fencing })).accepts(1, 1, 'close', token(1), 1, true);
+    const history = late(new MutexHistory({ algorithm: 'central-lease', fencing })).accepts(1, 1, 'close', token(1), 1, true);
     expect(history.verdict('mutex.fencing')).toMatchObject({
       verdict,
       detail: expect.stringContaining('accepted fencing token 1.3.1/1 from p1 after 1.3.1/2'),
@@ -40,22 +40,22 @@ describe('mutex.fencing and ledger.value', () => {
     expect(history.verdict('ledger.value')).toMatchObject({ verdict, detail: expect.stringContaining('p1 wrote 1 over the value 1 from p2') });
   });
   it('find a stale write even if the previous write is unknown', () => {
-    const history = new Given({ algorithm: 'central-lease' }).requests(1).enters(1, 1, token(1)).accepts(1, 1, 'open', token(1), 0, true);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).requests(1).enters(1, 1, token(1)).accepts(1, 1, 'open', token(1), 0, true);
     expect(history.verdict('mutex.fencing')).toMatchObject({ verdict: 'bug', detail: expect.stringContaining('after a higher one') });
   });
   it('find a register that skips a value', () => {
-    const history = new Given({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1).runsSection(2);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1).runsSection(2);
     expect(history.accepts(2, 1, 'close', token(2), 3).verdict('ledger.value')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringContaining('p2 wrote 3 over the value 1 from p1'),
     });
   });
   it('find a token that two nodes use', () => {
-    const history = new Given({ algorithm: 'central-lease' }).requests(1).enters(1, 1, token(1)).accepts(1, 1, 'open', token(1), 0);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).requests(1).enters(1, 1, token(1)).accepts(1, 1, 'open', token(1), 0);
     expect(verdictOf(history.requests(2).enters(2, 1, token(1)).accepts(2, 1, 'open', token(1), 0), 'mutex.fencing')).toBe('bug');
   });
   it('find an acknowledged write that the ledger never accepted', () => {
-    const history = new Given({ algorithm: 'central-lease' })
+    const history = new MutexHistory({ algorithm: 'central-lease' })
       .runsSection(1)
       .accepts(1, 1, 'close', token(1), 1)
       .emit(1, { kind: 'mutex.written', request: 1, value: 1 });
@@ -66,7 +66,7 @@ describe('mutex.fencing and ledger.value', () => {
   });
   it("wait a minute for the ledger's report of a write", () => {
     const verdictsAfter = (late: number): readonly string[] => {
-      const history = new Given({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1);
+      const history = new MutexHistory({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1);
       history.requests(2).enters(2, 1, token(2)).emit(2, { kind: 'mutex.written', request: 1, value: 2 }).after(late);
       return [verdictOf(history, 'ledger.value'), verdictOf(history.accepts(2, 1, 'close', token(2), 2), 'ledger.value')];
     };
@@ -76,18 +76,22 @@ describe('mutex.fencing and ledger.value', () => {
     ]);
   });
   it('accept a write of a critical section that began before the history', () => {
-    const history = new Given({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).runsSection(1).accepts(1, 1, 'close', token(1), 1);
     expect(verdictOf(history.emit(2, { kind: 'mutex.written', request: 9, value: 1 }), 'ledger.value')).toBe('holds');
   });
   it('compare tokens only within one generation of the lock', () => {
-    const history = new Given({ algorithm: 'central-lease' }).requests(1).enters(1, 1, token(9)).accepts(1, 1, 'open', token(9), 0).requests(2);
+    const history = new MutexHistory({ algorithm: 'central-lease' })
+      .requests(1)
+      .enters(1, 1, token(9))
+      .accepts(1, 1, 'open', token(9), 0)
+      .requests(2);
     history.emit(2, { kind: 'mutex.entered', request: 1, generation: 1, token: token(1), waited: microseconds(0) });
     expect(verdictOf(history.accepts(2, 1, 'open', token(1), 0), 'mutex.fencing')).toBe('holds');
   });
 });
 
 describe('mutex.progress', () => {
-  const settled = (lock: MutexCheckerConfig): Given => new Given(lock).after(600_000);
+  const settled = (lock: MutexCheckerConfig): MutexHistory => new MutexHistory(lock).after(600_000);
   const elected = (leader: number) => ({ kind: 'election.elected', leader: nodeId(leader), term: term(1) }) as never;
   const crash = { kind: 'node.stopped', how: 'crashed' } as const;
 
@@ -152,7 +156,7 @@ describe('mutex.progress', () => {
     expect(verdictOf(history.after(10_000), 'mutex.progress')).toBe('bug');
   });
   it('lets the textbook lock block on a node that crashed inside, but not on one that had left', () => {
-    const led = (): Given => settled({ algorithm: 'central' }).emit(3, elected(3)).requests(1).enters(1);
+    const led = (): MutexHistory => settled({ algorithm: 'central' }).emit(3, elected(3)).requests(1).enters(1);
     const left = led().leaves(1).delivers(1, 3, { kind: 'central.release', incarnation: 1, request: 1 });
     expect(verdictOf(left.emit(1, crash).requests(2).after(20_000), 'mutex.progress')).toBe('bug');
     expect(led().emit(1, crash).requests(2).after(20_000).verdict('mutex.progress')).toMatchObject({
@@ -162,8 +166,8 @@ describe('mutex.progress', () => {
   });
   it("lets Raymond's lock block only on a crashed node on the path to the token", () => {
     const regenerated = { kind: 'mutex.regenerated', term: term(1), instead: null } as never;
-    const tree = (dead: number): Given => {
-      const history = new Given({ algorithm: 'raymond', tree: 'line' }, 4).emit(3, elected(3)).emit(3, regenerated).emit(dead, crash);
+    const tree = (dead: number): MutexHistory => {
+      const history = new MutexHistory({ algorithm: 'raymond', tree: 'line' }, 4).emit(3, elected(3)).emit(3, regenerated).emit(dead, crash);
       return history.after(600_000).requests(1).after(20_000);
     };
     expect(tree(2).verdict('mutex.progress')).toMatchObject({
@@ -172,14 +176,14 @@ describe('mutex.progress', () => {
     });
     expect(verdictOf(tree(4), 'mutex.progress')).toBe('bug');
     // The token was passed on, and its previous holder is on the path to it.
-    const handed = new Given({ algorithm: 'raymond', tree: 'line' }, 4).emit(4, elected(4)).emit(3, regenerated);
+    const handed = new MutexHistory({ algorithm: 'raymond', tree: 'line' }, 4).emit(4, elected(4)).emit(3, regenerated);
     handed
       .delivers(3, 4, { kind: 'raymond.token', epoch: term(1), hop: 1, count: 1 })
       .after(1)
       .emit(3, crash);
     expect(verdictOf(handed.after(600_000).requests(1).after(20_000), 'mutex.progress')).toBe('expected-violation');
     // The holder crashed, so the token must be regenerated.
-    const lost = new Given({ algorithm: 'raymond', tree: 'line' }, 4).emit(4, elected(4)).emit(3, regenerated).emit(3, crash).after(600_000);
+    const lost = new MutexHistory({ algorithm: 'raymond', tree: 'line' }, 4).emit(4, elected(4)).emit(3, regenerated).emit(3, crash).after(600_000);
     expect(verdictOf(lost.requests(1).after(20_000), 'mutex.progress')).toBe('bug');
   });
   it.each(['central', 'central-lease', 'token-ring', 'suzuki-kasami', 'raymond'] as const)('%s may block while there is no leader', (algorithm) => {
@@ -192,14 +196,14 @@ describe('mutex.progress', () => {
     expect(verdictOf(led, 'mutex.progress')).toBe('bug');
   });
   it('is not explained for ever by a past crash', () => {
-    const history = new Given({ algorithm: 'ricart-agrawala' })
+    const history = new MutexHistory({ algorithm: 'ricart-agrawala' })
       .emit(3, crash)
       .after(1_000)
       .emit(3, { kind: 'node.started', name: 'p3', role: 'member' }, 2);
     expect(verdictOf(history.after(600_000).requests(1).after(20_000), 'mutex.progress')).toBe('bug');
   });
   it('names the node that blocks a request', () => {
-    const history = new Given({ algorithm: 'ricart-agrawala' }).requests(1).emit(1, { kind: 'mutex.blocked', request: 1, on: [nodeId(2)] });
+    const history = new MutexHistory({ algorithm: 'ricart-agrawala' }).requests(1).emit(1, { kind: 'mutex.blocked', request: 1, on: [nodeId(2)] });
     expect(history.after(2_000).verdict('mutex.progress')).toMatchObject({
       verdict: 'at-risk',
       detail: expect.stringContaining('p1 is waiting for p2'),
@@ -212,21 +216,21 @@ describe('mutex.bypass', () => {
   const passing = { kind: 'token-ring.token' };
   const asking = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
   it('is a bug if a ring token passes a waiting node twice', () => {
-    const history = new Given({ algorithm: 'token-ring' }).receives(1, 3, passing).requests(1);
+    const history = new MutexHistory({ algorithm: 'token-ring' }).receives(1, 3, passing).requests(1);
     expect(verdictOf(history.runsSection(2, 1).runsSection(3, 1), 'mutex.bypass')).toBe('holds');
     expect(verdictOf(history.runsSection(2, 2), 'mutex.bypass')).toBe('bug');
     expect(history.checker.bypass.largest).toBe(3);
   });
   it('does not count bypasses before the token has visited the node', () => {
-    const history = new Given({ algorithm: 'token-ring' }).requests(1).runsSection(2, 1).runsSection(3, 1).runsSection(2, 2).runsSection(3, 2);
+    const history = new MutexHistory({ algorithm: 'token-ring' }).requests(1).runsSection(2, 1).runsSection(3, 1).runsSection(2, 2).runsSection(3, 2);
     expect(history.verdict('mutex.bypass')).toMatchObject({
       verdict: 'holds',
       detail: 'while a node waited, other nodes entered at most 4 times (bounded bypass allows 2 after the request is known)',
     });
   });
   it('resets the count at each disturbance, and waits until all nodes trust each other', () => {
-    const passed = (fault: (history: Given) => unknown): string => {
-      const history = new Given({ algorithm: 'suzuki-kasami' })
+    const passed = (fault: (history: MutexHistory) => unknown): string => {
+      const history = new MutexHistory({ algorithm: 'suzuki-kasami' })
         .requests(1)
         .receives(2, 1, asking)
         .receives(3, 1, asking)
@@ -247,7 +251,7 @@ describe('mutex.bypass', () => {
     ).toBe('holds');
   });
   it('counts from when all nodes have received a broadcast request', () => {
-    const history = new Given({ algorithm: 'suzuki-kasami' })
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' })
       .requests(1)
       .runsSection(2, 1)
       .runsSection(2, 2)
@@ -258,7 +262,7 @@ describe('mutex.bypass', () => {
   });
   it('ignores requests for a token of an earlier epoch', () => {
     const passed = (number: number): string => {
-      const history = new Given({ algorithm: 'suzuki-kasami' }).requests(1).receives(2, 1, asking).receives(3, 1, asking);
+      const history = new MutexHistory({ algorithm: 'suzuki-kasami' }).requests(1).receives(2, 1, asking).receives(3, 1, asking);
       for (const n of [1, 2, 3]) history.after(1).requests(2, n).enters(2, n, token(n, number)).leaves(2, n);
       return verdictOf(history, 'mutex.bypass');
     };
@@ -267,21 +271,21 @@ describe('mutex.bypass', () => {
 });
 
 describe('mutex.entries', () => {
-  it.each<readonly [string, (history: Given) => Given]>([
+  it.each<readonly [string, (history: MutexHistory) => MutexHistory]>([
     ['enters without having asked', (history) => history.enters(2)],
     ['leaves without having been inside', (history) => history.leaves(2)],
     ['asks while it is inside', (history) => history.requests(2).enters(2).requests(2, 2)],
     ['enters by another request', (history) => history.requests(2, 1).enters(2, 2)],
     ['leaves by another request', (history) => history.requests(2, 1).enters(2, 1).leaves(2, 2)],
   ])('is a bug if a node %s', (_, wrong) => {
-    const history = new Given({ algorithm: 'central' }).runsSection(1);
+    const history = new MutexHistory({ algorithm: 'central' }).runsSection(1);
     expect(verdictOf(history, 'mutex.entries')).toBe('holds');
     expect(verdictOf(wrong(history.after(1)), 'mutex.entries')).toBe('bug');
   });
 });
 
 it('an event from an earlier incarnation means that two processes share an id', () => {
-  const history = new Given({ algorithm: 'central' }).runsSection(1).emit(2, { kind: 'node.started', name: 'p2', role: 'member' }, 2);
+  const history = new MutexHistory({ algorithm: 'central' }).runsSection(1).emit(2, { kind: 'node.started', name: 'p2', role: 'member' }, 2);
   expect(history.after(1).requests(2, 1, 1, 1).verdict('mutex.entries')).toMatchObject({
     verdict: 'expected-violation',
     detail: expect.stringContaining('an earlier incarnation of p2 emitted mutex.requested; two processes are running as p2'),
@@ -290,13 +294,13 @@ it('an event from an earlier incarnation means that two processes share an id', 
 
 describe('mutex.order', () => {
   it('may be violated after a restart, which resets the Lamport clock, but not after a lost message', () => {
-    const inverted = (fault: (history: Given) => unknown): string => {
-      const history = new Given({ algorithm: 'lamport' }).after(600_000);
+    const inverted = (fault: (history: MutexHistory) => unknown): string => {
+      const history = new MutexHistory({ algorithm: 'lamport' }).after(600_000);
       fault(history);
       return verdictOf(history.requests(1, 1, 5).requests(2, 1, 6).enters(2), 'mutex.order');
     };
     const crash = { kind: 'node.stopped', how: 'crashed' } as const;
-    const returns = (node: number) => (history: Given) =>
+    const returns = (node: number) => (history: MutexHistory) =>
       history.emit(node, crash).emit(node, { kind: 'node.started', name: `p${node}`, role: 'member' }, 2);
     expect([returns(1), returns(3)].map(inverted)).toEqual(['expected-violation', 'bug']);
     const request = { kind: 'lamport.request' } as never;
@@ -304,18 +308,18 @@ describe('mutex.order', () => {
   });
 
   it('is a bug if a later request enters first, and does not apply to other locks', () => {
-    const history = new Given({ algorithm: 'lamport' }).requests(1, 1, 5).requests(2, 1, 5).after(1);
+    const history = new MutexHistory({ algorithm: 'lamport' }).requests(1, 1, 5).requests(2, 1, 5).after(1);
     expect(history.enters(2).verdict('mutex.order')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringContaining('p2 (timestamp 5) entered before p1 (timestamp 5)'),
     });
-    expect(new Given({ algorithm: 'maekawa' }).runsSection(1).rules()).not.toContain('mutex.order');
+    expect(new MutexHistory({ algorithm: 'maekawa' }).runsSection(1).rules()).not.toContain('mutex.order');
   });
 });
 
 describe('mutex.counts', () => {
-  const entryWith = (algorithm: 'ricart-agrawala' | 'lamport', replies: number): Given => {
-    const history = new Given({ algorithm }).requests(1).after(1);
+  const entryWith = (algorithm: 'ricart-agrawala' | 'lamport', replies: number): MutexHistory => {
+    const history = new MutexHistory({ algorithm }).requests(1).after(1);
     for (const to of [2, 3]) history.delivers(1, to, { kind: `${algorithm}.request`, incarnation: 1, request: 1, timestamp: 1 });
     for (let i = 0; i < replies; i++)
       history.delivers(2 + (i % 2), 1, { kind: `${algorithm}.reply`, incarnation: 1, start: 1, request: 1, timestamp: 1 });
@@ -329,7 +333,7 @@ describe('mutex.counts', () => {
   ] as const)('with %i replies: %s', (replies, verdict) => expect(verdictOf(entryWith('ricart-agrawala', replies), 'mutex.counts')).toBe(verdict));
 
   it('skips an entry during which a node crashed', () => {
-    const history = new Given({ algorithm: 'ricart-agrawala' })
+    const history = new MutexHistory({ algorithm: 'ricart-agrawala' })
       .requests(1)
       .after(1)
       .emit(2, { kind: 'node.stopped', how: 'crashed' })
@@ -339,13 +343,13 @@ describe('mutex.counts', () => {
   });
   it('skips an entry during which a message was lost and resent', () => {
     const lost = { kind: 'message.dropped', to: nodeId(3), message: { kind: 'ricart-agrawala.request' }, why: 'lost' } as never;
-    const history = new Given({ algorithm: 'ricart-agrawala' }).after(600_000).requests(1).after(1).emit(1, lost).enters(1).after(1).leaves(1);
+    const history = new MutexHistory({ algorithm: 'ricart-agrawala' }).after(600_000).requests(1).after(1).emit(1, lost).enters(1).after(1).leaves(1);
     expect(history.rules()).not.toContain('mutex.counts');
   });
   it('does not mistake a token from a node whose events are late for a complete exchange', () => {
     const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
     const tokenMessage = { kind: 'suzuki-kasami.token', epoch: term(1), hop: 1, count: 1, served: [], queue: [] };
-    const history = new Given({ algorithm: 'suzuki-kasami' }).requests(1).delivers(1, 2, requestMessage).sends(1, 3, requestMessage).after(1);
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' }).requests(1).delivers(1, 2, requestMessage).sends(1, 3, requestMessage).after(1);
     // The events of node 3 are missing, so the numbers of sent and received messages are equal.
     history.receives(1, 3, tokenMessage).enters(1, 1, token(1)).after(1).leaves(1);
     expect(history.rules()).not.toContain('mutex.counts');
@@ -354,7 +358,7 @@ describe('mutex.counts', () => {
   it('skips an entry that did not ask a crashed node', () => {
     const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
     const tokenMessage = { kind: 'suzuki-kasami.token', epoch: term(1), hop: 1, count: 1, served: [], queue: [] };
-    const history = new Given({ algorithm: 'suzuki-kasami' }).emit(3, { kind: 'node.stopped', how: 'crashed' }).after(1).requests(1);
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' }).emit(3, { kind: 'node.stopped', how: 'crashed' }).after(1).requests(1);
     history.delivers(1, 2, requestMessage).delivers(2, 1, tokenMessage).enters(1, 1, token(1)).after(1).leaves(1);
     expect(history.rules()).not.toContain('mutex.counts');
   });
@@ -362,7 +366,7 @@ describe('mutex.counts', () => {
   it('skips an entry of a node that does not trust all peers yet', () => {
     const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
     const tokenMessage = { kind: 'suzuki-kasami.token', epoch: term(1), hop: 1, count: 1, served: [], queue: [] };
-    const history = new Given({ algorithm: 'suzuki-kasami' }).emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2);
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' }).emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2);
     history
       .emit(1, { kind: 'heartbeat.trusted', peer: nodeId(2), start: 1 } as never, 2)
       .after(1)
@@ -372,7 +376,7 @@ describe('mutex.counts', () => {
   });
 
   it.each([true, false])('counts no messages for the coordinator or for a renewal (granted: %s)', (granted) => {
-    const history = new Given({ algorithm: 'central-lease' })
+    const history = new MutexHistory({ algorithm: 'central-lease' })
       .emit(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never)
       .runsSection(3);
     const ticket = { incarnation: 1, request: 1, term: term(1), count: 2 };
@@ -395,7 +399,7 @@ describe('mutex.counts', () => {
     [true, 'holds'],
     [false, 'bug'],
   ])('counts a second grant of a released lease as a renewal only if one was requested: %s', (asked, verdict) => {
-    const history = new Given({ algorithm: 'central-lease' }).emit(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).emit(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never);
     const leaseMessage = (kind: string, count = 1) => ({ kind: `central-lease.${kind}`, epoch: term(1), count });
     history.after(1).requests(1).delivers(1, 3, leaseMessage('request')).delivers(3, 1, leaseMessage('grant')).enters(1, 1, token(1));
     if (asked) history.delivers(1, 3, leaseMessage('renew'));
@@ -414,7 +418,7 @@ describe('mutex.counts', () => {
     [5_000, false, 'bug'],
     [1_500, true, 'bug'],
   ])('checks for a missing request %i ms after a loss (link used before: %s)', (ms, isUsed, verdict) => {
-    const history = new Given({ algorithm: 'suzuki-kasami' });
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' });
     const request = { kind: 'suzuki-kasami.request', time: 1, epoch: term(1) };
     if (isUsed) history.delivers(1, 2, request);
     history.delivers(1, 3, request).emit(2, { kind: 'message.dropped', to: nodeId(3), message: request, why: 'lost' } as never);
@@ -427,7 +431,7 @@ describe('mutex.counts', () => {
   });
 
   it('does not count a renewal that arrives after the next request', () => {
-    const history = new Given({ algorithm: 'central-lease' }).emit(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).emit(3, { kind: 'election.elected', leader: nodeId(3), term: term(1) } as never);
     const leaseMessage = (kind: string) => ({ kind: `central-lease.${kind}`, epoch: term(1), count: 1 });
     history.after(1).requests(1).delivers(1, 3, leaseMessage('request')).delivers(3, 1, leaseMessage('grant')).enters(1, 1, token(1));
     history
@@ -446,7 +450,7 @@ describe('mutex.counts', () => {
 
 describe('a lock has no bug after', () => {
   const suspects = { kind: 'heartbeat.suspected', peer: nodeId(1), silent: 900_000, why: 'silent' } as never;
-  const inside = (algorithm: 'central') => new Given({ algorithm }).requests(1).enters(1, 1, token(1));
+  const inside = (algorithm: 'central') => new MutexHistory({ algorithm }).requests(1).enters(1, 1, token(1));
 
   it('a pause of the holder while other nodes wait', () => {
     const history = inside('central').emit(2, suspects).after(1_000).requests(2).after(12_000);
@@ -459,7 +463,7 @@ describe('a lock has no bug after', () => {
   it('a crash of the ledger before it reported a write', () => {
     const written = (request: number) => ({ kind: 'mutex.written', request, value: request }) as never;
     const recovers = (value: number) => ({ kind: 'ledger.recovered', stored: true, value, generation: 0, highest: null }) as never;
-    const history = new Given({ algorithm: 'central' })
+    const history = new MutexHistory({ algorithm: 'central' })
       .runsSection(1)
       .accepts(1, 1, 'close', null, 1)
       .emit(1, written(1))
@@ -475,8 +479,8 @@ describe('a lock has no bug after', () => {
 });
 
 describe('a ledger that restarts', () => {
-  const restarted = (value: number, stored: boolean): Given => {
-    const history = new Given({ algorithm: 'central-lease' }).after(600_000);
+  const restarted = (value: number, stored: boolean): MutexHistory => {
+    const history = new MutexHistory({ algorithm: 'central-lease' }).after(600_000);
     for (const request of [1, 2])
       history.requests(1, request).enters(1, request, token(request)).accepts(1, request, 'close', token(request), request).leaves(1, request);
     history.emit(103, { kind: 'node.stopped', how: 'crashed' }).after(1_000).emit(103, { kind: 'node.started', name: 'ledger', role: 'ledger' });
@@ -485,7 +489,7 @@ describe('a ledger that restarts', () => {
 
   it('has lost nothing at its first start', () => {
     const recovered = { kind: 'ledger.recovered', stored: false, value: 0, generation: 0, highest: null } as const;
-    const history = new Given({ algorithm: 'central-lease' }).emit(103, recovered).requests(1).enters(1, 1, token(1));
+    const history = new MutexHistory({ algorithm: 'central-lease' }).emit(103, recovered).requests(1).enters(1, 1, token(1));
     expect(verdictOf(history.accepts(1, 1, 'open', token(1), 0), 'mutex.fencing')).toBe('holds');
   });
   it('keeps its value', () => expect(verdictOf(restarted(2, true), 'ledger.value')).toBe('holds'));
@@ -508,11 +512,11 @@ describe('a ledger that restarts', () => {
 });
 
 describe('a refused write', () => {
-  const refused = (history: Given): Given =>
+  const refused = (history: MutexHistory): MutexHistory =>
     history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request: 1, part: 'open', token: token(1), highest: token(9) });
 
   it('is a bug if no node has entered since, because the ledger will refuse every node', () => {
-    const history = new Given({ algorithm: 'central-lease' }).after(600_000).requests(1).enters(1, 1, token(1));
+    const history = new MutexHistory({ algorithm: 'central-lease' }).after(600_000).requests(1).enters(1, 1, token(1));
     expect(refused(history).verdict('mutex.fencing')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringContaining('the ledger refused the fencing token of p1, the last node to enter, because it has seen 1.3.1/9'),
@@ -520,7 +524,7 @@ describe('a refused write', () => {
   });
   it('is expected if the members have forgotten a term that the ledger knows', () => {
     const follows = (number: number) => ({ kind: 'election.elected', leader: nodeId(3), term: term(number) }) as never;
-    const history = new Given({ algorithm: 'central-lease' }).emit(1, follows(7)).emit(1, { kind: 'node.stopped', how: 'crashed' });
+    const history = new MutexHistory({ algorithm: 'central-lease' }).emit(1, follows(7)).emit(1, { kind: 'node.stopped', how: 'crashed' });
     history.emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2).emit(1, follows(1)).after(600_000).requests(1).enters(1, 1, token(1));
     history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 2, request: 1, part: 'open', token: token(1), highest: token(9) });
     expect(history.verdict('mutex.fencing')).toMatchObject({
@@ -531,7 +535,7 @@ describe('a refused write', () => {
   it('is expected for the first entry after a second leader, but not once the lock had time to recover', () => {
     const leads = (node: number) => ({ kind: 'election.elected', leader: nodeId(node), term: term(node, node) }) as never;
     const alone = { term: term(2, 2), count: 1 };
-    const history = new Given({ algorithm: 'raymond' })
+    const history = new MutexHistory({ algorithm: 'raymond' })
       .emit(1, leads(1))
       .emit(2, leads(2))
       .requests(2)
@@ -546,8 +550,14 @@ describe('a refused write', () => {
     });
     expect(verdicts).toEqual(['expected-violation', 'bug']);
   });
-  const recovering = (count: number): Given =>
-    new Given({ algorithm: 'central-lease' }).emit(103, { kind: 'ledger.recovered', stored: true, value: 7, generation: 4, highest: token(count) });
+  const recovering = (count: number): MutexHistory =>
+    new MutexHistory({ algorithm: 'central-lease' }).emit(103, {
+      kind: 'ledger.recovered',
+      stored: true,
+      value: 7,
+      generation: 4,
+      highest: token(count),
+    });
 
   it('is no violation if the ledger persisted the higher token before the history began, and a bug if refusals continue', () => {
     const history = recovering(9).after(600_000);
@@ -562,16 +572,31 @@ describe('a refused write', () => {
     expect(verdictOf(refused(recovering(8).after(600_000).requests(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe('bug');
   });
   it('is no violation if the history lacks the start of the ledger, which may have accepted the higher token', () => {
-    const history = new Given({ algorithm: 'central-lease' }).emit(103, { kind: 'node.started', name: 'ledger', role: 'ledger', seq: 0 } as never);
+    const history = new MutexHistory({ algorithm: 'central-lease' }).emit(103, {
+      kind: 'node.started',
+      name: 'ledger',
+      role: 'ledger',
+      seq: 0,
+    } as never);
     expect(verdictOf(refused(history.after(600_000).requests(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe('holds');
   });
   it('is a bug if a node only followed the same leader again', () => {
     const follows = { kind: 'election.elected', leader: nodeId(3), term: term(7) } as never;
-    const history = new Given({ algorithm: 'central-lease' }).emit(1, follows).emit(1, follows).after(600_000).requests(1).enters(1, 1, token(1));
+    const history = new MutexHistory({ algorithm: 'central-lease' })
+      .emit(1, follows)
+      .emit(1, follows)
+      .after(600_000)
+      .requests(1)
+      .enters(1, 1, token(1));
     expect(refused(history).verdict('mutex.fencing').verdict).toBe('bug');
   });
   it('is correct if another node has entered since', () => {
-    const history = new Given({ algorithm: 'central-lease' }).after(600_000).requests(1).enters(1, 1, token(1)).requests(2).enters(2, 1, token(9));
+    const history = new MutexHistory({ algorithm: 'central-lease' })
+      .after(600_000)
+      .requests(1)
+      .enters(1, 1, token(1))
+      .requests(2)
+      .enters(2, 1, token(9));
     expect(verdictOf(refused(history), 'mutex.fencing')).toBe('holds');
   });
 });
@@ -579,7 +604,7 @@ describe('a refused write', () => {
 it('a duplicated token message is counted once', () => {
   const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
   const tokenMessage = { kind: 'suzuki-kasami.token', epoch: term(1), hop: 1, count: 1, served: [], queue: [] };
-  const history = new Given({ algorithm: 'suzuki-kasami' })
+  const history = new MutexHistory({ algorithm: 'suzuki-kasami' })
     .requests(1)
     .delivers(1, 2, requestMessage)
     .delivers(1, 3, requestMessage)
@@ -595,7 +620,7 @@ it('a duplicated token message is counted once', () => {
 it('a token of a past epoch, sent by a node that missed the regeneration, is not counted', () => {
   const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
   const tokenMessage = (number: number) => ({ kind: 'suzuki-kasami.token', epoch: term(number), hop: 1, count: 1, served: [], queue: [] });
-  const history = new Given({ algorithm: 'suzuki-kasami' })
+  const history = new MutexHistory({ algorithm: 'suzuki-kasami' })
     .requests(1)
     .delivers(1, 2, requestMessage)
     .delivers(1, 3, requestMessage)
@@ -609,8 +634,8 @@ it('a token of a past epoch, sent by a node that missed the regeneration, is not
 
 it('an entry is skipped if a resent message arrives during it', () => {
   const leaseMessage = (kind: string) => ({ kind: `central-lease.${kind}`, epoch: term(1), count: 1 });
-  const entry = (late: boolean): Given => {
-    const history = new Given({ algorithm: 'central-lease' })
+  const entry = (late: boolean): MutexHistory => {
+    const history = new MutexHistory({ algorithm: 'central-lease' })
       .requests(1)
       .delivers(1, 3, leaseMessage('request'))
       .delivers(3, 1, leaseMessage('grant'));
@@ -625,8 +650,8 @@ it('an entry is skipped if a resent message arrives during it', () => {
 it('an entry with a token of a past epoch is skipped', () => {
   const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
   const tokenMessage = (number: number) => ({ kind: 'suzuki-kasami.token', epoch: term(number), hop: 1, count: 1, served: [], queue: [] });
-  const entry = (number: number): Given => {
-    const history = new Given({ algorithm: 'suzuki-kasami' })
+  const entry = (number: number): MutexHistory => {
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' })
       .delivers(3, 2, tokenMessage(number))
       .after(600_000)
       .requests(1)
@@ -640,8 +665,8 @@ it('an entry with a token of a past epoch is skipped', () => {
 
 it('messages for nodes that still wait in the tree are not counted for the node that entered', () => {
   const requestMessage = { kind: 'raymond.request', epoch: term(1) };
-  const entry = (waiting: readonly number[]): Given => {
-    const history = new Given({ algorithm: 'raymond' });
+  const entry = (waiting: readonly number[]): MutexHistory => {
+    const history = new MutexHistory({ algorithm: 'raymond' });
     for (const node of [1, ...waiting]) history.requests(node);
     for (const _ of Array(5)) history.delivers(2, 1, requestMessage);
     return history.enters(1, 1, token(1)).after(1).leaves(1);
@@ -652,8 +677,8 @@ it('messages for nodes that still wait in the tree are not counted for the node 
 it('an entry is skipped if its request was repeated for a new token', () => {
   const requestMessage = { kind: 'suzuki-kasami.request', epoch: term(1), time: 1 };
   const tokenMessage = (number: number) => ({ kind: 'suzuki-kasami.token', epoch: term(number), hop: 1, count: 1, served: [], queue: [] });
-  const entry = (after: number): Given => {
-    const history = new Given({ algorithm: 'suzuki-kasami' }).delivers(3, 2, tokenMessage(1)).delivers(3, 2, tokenMessage(2));
+  const entry = (after: number): MutexHistory => {
+    const history = new MutexHistory({ algorithm: 'suzuki-kasami' }).delivers(3, 2, tokenMessage(1)).delivers(3, 2, tokenMessage(2));
     history
       .emit(2, { kind: 'election.elected', leader: nodeId(3), term: term(2) } as never)
       .after(after)
@@ -666,13 +691,13 @@ it('an entry is skipped if its request was repeated for a new token', () => {
 });
 
 describe('a write without a token that arrives after the next section', () => {
-  const endings: readonly (readonly [how: string, verdict: string, end: (history: Given) => Given])[] = [
+  const endings: readonly (readonly [how: string, verdict: string, end: (history: MutexHistory) => MutexHistory])[] = [
     ['gave up on the ledger', 'expected-violation', (history) => history.emit(1, { kind: 'mutex.unwritten', request: 1 }).leaves(1)],
     ['crashed', 'expected-violation', (history) => history.emit(1, { kind: 'node.stopped', how: 'crashed' })],
     ['left without waiting for the answer', 'bug', (history) => history.leaves(1)],
   ];
   it.each(endings)('from a node that %s: %s', (_, verdict, end) => {
-    const history = end(new Given({ algorithm: 'central' }).requests(1).enters(1).after(2_000));
+    const history = end(new MutexHistory({ algorithm: 'central' }).requests(1).enters(1).after(2_000));
     history.requests(2).enters(2).accepts(2, 1, 'close', null, 1).leaves(2).after(1).accepts(1, 1, 'close', null, 1);
     expect(history.verdict('ledger.value').verdict).toBe(verdict);
   });

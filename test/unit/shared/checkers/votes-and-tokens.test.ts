@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { milliseconds } from '../../../../shared/time.ts';
-import { Given, term, token } from './given.ts';
+import { MutexHistory, term, token } from './given.ts';
 
 describe('mutex.votes', () => {
   const quorums = [
@@ -14,7 +14,12 @@ describe('mutex.votes', () => {
   const grant = { kind: 'maekawa.grant' };
 
   it('is a bug if an arbiter grants again before its vote has returned', () => {
-    const history = new Given({ algorithm: 'maekawa' }).requests(1).requests(3).delivers(1, 2, request).delivers(3, 2, request).sends(2, 1, grant);
+    const history = new MutexHistory({ algorithm: 'maekawa' })
+      .requests(1)
+      .requests(3)
+      .delivers(1, 2, request)
+      .delivers(3, 2, request)
+      .sends(2, 1, grant);
     expect(history.verdict('mutex.votes').verdict).toBe('holds');
     expect(history.sends(2, 3, grant).verdict('mutex.votes')).toMatchObject({
       verdict: 'bug',
@@ -22,7 +27,7 @@ describe('mutex.votes', () => {
     });
   });
   it.each(['release', 'yield'])('holds if a %s came between two grants', (suffix) => {
-    const history = new Given({ algorithm: 'maekawa' })
+    const history = new MutexHistory({ algorithm: 'maekawa' })
       .requests(1)
       .requests(3)
       .sends(2, 1, grant)
@@ -31,8 +36,8 @@ describe('mutex.votes', () => {
     expect(history.verdict('mutex.votes').verdict).toBe('holds');
   });
   it('holds if the arbiter does not know yet that the node with its vote has restarted', () => {
-    const restarted = (): Given =>
-      new Given({ algorithm: 'maekawa' })
+    const restarted = (): MutexHistory =>
+      new MutexHistory({ algorithm: 'maekawa' })
         .requests(1)
         .delivers(1, 2, request)
         .emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2)
@@ -43,18 +48,18 @@ describe('mutex.votes', () => {
     expect(asked.sends(2, 3, grant).verdict('mutex.votes').verdict).toBe('bug');
   });
   it('holds if a request of an earlier incarnation arrives late', () => {
-    const restarted = (): Given =>
-      new Given({ algorithm: 'maekawa' }).requests(1).sends(1, 2, request).emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2);
+    const restarted = (): MutexHistory =>
+      new MutexHistory({ algorithm: 'maekawa' }).requests(1).sends(1, 2, request).emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2);
     // The new incarnation may already have sent a request with a later Lamport time.
     for (const history of [restarted(), restarted().requests(1, 1, 2)])
       expect(history.receives(2, 1, request).sends(2, 1, grant).sends(2, 3, grant).verdict('mutex.votes').verdict).toBe('holds');
   });
   it('is a bug if only a repeated request came between two grants', () => {
-    const history = new Given({ algorithm: 'maekawa' }).requests(1).requests(3).sends(2, 1, grant).receives(2, 1, request).sends(2, 3, grant);
+    const history = new MutexHistory({ algorithm: 'maekawa' }).requests(1).requests(3).sends(2, 1, grant).receives(2, 1, request).sends(2, 3, grant);
     expect(history.verdict('mutex.votes').verdict).toBe('bug');
   });
   it('is a bug if an arbiter grants while it uses its own vote', () => {
-    const history = new Given({ algorithm: 'maekawa' }).requests(2).enters(2).after(1).sends(2, 1, grant);
+    const history = new MutexHistory({ algorithm: 'maekawa' }).requests(2).enters(2).after(1).sends(2, 1, grant);
     expect(history.verdict('mutex.votes')).toMatchObject({
       verdict: 'bug',
       detail: expect.stringContaining('while using it for its own critical section'),
@@ -62,8 +67,8 @@ describe('mutex.votes', () => {
   });
 
   /** Each node has voted for itself and waits for the next one. */
-  const cycle = (yields: boolean): Given => {
-    const history = new Given({ algorithm: 'maekawa', quorums, yields }).after(600_000).requests(1).requests(2).requests(3);
+  const cycle = (yields: boolean): MutexHistory => {
+    const history = new MutexHistory({ algorithm: 'maekawa', quorums, yields }).after(600_000).requests(1).requests(2).requests(3);
     return history.delivers(1, 2, request).delivers(2, 3, request).delivers(3, 1, request);
   };
 
@@ -82,11 +87,11 @@ describe('mutex.votes', () => {
 
 describe('mutex.census', () => {
   const tokenMessage = (hop: number, number = 1) => ({ kind: 'token-ring.token', epoch: term(number), hop, count: hop });
-  const regenerate = (history: Given, node: number, number: number, instead: number | null): Given =>
+  const regenerate = (history: MutexHistory, node: number, number: number, instead: number | null): MutexHistory =>
     history.emit(node, { kind: 'mutex.regenerated', term: term(number), instead: instead === null ? null : term(instead) });
-  const withToken = (): Given => regenerate(new Given({ algorithm: 'token-ring' }).requests(2), 3, 1, null).after(1);
+  const withToken = (): MutexHistory => regenerate(new MutexHistory({ algorithm: 'token-ring' }).requests(2), 3, 1, null).after(1);
   const refused = { kind: 'mutex.refused', message: 'token-ring.token', from: nodeId(3), why: 'duplicate' } as const;
-  const verdict = (history: Given): string => history.verdict('mutex.census').verdict;
+  const verdict = (history: MutexHistory): string => history.verdict('mutex.census').verdict;
 
   it('holds while the token is passed on and resent until it is acknowledged', () => {
     const history = withToken()
@@ -144,14 +149,14 @@ describe('mutex.census', () => {
     ]);
   });
   it('holds if the last sender crashed, unless the token was used since', () => {
-    const crashed = (used: boolean): Given => {
+    const crashed = (used: boolean): MutexHistory => {
       const history = withToken().requests(1).delivers(3, 1, tokenMessage(1)).after(1);
       return (used ? history.enters(1, 1, token(1)) : history).after(5_000).emit(3, { kind: 'node.stopped', how: 'crashed' });
     };
     expect([true, false].map((used) => verdict(regenerate(crashed(used), 2, 2, 1)))).toEqual(['bug', 'holds']);
   });
   it('is a bug if the suspected node is not the one that has long held the token', () => {
-    const suspected = (peer: number, ms: number): Given =>
+    const suspected = (peer: number, ms: number): MutexHistory =>
       withToken()
         .delivers(3, 1, tokenMessage(1))
         .after(ms)

@@ -16,7 +16,9 @@ const announced = (bench: Bench<Election>): Bench<Election> =>
 
 describe('a list that does not come back', () => {
   it('is sent again', () => {
-    expect(initiator().fireTimer('ring.lap', 800_000).event('election.started')).toMatchObject({ why: 'its ELECTION message did not come back around the ring' });
+    expect(initiator().fireTimer('ring.lap', 800_000).event('election.started')).toMatchObject({
+      why: 'its ELECTION message did not come back around the ring',
+    });
   });
   it('is not sent again if another node has announced a leader', () => {
     expect(announced(initiator()).fireTimer('ring.lap', 800_000).event('election.started')).toBeUndefined();
@@ -24,7 +26,9 @@ describe('a list that does not come back', () => {
   it('is sent again if that leader is lost before the lap timeout', () => {
     const lost = announced(initiator()).step({ kind: 'trusted', peer: three, incarnation: incarnation(2) }, 650_000);
     expect(lost.state.leadership.leader).toBeUndefined();
-    expect(lost.fireTimer('ring.lap', 800_000).event('election.started')).toMatchObject({ why: 'its ELECTION message did not come back around the ring' });
+    expect(lost.fireTimer('ring.lap', 800_000).event('election.started')).toMatchObject({
+      why: 'its ELECTION message did not come back around the ring',
+    });
   });
 });
 

@@ -8,13 +8,13 @@ import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
 import { readScenario } from '../../../../shared/scenario/file/reader.ts';
 import { checkRun } from '../../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../../shared/sim/run-scenario.ts';
-import { historyIn } from '../../../released-history.ts';
+import { parseHistory } from '../../../released-history.ts';
 
 const named = (name) => runScenario(scenarios.find((scenario) => scenario.name === name));
 const recordOf = (run) => scenarioRunRecord(run, checkRun(run), { release: '0.2.0', runtime: 'simulator', seed: 1 });
 const textOf = (lines) => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
 const errorOf = (text) => readHistory(text, 'h.jsonl').error;
-const verdictsOf = (text) => Object.fromEntries(checkReplay(replayOf(historyIn(text))).verdicts.map(({ rule, verdict }) => [rule, verdict]));
+const verdictsOf = (text) => Object.fromEntries(checkReplay(replayOf(parseHistory(text))).verdicts.map(({ rule, verdict }) => [rule, verdict]));
 
 // JSON has no negative zero.
 const original = named('lab-sheet-average');
@@ -31,30 +31,30 @@ describe('version 3', () => {
     expect([first, ...rest]).toMatchObject(run.history);
   });
 
-  it('is read back unchanged', () => expect(historyIn(written)).toEqual({ version: 3, run: recordOf(run), events: run.history }));
+  it('is read back unchanged', () => expect(parseHistory(written)).toEqual({ version: 3, run: recordOf(run), events: run.history }));
 
   it('keeps every setting of every scenario', () => {
     for (const scenario of scenarios) {
       const record = scenarioRunRecord({ ...run, scenario }, { expectations: [] }, { release: '0.2.0', runtime: 'simulator', seed: 1 });
-      expect(historyIn(writeHistory({ version: 3, run: record }, run.history.slice(0, 1))).run).toEqual(record);
+      expect(parseHistory(writeHistory({ version: 3, run: record }, run.history.slice(0, 1))).run).toEqual(record);
     }
   });
 
-  it('can be sorted by another program', () => expect(historyIn(textOf([...rest, first])).run).toEqual(recordOf(run)));
+  it('can be sorted by another program', () => expect(parseHistory(textOf([...rest, first])).run).toEqual(recordOf(run)));
 
   it.each([
     ['a drift beyond what the wire allows', { nodes: { a: { drift: '2000000ppm' }, b: null } }],
     ['a negative duration', { tuning: { berkeley: { gamma: '-1ms' } } }],
   ])('opens if its scenario has %s', (_, fields) => {
     const odd = runScenario(readScenario({ lockstep: 1, name: 'odd', span: '1s', ...fields }).scenario);
-    expect(historyIn(writeHistory({ version: 3, run: recordOf(odd) }, odd.history)).events).toHaveLength(odd.history.length);
+    expect(parseHistory(writeHistory({ version: 3, run: recordOf(odd) }, odd.history)).events).toHaveLength(odd.history.length);
   });
 
   it('can have more nodes than the wire allows', () => {
     const nodes = Object.fromEntries(Array.from({ length: 66 }, (_, i) => [`n${i}`, null]));
     const large = runScenario(readScenario({ lockstep: 1, name: 'large', nodes, span: '1s' }).scenario);
     expect(large.history.find(({ kind }) => kind === 'berkeley.round-finished').averaged).toHaveLength(66);
-    expect(historyIn(writeHistory({ version: 3, run: recordOf(large) }, large.history)).events).toHaveLength(large.history.length);
+    expect(parseHistory(writeHistory({ version: 3, run: recordOf(large) }, large.history)).events).toHaveLength(large.history.length);
   });
 });
 
@@ -107,10 +107,10 @@ describe('version 1', () => {
     [{ kind: 'mutex.awaited', ...asked, on: 2 }, {}],
     [{ kind: 'node.switch', ...choice, since: { election: 1, clock: 1, mutex: 1 }, term, opens: true }, { discipline: 'offset' }],
   ])('keeps the fields of %j and adds %j', (message, added) => {
-    const file = historyIn(textOf([line, { ...stamps, kind: 'message.sent', to: 2, message }]));
+    const file = parseHistory(textOf([line, { ...stamps, kind: 'message.sent', to: 2, message }]));
     expect(file.events[1].message).toEqual({ ...message, ...added });
     // The web UI saves migrated events under the version that they came from.
-    expect(historyIn(writeHistory(file, file.events))).toEqual(file);
+    expect(parseHistory(writeHistory(file, file.events))).toEqual(file);
   });
 
   it('keeps its switches and the events that no later version has', () => {
@@ -119,7 +119,7 @@ describe('version 1', () => {
       { ...stamps, kind: 'node.switched', ...choice, generation: 1 },
       { ...stamps, kind: 'mutex.asked-again', request: 1, of: [2] },
     ];
-    expect(historyIn(textOf(events)).events).toEqual([{ ...line, frequencyPpm: 0 }, { ...events[1], discipline: 'offset' }, events[2]]);
+    expect(parseHistory(textOf(events)).events).toEqual([{ ...line, frequencyPpm: 0 }, { ...events[1], discipline: 'offset' }, events[2]]);
   });
 
   it('is validated too', () =>
@@ -131,7 +131,7 @@ it('a file that was truncated while a node waits is checked up to its last event
     readScenario({ lockstep: 1, name: 'long', nodes: 2, election: 'bully', mutex: 'lamport', span: '20s', expect: { entries: 5 } }).scenario,
   );
   const lines = writeHistory({ version: 3, run: recordOf(turns) }, turns.history).split('\n');
-  const file = historyIn(lines.slice(0, turns.history.findIndex(({ kind }) => kind === 'mutex.requested') + 1).join('\n'));
+  const file = parseHistory(lines.slice(0, turns.history.findIndex(({ kind }) => kind === 'mutex.requested') + 1).join('\n'));
   expect(file.run.caveats).toEqual([`the file has ${file.events.length} events, but was written with ${turns.history.length}`]);
   expect(checkReplay(replayOf(file))).toMatchObject({ held: true, expectations: [] });
 });

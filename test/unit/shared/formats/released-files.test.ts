@@ -6,7 +6,7 @@ import { prepareExperiment } from '../../../../services/web/simulation/experimen
 import { compareWithRecorded, decodeSharedRun, readSavedRun } from '../../../../services/web/simulation/experiment/shared-run.ts';
 import { parseUrlState } from '../../../../services/web/state/url-state.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
-import { expectOpensWhole, historyIn } from '../../../released-history.ts';
+import { expectFullyReadable, parseHistory } from '../../../released-history.ts';
 import { lockstep } from '../../../run-command.ts';
 
 const folder = join(import.meta.dirname, '../../../fixtures/released');
@@ -14,11 +14,11 @@ const textOf = (name) => readFileSync(join(folder, name), 'utf8');
 const found = (pattern) => globSync(pattern, { cwd: folder }).sort();
 
 describe('a released history', () => {
-  it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectOpensWhole(join(folder, name)));
+  it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectFullyReadable(join(folder, name)));
 
   it('has the version of its release', () => {
-    expect(found('0913cc4/history-*').map((name) => historyIn(textOf(name)).version)).toEqual([1, 1, 1]);
-    expect(found('86be207/history-*').map((name) => historyIn(textOf(name)).version)).toEqual([2, 2, 2, 2]);
+    expect(found('0913cc4/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([1, 1, 1]);
+    expect(found('86be207/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([2, 2, 2, 2]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {

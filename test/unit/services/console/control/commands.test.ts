@@ -5,7 +5,7 @@ import { createProcessControl, type RunProcessCommand, type SendCommand } from '
 import { runnableScenarios } from '../../../../../services/console/control/timelines.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { cluster, newRoom, steady } from '../cast.ts';
+import { cluster, createMonitor, startNodes } from '../cast.ts';
 
 const sendFails: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });
 const operator = (monitor: Monitor, runProcessCommand: RunProcessCommand | undefined, send: SendCommand) =>
@@ -57,7 +57,7 @@ describe('a process command', () => {
       calls.push(args);
       return Promise.resolve({ ok: true });
     };
-    expect(await operator(newRoom(), runProcessCommand, sendFails).execute(command('pause', node))).toEqual({ ok: true, understood: true });
+    expect(await operator(createMonitor(), runProcessCommand, sendFails).execute(command('pause', node))).toEqual({ ok: true, understood: true });
     // A pause without a duration gets the maximum one.
     expect(calls).toEqual([['pause', 'master', 600_000_000]]);
   });
@@ -86,8 +86,8 @@ describe('a process command', () => {
   });
 
   it('is an active fault until it is undone, it expires, or the node reports again', async () => {
-    const monitor = newRoom();
-    const { kmc, mit } = steady(monitor, {});
+    const monitor = createMonitor();
+    const { kmc, mit } = startNodes(monitor, {});
     const faults = (nowUs: number) => monitor.tick(nowUs).state.faults.map(({ verb, args, untilUs }) => [verb, ...args, untilUs]);
     const { execute } = operator(monitor, () => Promise.resolve({ ok: true }), sendFails);
     await execute(command('pause', 'kmc', '5s'));
@@ -108,14 +108,14 @@ describe('a process command', () => {
   });
 
   it('is recorded in the history', async () => {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     await operator(monitor, () => Promise.resolve({ ok: true }), sendFails).execute(command('kill', 'kmc'));
     expect(monitor.history.after(0, 10).events).toMatchObject([{ kind: 'command.result', node: 1, verb: 'kill', ok: true }]);
   });
 });
 
 it('a lasting node fault is active until its undo command is executed', async () => {
-  const monitor = newRoom();
+  const monitor = createMonitor();
   const { execute } = operator(monitor, undefined, () => Promise.resolve({ ok: true }));
   const faults = () =>
     monitor.activeFaults.at(0).map(({ verb, args, untilUs, undo }) => [verb, ...args, untilUs, '/', undo.verb, ...undo.args].join(' '));
@@ -136,8 +136,8 @@ it('a lasting node fault is active until its undo command is executed', async ()
 });
 
 it('a command for an outdated term is not executed', async () => {
-  const monitor = newRoom();
-  steady(monitor, {});
+  const monitor = createMonitor();
+  startNodes(monitor, {});
   monitor.tick(100_000);
   const calls: string[] = [];
   const { execute } = operator(monitor, (verb) => Promise.resolve({ ok: calls.push(verb) > 0 }), sendFails);
@@ -157,12 +157,12 @@ it('a node command is sent to the node without the node name', async () => {
     sent.push([node.name, verb, args]);
     return Promise.resolve({ ok: true });
   };
-  await operator(newRoom(), undefined, send).execute(command('drift', 'kmc', '200ppm'));
+  await operator(createMonitor(), undefined, send).execute(command('drift', 'kmc', '200ppm'));
   expect(sent).toEqual([['kmc', 'drift', ['200ppm']]]);
 });
 
 it('a link command needs no node', async () => {
-  expect(await operator(newRoom(), undefined, sendFails).execute(command('heal'))).toEqual({ ok: true, understood: true });
+  expect(await operator(createMonitor(), undefined, sendFails).execute(command('heal'))).toEqual({ ok: true, understood: true });
 });
 
 it.each([
@@ -177,13 +177,13 @@ it.each([
   [command('elect', 'mobile'), 'mobile is a device: elect is for members'],
   [command('switch', 'kmc', 'election=ring', 'mode=safe'), 'there is no safe variant of ring'],
 ])('%o is invalid', async (request, error) => {
-  const result = await operator(newRoom(), () => expect.fail('was tried'), sendFails).execute(request);
+  const result = await operator(createMonitor(), () => expect.fail('was tried'), sendFails).execute(request);
   expect(result).toMatchObject({ ok: false, understood: false, error: expect.stringContaining(error) });
 });
 
 it('executes a repeated command with the same id once', async () => {
   const answers = [{ ok: true }];
-  const { execute } = operator(newRoom(), () => Promise.resolve(answers.pop() ?? { ok: false }), sendFails);
+  const { execute } = operator(createMonitor(), () => Promise.resolve(answers.pop() ?? { ok: false }), sendFails);
   const twice = command('kill', 'kmc');
   expect(await Promise.all([execute(twice), execute(twice)])).toEqual([
     { ok: true, understood: true },
@@ -194,7 +194,7 @@ it('executes a repeated command with the same id once', async () => {
 
 it('rejects a different command with an id that was already used', async () => {
   const calls: string[] = [];
-  const { execute } = operator(newRoom(), (verb) => Promise.resolve({ ok: calls.push(verb) > 0 }), sendFails);
+  const { execute } = operator(createMonitor(), (verb) => Promise.resolve({ ok: calls.push(verb) > 0 }), sendFails);
   const first = command('pause', 'kmc');
   await execute(first);
   for (const other of [command('resume', 'kmc'), command('pause', 'mit')])
@@ -207,7 +207,7 @@ describe('a timeline', () => {
   afterEach(() => void vi.useRealTimers());
 
   function setUp() {
-    const monitor = newRoom();
+    const monitor = createMonitor();
     const sent: string[] = [];
     const send: SendCommand = (node, verb, args) => {
       sent.push([verb, node.name, ...args].join(' '));
@@ -258,8 +258,8 @@ describe('a timeline', () => {
 
 describe('scramble', () => {
   function setUp(choice = {}, failing = '') {
-    const monitor = newRoom();
-    const nodes = Object.values(steady(monitor, {}));
+    const monitor = createMonitor();
+    const nodes = Object.values(startNodes(monitor, {}));
     const setup = { number: 1, generation: 1, election: 'bully', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: null, ...choice };
     for (const node of nodes) {
       node.event('node.switched', setup);
@@ -298,7 +298,7 @@ describe('scramble', () => {
     }));
 
   it('is rejected without a leader', async () =>
-    expect(await operator(newRoom(), undefined, sendFails).execute(command('scramble'))).toMatchObject({
+    expect(await operator(createMonitor(), undefined, sendFails).execute(command('scramble'))).toMatchObject({
       ok: false,
       error: expect.stringContaining('there is no leader'),
     }));
@@ -318,6 +318,6 @@ it.each([
   [['switch', 'master', '--mutex', 'Ricart_Agrawala'], 'master switch mutex=ricart-agrawala'],
 ])('the API reads %j as a timeline does', async ([verb = '', ...args], expected) => {
   const send = vi.fn<SendCommand>(() => Promise.resolve({ ok: true }));
-  expect(await operator(newRoom(), undefined, send).execute(command(verb, ...args))).toEqual({ ok: true, understood: true });
+  expect(await operator(createMonitor(), undefined, send).execute(command(verb, ...args))).toEqual({ ok: true, understood: true });
   expect(send.mock.calls.map(([{ name }, verb, values]) => [name, verb, ...values].join(' '))).toEqual([expected]);
 });

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { LinkFaults } from '../../../../../services/console/control/link-faults.ts';
 import type { SendCommand } from '../../../../../services/console/control/process-control.ts';
-import { newRoom } from '../cast.ts';
+import { createMonitor } from '../cast.ts';
 
-const monitor = newRoom();
+const monitor = createMonitor();
 const [kmc, mit] = monitor.nodes;
 
 function setUp(): { readonly links: LinkFaults; readonly sent: string[]; readonly down: Set<string>; advance(us: number): void } {

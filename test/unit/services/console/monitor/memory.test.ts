@@ -9,7 +9,7 @@ import { electionDefaults } from '../../../../../shared/elections/config.ts';
 import { mutexDefaults } from '../../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../../shared/protocol.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { newRoom, speaker } from '../cast.ts';
+import { createMonitor, fakeNodeOf } from '../cast.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -113,11 +113,11 @@ it.each([5, 10, 20])('memory stops growing when the ring is full of the events o
 });
 
 it('retains little of a node that never sends a watermark', () => {
-  const monitor = newRoom();
-  const kmc = speaker(monitor, 'kmc');
+  const monitor = createMonitor();
+  const kmc = fakeNodeOf(monitor, 'kmc');
   kmc.hello();
   for (let i = 0; i < 6_000; i += 1) {
-    kmc.bend({ trueUs: i });
+    kmc.sendSegment({ trueUs: i });
     kmc.event(i % 2 === 0 ? 'mutex.requested' : 'mutex.exited', { request: i });
   }
   expect(kmc.node.segments.length).toBeLessThan(1_100);

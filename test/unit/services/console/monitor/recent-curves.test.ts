@@ -5,9 +5,9 @@ import { RecentCurves } from '../../../../../services/console/monitor/recent-cur
 import type { Snapshot } from '../../../../../services/console/monitor/snapshot.ts';
 import type { NodeView } from '../../../../../services/console/protocol/live-frames.ts';
 import type { TrueTime } from '../../../../../shared/time.ts';
-import { newRoom, type Speaker, steady } from '../cast.ts';
+import { createMonitor, type FakeNode, startNodes } from '../cast.ts';
 
-function advance(monitor: Monitor, fakeNodes: Readonly<Record<string, Speaker>>, at: number): void {
+function advance(monitor: Monitor, fakeNodes: Readonly<Record<string, FakeNode>>, at: number): void {
   for (const { upto } of Object.values(fakeNodes)) upto(at);
   monitor.tick(at);
 }
@@ -22,13 +22,13 @@ const snapshotAt = (at: number, nodes: number): Snapshot => ({
 });
 
 describe('the recent curves of a monitor', () => {
-  it('are empty before the first snapshot', () => expect(newRoom().recentCurves.frame()).toEqual({ atUs: [], nodes: [] }));
+  it('are empty before the first snapshot', () => expect(createMonitor().recentCurves.frame()).toEqual({ atUs: [], nodes: [] }));
 
   it('have the chart values of each node at each instant, in cluster order', () => {
-    const monitor = newRoom();
-    const fakeNodes = steady(monitor, { kmc: 700, mobile: -350_000 });
+    const monitor = createMonitor();
+    const fakeNodes = startNodes(monitor, { kmc: 700, mobile: -350_000 });
     monitor.tick(100_000);
-    fakeNodes.kmc?.bend({ trueUs: 150_000, errorUs: 0, offsetUs: 40, boundUs: 900 });
+    fakeNodes.kmc?.sendSegment({ trueUs: 150_000, errorUs: 0, offsetUs: 40, boundUs: 900 });
     advance(monitor, fakeNodes, 200_000);
     const { atUs, nodes } = monitor.recentCurves.frame();
     expect(atUs).toEqual([100_000, 200_000]);
@@ -42,9 +42,9 @@ describe('the recent curves of a monitor', () => {
   });
 
   it('have gaps where a node was down or had no error bound', () => {
-    const monitor = newRoom();
-    const fakeNodes = steady(monitor, {});
-    fakeNodes.mit?.bend({ offsetUs: null, boundUs: null });
+    const monitor = createMonitor();
+    const fakeNodes = startNodes(monitor, {});
+    fakeNodes.mit?.sendSegment({ offsetUs: null, boundUs: null });
     monitor.tick(100_000);
     monitor.handleDisconnect(fakeNodes.kmc?.node ?? expect.fail());
     advance(monitor, fakeNodes, 200_000);
@@ -54,8 +54,8 @@ describe('the recent curves of a monitor', () => {
   });
 
   it('have no instant twice, even if the snapshot does not advance', () => {
-    const monitor = newRoom();
-    steady(monitor, {});
+    const monitor = createMonitor();
+    startNodes(monitor, {});
     for (const now of [100_000, 200_000, 300_000]) monitor.tick(now);
     expect(monitor.recentCurves.frame().atUs).toEqual([100_000]);
   });

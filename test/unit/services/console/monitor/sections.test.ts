@@ -4,7 +4,7 @@ import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { mutexDefaults } from '../../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../../shared/protocol.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { cluster, type Speaker, speaker } from '../cast.ts';
+import { cluster, type FakeNode, fakeNodeOf } from '../cast.ts';
 
 const token = (count: number) => ({ term: { number: 1, node: 5, incarnation: 7 }, count });
 const names = [...cluster.map(({ name }) => name), 'ledger'];
@@ -12,13 +12,13 @@ const names = [...cluster.map(({ name }) => name), 'ledger'];
 function setUp() {
   const withLedger = [...cluster, { id: nodeId(103), name: 'ledger', role: 'ledger' as const }];
   const monitor = new Monitor(withLedger, 'processes', { rho: ppm(200) }, undefined, { ...mutexDefaults, fencing: true });
-  const nodes = Object.fromEntries(names.map((name) => [name, speaker(monitor, name)]));
+  const nodes = Object.fromEntries(names.map((name) => [name, fakeNodeOf(monitor, name)]));
   for (const [name, s] of Object.entries(nodes)) {
     s.hello();
     s.event('node.started', { name, role: s.node.role });
-    s.bend(name === 'master' ? { boundUs: 0 } : {});
+    s.sendSegment(name === 'master' ? { boundUs: 0 } : {});
   }
-  const node = (name: string): Speaker => nodes[name] ?? expect.fail(name);
+  const node = (name: string): FakeNode => nodes[name] ?? expect.fail(name);
   /** Advances all watermarks to `at`, and returns the state at that instant. */
   const upto = (at: number, awaits: Readonly<Record<string, readonly number[]>> = {}) => {
     for (const name of names) node(name).upto(at, at, {}, awaits[name] ?? []);
@@ -63,7 +63,7 @@ describe('a snapshot of the critical section', () => {
     enter('kmc', 1, 1);
     upto(200_000);
     node('kmc').hello(2);
-    node('kmc').bend({});
+    node('kmc').sendSegment({});
     expect(mutexOf(upto(300_000), 'kmc')).toMatchObject({ state: 'idle', entries: 1 });
   });
 

@@ -1,7 +1,7 @@
 /** The switches that a console reports for saved histories. */
 import { expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
-import { cluster, speaker } from '../cast.ts';
+import { cluster, fakeNodeOf } from '../cast.ts';
 
 const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' };
 
@@ -29,7 +29,7 @@ it('has the switch that a node announces, if its event is gone', () =>
 it('has each switch once, with its time if a node still had the event', () => {
   const monitor = consoleThatStartsAfter(2);
   for (const name of ['kmc', 'mit']) {
-    const node = speaker(monitor, name);
+    const node = fakeNodeOf(monitor, name);
     node.hello();
     node.event('node.switched', { trueUs: 5_000, number: 2, generation: 1, ...choice });
   }

@@ -13,7 +13,7 @@ import { ppm } from '../../../../../shared/time.ts';
 import { events } from '../../../../../shared/wire/events.ts';
 import { arbitrary } from '../../../../fuzz/arbitrary.ts';
 import { places, put } from '../../../../fuzz/places.ts';
-import { cluster, steady } from '../cast.ts';
+import { cluster, startNodes } from '../cast.ts';
 
 const kmc: FrameSender = {
   node: 1,
@@ -47,7 +47,7 @@ describe.each(kinds)('%s', (kind) => {
   it('with a missing or mistyped field is counted as unreadable and not checked', () => {
     const event = validEvent(kind);
     const monitor = newMonitor();
-    const nodes = Object.values(steady(monitor, {}));
+    const nodes = Object.values(startNodes(monitor, {}));
     const node = monitor.nodes.find(({ id }) => id === 1) ?? expect.fail();
     let [seq, now, unreadable] = [1, 100_000, 0];
     for (const { path } of places(events[kind], event).filter((place) => place.path.length > 0)) {

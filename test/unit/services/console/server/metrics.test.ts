@@ -4,7 +4,7 @@ import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../../../shared/elections/config.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { cluster, steady } from '../cast.ts';
+import { cluster, startNodes } from '../cast.ts';
 
 function setUp() {
   const monitor = new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults);
@@ -20,7 +20,7 @@ function setUp() {
 describe('the console exports', () => {
   it('the values that the web UI shows', async () => {
     const { monitor, value } = setUp();
-    steady(monitor, { kmc: 700, mit: -300 });
+    startNodes(monitor, { kmc: 700, mit: -300 });
     const { state } = monitor.tick(100_000);
     expect(state.spreadUs).toBe(1_000);
     expect(await value('lockstep_clock_spread_seconds')).toBe('0.001');
@@ -33,7 +33,7 @@ describe('the console exports', () => {
 
   it('the failure detection time and the number of false suspicions', async () => {
     const { monitor, value } = setUp();
-    const { kmc, mit, master, mobile } = steady(monitor, {});
+    const { kmc, mit, master, mobile } = startNodes(monitor, {});
     expect(await value('lockstep_failure_detection_seconds_count')).toBe('0');
     for (let at = 200_000; at <= 3_000_000; at += 100_000) {
       for (const node of [kmc, mit, mobile]) node?.upto(at);
@@ -48,7 +48,7 @@ describe('the console exports', () => {
 
   it('the expected message counts of the current election algorithm, also after a switch', async () => {
     const { monitor, value } = setUp();
-    const { master } = steady(monitor, {});
+    const { master } = startNodes(monitor, {});
     expect(await value('lockstep_messages_expected{kind="bully.ok"}')).toBe('Nan');
     expect(await value('lockstep_messages_expected{kind="ring.election"}')).toBeUndefined();
     const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', mutex: 'lamport' };
@@ -60,7 +60,7 @@ describe('the console exports', () => {
 
   it('the expected message cost of one entry under the current lock', async () => {
     const { monitor, value } = setUp();
-    const { master } = steady(monitor, {});
+    const { master } = startNodes(monitor, {});
     const expectedCost = (edge: string, algorithm = 'lamport') =>
       value(`lockstep_mutex_messages_per_entry_expected{algorithm="${algorithm}",edge="${edge}"}`);
     expect(await expectedCost('most')).toBeUndefined();

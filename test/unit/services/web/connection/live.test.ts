@@ -30,7 +30,7 @@ let timers: { readonly atMs: number; readonly run: () => void }[];
 
 function start(token?: string): FakeSocket {
   connectLive(store, token, {
-    dial() {
+    connect() {
       const socket = new FakeSocket();
       sockets.push(socket);
       return socket;

@@ -7,7 +7,7 @@ import { SnapshotHistory } from '../../../../../services/web/history/snapshots.t
 import { type Source, sceneOf } from '../../../../../services/web/spacetime/scene.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
-const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), moments: new SnapshotHistory(), wallUs: 0 });
+const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), snapshots: new SnapshotHistory(), wallUs: 0 });
 /** The scale is one pixel per microsecond. */
 const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, width: 500 }, rows, source);
 

@@ -7,7 +7,7 @@ import { StandbyRun, standbyLagUs } from '../../../../../../services/web/simulat
 import type { HistoryEvent } from '../../../../../../shared/history.ts';
 import { scenarios } from '../../../../../../shared/scenario/catalog/index.ts';
 import { digestOf } from '../../../../../../shared/sim/digest.ts';
-import { historyIn } from '../../../../../released-history.ts';
+import { parseHistory } from '../../../../../released-history.ts';
 
 const calm: Experiment = { scenario: { nodes: 3, thinkMs: 400, spanS: 6 }, edits: [] };
 
@@ -126,7 +126,7 @@ describe('the landing page', () => {
 describe('a recorded history', () => {
   it('replays the events of the original run', () => {
     const { history, run } = simulate({ scenario: 'split-classic', edits: [] });
-    const recording = new Recording(historyIn(history.map((event) => JSON.stringify(event)).join('\n')));
+    const recording = new Recording(parseHistory(history.map((event) => JSON.stringify(event)).join('\n')));
     while (!recording.isOver) recording.tick();
     expect(digestOf(recording.run.history)).toBe(digestOf(run.history));
     expect(recording.between(3e6, 3.1e6).length).toBeGreaterThan(0);
@@ -136,7 +136,7 @@ describe('a recorded history', () => {
     const cluster = simulate({ scenario: 'holder-paused', edits: [] });
     const actual = cluster.between(0, cluster.uptoUs);
     expect(actual.map(({ kind }) => kind)).toContain('node.silent');
-    const recording = new Recording(historyIn(actual.map((event) => JSON.stringify(event)).join('\n')));
+    const recording = new Recording(parseHistory(actual.map((event) => JSON.stringify(event)).join('\n')));
     const plain = ({ kind, node, trueUs }: HistoryEvent) => `${trueUs} ${node} ${kind}`;
     expect(recording.run.history.map(plain)).toEqual(cluster.history.map(plain));
   });
