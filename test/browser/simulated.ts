@@ -10,7 +10,7 @@ import { createApp, createHttpPort } from '../../services/console/server/http.ts
 import { serveLive } from '../../services/console/server/live.ts';
 import { routeWebSockets } from '../../services/console/server/sockets.ts';
 import { startChromium } from './chromium.ts';
-import { type ClusterOverrides, createSimulatedConsole, type SimulatedConsole, tickMs } from './simulated-room.ts';
+import { type ClusterOverrides, createSimulatedConsole, type SimulatedConsole, tickMs } from './simulated-console.ts';
 
 const token = 'operator';
 

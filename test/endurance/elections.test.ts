@@ -18,7 +18,7 @@ import {
   termOf,
   unexpectedVerdicts,
   verdictsOn,
-} from '../integration/course.ts';
+} from '../integration/history-checks.ts';
 import { type TestCluster, up } from '../integration/lab/command-line.ts';
 
 interface Case {

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { env } from 'node:process';
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
-import { createLocalCluster, type Env, type LocalCluster, until, waitUntilSynchronised } from '../integration/node/lab.ts';
+import { createLocalCluster, type Env, type LocalCluster, until, waitUntilSynchronised } from '../integration/node/local-cluster.ts';
 
 let cluster: LocalCluster;
 const sockets: Socket[] = [];

@@ -3,7 +3,7 @@
  * sets a number of frames instead of a time.
  */
 import { parseArgs } from 'node:util';
-import { fuzzCluster } from './siege.ts';
+import { fuzzCluster } from './fuzz-cluster.ts';
 
 const { values } = parseArgs({
   options: {

@@ -12,10 +12,10 @@ import { watchState } from '../../services/lab/commands/cluster/status.ts';
 import { connectLive, type Socket } from '../../services/web/connection/live.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { ppm } from '../../shared/time.ts';
-import { startNodes } from '../unit/services/console/cast.ts';
-import { startTestConsole } from './console/served.ts';
-import { startTcpProxy, type TcpProxy } from './line.ts';
-import { createLocalCluster, key, type LocalCluster, until } from './node/lab.ts';
+import { startNodes } from '../unit/services/console/fake-nodes.ts';
+import { startTestConsole } from './console/test-console.ts';
+import { createLocalCluster, key, type LocalCluster, until } from './node/local-cluster.ts';
+import { startTcpProxy, type TcpProxy } from './tcp-proxy.ts';
 
 const PING_MS = '40';
 const cleanUps: (() => unknown)[] = [];

@@ -7,7 +7,7 @@ import { fetchHistory, fetchState } from '../../services/lab/client/console-clie
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { stateDirIn } from '../../services/lab/launcher/environment.ts';
 import { launch } from '../../services/lab/launcher/launcher.ts';
-import { until } from './node/lab.ts';
+import { until } from './node/local-cluster.ts';
 
 it('the ledger accepts writes again after a restart with fewer members, and the console reports no bug', async () => {
   const volumes = mkdtempSync(join(tmpdir(), 'lockstep-volumes-'));

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { microseconds } from '../../shared/time.ts';
-import { oneReading } from './experiment.ts';
-import { runRandomClocks } from './plan.ts';
+import { oneReading } from './support/clock-experiment.ts';
+import { runRandomClocks } from './support/random-clocks.ts';
 
 const hash = (seed: number): string =>
   createHash('sha256')

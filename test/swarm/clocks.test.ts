@@ -7,8 +7,8 @@ import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { uniformDelay } from '../../shared/faults/delay.ts';
 import type { Role } from '../../shared/node.ts';
 import { milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { ClockCluster, delayed } from '../sim/cluster.ts';
-import { runRandomClocks } from '../sim/plan.ts';
+import { ClockCluster, delayed } from '../sim/support/clock-cluster.ts';
+import { runRandomClocks } from '../sim/support/random-clocks.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 /** Invariants that may be violated with correct clocks: the plain mean has no guard against outliers, and rates may change within rho. */

@@ -5,8 +5,8 @@ import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { measureClocks } from '../../shared/sim/measure-clocks.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../shared/time.ts';
-import { ClockCluster, delayed, lan } from '../sim/cluster.ts';
-import { oneReading as usual } from '../sim/experiment.ts';
+import { ClockCluster, delayed, lan } from '../sim/support/clock-cluster.ts';
+import { oneReading as usual } from '../sim/support/clock-experiment.ts';
 import { amount } from './swarm.ts';
 
 const [client, server] = [nodeId(1), nodeId(2)] as const;

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { constantDelay, type Delay, uniformDelay } from '../../shared/faults/delay.ts';
 import { type ElectionExperiment, type MeasuredElection, measureElection } from '../../shared/sim/measure-election.ts';
 import { microseconds, milliseconds } from '../../shared/time.ts';
-import { algorithms } from '../sim/electorate.ts';
+import { algorithms } from '../sim/support/election-cluster.ts';
 import { amount } from './swarm.ts';
 
 const lan: Delay = uniformDelay(milliseconds(5), milliseconds(25));

@@ -13,7 +13,7 @@ import type { ClockAlgorithmName, MemberState } from '../../shared/node.ts';
 import { nodeId } from '../../shared/protocol.ts';
 import { between, pick, type Random, stream } from '../../shared/random.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../shared/time.ts';
-import { algorithms, ElectionCluster } from '../sim/electorate.ts';
+import { algorithms, ElectionCluster } from '../sim/support/election-cluster.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 const faultPeriod = seconds(40);

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { lockNames } from '../../shared/locks/index.ts';
-import { findLockProblems } from './lock-story.ts';
+import { findLockProblems } from './lock-run.ts';
 import { swarm } from './swarm.ts';
 
 const elections = [

@@ -10,7 +10,7 @@ import { type ClockSegment, errorAt } from '../../shared/oracle.ts';
 import type { NodeId } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../shared/time.ts';
-import { ClockCluster, lan } from '../sim/cluster.ts';
+import { ClockCluster, lan } from '../sim/support/clock-cluster.ts';
 import { amount } from './swarm.ts';
 
 /** Five clocks with offsets of up to half a second. Messages are lost and delayed, and the history records every message. */

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm } from '../../shared/locks/config.ts';
-import { LockCluster, light, saturated } from '../sim/mutex-harness.ts';
+import { LockCluster, light, saturated } from '../sim/support/lock-cluster.ts';
 import { amount } from './swarm.ts';
 
 const run = (algorithm: MutexAlgorithm, size: number, load: 'light' | 'saturated', each: number): LockCluster => {

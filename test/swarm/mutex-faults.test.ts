@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { MutexAlgorithm, MutexConfig } from '../../shared/locks/config.ts';
 import { milliseconds } from '../../shared/time.ts';
-import { LockCluster, light } from '../sim/mutex-harness.ts';
-import { type LockFaults, runLockWithFaults } from './mutex-chaos.ts';
+import { LockCluster, light } from '../sim/support/lock-cluster.ts';
+import { type LockFaults, runLockWithFaults } from './lock-faults.ts';
 import { swarm } from './swarm.ts';
 
 const algorithms: readonly MutexAlgorithm[] = ['central', 'central-lease', 'lamport', 'ricart-agrawala', 'roucairol-carvalho', 'maekawa'];

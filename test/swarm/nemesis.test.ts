@@ -11,8 +11,8 @@ import { linkCommandNames } from '../../shared/faults/types.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
 import { toScenarioFile } from '../../shared/scenario/text.ts';
 import { randomCluster } from '../../shared/sim/random-cluster.ts';
+import { Coverage, goalOptions } from './coverage.ts';
 import { bugsIn, runClusterHours } from './hours.ts';
-import { Coverage, goalOptions } from './marks.ts';
 import { hasBudget, hoursAsked, isLong, isReplay, swarm } from './swarm.ts';
 
 /** Shrinks the timeline to the faults that the first bug needs, and returns a message that says how to reproduce it. */

@@ -17,7 +17,7 @@ import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import { between, type Random, stream } from '../../shared/random.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
 import { type Duration, later, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../shared/time.ts';
-import { links } from '../sim/electorate.ts';
+import { links } from '../sim/support/election-cluster.ts';
 import { isReplay, swarm } from './swarm.ts';
 
 const rho = ppm(200);

@@ -4,7 +4,7 @@ import { lockNames } from '../../shared/locks/index.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
-import { measureSections, runAndCheck } from '../sim/sections.ts';
+import { measureSections, runAndCheck } from '../sim/support/sections.ts';
 import { amount, swarm } from './swarm.ts';
 
 const scenarioNamed = (name: string): Scenario => scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
 import { lockMutants, mutateLock } from '../../shared/locks/mutants.ts';
 import { microseconds } from '../../shared/time.ts';
-import { LockCluster, light, onDemand, saturated } from '../sim/mutex-harness.ts';
+import { LockCluster, light, onDemand, saturated } from '../sim/support/lock-cluster.ts';
 import { amount } from './swarm.ts';
 
 /** Delays are uniform from 5 to 25 ms, and messages overtake each other. */

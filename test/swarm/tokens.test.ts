@@ -5,9 +5,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MutexConfig } from '../../shared/locks/config.ts';
-import type { LockCluster } from '../sim/mutex-harness.ts';
+import type { LockCluster } from '../sim/support/lock-cluster.ts';
 import { swarm } from './swarm.ts';
-import { TokenCluster, type TokenFaults } from './token-chaos.ts';
+import { TokenCluster, type TokenFaults } from './token-cluster.ts';
 
 const algorithms: readonly Partial<MutexConfig>[] = [
   { algorithm: 'token-ring' },

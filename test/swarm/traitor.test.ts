@@ -16,7 +16,7 @@ import type { Simulator } from '../../shared/sim/simulator.ts';
 import { type ClockTime, milliseconds, type RawTime, seconds } from '../../shared/time.ts';
 import { findImplausibility } from '../../shared/wire.ts';
 import { Traitor } from '../fuzz/traitor.ts';
-import { algorithms } from '../sim/electorate.ts';
+import { algorithms } from '../sim/support/election-cluster.ts';
 import { swarm } from './swarm.ts';
 
 type MemberState = Extract<Node['state'], { readonly role: 'member' }>;

@@ -8,7 +8,7 @@ import { type Collector, startCollector } from '../../../services/console/collec
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
-import { startTcpProxy } from '../line.ts';
+import { startTcpProxy } from '../tcp-proxy.ts';
 
 const key = Buffer.alloc(32, 1);
 

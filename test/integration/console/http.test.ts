@@ -2,9 +2,9 @@
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startNodes } from '../../unit/services/console/cast.ts';
-import { sendRequest } from './browser-like.ts';
-import { startTestConsole, type TestConsole } from './served.ts';
+import { startNodes } from '../../unit/services/console/fake-nodes.ts';
+import { startTestConsole, type TestConsole } from './test-console.ts';
+import { sendRequest } from './web-client.ts';
 
 let served: TestConsole;
 beforeAll(async () => {

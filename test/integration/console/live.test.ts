@@ -1,8 +1,8 @@
 /** The live stream over real sockets: which viewers are admitted, what they receive, and when they are disconnected. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { type FakeNode, startNodes } from '../../unit/services/console/cast.ts';
-import { openViewer, refusalStatus, type Viewer } from './browser-like.ts';
-import { startTestConsole, type TestConsole } from './served.ts';
+import { type FakeNode, startNodes } from '../../unit/services/console/fake-nodes.ts';
+import { startTestConsole, type TestConsole } from './test-console.ts';
+import { openViewer, refusalStatus, type Viewer } from './web-client.ts';
 
 let served: TestConsole;
 let fakeNodes: Readonly<Record<string, FakeNode>>;

@@ -7,7 +7,7 @@ import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment } from '../../../services/lab/launcher/environment.ts';
 import { type Launcher, launch } from '../../../services/lab/launcher/launcher.ts';
 import { choosePorts } from '../../../services/lab/launcher/ports.ts';
-import { sendRequest } from './browser-like.ts';
+import { sendRequest } from './web-client.ts';
 
 const script = fileURLToPath(new URL('../../../services/console/main.ts', import.meta.url));
 const nodes = clusterOf(1);

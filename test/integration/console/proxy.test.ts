@@ -1,9 +1,9 @@
 /** The web UI, the live stream and commands behind each common kind of reverse proxy. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startNodes } from '../../unit/services/console/cast.ts';
-import { openViewer, refusalStatus, sendRequest } from './browser-like.ts';
+import { startNodes } from '../../unit/services/console/fake-nodes.ts';
 import { type ProxyOptions, proxyTo } from './proxy.ts';
-import { startTestConsole } from './served.ts';
+import { startTestConsole } from './test-console.ts';
+import { openViewer, refusalStatus, sendRequest } from './web-client.ts';
 
 const name = 'lab.example';
 /** The result of ALLOWED_HOSTS=lab.example and PUBLIC_URL=https://lab.example/user/ada/lab/. */

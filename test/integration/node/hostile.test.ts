@@ -2,9 +2,9 @@
 import { connect as connectTcp } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { TokenBucket } from '../../../services/node/mesh/rate-limit.ts';
-import { sendRequest } from '../console/browser-like.ts';
-import { authenticate, connect, identityOf, type TestClient } from './guests.ts';
-import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './lab.ts';
+import { sendRequest } from '../console/web-client.ts';
+import { authenticate, connect, identityOf, type TestClient } from './clients.ts';
+import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './local-cluster.ts';
 
 // The test acts as node 1. Node 2 receives the invalid input, and node 3 is the leader.
 const victim = 2;

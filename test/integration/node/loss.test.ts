@@ -3,8 +3,8 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
-import { watch } from './guests.ts';
-import { type Child, createLocalCluster, type LocalCluster, type State, until } from './lab.ts';
+import { watch } from './clients.ts';
+import { type Child, createLocalCluster, type LocalCluster, type State, until } from './local-cluster.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

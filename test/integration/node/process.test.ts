@@ -4,8 +4,8 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { compareTerms } from '../../../shared/protocol.ts';
-import { termOf } from '../course.ts';
-import { createLocalCluster, type LocalCluster, type State, until } from './lab.ts';
+import { termOf } from '../history-checks.ts';
+import { createLocalCluster, type LocalCluster, type State, until } from './local-cluster.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

@@ -2,8 +2,8 @@
 import dns from 'node:dns';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../services/common/clock.ts';
-import { watch } from './guests.ts';
-import { createLocalCluster, type LocalCluster, until } from './lab.ts';
+import { watch } from './clients.ts';
+import { createLocalCluster, type LocalCluster, until } from './local-cluster.ts';
 
 let cluster: LocalCluster;
 afterEach(async () => {

@@ -2,8 +2,8 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { ppm } from '../../../shared/time.ts';
-import { watch } from './guests.ts';
-import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './lab.ts';
+import { watch } from './clients.ts';
+import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './local-cluster.ts';
 
 let cluster: LocalCluster;
 afterEach(() => cluster.close());

@@ -10,7 +10,7 @@ import { suzukiKasami } from '../../../shared/locks/suzuki-kasami/suzuki-kasami.
 import { tokenRing } from '../../../shared/locks/token-ring/token-ring.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type MonoTime, milliseconds } from '../../../shared/time.ts';
-import { one, three, two } from '../shared/given.ts';
+import { one, three, two } from '../shared/bench.ts';
 
 const contextIn = (phase: Context['phase']): Context => ({
   phase,

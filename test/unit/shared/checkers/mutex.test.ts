@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { microseconds, seconds } from '../../../../shared/time.ts';
-import { MutexHistory, term, token } from './given.ts';
+import { MutexHistory, term, token } from './mutex-history.ts';
 
 const verdictOf = (history: MutexHistory, rule: string): string => history.verdict(rule).verdict;
 

@@ -22,7 +22,7 @@ import {
 } from '../../../../shared/clocks/sync-state.ts';
 import { incarnation } from '../../../../shared/protocol.ts';
 import { ppm, type RawTime, seconds } from '../../../../shared/time.ts';
-import { describeSync, five, four, reading, term, us } from '../given.ts';
+import { describeSync, five, four, reading, term, us } from '../bench.ts';
 
 const at = (s: number): RawTime => seconds(s) as number as RawTime;
 const errorBound: ErrorBound = { leaderPending: us(-300), error: us(4_000), asOf: at(10), growth: ppm(900) };

@@ -5,7 +5,7 @@ import { withEpochs } from '../../../../shared/locks/epochs.ts';
 import { withGracePeriod } from '../../../../shared/locks/grace.ts';
 import { type Context, noNodes } from '../../../../shared/locks/lock.ts';
 import { type MonoTime, milliseconds } from '../../../../shared/time.ts';
-import { one, term, two } from '../given.ts';
+import { one, term, two } from '../bench.ts';
 
 const context: Context = {
   phase: 'idle',

@@ -5,7 +5,7 @@ import { createProcessControl, type RunProcessCommand, type SendCommand } from '
 import { runnableScenarios } from '../../../../../services/console/control/timelines.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { cluster, createMonitor, startNodes } from '../cast.ts';
+import { cluster, createMonitor, startNodes } from '../fake-nodes.ts';
 
 const sendFails: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });
 const operator = (monitor: Monitor, runProcessCommand: RunProcessCommand | undefined, send: SendCommand) =>

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { LinkFaults } from '../../../../../services/console/control/link-faults.ts';
 import type { SendCommand } from '../../../../../services/console/control/process-control.ts';
-import { createMonitor } from '../cast.ts';
+import { createMonitor } from '../fake-nodes.ts';
 
 const monitor = createMonitor();
 const [kmc, mit] = monitor.nodes;

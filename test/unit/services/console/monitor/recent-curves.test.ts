@@ -5,7 +5,7 @@ import { RecentCurves } from '../../../../../services/console/monitor/recent-cur
 import type { Snapshot } from '../../../../../services/console/monitor/snapshot.ts';
 import type { NodeView } from '../../../../../services/console/protocol/live-frames.ts';
 import type { TrueTime } from '../../../../../shared/time.ts';
-import { createMonitor, type FakeNode, startNodes } from '../cast.ts';
+import { createMonitor, type FakeNode, startNodes } from '../fake-nodes.ts';
 
 function advance(monitor: Monitor, fakeNodes: Readonly<Record<string, FakeNode>>, at: number): void {
   for (const { upto } of Object.values(fakeNodes)) upto(at);

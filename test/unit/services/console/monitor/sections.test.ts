@@ -4,7 +4,7 @@ import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { mutexDefaults } from '../../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../../shared/protocol.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { cluster, type FakeNode, fakeNodeOf } from '../cast.ts';
+import { cluster, type FakeNode, fakeNodeOf } from '../fake-nodes.ts';
 
 const token = (count: number) => ({ term: { number: 1, node: 5, incarnation: 7 }, count });
 const names = [...cluster.map(({ name }) => name), 'ledger'];

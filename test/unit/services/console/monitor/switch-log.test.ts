@@ -1,7 +1,7 @@
 /** The switches that a console reports for saved histories. */
 import { expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
-import { cluster, fakeNodeOf } from '../cast.ts';
+import { cluster, fakeNodeOf } from '../fake-nodes.ts';
 
 const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip', mutex: 'raymond' };
 

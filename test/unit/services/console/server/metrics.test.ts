@@ -4,7 +4,7 @@ import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../../../shared/elections/config.ts';
 import { ppm } from '../../../../../shared/time.ts';
-import { cluster, startNodes } from '../cast.ts';
+import { cluster, startNodes } from '../fake-nodes.ts';
 
 function setUp() {
   const monitor = new Monitor(cluster, 'processes', { rho: ppm(200) }, electionDefaults);

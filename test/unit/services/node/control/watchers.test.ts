@@ -4,7 +4,7 @@ import { History } from '../../../../../services/node/control/history.ts';
 import { Watchers } from '../../../../../services/node/control/watchers.ts';
 import type { HistoryEvent } from '../../../../../shared/history.ts';
 import type { TrueTime } from '../../../../../shared/time.ts';
-import { FakeSocket } from '../socket.ts';
+import { FakeSocket } from '../fake-socket.ts';
 
 let history: History;
 let watchers: Watchers;

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { trueNow } from '../../../../../services/common/clock.ts';
 import { Link } from '../../../../../services/node/mesh/link.ts';
 import { Inbox, TokenBucket } from '../../../../../services/node/mesh/rate-limit.ts';
-import { FakeSocket } from '../socket.ts';
+import { FakeSocket } from '../fake-socket.ts';
 
 let socket: FakeSocket;
 let link: Link;

@@ -85,7 +85,7 @@ describe('a sentence', () => {
     [
       'election.stepped-down',
       { term: { number: 3, node: 1, incarnation: 7 }, why: 'another node won an election' },
-      'kmc is no longer the leader: another leads',
+      'kmc is no longer the leader: another node won an election',
       'warn',
     ],
     ['election.stepped-down', { why: '5 leads by now' }, 'kmc is no longer the leader: master leads by now', 'warn'],

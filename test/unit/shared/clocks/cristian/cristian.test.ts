@@ -5,7 +5,7 @@ import type { Reply } from '../../../../../shared/clocks/cristian/messages.ts';
 import { boundOf, offsetOf } from '../../../../../shared/clocks/sync-state.ts';
 import { incarnation, type Term } from '../../../../../shared/protocol.ts';
 import { type ClockTime, milliseconds, none, ppm, type RawTime, seconds } from '../../../../../shared/time.ts';
-import { Bench, describeSync, five, four, member, reading, term, us } from '../../given.ts';
+import { Bench, describeSync, five, four, member, reading, term, us } from '../../bench.ts';
 
 const leaderTerm = term(five);
 const config: Config = { ...defaults, discipline: 'offset', samples: 2, rho: ppm(0), acceptWithin: milliseconds(150) };

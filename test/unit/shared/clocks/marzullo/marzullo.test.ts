@@ -5,7 +5,7 @@ import { defaults, type Marzullo, marzullo } from '../../../../../shared/clocks/
 import { selectInterval } from '../../../../../shared/clocks/marzullo/selection.ts';
 import { incarnation } from '../../../../../shared/protocol.ts';
 import { type ClockTime, none, ppm, type RawTime } from '../../../../../shared/time.ts';
-import { Bench, five, four, member, one, term, two, us } from '../../given.ts';
+import { Bench, five, four, member, one, term, two, us } from '../../bench.ts';
 
 const leaderTerm = term(five);
 const requestedAt = 1_000_000;

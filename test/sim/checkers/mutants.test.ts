@@ -1,0 +1,20 @@
+/** In a whole cluster, every mutant is caught by its invariant. The same cluster without the mutant shows no bug. */
+import { expect, it } from 'vitest';
+import { mutants } from '../../../services/lab/mutants/index.ts';
+import { runMutant } from '../../../services/lab/mutants/mutant.ts';
+import { electionNames } from '../../../shared/elections/index.ts';
+import { lockNames } from '../../../shared/locks/index.ts';
+
+it.each(mutants)('$name: $says', (mutant) => {
+  const { caughtBy, alarms } = runMutant(mutant);
+  expect(alarms).toEqual([]);
+  expect(caughtBy.map(({ rule }) => rule)).toContain(mutant.rule);
+});
+
+it('each clock algorithm, election and lock has at least three mutants', () => {
+  const parts = mutants.map(({ name }) => name.split('/')[0]);
+  const few = ['cristian', 'berkeley', 'marzullo', 'safe-bully', ...electionNames, ...lockNames].filter(
+    (name) => parts.filter((part) => part === name).length < 3,
+  );
+  expect(few).toEqual([]);
+});

@@ -1,0 +1,11 @@
+/** For each lock, a mutant that violates mutual exclusion with or without faults. */
+
+import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
+import { lockMutants, mutateLock } from '../../../shared/locks/mutants.ts';
+import type { LockMutator } from '../../../shared/locks/options.ts';
+
+/** Applies the first mutant of each lock, including a lock that the cluster switches to. */
+export const withFirstMutant: LockMutator = (name, algorithm) => {
+  const [bug] = lockMutants[name as MutexAlgorithm];
+  return bug === undefined ? algorithm : mutateLock(name as MutexAlgorithm, bug)(name, algorithm);
+};

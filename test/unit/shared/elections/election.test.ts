@@ -1,0 +1,93 @@
+/** When a node starts an election, postpones it, or cancels it. */
+import { describe, expect, it } from 'vitest';
+import { lowerLeaderReason } from '../../../../shared/detector/events.ts';
+import { backoffDelay, recordElection } from '../../../../shared/elections/backoff.ts';
+import { bully } from '../../../../shared/elections/bully/bully.ts';
+import { type Algorithm, electionDefaults } from '../../../../shared/elections/config.ts';
+import { type Election, election } from '../../../../shared/elections/election.ts';
+import { type MonoTime, milliseconds, seconds } from '../../../../shared/time.ts';
+import { Bench, four, member, one, reading, term, three, two } from '../bench.ts';
+
+const createNode = (algorithm: Algorithm = 'bully'): Bench<Election> =>
+  new Bench<Election>(election({ ...electionDefaults, algorithm }), member(three, [one, two, three, four]));
+
+describe('a node that knows no leader', () => {
+  it('listens until it trusts all peers, and then starts an election', () => {
+    const started = createNode().fireTimer('election.listen', 500_000);
+    expect(started.effects).toEqual([expect.objectContaining({ kind: 'set-timer', timer: 'election.listen' })]);
+    expect(started.trust(one, two, four).fireTimer('election.listen', 900_000).event('election.started')).toMatchObject({
+      why: 'it knows no leader',
+    });
+  });
+});
+
+describe('a postponed election', () => {
+  /** Node `two` leads under `timed`, where any node may lead. `postponedElection` then switches to Bully just after several elections. */
+  const withLeaderTwo = (): Bench<Election> =>
+    createNode('timed')
+      .trust(one, two)
+      .receive(two, { kind: 'timed.masterup', term: term(two, 1, 9) }, 500_000);
+  const postponedElection = (): Bench<Election> => {
+    const timed = withLeaderTwo();
+    const bully = createNode();
+    const backoff = { streak: 2, last: 500_000 as MonoTime, postponed: undefined };
+    const { state, effects } = election({ ...electionDefaults, algorithm: 'bully' }).takeOver({ ...timed.state, backoff }, reading(600_000));
+    expect(effects).toEqual([expect.objectContaining({ kind: 'set-timer', timer: 'election.retry' })]);
+    bully.state = state;
+    return bully;
+  };
+
+  it('starts if a lower node still leads', () => {
+    expect(postponedElection().fireTimer('election.retry', 9_000_000).event('election.started')).toMatchObject({ why: lowerLeaderReason(two) });
+  });
+  it('is cancelled if a higher node leads by then', () => {
+    const objecting = postponedElection().receive(four, { kind: 'bully.coordinator', term: term(four, 1, 10) }, 700_000);
+    expect(objecting.fireTimer('election.retry', 9_000_000).event('election.started')).toBeUndefined();
+  });
+  it('is cancelled if there is a leader and the algorithm lets any node lead', () => {
+    const timed = withLeaderTwo();
+    timed.state = { ...timed.state, backoff: { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed: undefined } } };
+    expect(timed.fireTimer('election.retry', 9_000_000).effects).toEqual([]);
+  });
+});
+
+describe('a leader that stalled', () => {
+  /** The highest node. It has started two elections, so it postpones the next one. */
+  const stalled = (): Bench<Election> => {
+    const bench = new Bench<Election>(election({ ...electionDefaults, algorithm: 'bully' }), member(three)).trust(one, two);
+    for (const at of [500_000, 600_000]) bench.step({ kind: 'command', command: { kind: 'election.call' } }, at);
+    expect(bench.state.leadership.leader).toBe(three);
+    return bench.step({ kind: 'stalled', gap: milliseconds(300) }, 900_000);
+  };
+  it('continues its term if no peer reports a later one', () => {
+    expect(stalled().fireTimer('election.listen', 950_000).event('election.elected')).toMatchObject({ leader: three });
+  });
+  it('keeps listening if a peer reports a later term', () => {
+    const informed = stalled().receive(two, { kind: 'bully.coordinator', term: term(two, 1, 9) }, 940_000);
+    expect(informed.fireTimer('election.listen', 950_000).effects).toEqual([
+      { kind: 'set-timer', timer: 'election.listen', after: electionDefaults.listen },
+    ]);
+  });
+});
+
+describe('elections in quick succession', () => {
+  const at = (s: number) => ({ ...reading(s * 1e6), random: 0 });
+  const backoff = (streak: number) => ({ streak, last: at(0).mono, postponed: undefined });
+  it('are postponed twice as long each time, up to ten seconds', () => {
+    const delays = [0, 1, 2, 3, 4, 5].map((streak) => backoffDelay(backoff(streak), seconds(1), at(1)));
+    expect(delays).toEqual([0, 0, 2, 4, 8, 10].map(seconds));
+    expect(backoffDelay(backoff(5), seconds(1), at(10))).toBe(0);
+  });
+  it('are counted until there was none for twenty seconds', () => {
+    expect([19, 20].map((s) => recordElection(backoff(3), at(s)).streak)).toEqual([4, 1]);
+  });
+});
+
+describe('an OK from a higher node', () => {
+  const algorithm = bully({ answerWithin: milliseconds(100), coordinatorWithin: milliseconds(300), hasDetector: false });
+  it('counts only for the election that it answers', () => {
+    const after = (number: number): string =>
+      algorithm.receive({ number: 5, phase: 'asking' }, three, { kind: 'bully.ok', number, highest: 5 }, createNode().state.leadership)[0].phase;
+    expect([4, 5].map(after)).toEqual(['asking', 'answered']);
+  });
+});
