@@ -13,7 +13,7 @@ import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../..
 import { defaultUsPerPx, followPlayhead, instantAt, xOf, zoomViewport } from '../../playback/viewport.ts';
 import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
 import { everyFrame, requestRepaint } from '../../state/animation.ts';
-import { allNodes, prefersReducedMotion, store, diagram as strip, utcOffsetMinutes, view } from '../../state/model.ts';
+import { allNodes, diagram as diagramState, prefersReducedMotion, store, utcOffsetMinutes, view } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
@@ -145,7 +145,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
 
   const resizeObserver = new ResizeObserver(() => {
     const width = drawing.resize(diagram, allNodes.peek(), phone.matches);
-    strip.view = { ...strip.view, width, usPerPx: strip.view.usPerPx || defaultUsPerPx(width) };
+    diagramState.view = { ...diagramState.view, width, usPerPx: diagramState.view.usPerPx || defaultUsPerPx(width) };
     // Force a scroll to the playhead, so that it stays visible in a smaller diagram.
     shownUs = 0;
     requestRepaint();
@@ -154,25 +154,26 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
 
   const draw = (nowMs: number): void => {
     const atUs = playback.at(nowMs);
-    if (strip.view.width === 0 || atUs < 0) return;
+    if (diagramState.view.width === 0 || atUs < 0) return;
     const isLive = playback.motion.peek() === 'live';
     const nextPace = Math.min(1, playback.speed.peek());
-    if (nextPace !== pace) strip.view = zoomViewport(strip.view, nextPace / pace, xOf(strip.view, atUs));
+    if (nextPace !== pace) diagramState.view = zoomViewport(diagramState.view, nextPace / pace, xOf(diagramState.view, atUs));
     pace = nextPace;
     // For users who prefer reduced motion, scroll only once a second.
     const toUs = isLive && prefersReducedMotion() ? Math.ceil(atUs / 1e6) * 1e6 : atUs;
-    if (toUs !== shownUs) strip.view = followPlayhead(strip.view, toUs, isLive);
+    if (toUs !== shownUs) diagramState.view = followPlayhead(diagramState.view, toUs, isLive);
     shownUs = toUs;
     drawing.isLogical = isLogical.peek();
     drawing.isLive = isLive;
-    drawing.draw(strip.view, atUs, utcOffsetMinutes(), selectedCone.peek());
+    drawing.draw(diagramState.view, atUs, utcOffsetMinutes(), selectedCone.peek());
   };
   const stop = everyFrame(draw);
 
   const positionOf = ({ offsetX, offsetY }: MouseEvent): readonly [number, number] => drawing.toDrawingPosition(offsetX, offsetY);
   const messageUnder = (event: MouseEvent): Message | undefined =>
-    drawing.messageAt(strip.view, playback.at(performance.now()), ...positionOf(event));
-  const scrub = (event: PointerEvent): void => playback.seek(Math.min(instantAt(strip.view, positionOf(event)[0]), playback.live(performance.now())));
+    drawing.messageAt(diagramState.view, playback.at(performance.now()), ...positionOf(event));
+  const scrub = (event: PointerEvent): void =>
+    playback.seek(Math.min(instantAt(diagramState.view, positionOf(event)[0]), playback.live(performance.now())));
 
   const listeners = new AbortController();
   const listen = <K extends keyof HTMLElementEventMap>(kind: K, listener: (event: HTMLElementEventMap[K]) => void): void =>
@@ -204,11 +205,11 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   listen('wheel', (event) => {
     event.preventDefault();
     hover.value = undefined;
-    if (event.ctrlKey) strip.view = zoomViewport(strip.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
+    if (event.ctrlKey) diagramState.view = zoomViewport(diagramState.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
     else {
       if (playback.motion.peek() !== 'still') playback.toggle(performance.now());
       shownUs = playback.at(0);
-      strip.view = { ...strip.view, fromUs: strip.view.fromUs + (event.deltaX || event.deltaY) * strip.view.usPerPx };
+      diagramState.view = { ...diagramState.view, fromUs: diagramState.view.fromUs + (event.deltaX || event.deltaY) * diagramState.view.usPerPx };
     }
     requestRepaint();
   });
