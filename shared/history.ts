@@ -15,9 +15,9 @@ import type { ClockSegment } from './oracle.ts';
 import type { Incarnation, NodeId } from './protocol.ts';
 import type { ClockTime, Duration, TrueTime } from './time.ts';
 
-/** The node and the time of an event, on every timescale. */
+/** The node of an event, and its time: true time, the disciplined clock and the logical clocks. */
 export interface EventHeader extends Stamp {
-  /** Increases by one with each event of a node's incarnation. In a history collected by the console, it counts all events. */
+  /** Increases by one with each event of a node's incarnation. The console renumbers the events of all nodes in one sequence. */
   readonly seq: number;
   readonly node: NodeId;
   readonly incarnation: Incarnation;
@@ -34,7 +34,7 @@ export type RuntimeEvent =
   | { readonly kind: 'node.lies'; readonly by: Duration; readonly to: readonly NodeId[] }
   /** A link fault starts on the node's outgoing messages to the listed peers, or to all peers if none is listed. */
   | ({ readonly kind: 'link.shaped' } & LinkFaultRecord)
-  /** A transaction takes the latest possible time as its timestamp, and commits once that time has certainly passed. */
+  /** Commit wait: a transaction's timestamp is the latest time that the error bound allows. It commits once that time has certainly passed. */
   | { readonly kind: 'transaction.stamped'; readonly timestamp: ClockTime; readonly bound: Duration }
   | { readonly kind: 'transaction.committed'; readonly timestamp: ClockTime; readonly waited: Duration }
   /** A new clock segment starts: see `shared/oracle.ts`. */

@@ -176,5 +176,5 @@ export function verdictKindOf(isViolated: boolean, broken: string | undefined): 
 
 const evidenceOf = ({ node, incarnation, seq, kind, trueUs }: HistoryEvent): Evidence => ({ node, incarnation, seq, kind, trueUs });
 
-/** A bug fails a run, and so does an invariant that could not be checked. A violation that a broken assumption explains does not. */
+/** A bug, or an invariant that could not be checked. `lockstep run` also fails on an `expected-violation` that its scenario does not name. */
 export const isFailure = ({ verdict }: Pick<Verdict, 'verdict'>): boolean => verdict === 'bug' || verdict === 'inconclusive';

@@ -1,5 +1,5 @@
 /**
- * The five methods that a host needs from its runtime. The simulator, a real process and a browser tab each implement them in a few dozen lines.
+ * The five methods that a host (the code that executes a node's effects) needs from its runtime: the simulator, a real process or a browser tab.
  *
  * All instants are true time, in whole microseconds. True time is the value of an ideal clock, and no algorithm can read it.
  */
@@ -18,7 +18,7 @@ export interface Ports {
    */
   wakeAt(at: TrueTime, wake: () => void): void;
   /**
-   * Sends a message so that it leaves the simulated link at `at`. It may still be lost after that, and arrives at most once. Messages to one receiver
+   * Sends a message whose simulated link delay ends at `at`. It may still be lost after that, and arrives at most once. Messages to one receiver
    * arrive in the order in which they leave the link. `sender` learns whether the receiver accepted the message, but only after this call has
    * returned.
    */

@@ -1,7 +1,7 @@
 /**
  * Checks the rounds of Berkeley's algorithm: no round may move the group outside the range of its correct clocks.
  *
- * The correct clocks are the majority that truly agree. A round may misread them by up to the error that it reports. Only averaging rules that reject
+ * The correct clocks are a majority whose true offsets agree. A round may misread them by up to its reported error. Only averaging rules that reject
  * outliers guarantee this invariant. The plain mean and the historical rule do not, and exist to demonstrate the failure.
  */
 
@@ -56,7 +56,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     const target = (segment: ClockSegment): number => errorAt(segment, at) + pendingAt(segment, at);
     const offsetOf = (segment: SegmentEvent): Duration => (target(segment) - target(own)) as Duration;
     const offsets = averagedSegments.map(offsetOf);
-    // Comparing clocks across hosts adds uncertainty. It does not widen the allowed range, but a violation that it could explain is marked as unsure.
+    // Comparing clocks across hosts adds uncertainty. It is subtracted from the reading error, and any violation is then marked as unsure.
     const hostUncertainty = longest(none, ...averaged.map((id) => hosts.uncertaintyBetween(coordinator, id)));
     const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
     const width = sum(gamma, readingError, readingError);
@@ -68,7 +68,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     const isJumping = observer.brokenAssumptions.findExplanation(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
     const reportViolation = (why: string, isPulled = false): boolean =>
       findings.recordEvent(event, `a round of ${cluster.name(coordinator)} moved the group by ${formatOffset(moved)}, ${why}`, {
-        // No rule tolerates more than a minority of lying, frozen, drifting or jumping clocks among those that replied, which may be few. Also, if
+        // Of the averaged clocks, which may be few, only a minority may lie, freeze, drift or jump: no averaging rule tolerates more. Also, if
         // the coordinator's own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by more than it can detect.
         ...(isPulled || faulty.length > toleratedBy(rule, averaged.length)
           ? { assumptions: [...clockAssumptions.average, ...correctClockAssumptions], about: faulty }
@@ -136,7 +136,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
   };
 }
 
-/** The offsets that belong to any majority of `total` clocks within `width`. If there are several majorities, a round may use any of them. */
+/** The offsets in any group that spans at most `width` and has more than half of the `total` clocks. A round may use any such group. */
 function majorityOffsets(offsets: readonly Duration[], width: Duration, total = offsets.length): readonly Duration[] {
   const within = (low: Duration, o: Duration): boolean => o >= low && o - low <= width;
   const lows = offsets.filter((low) => offsets.filter((o) => within(low, o)).length * 2 > total);

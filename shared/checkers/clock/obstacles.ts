@@ -18,7 +18,7 @@ export interface Obstacle extends Pick<BrokenAssumption, 'description'> {
   readonly assumption: (typeof clockAssumptions.progress)[number];
 }
 
-/** A running node sends or receives in every period. One that records nothing for this many periods may be paused, which no event reports. */
+/** A running node sends or receives in every period. One that is silent for this many periods may be in a pause that is not yet reported. */
 const silentPeriods = 2;
 
 export function trackObstacles(

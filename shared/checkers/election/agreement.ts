@@ -19,17 +19,17 @@ import type { Verdict } from '../verdict.ts';
 const maxElectionsPerMinute = 20;
 const minute = seconds(60);
 
-/** `laps` returns the part of the settling time that depends on the cluster size. The aftermath of a broken assumption covers the rest. */
+/** `laps` returns the part of the settling time that grows with the cluster size. The observer adds the fixed part, as `limits.aftermath`. */
 export function agreement({ algorithm, mode, begins }: ElectionConfig, observer: Observer, laps: () => Duration): InvariantChecker {
   const { cluster } = observer;
   const { anyLeads, liveness } = electionDescriptorOf(algorithm, mode);
-  /** The assumptions whose failure can delay a running election. Its timeouts run on the hardware clocks. */
+  /** The assumptions whose failure can delay a running election. Drift is one of them, because a node's timers drift too. */
   const disturbances = [...liveness.filter((assumption) => assumption !== 'stable-membership'), 'bounded-drift' as const];
   const agreed = observer.createFindings('election.agreement', liveness);
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   let count = 0;
-  /** The time of the last stop after which no election has started. Initially the start of the run. */
+  /** When a node last stopped, or `undefined` if an election has started since. Initially the start of the run. */
   let noElectionSince: TrueTime | undefined = 0 as TrueTime;
 
   function checkAgreement(at: TrueTime): readonly Verdict[] {
@@ -51,7 +51,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
       );
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
-    // In manual mode, no election has been requested since that stop.
+    // If elections start only on command and none has started since a node stopped, that stop still explains the disagreement.
     const since = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
     // A disturbed election may be retried only after a backoff.
     const backoffWindow = { at, since: (since - maxElectionBackoff) as TrueTime, about: cluster.ids, assumptions: disturbances };

@@ -94,7 +94,7 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
   ];
 }
 
-/** A link rule for one numbered message affects one heartbeat at most, which the detector allows for. */
+/** The assumption that the rule breaks for heartbeats, if any. A rule with `nth` affects at most one heartbeat, which the detector tolerates. */
 export function brokenBy(rule: LinkRule, detector: DetectorConfig): Assumption | undefined {
   if (rule.nth !== undefined || (rule.message ?? 'heartbeat.beat') !== 'heartbeat.beat') return undefined;
   switch (rule.does) {

@@ -12,7 +12,7 @@ import { later, seconds, type TrueTime } from '../../time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import { brokenBy } from './heartbeat-faults.ts';
 
-/** A fault that ended longer ago explains no suspicion. */
+/** How long a fault is kept after its end. An older fault cannot explain a suspicion. */
 const retained = seconds(600);
 
 export class RecordedLinkFaults {
@@ -27,7 +27,7 @@ export class RecordedLinkFaults {
   }
 
   observe(event: HistoryEvent): void {
-    // A live node starts without faults and gets the active ones again. A start that the console only infers has the number 0.
+    // A start ends the node's faults; the active ones are then applied again. `seq` 0 marks a start that was only inferred, which ends none.
     if (event.kind === 'node.started' && event.seq !== 0) this.#end(event.node, event.trueUs);
     if (event.kind !== 'link.shaped') return;
     if (event.verb === 'heal') this.#end(event.node, event.trueUs);
@@ -67,7 +67,7 @@ function assumptionBrokenBy({ verb, how }: EventOf<'link.shaped'>, detector: Det
     .map((arg) => (/^[a-z][\w-]*\.[\w-]+$/.test(arg) ? `message=${arg}` : arg));
   // `hold` does not parse without a duration, whose value is not used here.
   const parsed = parseLinkFaultArguments(verb, ['all', ...args, ...(verb === 'hold' ? ['1s'] : [])], { node: () => undefined });
-  // Only a long `trace` delay does not parse, because `how` is cut short.
+  // `how` holds at most 256 characters. Only a `trace` delay with many values is longer, so a parse failure means a delay.
   if (!parsed.ok) return 'bounded-delay';
   const [rule] = rulesOfFault(parsed.fault as Parameters<typeof rulesOfFault>[0]);
   return rule && brokenBy(rule, detector);

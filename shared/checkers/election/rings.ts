@@ -16,7 +16,7 @@ interface RingMessage {
   readonly kind: string;
   readonly initiator?: NodeId;
   readonly candidate?: NodeId;
-  /** Each incarnation counts from the beginning, and a message of an earlier one may still be in flight. */
+  /** Needed because `attempt` starts again in each incarnation, while a message of an earlier incarnation may still be in flight. */
   readonly incarnation?: number;
   readonly incarnations?: readonly number[];
   readonly attempt?: number;

@@ -50,7 +50,7 @@ export function detectorInvariant(
     const fault =
       unrecorded.find((broken) => broken.from <= at && broken.until >= since && concerns(broken)) ??
       (isUp ? linkFaults.find(peer, node, since, at) : undefined);
-    // Heartbeats and timeouts run on the hardware clocks.
+    // The timers for heartbeats and timeouts drift too, so drift can explain a wrong suspicion.
     return fault ?? brokenAssumptions.findExplanation(['bounded-drift'], { at, since, about: isUp ? [node, peer] : [node] });
   }
 

@@ -1,6 +1,6 @@
 /**
  * The invariants of terms: each term has one leader, no node goes back to an older term, and no node obeys a command older than the newest term that
- * it has accepted. A term consists of number, node and incarnation, which guarantees all three under any fault. So these invariants have no
+ * it has accepted. A term is (number, node, incarnation), and this makes the three invariants hold under any fault. So these invariants have no
  * assumptions, and a violation is a bug.
  */
 

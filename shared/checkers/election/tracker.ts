@@ -163,7 +163,7 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
     if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
     // A delay is known only when the message arrives, and a pause only when it ends. Either may be after the election.
     if (outstanding !== 0) return [outstanding > 0 ? 'messages are still in flight' : 'messages arrived twice'];
-    // Without a fault, a challenged winner means that the result was wrong, so the formulas still apply.
+    // A higher node challenged the winner although there was no fault. The wrong node won, so nothing explains the extra messages.
     if (isChallenged) return [];
     if (starts.some(({ number }) => number !== starts[0]?.number)) return ['elections overlapped'];
     const initiators = starts.flatMap(({ node, hasJoined }) => (hasJoined ? [] : [node]));

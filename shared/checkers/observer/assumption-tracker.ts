@@ -22,9 +22,9 @@ export interface ObserverLimits {
   readonly drift?: Ppm | undefined;
   /** Counts a restarted node as falsely suspected until its peers trust it again. Elections leave this unset, because for them it is normal. */
   readonly countsRestartSuspicion?: true;
-  /** How long a coordinator waits after it has sent a lease grant. */
+  /** How long a lease lasts at the coordinator, from the moment at which it sends the grant. */
   readonly lease?: Duration | undefined;
-  /** The assumptions whose safeguards are disabled, each with its description. */
+  /** The assumptions that a setting breaks for the whole run, such as `fencing` when fencing is off, each with its description. */
   readonly disabledSafeguards?: Readonly<Partial<Record<Assumption, string>>> | undefined;
 }
 

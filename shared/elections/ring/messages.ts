@@ -1,4 +1,4 @@
-/** The messages of the ring election with a list. */
+/** The messages of the ring election in which ELECTION collects a list of the live nodes. */
 import { count, id, incarnation, type MessageOf, memberList, term } from '../../model/schema.ts';
 
 /** `attempt` counts the elections that this incarnation of the initiator has started. */

@@ -14,7 +14,7 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'forgets-who-waits',
-    description: 'forgets its queue when a node exits',
+    description: 'drops the first waiting request when a node exits',
     rule: 'mutex.progress',
     plant: ({ receive }) => ({
       receive: (s, from, message, context) =>

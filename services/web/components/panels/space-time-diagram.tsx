@@ -38,7 +38,7 @@ export function SpaceTimeDiagram() {
   const isLogical = useSignal(false);
   const nodes = allNodes.value;
   const names = nodes.map(({ name }) => name).join();
-  // In the Lab view, the focus moves to the list of changes instead.
+  // When a focused button disappears with the selected message, the focus returns here. In the Lab view it goes to the list of changes.
   const host = useFocus(view.value === 'lab' || selectedMessage.value);
 
   useEffect(() => {

@@ -5,7 +5,7 @@ import { formatTimeOfDay, shortenTerms } from '../../text/format.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
-/** The icon and label of each verdict, most severe first. */
+/** The icon and label of each verdict, in the order in which the view lists them. */
 export const verdictStyles = {
   bug: { shape: statusIcons.bad, tone: 'bad', text: 'bug' },
   'expected-violation': { shape: statusIcons.warn, tone: 'warn', text: 'violated, as expected' },
@@ -41,7 +41,7 @@ export function Verdicts() {
       <p class="soft">
         Each invariant depends on assumptions, for example that no message is lost. <strong>Violated, as expected</strong>: an assumption was broken
         and the invariant failed. <strong>At risk</strong>: an assumption was broken, but the invariant has not failed. <strong>Bug</strong>: it
-        failed although its assumptions held.
+        failed although its assumptions held. <strong>Inconclusive</strong>: the recorded events are not enough to decide.
       </p>
       <ul>
         {verdicts.map(({ rule, verdict, detail, evidence = [] }) => {
