@@ -1,8 +1,8 @@
 /**
  * Validates an operator's commands and routes each to the part that executes it.
  *
- * A command acts on a node's process (`services/console/control/process-control.ts`), on a node's algorithms or clock, or on the links of the whole cluster.
- * A command that arrives twice with the same id is executed once. A command that was meant for another term is not executed.
+ * A command acts on a node's process (`services/console/control/process-control.ts`), on a node's algorithms or clock, or on the links of the whole
+ * cluster. A command that arrives twice with the same id is executed once. A command that was meant for another term is not executed.
  */
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
