@@ -1,7 +1,7 @@
 /**
  * Compares the message cost of entries with the formula in the lock's descriptor. Delivered messages count, except those from a node to itself.
- * Entries are checked one by one (`shared/checkers/mutex/entry-costs.ts`), or together if one message can serve several requests. Disturbed entries are not
- * checked.
+ * Entries are checked one by one (`shared/checkers/mutex/entry-costs.ts`), or together if one message can serve several requests. Disturbed
+ * entries are not checked.
  */
 
 import type { MutexAlgorithm } from '../../locks/config.ts';

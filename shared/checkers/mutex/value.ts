@@ -1,7 +1,7 @@
 /**
- * Checks that the ledger loses no update. Each critical section stores the value that it read plus one, so the value equals the number of sections. If a
- * section overwrites a value that another wrote after its read, that update is lost and the value is too low. Fencing tokens prevent this if the
- * ledger checks them; locks without tokens rely on mutual exclusion alone. An accepted write must also survive as long as the ledger's disk does.
+ * Checks that the ledger loses no update. Each critical section stores the value that it read plus one, so the value equals the number of sections.
+ * If a section overwrites a value that another wrote after its read, that update is lost and the value is too low. Fencing tokens prevent this if
+ * the ledger checks them; locks without tokens rely on mutual exclusion alone. An accepted write must also survive as long as the ledger's disk does.
  */
 
 import type { EventOf } from '../../history.ts';
