@@ -29,7 +29,7 @@ async function until(
 }
 
 const checkedEntries = ({ verdicts }: StateView): number =>
-  Number(/(?<=entries: )\d+/.exec(verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail ?? '')?.[0] ?? 0);
+  Number(/\d+(?= entr(?:y|ies))/.exec(verdicts.find(({ rule }) => rule === 'mutex.exclusion')?.detail ?? '')?.[0] ?? 0);
 
 it.each(['suzuki-kasami', 'ricart-agrawala'] as const)('a console that starts late checks a cluster under %s', async (mutex) => {
   const launcher = await launch({ nodes, ports: { base: 0, console: 0 }, mutex, linkDelay: 'none', env: work });
