@@ -21,7 +21,7 @@ export interface Playback {
   readonly moved: ReadonlySignal<number>;
   /** Returns the instant shown at browser time `nowMs`, in microseconds of true time. */
   at(nowMs: number): number;
-  /** Returns the instant that live mode would show. */
+  /** Returns the instant that is shown in live mode. */
   live(nowMs: number): number;
   /** Pauses or resumes. If playback was live before the pause, it is live again. */
   toggle(nowMs: number): void;
