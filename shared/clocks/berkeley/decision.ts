@@ -1,6 +1,6 @@
 /** Decides a round: which clocks are averaged, by which rule, and with what result. */
 import type { Reading } from '../../protocol.ts';
-import { type Duration, driftOver, elapsed, magnitude, none, sum } from '../../time.ts';
+import { type Duration, driftOver, elapsed, magnitude, none, type RawTime, sum } from '../../time.ts';
 import { type Agreement, type Average, averageOffsets, median, minClocksFor } from '../agreement.ts';
 import { eligibleClocks, type Voter } from './eligible.ts';
 import type { PeerReading } from './probes.ts';
@@ -50,18 +50,21 @@ function withGroupVote({ gamma }: Config, { member }: State, voters: readonly Vo
 /** The number of consecutive refused rounds after which clocks that jumped lose their vote. */
 const refusalsUntilRecovery = 2;
 
+/** The extra half period keeps timer jitter from deciding which round is the first to recover. */
+const isRecoveryDue = (since: RawTime, period: Duration, now: Reading): boolean => elapsed(since, now.raw) >= (refusalsUntilRecovery + 0.5) * period;
+
 /**
  * Whether a new coordinator has had only refused rounds. It cannot know which clocks jumped before its term, so it treats the group as one that was
  * never in sync. The discipline `offset` follows the paper, and keeps refusing.
  */
 function isStuckSinceElection({ discipline, period }: Config, { completed, holdover }: State, now: Reading): boolean {
   if (discipline === 'offset' || completed !== undefined || holdover === undefined) return false;
-  return elapsed(holdover.began, now.raw) >= (refusalsUntilRecovery + 0.5) * period;
+  return isRecoveryDue(holdover.began, period, now);
 }
 
 /** If rounds keep failing because clocks have jumped, the other clocks decide. Otherwise the group would never converge. */
 function withoutJumpedClocks(config: Config, { followed, completed }: State, refused: Decision, now: Reading): Decision {
-  if (completed === undefined || elapsed(completed, now.raw) < (refusalsUntilRecovery + 0.5) * config.period) return refused;
+  if (completed === undefined || !isRecoveryDue(completed, config.period, now)) return refused;
   const voters = refused.voters.filter(({ of }) => followed.get(of)?.jumped !== true);
   if (config.average !== 'gamma' || voters.length === 0) return refused;
   const decision = averageVotes(config, voters, voters.length, false);
