@@ -29,6 +29,7 @@ const library = [
   'shared/host/',
   'shared/node.ts',
   'shared/node/',
+  'shared/program/',
   'shared/tuning.ts',
   'shared/view.ts',
   'shared/faults/',
@@ -116,6 +117,10 @@ export const architecture: Architecture = {
   },
   'shared/node.ts': { description: 'A whole node as one protocol.', imports: [...foundations, ...algorithms, 'shared/node/'] },
   'shared/node/': { description: 'The parts of a node, for each role.', imports: [...foundations, ...algorithms] },
+  'shared/program/': {
+    description: 'A user’s program as one part of a member: the line protocol and its adapters.',
+    imports: [...foundations, ...algorithms, 'shared/node.ts', 'shared/node/'],
+  },
   'shared/view.ts': {
     description: 'Reads values from a node’s state.',
     imports: [...foundations, 'shared/clocks/', 'shared/locks/', 'shared/node.ts'],

@@ -1,0 +1,44 @@
+/** A running program as the conversation sees it. A child process, a JavaScript function or Pyodide can implement it. */
+import type { NodeId } from '../protocol.ts';
+
+export interface Reply {
+  /** The parsed answer: the first output line that is a JSON object with a `step`. The conversation validates it. */
+  readonly answer: unknown;
+  /** The other lines that the program printed during the step. */
+  readonly printed: readonly string[];
+}
+
+export interface ProgramProcess {
+  /** Writes one line and blocks until the answer is there. Throws a `ProgramError` if the program gives none. */
+  ask(line: string, timeoutMs: number): Reply;
+  /** Ends the program and everything that it started. It may be called twice. */
+  end(): void;
+}
+
+/** Starts a fresh program for one start of a node. */
+export type Launch = (node: NodeId) => ProgramProcess;
+
+/** Where in a run a program failed. */
+export interface Position {
+  readonly node: number;
+  readonly step: number;
+  /** The `type` of the step's input. */
+  readonly input: string;
+}
+
+/** The program broke the protocol or a limit. */
+export class ProgramError extends Error {
+  /** What the program did, as a sentence with the subject "the program". */
+  readonly reason: string;
+  /** The end of what it printed, such as a stack trace. */
+  readonly output: string;
+  /** The conversation adds the position to an error of `ask`. */
+  readonly position: Position | undefined;
+
+  constructor(reason: string, output = '', position?: Position) {
+    super(position === undefined ? reason : `node ${position.node}, step ${position.step} (${position.input}): ${reason}`);
+    this.reason = reason;
+    this.output = output;
+    this.position = position;
+  }
+}

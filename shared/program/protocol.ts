@@ -1,0 +1,68 @@
+/**
+ * The line protocol between Lockstep and a user's program, which `docs/reference/program-protocol.md` describes.
+ *
+ * Lockstep writes one JSON line, and the program answers with exactly one. No virtual time passes in between. All times are whole microseconds.
+ */
+
+export const protocolVersion = 1;
+
+/** The part of a member that a program fills. */
+export const workloads = ['clock', 'election', 'mutex'] as const;
+export type Workload = (typeof workloads)[number];
+
+/** A message between two programs: any JSON object with a `type`. */
+export interface UserMessage {
+  readonly type: string;
+  readonly [field: string]: unknown;
+}
+
+export type ProgramInput =
+  | {
+      readonly type: 'init';
+      readonly protocol: typeof protocolVersion;
+      readonly workload: Workload;
+      readonly id: number;
+      readonly nodes: readonly number[];
+      readonly seed: number;
+      readonly stored: unknown;
+    }
+  | { readonly type: 'message' | 'undelivered'; readonly peer: number; readonly message: UserMessage }
+  | { readonly type: 'timer'; readonly name: string }
+  | { readonly type: 'want' | 'release' | 'elect' }
+  | { readonly type: 'reset' | 'suspect' | 'trust'; readonly peer: number }
+  | { readonly type: 'leader'; readonly id: number | null };
+
+/** One line to the program. `now` counts from the node's start, and `clock` is its disciplined clock. */
+export type InputLine = { readonly step: number; readonly now: number; readonly clock: number } & ProgramInput;
+
+export type ProgramAction =
+  | { readonly type: 'send'; readonly to: number; readonly message: UserMessage }
+  | { readonly type: 'set_timer'; readonly name: string; readonly after: number }
+  | { readonly type: 'cancel_timer'; readonly name: string }
+  | { readonly type: 'store'; readonly value: unknown }
+  | { readonly type: 'log'; readonly text: string }
+  | { readonly type: 'enter' }
+  | { readonly type: 'leader'; readonly id: number | null }
+  | { readonly type: 'adjust'; readonly by: number; readonly bound?: number | null };
+
+/** One input and the program's answer. Text that the program printed comes first in `actions`, as `log`. */
+export interface Exchange {
+  readonly node: number;
+  readonly input: InputLine;
+  readonly actions: readonly ProgramAction[];
+}
+
+export const programLimits = {
+  /** Real time for an answer. `init` gets five times as much, because it includes the start of the program. */
+  answerMs: 2_000,
+  initFactor: 5,
+  outputBytesPerStep: 256 * 1_024,
+  actionsPerStep: 1_000,
+  /** Characters of a message type or a timer name. */
+  nameLength: 32,
+  /** Characters of a message as JSON, without its `type`. */
+  messageLength: 4_096,
+  storedLength: 65_536,
+  /** Steps of all nodes in one simulated run. */
+  stepsPerRun: 20_000,
+} as const;
