@@ -30,6 +30,7 @@ const library = [
   'shared/node.ts',
   'shared/node/',
   'shared/program/',
+  'shared/assignments/',
   'shared/tuning.ts',
   'shared/view.ts',
   'shared/faults/',
@@ -120,6 +121,20 @@ export const architecture: Architecture = {
   'shared/program/': {
     description: 'A user’s program as one part of a member: the line protocol and its adapters.',
     imports: [...foundations, ...algorithms, 'shared/node.ts', 'shared/node/'],
+  },
+  'shared/assignments/': {
+    description: 'Assignments for a user’s program: stages, invariants and the explanation of a failure.',
+    imports: [
+      ...foundations,
+      ...records,
+      'shared/faults/',
+      'shared/program/',
+      'shared/checkers/',
+      'shared/sim/',
+      'shared/scenario/scenario.ts',
+      'shared/scenario/text.ts',
+      'shared/table.ts',
+    ],
   },
   'shared/view.ts': {
     description: 'Reads values from a node’s state.',
