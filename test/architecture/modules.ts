@@ -377,7 +377,7 @@ export const architecture: Architecture = {
   'services/console/server/': { description: 'The HTTP and WebSocket servers.' },
   'services/web/': {
     description: 'The web UI.',
-    imports: [...library, ...webProtocol, ...monitor, 'services/web/styles/hues.ts'],
+    imports: [...library, ...webProtocol, ...monitor, 'services/web/styles/hues.ts', 'services/web/editor/'],
     packages: ['preact', '@preact/signals'],
     mayImportAnyType: true,
   },
@@ -392,6 +392,11 @@ export const architecture: Architecture = {
   'services/web/components/widgets/': { description: 'Small reusable components.' },
   'services/web/connection/': { description: 'The connection to the console.' },
   'services/web/control/': { description: 'Builds and sends commands.' },
+  'services/web/editor/': {
+    description: 'The Code view: an editor in which the user writes an algorithm and checks it.',
+    imports: [...library, 'services/web/', 'services/starter/'],
+    packages: ['preact', '@preact/signals', 'codemirror', '@codemirror', '@lezer', 'pyodide'],
+  },
   'services/web/history/': { description: 'Stores recent events, messages and snapshots.' },
   'services/web/input/': { description: 'Keys, focus and selection.' },
   'services/web/playback/': { description: 'The playhead.' },

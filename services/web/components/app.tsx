@@ -26,6 +26,18 @@ export function App() {
   useEffect(() => listenToKeys(openHelp), []);
 
   const { Content } = viewDefinitions[view.value];
+  // The Code view does not show the cluster, and works without it.
+  if (view.value === 'code')
+    return (
+      <div class="room view-code">
+        <Header openHelp={openHelp} />
+        <main>
+          <Content />
+        </main>
+        <Help dialog={help} />
+        <StoryChoice />
+      </div>
+    );
   return (
     <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
       <Header openHelp={openHelp} />

@@ -37,6 +37,7 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
       import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/live-lab.tsx')).LiveLab,
     ),
   },
+  code: { title: 'Code', Content: lazy(async () => (await import('../editor/code-view.tsx')).CodeView) },
 };
 
 export const waitingText = (): string =>

@@ -32,6 +32,8 @@ export const view = signal<View>('room');
 export const isLecture = signal(false);
 /** The name of the current story. It is part of the URL, so a copied URL opens the same story. */
 export const story = signal<string | undefined>(undefined);
+/** The assignment in the Code view, as the URL names it. */
+export const assignment = signal<string | undefined>(undefined);
 
 /** The span of true time that the space-time diagram shows. */
 export const diagram: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
@@ -41,7 +43,7 @@ export function currentUrlState(run = runText.value): UrlState {
   const { motion, speed, moved } = store.playback;
   moved.value;
   const atUs = motion.value === 'still' ? store.playback.at(performance.now()) : undefined;
-  return { view: view.value, node: store.chosen.value, speed: speed.value, run, story: story.value, atUs };
+  return { view: view.value, node: store.chosen.value, speed: speed.value, run, story: story.value, assignment: assignment.value, atUs };
 }
 
 /** The URL is updated this long after the last change. Otherwise dragging the playhead would rewrite it hundreds of times. */
@@ -53,6 +55,7 @@ export function syncWithUrl(): void {
     const urlState = parseUrlState(fragment);
     view.value = urlState.view;
     story.value = urlState.story;
+    if (urlState.assignment !== undefined) assignment.value = urlState.assignment;
     if (urlState.node !== undefined) store.chosen.value = urlState.node;
     if (urlState.atUs !== undefined) store.playback.seek(urlState.atUs);
     // A URL with an instant but no speed was copied at normal speed.

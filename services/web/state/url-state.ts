@@ -2,7 +2,7 @@
  * The state that is stored in the URL's fragment: the view, the node and, unless playback is live, the instant and the speed. A copied URL shows the
  * same to another viewer, as long as the console retains that instant.
  */
-export const views = ['room', 'clocks', 'elections', 'lock', 'verdicts', 'history', 'lab'] as const;
+export const views = ['room', 'clocks', 'elections', 'lock', 'verdicts', 'history', 'lab', 'code'] as const;
 export type View = (typeof views)[number];
 
 export interface UrlState {
@@ -15,6 +15,8 @@ export interface UrlState {
   readonly run?: string | undefined;
   /** The name of the current story. */
   readonly story?: string | undefined;
+  /** The assignment in the Code view. */
+  readonly assignment?: string | undefined;
 }
 
 export function parseUrlState(fragment: string): UrlState {
@@ -31,14 +33,16 @@ export function parseUrlState(fragment: string): UrlState {
     speed: number('speed'),
     run: params.get('run') ?? undefined,
     story: params.get('story') ?? undefined,
+    assignment: params.get('assignment') ?? undefined,
   };
 }
 
-export function formatUrlState({ view, node, atUs, speed, run, story }: UrlState): string {
+export function formatUrlState({ view, node, atUs, speed, run, story, assignment }: UrlState): string {
   const params = new URLSearchParams({ ...(run === undefined ? {} : { run }), view: view === 'room' ? 'overview' : view });
   if (node !== undefined) params.set('node', node);
   if (atUs !== undefined) params.set('at', `${Math.round(atUs)}`);
   if (speed !== undefined && speed !== 1) params.set('speed', `${speed}`);
   if (story !== undefined) params.set('story', story);
+  if (assignment !== undefined && view === 'code') params.set('assignment', assignment);
   return `#${params}`;
 }
