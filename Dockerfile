@@ -21,6 +21,9 @@ COPY grafana ./grafana
 RUN chmod -R a+rX shared services grafana dist
 
 FROM ${NODE_IMAGE} AS runtime
+# Debian packages for users' own programs, such as python3 (docs/own-programs/live.md). The default image has none.
+ARG PACKAGES=""
+RUN test -z "$PACKAGES" || (apt-get update && apt-get install --yes --no-install-recommends $PACKAGES && rm -rf /var/lib/apt/lists/*)
 # Removes the package managers. The directories belong to the user `node`, so that new volumes mounted there do too.
 RUN rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /usr/local/bin/yarn* /opt/yarn* \
  && install -d -o node -g node -m 0700 /run/lockstep /var/lib/lockstep \
