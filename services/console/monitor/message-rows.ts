@@ -6,6 +6,7 @@
  * kinds have priority, and the omitted messages are counted per link.
  */
 
+import { fullNameOf } from '../../../shared/model/message-names.ts';
 import type { ConsoleEvent, MessagesFrame } from '../protocol/live-frames.ts';
 import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../protocol/message-outcomes.ts';
 
@@ -52,8 +53,9 @@ export class MessageRows {
   /** `id` is the event's number in the console's history. */
   addEvent(event: ConsoleEvent, id: number): void {
     const { kind: eventKind, node, trueUs, lamport } = event;
-    const kind = (event.message as { readonly kind?: string } | undefined)?.kind;
-    if (kind === undefined) return;
+    const message = event.message as { readonly kind: string } | undefined;
+    if (message?.kind === undefined) return;
+    const kind = fullNameOf(message);
     if (eventKind === 'message.received') {
       const from = Number(event.from);
       const delayUs = Number(event.delayUs);

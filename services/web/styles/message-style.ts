@@ -1,5 +1,7 @@
 /** Distinguishes messages without labels: the colour shows the protocol family, and the shape shows the purpose. */
+
 import type { Purpose } from '../../../shared/model/descriptor.ts';
+import { programFamilyOf } from '../../../shared/model/message-names.ts';
 import { purposeOf, senderOf } from '../text/algorithms.ts';
 
 export const families = ['clock', 'election', 'lock', 'ledger'] as const;
@@ -16,5 +18,5 @@ const shapes: Readonly<Partial<Record<Purpose, Shape>>> = {
   token: 'token',
 };
 
-export const familyOf = (kind: string): Family => senderOf(kind)?.family ?? 'ledger';
+export const familyOf = (kind: string): Family => programFamilyOf(kind) ?? senderOf(kind)?.family ?? 'ledger';
 export const shapeOf = (kind: string): Shape => shapes[purposeOf(kind)] ?? 'answer';
