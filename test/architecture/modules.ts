@@ -347,6 +347,7 @@ export const architecture: Architecture = {
   'services/common/config/': { description: 'Reads the environment variables.' },
   'services/common/control/': { description: 'Commands that a node carries out itself.' },
   'services/common/net/': { description: 'Servers, the handshake and connection limits.' },
+  'services/common/program/': { description: 'Runs a user’s program as child processes.' },
   'services/node/': { description: 'One node of the cluster.', imports: [...library, 'services/common/'], packages: 'any', mayImportAnyType: true },
   'services/node/control/': { description: 'The connection to the console, and faults of the node’s process.' },
   'services/node/log/': { description: 'Turns events into log lines.' },

@@ -1,0 +1,159 @@
+/** One child process that runs a user's program: asks it, limits its output, explains why it gives no answer, and ends it. */
+import { type ChildProcess, spawn } from 'node:child_process';
+import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
+import type { Reply } from '../../../shared/program/process.ts';
+import { programLimits } from '../../../shared/program/protocol.ts';
+import type { SpawnPlan } from './command.ts';
+import { ProgramOutput } from './output.ts';
+import { type Guard, killTree, ownGroup, sendSignal } from './process-group.ts';
+import { explainEarlyExit, explainSpawnError } from './start-failure.ts';
+
+/** The fields of a `ProgramError`, which cannot cross threads. */
+export interface ChildFailure {
+  readonly reason: string;
+  readonly output: string;
+}
+
+export type Outcome = Reply | ChildFailure;
+
+/** How long a program may take to end and to close its pipes. */
+const graceMs = 500;
+
+export class Child {
+  /** Resolves when the process has ended. */
+  readonly exited: Promise<void>;
+  readonly #plan: SpawnPlan;
+  readonly #output = new ProgramOutput();
+  readonly #exit = Promise.withResolvers<void>();
+  /** Resolves when the process has ended and its output has been read. */
+  readonly #close = Promise.withResolvers<void>();
+  #process: ChildProcess | undefined;
+  #isRunning = false;
+  #hasAnswered = false;
+  #failure: ChildFailure | undefined;
+  #resolve: ((outcome: Outcome | Promise<Outcome>) => void) | undefined;
+
+  constructor(plan: SpawnPlan, guard: Guard) {
+    this.#plan = plan;
+    this.exited = this.#exit.promise;
+    try {
+      this.#process = spawn(plan.file, plan.args, { ...ownGroup, shell: plan.shell, cwd: plan.cwd, env: plan.env });
+      this.#watch(this.#process, guard);
+    } catch (error) {
+      this.#handleSpawnError(error as Error);
+    }
+  }
+
+  ask(line: string): Promise<Outcome> {
+    return new Promise((resolve) => {
+      this.#resolve = resolve;
+      if (this.#isRunning) this.#process?.stdin?.write(`${line}\n`);
+      this.#settle();
+    });
+  }
+
+  /** Fails the open question, if there is one. */
+  timeOut(timeoutMs: number): void {
+    this.#reply(async () => {
+      const failure = await this.#explainSilence();
+      this.#failure = { ...failure, reason: `the program gave no answer within ${timeoutMs / 1_000} s. ${failure.reason}` };
+      this.end();
+      return this.#failure;
+    });
+  }
+
+  end(): void {
+    const child = this.#process;
+    this.#failure ??= { reason: 'the program has been ended', output: '' };
+    if (this.#isRunning && child?.pid !== undefined) killTree(child.pid);
+    this.#isRunning = false;
+    for (const pipe of [child?.stdin, child?.stdout, child?.stderr]) pipe?.destroy();
+  }
+
+  #watch(child: ChildProcess, guard: Guard): void {
+    const { pid } = child;
+    child.on('error', (error) => this.#handleSpawnError(error));
+    if (pid === undefined) return;
+    guard.add(pid);
+    this.#isRunning = true;
+    // A write fails if the program has ended, which `exit` reports.
+    child.stdin?.on('error', () => undefined);
+    child.stdout?.setEncoding('utf8').on('data', (text: string) => {
+      this.#output.addOutput(text);
+      this.#settle();
+    });
+    child.stderr?.setEncoding('utf8').on('data', (text: string) => {
+      this.#output.addErrors(text);
+      this.#settle();
+    });
+    child.once('close', () => this.#close.resolve());
+    child.once('exit', async (code, signal) => {
+      this.#isRunning = false;
+      sendSignal(-pid, 'SIGKILL');
+      guard.remove(pid);
+      this.#exit.resolve();
+      // A descendant that has left the group may hold the pipes open.
+      await this.#closesInTime();
+      this.#failure ??= this.#explainExit(code, signal);
+      this.#settle();
+    });
+  }
+
+  #handleSpawnError(error: Error): void {
+    this.#failure ??= { reason: explainSpawnError(this.#plan, error), output: '' };
+    this.#exit.resolve();
+    this.#settle();
+  }
+
+  #settle(): void {
+    const answer = this.#resolve === undefined ? undefined : this.#output.readAnswer();
+    if (this.#output.size > programLimits.outputBytesPerStep) {
+      const reason = `the program printed more than ${programLimits.outputBytesPerStep / 1_024} kB in one step. Look for a loop that prints`;
+      this.#failure ??= { reason, output: this.#output.excerpt('start') };
+      this.end();
+    } else if (answer !== undefined) {
+      this.#hasAnswered = true;
+      this.#reply(async () => {
+        // Text that was written to standard error before the answer is in its pipe. The second turn follows a complete poll, which reads it.
+        await nextTurn();
+        await nextTurn();
+        return this.#output.takeReply(answer);
+      });
+    }
+    const failure = this.#failure;
+    if (failure !== undefined) this.#reply(async () => failure);
+  }
+
+  #reply(findOutcome: () => Promise<Outcome>): void {
+    const resolve = this.#resolve;
+    this.#resolve = undefined;
+    resolve?.(findOutcome());
+  }
+
+  #closesInTime(): Promise<boolean> {
+    return Promise.race([this.#close.promise.then(() => true), wait(graceMs, false, { ref: false })]);
+  }
+
+  #explainExit(code: number | null, signal: NodeJS.Signals | null): ChildFailure {
+    const output = this.#output.excerpt('end');
+    const startFailure = this.#hasAnswered ? undefined : explainEarlyExit(this.#plan, code, output);
+    if (startFailure !== undefined) return { reason: startFailure, output: '' };
+    if (signal !== null) return { reason: `the program was killed by ${signal}`, output };
+    return { reason: `the program exited with code ${code}${code === 0 ? '. It must read and answer lines until its input ends' : ''}`, output };
+  }
+
+  /** Closes the program's input. A program that waits for input then ends and flushes its output, and a program that is stuck does not. */
+  async #explainSilence(): Promise<ChildFailure> {
+    const explain = (reason: string): ChildFailure => ({ reason, output: this.#output.excerpt('end') });
+    if (this.#output.hasUnterminatedAnswer) return explain('Its answer does not end with a newline');
+    this.#process?.stdin?.end();
+    const hasEnded = await this.#closesInTime();
+    if (this.#output.readAnswer() !== undefined || this.#output.hasUnterminatedAnswer)
+      return explain('The answer came after its input was closed, so the likely cause is a missing flush of standard output after each answer');
+    if (hasEnded) return explain('It was waiting for more input. It must answer each line with one line of JSON, such as {"step":1,"do":[]}');
+    // Python prints a stack trace when it is interrupted, which shows where the program is stuck.
+    if (this.#isRunning && this.#process?.pid !== undefined) sendSignal(-this.#process.pid, 'SIGINT');
+    await this.#closesInTime();
+    return explain('Look for an endless loop, a sleep, or a missing flush of standard output');
+  }
+}

@@ -1,0 +1,89 @@
+/** Separates a program's answers from the other text that it prints. */
+import type { Reply } from '../../../shared/program/process.ts';
+
+/** Characters of output in an error message. */
+const excerptLength = 2_000;
+/** Bounds the time that a long line of nested JSON can cost. */
+const maxAnswerCandidates = 16;
+
+function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Finds the answer in a line. Debug text without a newline of its own may precede it. */
+function findAnswer(line: string): { readonly answer: unknown; readonly start: number } | undefined {
+  if (!line.trimEnd().endsWith('}')) return undefined;
+  const whole = line.trimStart().startsWith('{') ? parseObject(line.trim()) : undefined;
+  // An input line has a `step` too, and programs print their input when they are debugged.
+  if (whole !== undefined) return 'step' in whole && ('do' in whole || !('now' in whole)) ? { answer: whole, start: 0 } : undefined;
+  for (const { index } of line.matchAll(/\{\s*"(?:step|do)"\s*:/g).take(maxAnswerCandidates)) {
+    const answer = parseObject(line.slice(index));
+    if (answer !== undefined && 'step' in answer && 'do' in answer) return { answer, start: index };
+  }
+  return undefined;
+}
+
+const splitLines = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/));
+
+/** The output of one process. Text that follows an answer belongs to the next step, however the pipe divides it. */
+export class ProgramOutput {
+  #unread = '';
+  #errors = '';
+  #printed: string[] = [];
+  #printedBytes = 0;
+  /** An answer that followed other text may have been a debug copy. The real answer then comes next, and is no answer to the next step. */
+  #possibleCopy: string | undefined;
+
+  addOutput(text: string): void {
+    this.#unread += text;
+  }
+
+  addErrors(text: string): void {
+    this.#errors += text;
+  }
+
+  /** Bytes since the last answer. */
+  get size(): number {
+    return this.#printedBytes + Buffer.byteLength(this.#unread) + Buffer.byteLength(this.#errors);
+  }
+
+  get hasUnterminatedAnswer(): boolean {
+    return findAnswer(this.#unread) !== undefined;
+  }
+
+  /** Reads complete lines up to the next answer, and returns that answer. */
+  readAnswer(): unknown {
+    for (let end = this.#unread.indexOf('\n'); end >= 0; end = this.#unread.indexOf('\n')) {
+      const line = this.#unread.slice(0, end).replace(/\r$/, '');
+      this.#unread = this.#unread.slice(end + 1);
+      if (line === this.#possibleCopy) continue;
+      const found = findAnswer(line);
+      if (found === undefined || found.start > 0) this.#printed.push(line.slice(0, found?.start));
+      this.#printedBytes += end + 1;
+      if (found === undefined) continue;
+      this.#possibleCopy = found.start > 0 ? line.slice(found.start) : undefined;
+      return found.answer;
+    }
+    return undefined;
+  }
+
+  /** Ends the step. Standard error follows standard output, because two pipes have no common order. */
+  takeReply(answer: unknown): Reply {
+    const printed = [...this.#printed, ...splitLines(this.#errors)];
+    this.#printed = [];
+    this.#printedBytes = 0;
+    this.#errors = '';
+    return { answer, printed };
+  }
+
+  /** Returns the start or the end of what the program has printed since its last answer. */
+  excerpt(part: 'start' | 'end'): string {
+    const lines = [...this.#printed, ...splitLines(this.#unread), ...splitLines(this.#errors)];
+    const text = (part === 'start' ? lines.slice(0, 5) : lines.slice(-30)).join('\n');
+    return (part === 'start' ? text.slice(0, excerptLength / 4) : text.slice(-excerptLength)).trimEnd();
+  }
+}

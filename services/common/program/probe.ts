@@ -1,0 +1,32 @@
+/** Tries a command once, so that a wrong one is reported before a cluster or a long run starts. */
+import { ProgramError } from '../../../shared/program/process.ts';
+import { type InputLine, programLimits, protocolVersion, type Workload } from '../../../shared/program/protocol.ts';
+import { nodeId } from '../../../shared/protocol.ts';
+import type { ProgramCommand } from './command.ts';
+import { createProgramLauncher, type LauncherOptions } from './launcher.ts';
+
+/** Starts the program as node 1 of three and sends it `init`. Returns the error if it gives no answer. */
+export function probeProgram(command: ProgramCommand, workload: Workload, options?: LauncherOptions): ProgramError | undefined {
+  const init: InputLine = {
+    step: 1,
+    now: 0,
+    clock: 0,
+    type: 'init',
+    protocol: protocolVersion,
+    workload,
+    id: 1,
+    nodes: [1, 2, 3],
+    seed: 0,
+    stored: null,
+  };
+  const launcher = createProgramLauncher(command, options);
+  try {
+    launcher.launch(nodeId(1)).ask(JSON.stringify(init), programLimits.answerMs * programLimits.initFactor);
+    return undefined;
+  } catch (error) {
+    if (error instanceof ProgramError) return error;
+    throw error;
+  } finally {
+    launcher.close();
+  }
+}

@@ -1,0 +1,72 @@
+/** Ends a program together with the processes that it started. Each program leads a process group of its own. */
+import { spawn, spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+
+const isWindows = process.platform === 'win32';
+
+/** `detached` starts a process group, except on Windows, where it opens a console window. */
+export const ownGroup = { detached: !isWindows, windowsHide: true } as const;
+
+/** A negative `pid` names a process group. */
+export function sendSignal(pid: number, signal: NodeJS.Signals): void {
+  try {
+    process.kill(pid, signal);
+  } catch {
+    // The process has ended already.
+  }
+}
+
+/** Returns all descendants of a running process on Linux, and none on other systems. */
+export function listDescendants(pid: number): readonly number[] {
+  try {
+    const children = readdirSync(`/proc/${pid}/task`).flatMap(
+      (task) => readFileSync(`/proc/${pid}/task/${task}/children`, 'utf8').match(/\d+/g) ?? [],
+    );
+    return children.map(Number).flatMap((child) => [child, ...listDescendants(child)]);
+  } catch {
+    return [];
+  }
+}
+
+/** Kills the group of a running process, and those of its descendants that have left the group. */
+export function killTree(pid: number): void {
+  if (isWindows) spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore' });
+  else for (const target of [-pid, ...listDescendants(pid)]) sendSignal(target, 'SIGKILL');
+}
+
+/** Each input line lists the groups that are alive. The end of the input means that Lockstep has ended. */
+const guardScript = `
+end() { for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -s KILL -- "$1"; }
+while read -r line; do groups=$line; done
+for group in $groups; do kill -s STOP -- "-$group"; end "$group"; kill -s KILL -- "-$group"; done`;
+
+export interface Guard {
+  add(group: number): void;
+  remove(group: number): void;
+  /** Resolves when the guard has ended. */
+  close(): Promise<void>;
+}
+
+/** Starts a shell that kills the listed groups when this thread ends. Unlike an exit handler, it also works after SIGKILL. */
+export function startGuard(): Guard {
+  const groups = new Set<number>();
+  const shell = spawn('/bin/sh', ['-c', guardScript], { ...ownGroup, cwd: '/', stdio: ['pipe', 'ignore', 'ignore'] });
+  // If there is no shell, programs run without a guard.
+  const ended = new Promise<void>((resolve) => shell.once('error', () => resolve()).once('exit', () => resolve()));
+  shell.stdin?.on('error', () => undefined);
+  const update = (): void => void shell.stdin?.write(`${[...groups].join(' ')}\n`);
+  return {
+    add(group) {
+      groups.add(group);
+      update();
+    },
+    remove(group) {
+      groups.delete(group);
+      update();
+    },
+    close() {
+      shell.stdin?.end();
+      return ended;
+    },
+  };
+}

@@ -1,0 +1,64 @@
+/** The worker thread that owns the child processes and their pipes. `launcher.ts` sends it requests, and sleeps until it replies. */
+import { type MessagePort, workerData } from 'node:worker_threads';
+import { Child, type Outcome } from './child.ts';
+import type { SpawnPlan } from './command.ts';
+import { startGuard } from './process-group.ts';
+
+export interface ThreadData {
+  readonly plan: SpawnPlan;
+  readonly spares: number;
+  readonly port: MessagePort;
+  /** Counts the replies, so that the caller can wait for a change. */
+  readonly replies: Int32Array;
+}
+
+/** `ask` and `close` get exactly one reply each. */
+export type Request =
+  | { readonly type: 'start' | 'end'; readonly id: number }
+  | { readonly type: 'ask'; readonly id: number; readonly line: string }
+  | { readonly type: 'time-out'; readonly id: number; readonly timeoutMs: number }
+  | { readonly type: 'close' };
+
+const { plan, spares, port, replies } = workerData as ThreadData;
+const guard = startGuard();
+const running = new Set<Child>();
+const byId = new Map<number, Child>();
+const startedEarly: Child[] = [];
+
+function reply(outcome: Outcome | 'closed'): void {
+  port.postMessage(outcome);
+  Atomics.add(replies, 0, 1);
+  Atomics.notify(replies, 0);
+}
+
+function startChild(): Child {
+  const child = new Child(plan, guard);
+  running.add(child);
+  void child.exited.then(() => running.delete(child));
+  return child;
+}
+
+async function close(): Promise<void> {
+  for (const child of running) child.end();
+  await Promise.all([...running].map((child) => child.exited));
+  await guard.close();
+  reply('closed');
+}
+
+port.on('message', (request: Request) => {
+  if (request.type === 'close') return void close();
+  const child = byId.get(request.id);
+  switch (request.type) {
+    case 'start':
+      byId.set(request.id, startedEarly.shift() ?? startChild());
+      while (startedEarly.length < spares) startedEarly.push(startChild());
+      return;
+    case 'ask':
+      return child === undefined ? reply({ reason: 'the program has been ended', output: '' }) : void child.ask(request.line).then(reply);
+    case 'time-out':
+      return child?.timeOut(request.timeoutMs);
+    case 'end':
+      byId.delete(request.id);
+      return child?.end();
+  }
+});

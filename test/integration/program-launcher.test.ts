@@ -1,0 +1,116 @@
+/** Child processes behind a synchronous call. The programs are shell scripts, because a shell starts in a millisecond. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { commandFromWords, formatCommand, planSpawn } from '../../services/common/program/command.ts';
+import { createProgramLauncher } from '../../services/common/program/launcher.ts';
+import { probeProgram } from '../../services/common/program/probe.ts';
+import { isStartFailure } from '../../services/common/program/start-failure.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'lockstep-program-'));
+/** Each program runs the lines that it is asked. */
+const script = `answer() { echo '{"step":1,"do":[]}'; }; while read -r line; do eval "$line"; done`;
+const launcher = createProgramLauncher(script, { cwd: folder, spares: 1 });
+afterAll(() => {
+  launcher.close();
+  rmSync(folder, { recursive: true });
+});
+
+const patienceMs = 30_000;
+const isAlive = (pid) => /^\s*[^Z\s]/.test(spawnSync('ps', ['-o', 'stat=', '-p', `${pid}`], { encoding: 'utf8' }).stdout);
+
+function failureOf(line, timeoutMs = patienceMs) {
+  const program = launcher.launch(1);
+  program.ask('answer', patienceMs);
+  try {
+    program.ask(line, timeoutMs);
+  } catch (error) {
+    return { reason: error.reason, output: error.output };
+  } finally {
+    program.end();
+  }
+}
+
+test('text on both output streams belongs to the step that printed it', () => {
+  const program = launcher.launch(1);
+  for (let step = 0; step < 200; step++)
+    expect(program.ask(`echo error ${step} >&2; printf 'out ${step}'; answer`, patienceMs)).toEqual({
+      answer: { step: 1, do: [] },
+      printed: [`out ${step}`, `error ${step}`],
+    });
+  program.end();
+  program.end();
+  expect(() => program.ask('answer', patienceMs)).toThrow('has been ended');
+});
+
+test.each([
+  ['echo trace >&2; exit 3', 'exited with code 3', 'trace'],
+  ['exit 127', 'exited with code 127', ''],
+  ['sleep 600 & exit 0', 'exited with code 0. It must read', ''],
+  ['kill -s KILL $$', 'was killed by SIGKILL', ''],
+  ['yes', 'printed more than 256 kB in one step', 'y\ny\ny\ny\ny'],
+  ['yes >&2', 'printed more than 256 kB in one step', 'y\ny\ny\ny\ny'],
+  ["yes | tr -d '\\n'", 'printed more than 256 kB in one step', 'y'.repeat(500)],
+])('`%s` fails with its cause', (line, reason, output) => {
+  expect(failureOf(line)).toEqual({ reason: expect.stringContaining(`the program ${reason}`), output });
+});
+
+test.each([
+  ['sleep 600', 'endless loop'],
+  ['trap answer EXIT', 'missing flush'],
+  [`printf '{"step":1,"do":[]}'`, 'does not end with a newline'],
+  [':', 'must answer each line'],
+])('`%s` times out, and the message says why', (line, cause) => {
+  expect(failureOf(line, 400).reason).toMatch(new RegExp(`^the program gave no answer within 0.4 s\\. .*${cause}`));
+});
+
+const startDescendants = 'echo $$; sleep 600 & echo $!; setsid sleep 600 & echo $!; answer';
+
+test('the end of a program ends its descendants, also in another session', async () => {
+  const program = launcher.launch(1);
+  const { printed } = program.ask(startDescendants, patienceMs);
+  expect(printed.filter(isAlive)).toHaveLength(3);
+  program.end();
+  await expect.poll(() => printed.filter(isAlive)).toEqual([]);
+});
+
+test('no program outlives a caller that is killed while it waits', async () => {
+  const source = `
+    import { createProgramLauncher } from ${JSON.stringify(new URL('../../services/common/program/launcher.ts', import.meta.url).href)};
+    const program = createProgramLauncher(${JSON.stringify(script)}).launch(1);
+    console.log(program.ask(${JSON.stringify(startDescendants)}, ${patienceMs}).printed.join(' '));
+    program.ask('sleep 600', ${patienceMs});`;
+  const caller = spawn(process.execPath, ['--input-type=module', '-e', source], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const pids = `${await once(caller.stdout, 'data')}`.trim().split(' ');
+  expect(pids.filter(isAlive)).toHaveLength(3);
+  caller.kill('SIGKILL');
+  await expect.poll(() => pids.filter(isAlive)).toEqual([]);
+});
+
+test.each([
+  [['no-such-interpreter', 'a.py'], 'there is no command no-such-interpreter'],
+  [['./plain.py'], './plain.py is not executable'],
+  ['sh missing.sh', 'there is no file missing.sh'],
+  ['A=1 no-such-interpreter', 'not found'],
+])('%j cannot be started', (command, cause) => {
+  writeFileSync(join(folder, 'plain.py'), '');
+  const { reason } = probeProgram(command, 'election', { cwd: folder });
+  expect(reason).toContain(cause);
+  expect(isStartFailure(reason)).toBe(true);
+});
+
+test('a formatted command has the same arguments in a shell', () => {
+  const words = ['a b', "it's", '$HOME', '', '*', 'x=1'];
+  expect(spawnSync(formatCommand(['printf', '%s\\n', ...words]), { shell: true, encoding: 'utf8' }).stdout).toBe(`${words.join('\n')}\n`);
+  expect(commandFromWords(['python3 a.py'])).toBe('python3 a.py');
+  expect(commandFromWords(['python3', 'a b.py'])).toEqual(['python3', 'a b.py']);
+});
+
+test('the shim of a version manager is replaced by its interpreter', () => {
+  mkdirSync(join(folder, 'shims'));
+  writeFileSync(join(folder, 'shims', 'python3'), '#!/bin/sh\necho /bin/sh\n', { mode: 0o755 });
+  expect(planSpawn('python3 a.py', folder, { PATH: join(folder, 'shims') })).toMatchObject({ file: '/bin/sh', args: ['a.py'], shell: false });
+});

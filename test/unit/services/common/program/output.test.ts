@@ -1,0 +1,36 @@
+/** Answers are separated from debug text, however the pipe divides the output. */
+import { expect, test } from 'vitest';
+import { ProgramOutput } from '../../../../../services/common/program/output.ts';
+
+function readReplies(text, chunkLength) {
+  const output = new ProgramOutput();
+  const replies = [];
+  for (let at = 0; at < text.length; at += chunkLength) {
+    output.addOutput(text.slice(at, at + chunkLength));
+    for (let answer = output.readAnswer(); answer !== undefined; answer = output.readAnswer()) replies.push(output.takeReply(answer));
+  }
+  return replies;
+}
+
+const [first, second] = ['{"step":1,"do":[]}', '{"do": [], "step": 2}'];
+const input = '{"step":1,"now":0,"clock":0,"type":"init"}';
+
+test.each([
+  ['CRLF', `hello\r\n${first}\r\n${second}\r\n`, ['hello'], []],
+  ['text without a newline', `x = {1}${first}\ny: ${second}\n`, ['x = {1}'], ['y: ']],
+  ['text after an answer', `${first}\nsent\n${second}\n`, [], ['sent']],
+  ['other JSON', `{"type":"ok"}\n{broken}\n[1]\n${first}\n${second}\n`, ['{"type":"ok"}', '{broken}', '[1]'], []],
+  ['a copy of the input', `${input}\ngot ${input}\n${first}\n${second}\n`, [input, `got ${input}`], []],
+  ['a copy of the answer', `answer: ${first}\n${first}\n${second}\n`, ['answer: '], []],
+  ['a byte order mark', `\uFEFF${first}\n${second}\n`, [], []],
+])('%s does not hide an answer', (_, text, printedFirst, printedSecond) => {
+  for (const chunkLength of [1, 7, text.length])
+    expect(readReplies(text, chunkLength)).toEqual([
+      { answer: { step: 1, do: [] }, printed: printedFirst },
+      { answer: { step: 2, do: [] }, printed: printedSecond },
+    ]);
+});
+
+test('an answer without `do` is passed on, so that the conversation can name the mistake', () => {
+  expect(readReplies('{"step":1,"actions":[]}\n', 100)).toEqual([{ answer: { step: 1, actions: [] }, printed: [] }]);
+});
