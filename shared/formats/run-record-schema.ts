@@ -89,7 +89,7 @@ const scenario = z.object({
   links: z.array(z.string()).exactOptional(),
   timeline: z.array(z.string()).exactOptional(),
   verdicts: z.record(z.string(), z.enum(['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'])),
-  expectations: z.array(z.object({ says: z.string(), met: z.boolean() })),
+  expectations: z.array(z.object({ says: z.string(), met: z.boolean(), instead: z.string().optional() })),
 });
 
 export const runRecord: z.ZodType<RunRecord> = z.object({

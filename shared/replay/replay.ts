@@ -72,7 +72,7 @@ function recordedScenario({ config, scenario }: RunRecord): Scenario {
       seed: scenario.seed,
       ...recordedFaults(scenario, nodes),
       lessons: scenario.verdicts,
-      expectations: scenario.expectations.map(({ says, met }) => ({ says, met: () => met })),
+      expectations: scenario.expectations.map(({ says, met, instead }) => ({ says, met: () => met, ...(instead && { instead: () => instead }) })),
     }),
   };
 }

@@ -25,7 +25,7 @@ export function formatRunReport(run: Run, result: CheckResult, { withTranscript,
   const names = namesOf(scenario);
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);
   const expected = [
-    ...result.expectations.map(({ met, says: message }) => `${met ? 'met    ' : 'NOT MET'} ${message}`),
+    ...result.expectations.map(({ met, says, instead }) => `${met ? 'met    ' : 'NOT MET'} ${says}${instead ? `; instead, ${instead}` : ''}`),
     ...result.unexpected.map((message) => `NOT MET ${message}`),
   ];
   return [

@@ -100,6 +100,10 @@ export interface Expectation {
   /** The expectation as a sentence. */
   readonly says: string;
   readonly met: (run: Run) => boolean;
+  /** Describes what happened in a run that does not meet the expectation. */
+  readonly instead?: (run: Run) => string;
+  /** The expectation as part of the `expect` field of a scenario file, if a file can state it. */
+  readonly field?: Readonly<Record<string, string | number | Readonly<Record<string, string | number>>>>;
 }
 
 /** The result of running a scenario. The history is ordered by true time. */
@@ -118,7 +122,7 @@ export interface Run {
 
 export interface CheckResult {
   readonly verdicts: readonly Verdict[];
-  readonly expectations: readonly { readonly says: string; readonly met: boolean }[];
+  readonly expectations: readonly { readonly says: string; readonly met: boolean; readonly instead?: string | undefined }[];
   /** One message for each verdict that differs from the expected one. Without a lesson, `holds` and `at-risk` are expected. */
   readonly unexpected: readonly string[];
   readonly held: boolean;
@@ -218,7 +222,9 @@ export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]):
     ...mismatches.map(({ rule, verdict }) => `${rule} was expected to end as ${lessons[rule] ?? 'holds'}, but its verdict is ${verdict}`),
     ...unchecked.map((rule) => `there is no verdict on ${rule}`),
   ];
-  const expectations = scenario.expectations.map(({ says, met }) => ({ says, met: met(run) }));
+  const expectations = scenario.expectations.map(({ says, met, instead }) =>
+    met(run) ? { says, met: true } : { says, met: false, ...(instead && { instead: instead(run) }) },
+  );
   return { verdicts, expectations, unexpected, held: unexpected.length === 0 && expectations.every(({ met }) => met) };
 }
 

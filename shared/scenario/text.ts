@@ -10,7 +10,7 @@ import { isLinkFault } from '../faults/types.ts';
 import { switchArguments } from '../node/switch-arguments.ts';
 import type { Duration } from '../time.ts';
 import { electionConfigOf, mutexConfigOf } from '../tuning.ts';
-import { type Action, isClusterRequest, type Scenario, type TimelineEntry } from './scenario.ts';
+import { type Action, isClusterRequest, type Scenario, type ScenarioNode, type TimelineEntry } from './scenario.ts';
 
 export interface Command {
   readonly verb: string;
@@ -30,7 +30,7 @@ export function commandOf(action: Action): Command {
 }
 
 /** Formats a duration exactly, in the largest suitable unit: `2.5s`, `20ms`, `7us`. */
-const formatExact = (us: Duration): string => (us % 100_000 === 0 ? `${us / 1e6}s` : us % 1_000 === 0 ? `${us / 1e3}ms` : `${us}us`);
+export const formatExact = (us: Duration): string => (us % 100_000 === 0 ? `${us / 1e6}s` : us % 1_000 === 0 ? `${us / 1e3}ms` : `${us}us`);
 /** Rewrites `constant:3000000us` as `constant:3s`. */
 export const shortenDurations = (arg: string): string => arg.replaceAll(/(\d+)us\b/g, (_, us: string) => formatExact(Number(us) as Duration));
 export const formatTimelineLine = (action: TimelineEntry | (NonNullable<Scenario['links']>[number] & { readonly at?: undefined })): string => {
@@ -49,19 +49,47 @@ const formatSettings = (settings: object): object =>
     }),
   );
 
-/** Converts a scenario to the contents of a scenario file. Omits the parts that a file cannot express, such as expectations that are functions. */
+/** The version of the scenario files that Lockstep writes. A file of a later version is rejected. */
+export const fileVersion = 2;
+
+/** The settings that a file can state, by section. */
+const settingsInFile = {
+  election: ['algorithm', 'mode', 'begins', 'ring', 'detector', 'listen', 'answerWithin', 'coordinatorWithin', 'lease'],
+  mutex: ['algorithm', 'workload', 'lease', 'idlePause', 'onCrash', 'quorums', 'yields', 'tree', 'links'],
+  cristian: ['period', 'settle', 'voidAfter', 'rho', 'discipline', 'samples', 'attempts', 'answerWithin', 'acceptWithin', 'leastDelay', 'estimator'],
+  berkeley: ['period', 'settle', 'voidAfter', 'rho', 'discipline', 'probes', 'gather', 'average', 'gamma'],
+  marzullo: [],
+} as const satisfies Readonly<Record<string, readonly string[]>>;
+type Section = keyof typeof settingsInFile;
+
+const isInFile = (section: Section, key: string): boolean => (settingsInFile[section] as readonly string[]).includes(key);
+const givenSettings = (settings: object = {}): readonly (readonly [string, unknown])[] =>
+  Object.entries(settings).filter(([, value]) => value !== undefined);
+const formatSection = (section: Section, settings: object): object =>
+  formatSettings(Object.fromEntries(givenSettings(settings).filter(([key]) => isInFile(section, key))));
+
+/** The settings of a scenario that a file cannot state, such as `mutex.grace`. */
+export function omittedSettingsOf({ election, mutex, tuning }: Scenario): readonly string[] {
+  const sections = { ...tuning, election, mutex };
+  return (Object.keys(settingsInFile) as Section[]).flatMap((section) =>
+    givenSettings(sections[section]).flatMap(([key]) => (isInFile(section, key) ? [] : [`${section}.${key}`])),
+  );
+}
+
+/**
+ * Converts a scenario to the contents of a scenario file. It omits the settings of `omittedSettingsOf`, expectations without a `field`, and timeline
+ * entries after the end of the run. It states only the settings that the scenario has, so that a real runtime accepts both or neither.
+ */
 export function toScenarioFile(scenario: Scenario): object {
-  const { name, title, seed, nodes, clock, tuning, delay, loss, links = [], span, timeline, lessons = {}, fencing } = scenario;
+  const { name, title, seed, nodes, clock, delay, loss, links = [], span, timeline, fencing } = scenario;
   return {
-    lockstep: 1,
-    name,
-    title,
+    lockstep: fileVersion,
+    name: name.replaceAll(/^[^A-Za-z0-9]+|[^\w-]+/g, (_, at: number) => (at === 0 ? '' : '-')).slice(0, 64) || 'unnamed',
+    title: title.slice(0, 256),
     seed,
-    nodes: Object.fromEntries(
-      nodes.map(({ name: nodeName, id, role, offset, drift }) => [nodeName, { id, role, offset: formatExact(offset), drift: `${drift}ppm` }]),
-    ),
+    nodes: Object.fromEntries(nodes.map((node) => [node.name, nodeSettings(node)])),
     clock,
-    ...(tuning === undefined ? {} : { tuning: formatSettings(tuning) }),
+    ...tuningSection(scenario),
     ...electionSection(scenario),
     ...mutexSection(scenario),
     ...(fencing === undefined ? {} : { fencing }),
@@ -69,22 +97,46 @@ export function toScenarioFile(scenario: Scenario): object {
     loss,
     ...(links.length === 0 ? {} : { links: links.map((action) => formatTimelineLine(action)) }),
     span: formatExact(span),
-    timeline: timeline.map(formatTimelineLine),
-    ...(Object.keys(lessons).length === 0 ? {} : { expect: { verdicts: lessons } }),
+    timeline: timeline.filter(({ at }) => at <= span).map(formatTimelineLine),
+    ...expectSection(scenario),
   };
 }
+
+const nodeSettings = ({ id, role, offset, drift }: ScenarioNode): object => ({
+  id,
+  ...(role !== 'member' && { role }),
+  ...(offset !== 0 && { offset: formatExact(offset) }),
+  ...(drift !== 0 && { drift: `${drift}ppm` }),
+});
+
+const sectionUnlessEmpty = (name: string, section: object): object => (Object.keys(section).length === 0 ? {} : { [name]: section });
+
+const tuningSection = ({ tuning: { cristian = {}, berkeley = {}, servers } = {} }: Scenario): object =>
+  sectionUnlessEmpty('tuning', {
+    ...sectionUnlessEmpty('cristian', formatSection('cristian', cristian)),
+    ...sectionUnlessEmpty('berkeley', formatSection('berkeley', berkeley)),
+    ...(servers && { servers }),
+  });
 
 function electionSection(scenario: Scenario): object {
   if (scenario.election === undefined) return {};
   const { algorithm, mode, begins } = electionConfigOf(scenario);
-  return { election: { ...formatSettings(scenario.election), algorithm, mode, begins } };
+  const first = { algorithm, mode, begins: begins === 'when-told' ? 'manual' : 'auto' };
+  return { election: { ...first, ...formatSection('election', scenario.election), ...first } };
 }
 
 function mutexSection({ mutex }: Scenario): object {
   if (mutex === undefined) return {};
-  const { algorithm, workload, lease, idlePause, onCrash, quorums, yields, tree, links } = mutexConfigOf(mutex);
+  const { algorithm, workload } = mutexConfigOf(mutex);
   const { think, shortest, longest } = workload;
-  const hold = `${formatExact(shortest)}:${formatExact(longest)}`;
-  const rest = { lease: formatExact(lease), idlePause: formatExact(idlePause), onCrash, quorums, yields, tree, links };
+  const hold = [...new Set([shortest, longest])].map(formatExact).join(':');
+  const rest = formatSection('mutex', { ...mutex, workload: undefined });
   return { mutex: { algorithm, think: typeof think === 'number' ? formatExact(think) : think, hold, ...rest } };
+}
+
+function expectSection({ expectations, lessons = {} }: Scenario): object {
+  const merged: Record<string, unknown> = {};
+  for (const [key, value] of expectations.flatMap(({ field = {} }) => Object.entries(field)))
+    merged[key] = typeof value === 'object' ? { ...(merged[key] as object | undefined), ...value } : value;
+  return sectionUnlessEmpty('expect', { ...merged, ...sectionUnlessEmpty('verdicts', lessons) });
 }

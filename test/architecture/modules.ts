@@ -15,6 +15,7 @@ const scenarios = [
   'shared/scenario/file/reader.ts',
   'shared/scenario/file/',
   'shared/scenario/text.ts',
+  'shared/scenario/final-leaders.ts',
   'shared/scenario/command-parser.ts',
   'shared/scenario/timeline.ts',
   'shared/scenario/catalog/',
@@ -185,7 +186,15 @@ export const architecture: Architecture = {
   },
   'shared/scenario/file/fields.ts': {
     description: 'The schema of a scenario file.',
-    imports: [...foundations, 'shared/faults/', 'shared/checkers/', 'shared/tuning.ts', 'shared/wire.ts', 'shared/scenario/file/'],
+    imports: [
+      ...foundations,
+      'shared/faults/',
+      'shared/checkers/',
+      'shared/tuning.ts',
+      'shared/scenario/text.ts',
+      'shared/wire.ts',
+      'shared/scenario/file/',
+    ],
     packages: ['zod'],
   },
   'shared/scenario/file/reader.ts': {
@@ -212,6 +221,10 @@ export const architecture: Architecture = {
     description: 'Writes a scenario as a file.',
     imports: [...foundations, 'shared/faults/', 'shared/node/', 'shared/tuning.ts', 'shared/scenario/scenario.ts'],
   },
+  'shared/scenario/final-leaders.ts': {
+    description: 'The leaders at the end of a run.',
+    imports: [...foundations, 'shared/scenario/scenario.ts'],
+  },
   'shared/scenario/command-parser.ts': {
     description: 'The parser of commands for a cluster.',
     imports: [...foundations, 'shared/faults/', 'shared/node/', 'shared/scenario/scenario.ts'],
@@ -225,7 +238,7 @@ export const architecture: Architecture = {
     imports: [...foundations, ...records, 'shared/node/', 'shared/replay/', 'shared/sim/', 'shared/report/transcript.ts'],
   },
   'shared/scenario/file/': {
-    description: 'The parts of the scenario file reader: value types, limits, checks across fields, messages.',
+    description: 'The writer of scenario files, and the parts of the reader: syntax, value types, limits, checks across fields.',
     imports: [
       'shared/scenario/command-parser.ts',
       ...foundations,
@@ -238,8 +251,13 @@ export const architecture: Architecture = {
       'shared/wire.ts',
       'shared/scenario/scenario.ts',
       'shared/scenario/text.ts',
+      'shared/scenario/final-leaders.ts',
+      'shared/scenario/file/fields.ts',
+      'shared/scenario/file/reader.ts',
+      'shared/formats/',
+      ...records,
     ],
-    packages: ['zod'],
+    packages: ['zod', 'yaml'],
   },
   'shared/formats/': {
     description: 'Stored formats: version markers, readers, writers and migrations.',
@@ -283,6 +301,7 @@ export const architecture: Architecture = {
       'shared/checkers/',
       'shared/tuning.ts',
       'shared/scenario/scenario.ts',
+      'shared/scenario/final-leaders.ts',
       'shared/report/transcript.ts',
     ],
   },

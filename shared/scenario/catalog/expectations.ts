@@ -1,7 +1,7 @@
 /** Expectations and helpers that the clock scenarios share. */
 import type { HistoryEvent } from '../../history.ts';
-import { errorAt, pendingAt } from '../../oracle.ts';
-import { formatBound, milliseconds } from '../../time.ts';
+import { type ClockAt, errorAt, pendingAt } from '../../oracle.ts';
+import { formatBound, formatOffset, milliseconds } from '../../time.ts';
 import { type Expectation, finalClocks, type Run } from '../scenario.ts';
 
 /**
@@ -10,6 +10,10 @@ import { type Expectation, finalClocks, type Run } from '../scenario.ts';
  */
 export const endsSynchronised: Expectation = {
   says: 'every clock ends within its error bound, and after slewing any two clocks differ by at most twice the largest bound',
+  instead: (run) => {
+    const clocks = finalClocks(run);
+    return run.scenario.nodes.map(({ id, name }) => `${name} ${describeClock(clocks.get(id))}`).join(', ');
+  },
   met: (run) => {
     const clocks = [...finalClocks(run).values()];
     const end = run.history.at(-1)?.trueUs ?? run.from;
@@ -22,6 +26,11 @@ export const endsSynchronised: Expectation = {
     return within && Math.max(...errors) - Math.min(...errors) <= 2 * Math.max(...bounds.map((b) => b ?? 0));
   },
 };
+
+function describeClock(clock: ClockAt | undefined): string {
+  if (clock === undefined) return 'is down';
+  return `has the error ${formatOffset(clock.errorUs)} and ${clock.boundUs === null ? 'no bound' : `the bound ${formatBound(clock.boundUs)}`}`;
+}
 
 /** Checks that the clocks differed at the start. Otherwise `endsSynchronised` would prove nothing. */
 export const startsUnsynchronised: Expectation = {

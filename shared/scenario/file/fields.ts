@@ -4,10 +4,12 @@ import type { VerdictKind } from '../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../names.ts';
 import { parseElectionStart, type Tuning } from '../../tuning.ts';
 import { choices } from '../../wire.ts';
+import { fileVersion } from '../text.ts';
 import { nodesField } from './nodes.ts';
 import {
   anyForm,
   choice,
+  countRange,
   delay,
   duration,
   durationRange,
@@ -26,9 +28,6 @@ import {
   signedDuration,
   thinkTime,
 } from './values.ts';
-
-/** A file of a later version is rejected. */
-export const fileVersion = 1;
 
 /** A section that may be shortened to the name of its algorithm, or be `off`, which reads as `null`. */
 const algorithmSection = <T>(names: readonly string[], section: z.ZodType<T>): z.ZodType<T | null> =>
@@ -115,14 +114,20 @@ export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<
 }
 
 const verdictKinds = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly VerdictKind[];
+const record = <T>(value: z.ZodType<T>, example: string): z.ZodRecord<z.ZodString, z.ZodType<T>> =>
+  z.record(z.string(), value, { error: ({ input }) => mismatch(input, `a mapping such as { ${example} }`) });
 const expectations = mapping({
   leader: nodeReference.optional().describe('The node that every running member follows at the end, or nobody.'),
   leaders: integer(0).optional().describe('The maximum number of simultaneous leaders.'),
   entries: integer(0).optional().describe('The minimum number of entries into the critical section.'),
-  verdicts: z
-    .record(z.string(), choice(verdictKinds), {
-      error: ({ input }) => mismatch(input, 'a mapping such as { election.one-leader: expected-violation }'),
-    })
+  messages: record(countRange, 'bully.ok: 10, election: 28')
+    .optional()
+    .describe('The number of delivered messages: of a kind, of an algorithm, or of clock, election or mutex. Needs version 2.'),
+  clocks: record(signedDuration, 'kmc: 5min')
+    .optional()
+    .describe('For a node, or for all: how far its clock is ahead of true time at the end. Needs version 2.'),
+  within: duration.prefault('10ms').describe('The tolerance of `clocks`.'),
+  verdicts: record(choice(verdictKinds), 'election.one-leader: expected-violation')
     .default({})
     .describe('For each invariant, the expected verdict if it is not holds.'),
 });
@@ -131,7 +136,9 @@ const namePattern = /^[A-Za-z0-9][\w-]{0,63}$/;
 const lines = list(line, 'a list of lines, each after a dash and a space').default([]);
 
 const fields = {
-  lockstep: scalar(`the format version ${fileVersion}`, { const: fileVersion }, (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined)),
+  lockstep: scalar(`a format version from 1 to ${fileVersion}`, { type: 'integer', minimum: 1, maximum: fileVersion }, (text) =>
+    /^-?\d+$/.test(text) ? Number(text) : undefined,
+  ),
   name: scalar('a name of up to 64 ASCII letters, digits, - and _, such as my-split', { type: 'string', pattern: namePattern.source }, (text) =>
     namePattern.test(text) ? text : undefined,
   ),

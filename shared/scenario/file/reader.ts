@@ -7,11 +7,12 @@ import { listChoices, matchName } from '../../names.ts';
 import { mutexConfigOf } from '../../tuning.ts';
 import { choices, isVariant, messageKinds, whichIsSafe } from '../../wire.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
+import { fileVersion } from '../text.ts';
 import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
 import { expectationsOf, resolveVerdicts } from './expectations.ts';
-import { fileVersion, type ScenarioFile, scenarioFileSchema, validFields } from './fields.ts';
+import { type ScenarioFile, scenarioFileSchema, validFields } from './fields.ts';
 import { resolveNodes } from './nodes.ts';
-import { type ReportMistake, resolveLeader, resolveQuorums, resolveRing } from './references.ts';
+import { type ReportMistake, resolveQuorums, resolveRing } from './references.ts';
 import { isMapping, type Mistake, mistakesOf, type Path, quote } from './values.ts';
 
 export type ScenarioReadResult =
@@ -27,7 +28,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
   }
   const version = Number(quote(value[versionKey]).replaceAll('"', ''));
   if (version > fileVersion) {
-    const message = `this scenario has format version ${version}, but this Lockstep reads version ${fileVersion}: update Lockstep`;
+    const message = `this scenario has format version ${version}, but this Lockstep reads versions 1 to ${fileVersion}: update Lockstep`;
     return reject([{ path: ['lockstep'], message }]);
   }
   const { data, error } = scenarioFileSchema.safeParse(value);
@@ -37,14 +38,15 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const { nodes, mistakes: nodeMistakes } = resolveNodes(fields.nodes);
   if (nodeMistakes.length > 0) return reject([...mistakes, ...nodeMistakes]);
   const report: ReportMistake = (path, message) => void mistakes.push({ path, message });
+  if (version < 2) for (const path of pathsOfVersion2(fields)) report(path, 'this needs format version 2: write "lockstep: 2" in the first line');
   const links = readLinks(fields, nodes, report);
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
   const election = readElection(fields, nodes, timeline, report);
   const mutex = readMutex(fields, nodes, timeline, report);
-  const leader = fields.expect?.leader === undefined ? undefined : resolveLeader(fields.expect.leader, nodes, report);
+  const expectations = fields.expect === undefined ? [] : expectationsOf(fields.expect, nodes, report);
   const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
   if (data === undefined || mistakes.length > 0) return reject(mistakes);
-  const { name, title, seed, clock, tuning, fencing, delay, loss, span, expect } = data;
+  const { name, title, seed, clock, tuning, fencing, delay, loss, span } = data;
   const scenario: Scenario = {
     name,
     title: title || 'A custom scenario.',
@@ -60,7 +62,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     ...(links.length > 0 && { links }),
     span,
     timeline,
-    expectations: expectationsOf({ ...expect, leader }),
+    expectations,
     lessons,
   };
   return { ok: true, scenario };
@@ -75,6 +77,12 @@ function reject(mistakes: readonly Mistake[]): ScenarioReadResult {
 }
 
 type Fields = Partial<ScenarioFile>;
+
+/** The places where a file uses something that version 2 added. */
+const pathsOfVersion2 = ({ expect }: Fields): readonly Path[] => [
+  ...(expect?.messages === undefined ? [] : [['expect', 'messages']]),
+  ...(expect?.clocks === undefined ? [] : [['expect', 'clocks']]),
+];
 
 const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNode[], report: ReportMistake): NonNullable<Scenario['links']> =>
   links.flatMap((line, i) => {

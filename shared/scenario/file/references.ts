@@ -16,7 +16,7 @@ function listNodes(nodes: readonly ScenarioNode[]): string {
   return nodes.length > shown.length ? `${shown.join(', ')} and ${nodes.length - shown.length} more` : shown.join(', ');
 }
 
-function requireNode(text: string, nodes: readonly ScenarioNode[], path: Path, report: ReportMistake): ScenarioNode | undefined {
+export function requireNode(text: string, nodes: readonly ScenarioNode[], path: Path, report: ReportMistake): ScenarioNode | undefined {
   const node = findNode(nodes, text);
   const names = nodes.map(({ name }) => name);
   if (node === undefined) report(path, mismatch(text, `one of these names or ids: ${listNodes(nodes)}`, didYouMean(text, names)));

@@ -138,6 +138,15 @@ export const durationRange = scalar<readonly [Duration, Duration]>(
   (text) => text.split(':').map(durationHint).find(Boolean) ?? '',
 );
 
+export const countRange = scalar<readonly [number, number]>(
+  'a whole number, or the lowest and the highest such as 10:20',
+  { type: ['integer', 'string'], minimum: 0, pattern: '^\\d+:\\d+$' },
+  (text) => {
+    const [, min, max = min] = /^(\d{1,15})(?::(\d{1,15}))?$/.exec(text.trim()) ?? [];
+    return Number(min) <= Number(max) ? [Number(min), Number(max)] : undefined;
+  },
+);
+
 export const delay = scalar<Delay>(
   `none, one duration, ${delayExamples}; at most ${maxHours}h`,
   { type: 'string', examples: ['none', '10ms', 'constant:10ms', 'uniform:2ms:8ms'] },

@@ -1,24 +1,45 @@
-/** `lockstep scenarios`: lists the built-in scenarios, starting with those of the lab sheet. */
-import type { Command } from 'commander';
+/** `lockstep scenarios`: lists the built-in scenarios, starting with those of the lab sheet, or prints one as a file. */
+import { Argument, type Command } from 'commander';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
+import { writeScenario } from '../../../../shared/scenario/file/writer.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
+import { toScenarioFile } from '../../../../shared/scenario/text.ts';
 import { formatTable } from '../../../../shared/table.ts';
+import { oneOf } from '../../options.ts';
 
 const examples = `
 Examples:
   npx lockstep scenarios
   npx lockstep scenarios --json
+  npx lockstep scenarios bully-10-crashed > mine.yaml
   npx lockstep run cristian-devices --transcript
 `;
+
+const parseName = oneOf(
+  scenarios.map(({ name }) => name),
+  'See npx lockstep scenarios.',
+);
 
 export function registerScenarios(program: Command): void {
   program
     .command('scenarios')
-    .description('list the built-in scenarios')
+    .description('list the built-in scenarios, or print one as YAML to edit')
+    .addArgument(new Argument('[name]', 'the scenario to print').argParser(parseName))
     .addHelpText('before', examples)
     .option('--json', 'print one JSON object')
-    .action(({ json }: { readonly json?: boolean }) => {
-      const listed = scenarios.map(({ name, title, clock, nodes, span }) => ({ name, title, clock, nodes: nodes.map((n) => n.name), spanUs: span }));
-      const rows = listed.map(({ name, title }) => [name, title]);
-      console.log(json === true ? JSON.stringify({ scenarios: listed }) : formatTable(rows, { leftColumns: 2 }).join('\n'));
+    .action((name: string | undefined, { json = false }: { readonly json?: boolean }) => {
+      const scenario = scenarios.find((each) => each.name === name);
+      console.log(scenario === undefined ? formatList(json) : formatScenario(scenario, json));
     });
 }
+
+function formatList(json: boolean): string {
+  const listed = scenarios.map(({ name, title, clock, nodes, span }) => ({ name, title, clock, nodes: nodes.map((n) => n.name), spanUs: span }));
+  const rows = listed.map(({ name, title }) => [name, title]);
+  return json ? JSON.stringify({ scenarios: listed }) : formatTable(rows, { leftColumns: 2 }).join('\n');
+}
+
+const notes = ['Save this text as a file, edit it, and run it: npx lockstep run FILE.yaml', 'docs/reference/scenarios.md explains the fields.'];
+
+const formatScenario = (scenario: Scenario, json: boolean): string =>
+  json ? JSON.stringify(toScenarioFile(scenario)) : writeScenario(scenario, notes).trimEnd();

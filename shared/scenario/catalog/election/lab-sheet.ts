@@ -6,10 +6,12 @@
 import { totalDelivered } from '../../../checkers/election/counts.ts';
 import { manualElectionOf } from '../../../checkers/election.ts';
 import type { Algorithm } from '../../../elections/config.ts';
+import { isElectionKind } from '../../../elections/index.ts';
 import { constantDelay } from '../../../faults/delay.ts';
 import { nodeId } from '../../../protocol.ts';
 import { half, milliseconds, ppm, seconds } from '../../../time.ts';
 import { electionConfigOf } from '../../../tuning.ts';
+import { describeFinalLeaders } from '../../final-leaders.ts';
 import type { Expectation, Run, Scenario } from '../../scenario.ts';
 import { finalLeaderEvent } from './final-leader.ts';
 import { formatBullySheet, formatRingSheet } from './sheet.ts';
@@ -46,6 +48,8 @@ const electionScenario = (
 /** Only a leader accepted after the election started counts: if 9 has crashed, 10 was also the leader before. */
 const expectLeader = (leader: number): Expectation => ({
   says: `every running process follows ${leader}`,
+  instead: describeFinalLeaders,
+  field: { leader: names[leader - 1] ?? leader },
   met: ({ history, scenario }) => {
     const startedAt = history.find((e) => e.kind === 'election.started')?.trueUs ?? Number.POSITIVE_INFINITY;
     return scenario.nodes
@@ -59,6 +63,8 @@ const expectLeader = (leader: number): Expectation => ({
 
 const expectMessageCost = (messages: number): Expectation => ({
   says: `${messages} messages are delivered, as the formula predicts`,
+  instead: ({ history }) => `${history.filter((e) => e.kind === 'message.received' && isElectionKind(e.message.kind)).length} are delivered`,
+  field: { messages: { election: messages } },
   met: ({ history, scenario, jitter }: Run) => {
     const config = electionConfigOf(scenario);
     const result = manualElectionOf(history, config, true);

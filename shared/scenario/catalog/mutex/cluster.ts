@@ -38,11 +38,14 @@ export const entryOrder = (run: Run): readonly string[] =>
 
 export const expectEntries = (times: number): Expectation => ({
   says: `${times} critical sections are entered and left`,
+  instead: (run) => `${runEventsOfKind(run, 'mutex.entered').length} are entered and ${runEventsOfKind(run, 'mutex.exited').length} are left`,
   met: (run) => runEventsOfKind(run, 'mutex.entered').length === times && runEventsOfKind(run, 'mutex.exited').length === times,
 });
 
 /** Expects `value` both in the register and as the number of acknowledged writes. */
 export const expectRegister = (value: number): Expectation => ({
   says: `the ledger's register ends at ${value}`,
+  instead: (run) =>
+    `it ends at ${runEventsOfKind(run, 'ledger.accepted').at(-1)?.value ?? 0}, and ${runEventsOfKind(run, 'mutex.written').length} writes are acknowledged`,
   met: (run) => runEventsOfKind(run, 'ledger.accepted').at(-1)?.value === value && runEventsOfKind(run, 'mutex.written').length === value,
 });

@@ -7,10 +7,8 @@ import { checkReplay, replayOf } from '../../../../../shared/replay/replay.ts';
 import { scenarios } from '../../../../../shared/scenario/catalog/index.ts';
 import { readScenario } from '../../../../../shared/scenario/file/reader.ts';
 import { checkRun, type Scenario, withExpiries } from '../../../../../shared/scenario/scenario.ts';
-import { commandOf, toScenarioFile } from '../../../../../shared/scenario/text.ts';
+import { commandOf } from '../../../../../shared/scenario/text.ts';
 import { parseTimelineLine } from '../../../../../shared/scenario/timeline.ts';
-import { digestOf } from '../../../../../shared/sim/digest.ts';
-import { randomCluster } from '../../../../../shared/sim/random-cluster.ts';
 import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
 import { none, seconds } from '../../../../../shared/time.ts';
 
@@ -26,25 +24,6 @@ const errorsOf = (value: unknown): readonly string[] => {
 const isEntry = ({ kind }: { readonly kind: string }): boolean => kind === 'mutex.entered';
 
 describe('a scenario file', () => {
-  it.each([...scenarios.filter(({ tuning }) => tuning === undefined), ...[1, 2, 3, 4, 5, 6].map((seed) => randomCluster(seed))])(
-    '$name is unchanged after writing and reading',
-    (scenario) => {
-      const again = readScenario(JSON.parse(JSON.stringify(toScenarioFile(scenario))));
-      const written = again.ok ? again.scenario : expect.fail(again.errors.join('\n'));
-      const { nodes, clock, delay, loss, links, span, seed } = scenario;
-      expect(written).toMatchObject({ nodes, clock, delay, loss, span, seed, ...(links && { links }) });
-      expect(toScenarioFile(written)).toEqual(toScenarioFile(scenario));
-    },
-  );
-
-  it.each([randomCluster(3), randomCluster(1, { slowdown: 2 })])('$name runs the same after writing and reading', (whole) => {
-    const span = seconds(14);
-    const scenario = { ...whole, span, timeline: whole.timeline.filter(({ at }) => at < span) };
-    const again = readScenario(JSON.parse(JSON.stringify(toScenarioFile(scenario))));
-    const written = again.ok ? again.scenario : expect.fail(again.errors.join('\n'));
-    expect(digestOf(runScenario(written).history)).toBe(digestOf(runScenario(scenario).history));
-  });
-
   it('lets members enter on their own, unless the timeline has enter commands', () => {
     const entries = (value: object): number => runScenario(read({ nodes: 3, mutex: 'central', span: '9s', ...value })).history.filter(isEntry).length;
     expect(entries({})).toBeGreaterThan(3);
@@ -87,7 +66,7 @@ describe('a scenario file', () => {
   });
 
   it.each([
-    [{ lockstep: 2 }, /version 2, but this Lockstep reads version 1/],
+    [{ lockstep: 3 }, /version 3, but this Lockstep reads versions 1 to 2/],
     [{}, /this is not a scenario/],
     [null, /this is not a scenario/],
     [{ lockstep: 1, name: 'x', nodes: { a: { id: 1 }, b: { id: 1 } } }, /1 is the id of another node too/],

@@ -1,0 +1,150 @@
+/** Reads the bytes of a scenario file: its encoding, its YAML or JSON syntax, and the line of each mistake. */
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isNode,
+  isScalar,
+  isSeq,
+  LineCounter,
+  type Pair,
+  parseDocument,
+  visit,
+  type YAMLError,
+  type YAMLMap,
+} from 'yaml';
+import { decodeText } from '../../formats/text.ts';
+import type { Scenario } from '../scenario.ts';
+import { readScenario } from './reader.ts';
+import { foldKey, type Path, quote } from './values.ts';
+
+const maxMebibytes = 4;
+export const maxScenarioBytes = maxMebibytes * 2 ** 20;
+const maxPrintedMistakes = 50;
+
+/** A mistake, and its index in the text. */
+interface LocatedMistake {
+  readonly offset: number;
+  readonly message: string;
+}
+
+/** `error` lists the mistakes, one on each line. */
+export type ScenarioSourceResult = { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly error: string };
+
+/** `path` names the file in messages. */
+export function readScenarioSource(bytes: Uint8Array, path: string): ScenarioSourceResult {
+  if (bytes.length > maxScenarioBytes) return { ok: false, error: `${path} is too large: a scenario file may have up to ${maxMebibytes} MiB` };
+  // Text that was copied from a web page or a PDF has no-break spaces, which YAML does not take for indentation.
+  // A Markdown code fence around the text is emptied, so that line numbers stay.
+  const text = decode(bytes)
+    .replaceAll(/\r\n?/g, '\n')
+    .replace(/^(\s*)```\w* *(\n.*\n)```\s*$/s, '$1$2')
+    .replaceAll(/(?<=^[ \u00a0]*|[:,-])\u00a0/gm, ' ');
+  const lineCounter = new LineCounter();
+  // The library's own check for repeated keys takes quadratic time.
+  const document = parseDocument(text, { lineCounter, prettyErrors: false, uniqueKeys: false, logLevel: 'error' });
+  const failure = (mistakes: readonly LocatedMistake[]): ScenarioSourceResult => {
+    const sorted = mistakes.toSorted((a, b) => a.offset - b.offset);
+    const lines = sorted
+      .slice(0, maxPrintedMistakes)
+      .map(({ offset, message }) => `${path}, line ${lineCounter.linePos(offset).line || 1}: ${message}`);
+    const more = sorted.length - lines.length;
+    return { ok: false, error: [...lines, ...(more > 0 ? [`${path}: ${more} more mistakes`] : [])].join('\n') };
+  };
+  // Only the first syntax error is reported, because it usually causes the later ones.
+  if (document.errors[0] !== undefined) return failure([syntaxMistake(document.errors[0], text)]);
+  const structural = structuralMistakes(document);
+  if (structural.length > 0) return failure(structural);
+  let value: unknown;
+  try {
+    value = document.toJS();
+  } catch (error) {
+    return failure([{ offset: 0, message: `this is not valid YAML: ${(error as Error).message}` }]);
+  }
+  const read = readScenario(value);
+  if (read.ok) return read;
+  const offsetOf = createLocator(document);
+  return failure(
+    read.errors.map((message, i) => ({ offset: offsetOf(read.paths[i] ?? []), message: message + commaHint(document, text, read.paths[i]) })),
+  );
+}
+
+/** A scenario begins with an ASCII character, so a zero among the first two bytes shows UTF-16 without a byte order mark. */
+function decode(bytes: Uint8Array): string {
+  if (bytes[0] === 0 || bytes[1] === 0) return new TextDecoder(bytes[0] === 0 ? 'utf-16be' : 'utf-16le').decode(bytes);
+  const text = decodeText(bytes);
+  const hasMark = (bytes[0] ?? 0) >= 0xef;
+  return hasMark || isUtf8(bytes) ? text : new TextDecoder('windows-1252').decode(bytes);
+}
+
+function isUtf8(bytes: Uint8Array): boolean {
+  try {
+    new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function syntaxMistake({ code, message, pos: [offset] }: YAMLError, text: string): LocatedMistake {
+  if (text.includes('\0')) return { offset: 0, message: 'found binary data, expected YAML or JSON text in UTF-8 or UTF-16' };
+  if (code === 'MULTIPLE_DOCS') return { offset, message: 'found a second document, expected one scenario in a file' };
+  const [line = ''] = text.slice(offset === 0 ? 0 : text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1);
+  const context = line.trim() === '' ? '' : ` in ${quote(line.trim())}`;
+  return { offset, message: `found a syntax error${context}, expected YAML or JSON: ${message.slice(0, 200)}` };
+}
+
+/** Repeated keys and unknown aliases, which the conversion to a value would hide or report without a line. */
+function structuralMistakes(document: Document): readonly LocatedMistake[] {
+  const mistakes: LocatedMistake[] = [];
+  const anchors = new Set<string>();
+  visit(document, (_, node) => {
+    if (!isNode(node)) return;
+    if (node.anchor !== undefined) anchors.add(node.anchor);
+    if (isAlias(node) && !anchors.has(node.source))
+      mistakes.push({
+        offset: startOf(node),
+        message: `found the alias ${quote(`*${node.source}`)} without an anchor: put text that begins with * in quotes`,
+      });
+    const keys = new Set<string>();
+    for (const { key } of isMap(node) ? node.items : []) {
+      if (!isScalar(key)) continue;
+      const name = String(key.value);
+      if (keys.has(name)) mistakes.push({ offset: startOf(key), message: `found the key ${quote(name)} twice, expected each key once` });
+      if (name === '__proto__')
+        mistakes.push({ offset: startOf(key), message: 'found the key "__proto__", expected a name that begins with a letter' });
+      keys.add(name);
+    }
+  });
+  return mistakes;
+}
+
+const startOf = (node: unknown): number => (isNode(node) ? (node.range?.[0] ?? 0) : 0);
+
+/** Returns a function that finds the position of a path in the text. If the value is absent, it uses the nearest enclosing value. */
+function createLocator(document: Document): (path: Path) => number {
+  const indexes = new Map<YAMLMap, ReadonlyMap<string, Pair>>();
+  const pairOf = (map: YAMLMap, key: string): Pair | undefined => {
+    const index = indexes.get(map) ?? new Map([foldKey, String].flatMap((form) => map.items.map((pair) => [form(String(pair.key)), pair] as const)));
+    indexes.set(map, index);
+    return index.get(key) ?? index.get(foldKey(key));
+  };
+  return (path) => {
+    let node: unknown = document.contents;
+    let offset = startOf(node);
+    for (const key of path) {
+      const pair: Pair | undefined = isMap(node) ? pairOf(node, String(key)) : undefined;
+      node = isSeq(node) ? node.items[Number(key)] : pair?.value;
+      offset = startOf(pair?.key ?? node) || offset;
+    }
+    return offset;
+  };
+}
+
+/** In `[3s partition kmc,mit/sols]`, YAML ends the first line at the comma. */
+function commaHint(document: Document, text: string, [field, index]: Path = []): string {
+  const lines = field === 'timeline' || field === 'links' ? document.get(field) : undefined;
+  const item = isSeq(lines) && lines.flow ? lines.items[Number(index)] : undefined;
+  const isCut = isScalar(item) && item.type === 'PLAIN' && /^,\S/.test(text.slice(item.range?.[1], (item.range?.[1] ?? 0) + 2));
+  return isCut ? ' (inside [ ], a comma ends the line: put the line in quotes)' : '';
+}
