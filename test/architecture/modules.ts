@@ -449,6 +449,14 @@ export const architecture: Architecture = {
   'services/lab/mutants/': { description: 'The mutants of `lockstep mutants`.', imports: [...library, ...algorithms] },
   'services/lab/runner/': { description: 'Runs a scenario in any runtime.' },
   'services/lab/terminal/': { description: 'Terminal output and keys.' },
+  'services/starter/': {
+    description: 'The libraries, skeletons and tasks for users’ own programs.',
+    imports: ['shared/assignments/', 'shared/program/'],
+  },
+  'services/starter/javascript/': { description: 'The library and skeletons for JavaScript.' },
+  'services/starter/python/': { description: 'The library and skeletons for Python.' },
+  'services/starter/tasks/': { description: 'The text of each assignment.' },
+  'services/starter/typescript/': { description: 'The library’s types, and the skeletons for TypeScript.' },
 
   'grafana/': { description: 'Monitoring.' },
   'grafana/build/': {
@@ -480,6 +488,9 @@ export const architecture: Architecture = {
   'test/interface/': { description: 'Compares the public interface with the records of releases.' },
   'test/long/': { description: 'The parts of `npm run test:long`, and their runner.' },
   'test/mutation/': { description: 'One-line bugs that the tests must find.' },
+  'test/programs/': { description: 'Programs that solve the assignments.' },
+  'test/programs/prototype/': { description: 'The first Python solutions and their library, which must pass unchanged.' },
+  'test/programs/solutions/': { description: 'Further solutions, written from the tasks alone.' },
   'test/sim/': { description: 'Whole clusters in the simulator.' },
   'test/sim/checkers/': { description: 'Verdicts of whole runs.' },
   'test/sim/clocks/': { description: 'Clock synchronisation.' },
