@@ -19,6 +19,8 @@ function prefetchViews(): void {
 
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
+  // The landing page and the iframe have no tabs. They use the Lab view's message filter.
+  view.value = 'lab';
   if (isLandingPage) startSlowPlayback();
   void syncRunWithUrl(isLandingPage ? landingExperiment : faultLevels['No faults']);
   if (isLandingPage) {

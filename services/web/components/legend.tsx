@@ -10,6 +10,7 @@ const shortcuts = [
   ['< >', 'slower, faster'],
   ['Home End', 'oldest snapshot; live'],
   ['+ −', 'zoom the space-time diagram in or out'],
+  ['z', 'zoom to the last election'],
   ['1 … 9', 'select a node'],
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],

@@ -1,5 +1,5 @@
 /**
- * Sends the operator's commands, and holds the related state: the Operate switch, the open dialog and the toasts.
+ * Sends the operator's commands, and holds the related state: the Operate switch and the open dialog.
  *
  * The console sends its capabilities only to an operator, so other users see none of these controls.
  */
@@ -8,6 +8,7 @@ import { type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { storedToken } from '../connection/token.ts';
 import { store } from '../state/model.ts';
 import { type OperatorCommand, warningFor } from './commands.ts';
+import { showNotice } from './notices.ts';
 
 /** How the console executes each command. `null` if the user may only watch. */
 export const operatorCapabilities = computed(() => store.hello.value?.can ?? null);
@@ -22,16 +23,6 @@ export const setOperating = (on: boolean): void => {
 };
 effect(() => void document.documentElement.classList.toggle('armed', isOperating.value));
 
-export interface Toast {
-  readonly id: number;
-  readonly text: string;
-  readonly ok: boolean;
-  /** The shell command to run by hand if the console cannot execute the command. */
-  readonly shellCommand?: string | undefined;
-  readonly undo?: OperatorCommand['undo'];
-}
-
-export const toasts = signal<readonly Toast[]>([]);
 /** The command that is waiting for the operator's confirmation. */
 export const pendingConfirmation = signal<{ readonly command: OperatorCommand; readonly reason: string } | undefined>(undefined);
 
@@ -39,22 +30,6 @@ export const openDialog = signal<OperatorDialog | undefined>(undefined);
 export type OperatorDialog =
   | { readonly kind: 'partition'; readonly initialSide?: readonly string[] }
   | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };
-
-const maxToasts = 3;
-const toastDurationMs = 10_000;
-let lastToastId = 0;
-
-export const dismissToast = (id: number): void => {
-  toasts.value = toasts.peek().filter((toast) => toast.id !== id);
-};
-
-function showToast(toast: Omit<Toast, 'id'>): void {
-  lastToastId += 1;
-  const id = lastToastId;
-  toasts.value = [...toasts.peek(), { ...toast, id }].slice(-maxToasts);
-  // An error stays until the user closes it.
-  if (toast.ok) setTimeout(() => dismissToast(id), toastDurationMs);
-}
 
 /** Sends the command, or asks for confirmation first if it is disruptive. */
 export function requestCommand(command: OperatorCommand): void {
@@ -68,9 +43,9 @@ export async function sendCommand({ verb, args, summary, guarded, undo }: Operat
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const { ok, error, fault } = await post({ id: newId(), verb, args, ...when });
-  if (!ok) return showToast({ ok, text: `${verb} ${args.join(' ')}: ${error}`, shellCommand: /run: (.*)$/.exec(error ?? '')?.[1] });
+  if (!ok) return showNotice({ ok, text: `${verb} ${args.join(' ')}: ${error}`, shellCommand: /run: (.*)$/.exec(error ?? '')?.[1] });
   const undoFault: OperatorCommand['undo'] = { label: 'Undo', command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' } };
-  showToast({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
+  showNotice({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
 }
 
 async function post(command: Pick<OperatorCommand, 'verb' | 'args'> & { readonly id: string }): Promise<CommandResponse> {

@@ -1,9 +1,13 @@
 /** The playhead actions that keys and buttons share. */
 
+import { lastElectionSpan } from '../analysis/election-span.ts';
+import { showNotice } from '../control/notices.ts';
 import { replayOf } from '../playback/replay.ts';
 import { xOf, zoomViewport } from '../playback/viewport.ts';
 import { requestRepaint } from '../state/animation.ts';
+import { fitDiagram, releaseScale } from '../state/diagram-span.ts';
 import { diagram, store } from '../state/model.ts';
+import { isSimulated } from '../state/simulated.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();
@@ -23,8 +27,22 @@ export function movePlayhead(fraction: number): void {
 
 /** Multiplies the time span of the space-time diagram by `factor`. */
 export function zoomDiagram(factor: number): void {
+  releaseScale();
   diagram.view = zoomViewport(diagram.view, factor, xOf(diagram.view, playback.at(now())));
   requestRepaint();
+}
+
+/** Pauses at the end of the last election, fits the space-time diagram to it, and hides the other messages. */
+export function zoomToLastElection(): void {
+  const liveUs = playback.live(now());
+  const span = lastElectionSpan(store, playback.at(now())) ?? lastElectionSpan(store, liveUs);
+  if (span === undefined) {
+    showNotice({ ok: false, text: 'This page has seen no election yet. Kill the leader to start one.' });
+    return;
+  }
+  // A simulated run is computed ahead, so the rest of an election in progress is known. In a live cluster it is not.
+  playback.seek(isSimulated ? span.toUs : Math.min(span.toUs, liveUs));
+  fitDiagram(span, ['election']);
 }
 
 /** Replays the events leading up to `atUs` in slow motion, then returns to live. */

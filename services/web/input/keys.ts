@@ -4,7 +4,7 @@ import { speeds } from '../playback/playback.ts';
 import { clocks, isLecture, isPredicting, showsExplanations, store, story, view } from '../state/model.ts';
 import { views } from '../state/url-state.ts';
 import { storyProgress } from '../stories/progress.ts';
-import { movePlayhead, stepToEvent, zoomDiagram } from './actions.ts';
+import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from './actions.ts';
 import { selectMessage } from './message-selection.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
@@ -12,7 +12,7 @@ const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] 
 const pressable = 'button, a, summary, [role="button"]';
 
 /** Elements that handle the arrow keys, Home and End themselves. */
-const scrollable = '[tabindex="0"]';
+const scrollable = '[tabindex="0"]:not(.term)';
 
 /** Returns the item `by` positions from `current`, clamped to the ends of the list. */
 const neighbourOf = <T>(list: readonly T[], current: T, by: number): T =>
@@ -40,6 +40,7 @@ const handlers: Readonly<Record<string, () => unknown>> = {
   'Shift+ArrowRight': () => movePlayhead(0.1),
   '+': () => zoomDiagram(0.5),
   '-': () => zoomDiagram(2),
+  z: zoomToLastElection,
   Escape: () => void selectMessage(undefined),
   l: () => (isLecture.value = !isLecture.peek()),
   q: () => (isPredicting.value = !isPredicting.peek()),

@@ -7,6 +7,11 @@ export interface Viewport {
   readonly width: number;
 }
 
+export interface TimeSpan {
+  readonly fromUs: number;
+  readonly toUs: number;
+}
+
 export const xOf = ({ fromUs, usPerPx }: Viewport, atUs: number): number => (atUs - fromUs) / usPerPx;
 export const instantAt = ({ fromUs, usPerPx }: Viewport, x: number): number => fromUs + x * usPerPx;
 
@@ -32,8 +37,21 @@ export function followPlayhead(view: Viewport, atUs: number, isLive: boolean): V
   const shown = view.width * view.usPerPx;
   const position = (atUs - view.fromUs) / shown;
   if (!isLive && position >= margin.min && position <= margin.max) return view;
-  return { ...view, fromUs: atUs - shown * (isLive ? margin.live : position > margin.max ? margin.max : margin.min) };
+  const fromUs = atUs - shown * (isLive ? margin.live : position > margin.max ? margin.max : margin.min);
+  // A simulated run starts at zero, so it fills the diagram from the left.
+  return { ...view, fromUs: Math.max(fromUs, -shown * (1 - margin.live)) };
 }
+
+/** A span of one instant still needs a scale. */
+const minMarginUs = 500;
+
+/** Widens a span, so that its first and last arrows are not at the edge of the diagram. */
+export function withMargins({ fromUs, toUs }: TimeSpan): TimeSpan {
+  const marginUs = Math.max(minMarginUs, (toUs - fromUs) * margin.min);
+  return { fromUs: fromUs - marginUs, toUs: toUs + marginUs };
+}
+
+export const fitViewport = ({ width }: Viewport, { fromUs, toUs }: TimeSpan): Viewport => ({ fromUs, usPerPx: (toUs - fromUs) / width, width });
 
 /** Multiplies the visible span by `factor`. The instant at `x` stays in place. */
 export function zoomViewport(view: Viewport, factor: number, x: number): Viewport {

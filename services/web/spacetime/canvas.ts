@@ -74,10 +74,10 @@ export class DiagramCanvas {
 
   /** The message at a position. In true time, only the messages in transit near that time are searched. */
   messageAt(view: Viewport, atUs: number, x: number, y: number): Message | undefined {
-    const { messages } = this.#source();
-    if (this.isLogical) return arrowAt(logicalScene(view, atUs, this.rows, messages).arrows, x, y)?.message;
+    const source = this.#source();
+    if (this.isLogical) return arrowAt(logicalScene(view, atUs, this.rows, source).arrows, x, y)?.message;
     const around: Viewport = { ...view, fromUs: instantAt(view, x - hitRadiusPx), width: 2 * hitRadiusPx };
-    return arrowAt(arrowsOf(around, this.rows, messages), hitRadiusPx, y)?.message;
+    return arrowAt(arrowsOf(around, this.rows, source), hitRadiusPx, y)?.message;
   }
 
   /** Shows `wanted`, and repaints the parts that have changed. `utcOffset` is the viewer's offset from UTC, in minutes. */
@@ -92,18 +92,29 @@ export class DiagramCanvas {
   }
 
   #drawOverlay(view: Viewport, atUs: number, cone: Cone | undefined): void {
-    const { messages, snapshots: moments } = this.#source();
+    const source = this.#source();
+    const { messages, snapshots: moments } = source;
     const sinceUs = Math.min(moments.sinceUs, messages.firstUs);
     const isEmpty = !this.isLogical && cone === undefined && sinceUs <= view.fromUs;
     const key = isEmpty
       ? ''
-      : [view.fromUs, view.usPerPx, this.isLogical && atUs, sinceUs, messages.version, colour('text'), cone?.of.id, !cone?.hiddenEntries].join();
+      : [
+          view.fromUs,
+          view.usPerPx,
+          this.isLogical && atUs,
+          sinceUs,
+          messages.version,
+          source.families,
+          colour('text'),
+          cone?.of.id,
+          !cone?.hiddenEntries,
+        ].join();
     if (key === this.#overlayKey) return;
     this.#overlayKey = key;
     this.#layers.canvas.hidden = isEmpty;
     this.#ctx.clearRect(0, 0, view.width, this.#height);
     if (this.isLogical) {
-      const scene = logicalScene(view, atUs, this.rows, messages);
+      const scene = logicalScene(view, atUs, this.rows, source);
       paintLogical(this.#ctx, this.rows, scene, view.width, ({ message }) => cone && relationColour(cone, message.id));
       return;
     }
@@ -116,7 +127,7 @@ export class DiagramCanvas {
     this.#ctx.fillStyle = colour('ground');
     this.#ctx.fillRect(0, 0, view.width, this.#height - axisHeight);
     this.#ctx.globalAlpha = 1;
-    for (const arrow of arrowsOf(view, this.rows, this.#source().messages)) {
+    for (const arrow of arrowsOf(view, this.rows, this.#source())) {
       const colourName = relationColour(cone, arrow.message.id);
       if (colourName !== 'grid') paintArrow(this.#ctx, arrow, true, colourName);
     }

@@ -2,9 +2,9 @@
  * Lays out messages by Lamport time (Lamport 1978). A node increments its counter at each event, and on a receipt first raises it to the sender's
  * value. So if one event happened before another, it is drawn to its left. Only the drawn messages are counted, starting from the first.
  */
-import type { Message, Messages } from '../history/messages.ts';
+import type { Message } from '../history/messages.ts';
 import type { Viewport } from '../playback/viewport.ts';
-import type { Arrow, Row } from './scene.ts';
+import { type Arrow, type MessageSource, type Row, shownBetween } from './scene.ts';
 
 export interface LamportLabel {
   readonly row: Row;
@@ -29,10 +29,9 @@ interface SendOrReceive {
 }
 
 /** Lays out the last messages in `view` up to `atUs`. A message that is received later is shown as in transit. */
-export function logicalScene(view: Viewport, atUs: number, rows: readonly Row[], messages: Messages): LogicalScene {
+export function logicalScene(view: Viewport, atUs: number, rows: readonly Row[], source: MessageSource): LogicalScene {
   const toUs = Math.min(atUs, view.fromUs + view.width * view.usPerPx);
-  const shown = messages
-    .between(view.fromUs, toUs)
+  const shown = shownBetween(source, view.fromUs, toUs)
     .filter(({ sentUs }) => sentUs >= view.fromUs)
     .slice(-maxMessages);
   const steps = shown

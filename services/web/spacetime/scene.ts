@@ -6,6 +6,7 @@ import type { Bar, BarKind, Lanes } from '../history/lanes.ts';
 import type { Message, Messages } from '../history/messages.ts';
 import type { SnapshotHistory } from '../history/snapshots.ts';
 import { instantAt, type Viewport, xOf } from '../playback/viewport.ts';
+import { type Family, families, familyOf } from '../styles/message-style.ts';
 
 export interface Row {
   readonly id: number;
@@ -21,6 +22,8 @@ export interface Source {
   readonly snapshots: SnapshotHistory;
   /** The wall clock minus true time. */
   readonly wallUs: number;
+  /** The families of messages to draw. The bars and marks of the other families are left out too. */
+  readonly families: readonly Family[];
 }
 
 export interface Arrow {
@@ -64,6 +67,8 @@ export interface Scene {
 
 /** The kinds of bar on a lane, in painting order. */
 const barOrder: readonly BarKind[] = ['up', 'stalled', 'leads', 'election', 'round', 'wanted', 'held', 'lapsed'];
+/** The other bars are always drawn. */
+const barFamilies: Readonly<Partial<Record<BarKind, Family>>> = { round: 'clock', wanted: 'lock', held: 'lock', lapsed: 'lock' };
 /** The minimum distance between two second marks of a clock, in pixels. */
 const minMarkGapPx = 20;
 const second = 1_000_000;
@@ -76,20 +81,32 @@ export const maxLabelWidth = 300;
 export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, sinceX = 0): Scene {
   const toUs = view.fromUs + view.width * view.usPerPx;
   const sinceUs = instantAt(view, Math.max(0, sinceX - minMarkGapPx));
-  const spans = rows.flatMap((row) => barOrder.flatMap((kind) => spansOf(view, row, barsOf(source, row.id, kind, view.fromUs, toUs))));
-  const arrows = arrowsOf(view, rows, source.messages);
+  const kinds = barOrder.filter((kind) => barFamilies[kind] === undefined || source.families.includes(barFamilies[kind]));
+  const spans = rows.flatMap((row) => kinds.flatMap((kind) => spansOf(view, row, barsOf(source, row.id, kind, view.fromUs, toUs))));
+  const arrows = arrowsOf(view, rows, source);
   // Shift the counting window, so that the first and last tiles get the same level of detail as their neighbours.
   const durationUs = toUs - view.fromUs;
   const windowEndUs = Math.max(source.messages.firstUs + durationUs, Math.min(toUs, source.messages.uptoUs));
-  const expectedArrows = Math.max(arrows.length, source.messages.countBetween(windowEndUs - durationUs, windowEndUs));
+  const expectedArrows = Math.max(arrows.length, countShown(source, windowEndUs - durationUs, windowEndUs));
   return {
     faults: faultBandsOf(view, source.lanes),
     spans: markOverlaps(spans),
     arrows,
     expectedArrows,
-    seconds: secondsOf(view, sinceUs, toUs, rows, source),
+    seconds: source.families.includes('clock') ? secondsOf(view, sinceUs, toUs, rows, source) : [],
   };
 }
+
+export type MessageSource = Pick<Source, 'messages' | 'families'>;
+
+/** Returns the messages of the shown families that may be in transit between two instants. */
+export const shownBetween = (source: MessageSource, fromUs: number, toUs: number): readonly Message[] =>
+  source.messages.between(fromUs, toUs).filter(({ kind }) => source.families.includes(familyOf(kind)));
+
+const countShown = (source: MessageSource, fromUs: number, toUs: number): number =>
+  source.families.length === families.length
+    ? source.messages.countBetween(fromUs, toUs)
+    : shownBetween(source, fromUs, toUs).filter(({ sentUs }) => sentUs > fromUs).length;
 
 /** Label levels are assigned over all known faults, so that a label has the same level in every tile that it spans. */
 function faultBandsOf(view: Viewport, { faults }: Lanes): readonly FaultBand[] {
@@ -105,10 +122,10 @@ function faultBandsOf(view: Viewport, { faults }: Lanes): readonly FaultBand[] {
   return bands.filter(({ from, to }) => Math.max(to, from + maxLabelWidth) > 0 && from < view.width);
 }
 
-export function arrowsOf(view: Viewport, rows: readonly Row[], messages: Messages): readonly Arrow[] {
+export function arrowsOf(view: Viewport, rows: readonly Row[], source: MessageSource): readonly Arrow[] {
   const rowOf = new Map(rows.map((row) => [row.id, row]));
   const arrows: Arrow[] = [];
-  for (const message of messages.between(view.fromUs, view.fromUs + view.width * view.usPerPx)) {
+  for (const message of shownBetween(source, view.fromUs, view.fromUs + view.width * view.usPerPx)) {
     const from = rowOf.get(message.from);
     const to = rowOf.get(message.to);
     const arrivedUs = message.sentUs + message.delayUs;

@@ -69,8 +69,8 @@ export class Sheet {
   }
 
   #updateTile(tile: Tile, frame: FrameContext): HTMLCanvasElement {
-    const { messages, lanes, wallUs } = frame.source;
-    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset}`;
+    const { messages, lanes, wallUs, families } = frame.source;
+    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset} ${families}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
     const version = isFinal(tile, uptoUs) ? `all of ${messages.runs}` : `${messages.version} ${lanes.version}`;
     const before = this.#tiles.get(key);

@@ -1,9 +1,10 @@
 /** Shows the results of the last commands. A successful command stays for ten seconds, with its undo button. */
-import { dismissToast, requestCommand, toasts } from '../../control/operator.ts';
+import { dismissNotice, notices } from '../../control/notices.ts';
+import { requestCommand } from '../../control/operator.ts';
 
 export const Toasts = () => (
   <ul class="toasts" aria-live="polite">
-    {toasts.value.map(({ id, ok, text, shellCommand, undo }) => (
+    {notices.value.map(({ id, ok, text, shellCommand, undo }) => (
       <li key={id} class={ok ? '' : 'refused'}>
         <span>{shellCommand === undefined ? text : 'The console cannot do this. Run in a terminal:'}</span>
         {shellCommand !== undefined && <code>{shellCommand}</code>}
@@ -11,7 +12,7 @@ export const Toasts = () => (
           <button
             type="button"
             onClick={() => {
-              dismissToast(id);
+              dismissNotice(id);
               requestCommand(undo.command);
             }}
           >
@@ -19,7 +20,7 @@ export const Toasts = () => (
           </button>
         )}
         {!ok && (
-          <button type="button" onClick={() => dismissToast(id)}>
+          <button type="button" onClick={() => dismissNotice(id)}>
             Close
           </button>
         )}

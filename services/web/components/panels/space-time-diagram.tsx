@@ -4,19 +4,23 @@
  * It scrolls with the playhead, and dragging moves the playhead. Clicking a message shows its causal past and future. The mouse wheel scrolls, and
  * zooms with Ctrl. The History view has the same data as a table.
  */
-import { type ReadonlySignal, type Signal, useSignal } from '@preact/signals';
+import { type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Cone } from '../../analysis/cone.ts';
 import type { Message } from '../../history/messages.ts';
+import { zoomToLastElection } from '../../input/actions.ts';
 import { useFocus } from '../../input/focus.ts';
 import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
-import { defaultUsPerPx, followPlayhead, instantAt, xOf, zoomViewport } from '../../playback/viewport.ts';
+import { defaultUsPerPx, followPlayhead, instantAt, zoomViewport } from '../../playback/viewport.ts';
 import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
 import { everyFrame, requestRepaint } from '../../state/animation.ts';
+import { fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../state/diagram-span.ts';
+import { shownFamilies } from '../../state/display.ts';
 import { allNodes, diagram as diagramState, prefersReducedMotion, store, utcOffsetMinutes, view } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
+import { NodeId } from '../widgets/node-id.tsx';
 import { MessageFaultButtons } from './message-faults.tsx';
 
 /** On a phone, time runs downwards. The breakpoint must match services/web/styles/overview.css. */
@@ -45,6 +49,11 @@ export function SpaceTimeDiagram() {
     store.wantsMessages.value = true;
     return diagram.current === null ? undefined : attachDiagram(diagram.current, hover, isLogical);
   }, [names]);
+  useSignalEffect(() => {
+    shownFamilies.value;
+    fittedSpan.value;
+    requestRepaint();
+  });
 
   return (
     <section class="strip" aria-label="Space-time diagram" ref={host}>
@@ -60,9 +69,13 @@ export function SpaceTimeDiagram() {
       >
         {isLogical.value ? 'Lamport' : 'true time'}
       </button>
+      <button type="button" class="axis-choice last-election" onClick={zoomToLastElection} title="z">
+        Zoom to the last election
+      </button>
       <ol class="lanes">
-        {nodes.map(({ name, hue }) => (
-          <li key={name} class={`hue-${hue}`}>
+        {nodes.map(({ id, name, role, hue }) => (
+          <li key={name} class={`hue-${hue} ${role}`}>
+            {role === 'member' && <NodeId id={id} />}
             {name}
           </li>
         ))}
@@ -138,8 +151,13 @@ function layersOf(diagram: HTMLElement): Layers {
 /** Draws on every frame and handles pointer events. Returns a function that stops both. */
 function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, isLogical: ReadonlySignal<boolean>): () => void {
   const { playback, messages, lanes, snapshots } = store;
-  const drawing = new DiagramCanvas(layersOf(diagram), () => ({ messages, lanes, snapshots, wallUs: store.hello.peek()?.wallUs ?? 0 }));
-  let pace = 1;
+  const drawing = new DiagramCanvas(layersOf(diagram), () => ({
+    messages,
+    lanes,
+    snapshots,
+    wallUs: store.hello.peek()?.wallUs ?? 0,
+    families: shownFamilies.peek(),
+  }));
   let shownUs = 0;
   let isScrubbing = false;
 
@@ -156,12 +174,10 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
     const atUs = playback.at(nowMs);
     if (diagramState.view.width === 0 || atUs < 0) return;
     const isLive = playback.motion.peek() === 'live';
-    const nextPace = Math.min(1, playback.speed.peek());
-    if (nextPace !== pace) diagramState.view = zoomViewport(diagramState.view, nextPace / pace, xOf(diagramState.view, atUs));
-    pace = nextPace;
+    diagramState.view = rescaleViewport(diagramState.view, atUs, playback.speed.peek());
     // For users who prefer reduced motion, scroll only once a second.
     const toUs = isLive && prefersReducedMotion() ? Math.ceil(atUs / 1e6) * 1e6 : atUs;
-    if (toUs !== shownUs) diagramState.view = followPlayhead(diagramState.view, toUs, isLive);
+    if (toUs !== shownUs && !isDiagramFitted()) diagramState.view = followPlayhead(diagramState.view, toUs, isLive);
     shownUs = toUs;
     drawing.isLogical = isLogical.peek();
     drawing.isLive = isLive;
@@ -205,6 +221,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   listen('wheel', (event) => {
     event.preventDefault();
     hover.value = undefined;
+    releaseScale();
     if (event.ctrlKey) diagramState.view = zoomViewport(diagramState.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
     else {
       if (playback.motion.peek() !== 'still') playback.toggle(performance.now());

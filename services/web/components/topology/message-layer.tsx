@@ -1,7 +1,9 @@
 /** Draws the messages that are in transit at the playhead, and lists them for screen readers. Every drawn message is a real event of the history. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { shownBetween } from '../../spacetime/scene.ts';
 import { everyFrame, isThrottled } from '../../state/animation.ts';
+import { shownFamilies } from '../../state/display.ts';
 import { prefersReducedMotion, store } from '../../state/model.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { flightAt } from '../../topology/flight.ts';
@@ -26,6 +28,8 @@ export function MessageLayer({ layout, width, height }: { readonly layout: Layou
   const canvas = useRef<HTMLCanvasElement>(null);
   const visible = useSignal<VisibleMessages>({ drawn: [], atUs: 0 });
 
+  const families = shownFamilies.value;
+
   // A layout effect, so that the messages appear in the same frame as the nodes.
   useLayoutEffect(() => {
     const ctx = canvas.current?.getContext('2d');
@@ -43,7 +47,7 @@ export function MessageLayer({ layout, width, height }: { readonly layout: Layou
       const motion = playback.motion.peek();
       const isPaused = motion === 'still';
       const drawn: DrawnMessage[] = [];
-      for (const message of messages.between(atUs - lookBackUs * Math.max(1, speed), atUs)) {
+      for (const message of shownBetween({ messages, families }, atUs - lookBackUs * Math.max(1, speed), atUs)) {
         const flight = flightAt(message, atUs, speed, isPaused);
         if (flight !== undefined) drawn.push({ message, flight });
       }
@@ -61,7 +65,7 @@ export function MessageLayer({ layout, width, height }: { readonly layout: Layou
       const known = messages.between(atUs - 1e6, atUs).filter(({ sentUs }) => sentUs > atUs - 1e6).length;
       visible.value = { drawn: shown, atUs, sample: omitted > 0 ? [known, known + omitted] : undefined };
     });
-  }, [layout, width, height]);
+  }, [layout, width, height, families]);
 
   return (
     <>

@@ -8,14 +8,18 @@ import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { activityOf, type NodeActivity } from '../../analysis/activity.ts';
+import { showsClocks } from '../../state/display.ts';
 import { allNodes, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
-import { families } from '../../styles/message-style.ts';
 import { isPaused } from '../../text/faults.ts';
+import { definitions } from '../../text/terms.ts';
 import { computeLayout, type Layout } from '../../topology/layout.ts';
 import { PartitionTool } from '../operate/partition-tool.tsx';
 import { ClockFace } from '../widgets/clock-face.tsx';
 import { Crown, Padlock } from '../widgets/icons.tsx';
+import { MessageFilter } from '../widgets/message-filter.tsx';
+import { NodeId } from '../widgets/node-id.tsx';
+import { tooltipProps } from '../widgets/tooltip.ts';
 import { Links } from './links.tsx';
 import { MessageLayer } from './message-layer.tsx';
 
@@ -44,7 +48,7 @@ export function Topology() {
           <Links layout={layout} />
           <PartitionTool layout={layout} />
           <MessageLayer layout={layout} width={width} height={height} />
-          <ColourLegend />
+          <MessageFilter />
           <ul class="nodes">
             {cluster.map((node) => (
               <TopologyNode key={node.name} node={node} layout={layout} />
@@ -56,17 +60,6 @@ export function Topology() {
   );
 }
 
-/** The legend of message colours. */
-const ColourLegend = () => (
-  <ul class="families" aria-label="Messages by colour">
-    {families.map((family) => (
-      <li key={family} style={{ '--hue': `var(--${family})` }}>
-        {family}
-      </li>
-    ))}
-  </ul>
-);
-
 interface TopologyNodeProps {
   readonly node: HelloFrame['cluster'][number];
   readonly layout: Layout;
@@ -76,19 +69,32 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const activity = usePlayhead((atUs) => activityOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
   const isLeader = usePlayhead((atUs) => activityOf(store.lanes, id, atUs).leads, [id]);
   // Reusing the same element lets Preact skip the diff of the clock face.
-  const face = useMemo(() => (role === 'ledger' ? <LedgerIcon /> : <ClockFace name={name} />), [role, name]);
+  const hasClock = showsClocks.value;
+  const face = useMemo(
+    () => (role === 'ledger' ? <LedgerIcon /> : hasClock ? <ClockFace name={name} /> : <IdFace id={id} />),
+    [role, name, id, hasClock],
+  );
   const position = positions.get(id);
   if (position === undefined) return null;
   const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (
     <li class={`node ${role} hue-${hue} ${activity}`} style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}>
-      <button type="button" style={{ top: `${-radius}px` }} aria-pressed={store.selected.value === name} onClick={() => (store.chosen.value = name)}>
+      <button
+        type="button"
+        style={{ top: `${-radius}px` }}
+        aria-pressed={store.selected.value === name}
+        onClick={() => (store.chosen.value = name)}
+        {...(role === 'ledger' && tooltipProps(definitions.ledger))}
+      >
         <span class="body" style={{ width: `${radius * 2}px`, height: `${radius * 2}px` }}>
           {face}
           {isLeader && <Crown />}
           {activity === 'inside' && <Padlock />}
         </span>
-        <span class="name">{name}</span>
+        <span class="caption">
+          {role === 'member' && hasClock && <NodeId id={id} />}
+          <span class="name">{name}</span>
+        </span>
         <StatusLabel id={id} activity={activity} />
       </button>
     </li>
@@ -109,6 +115,7 @@ function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock 
   if (activity !== 'idle') return statusLabels[activity];
   if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `value ${state.ledger.value}`;
   if (leader === null) return 'no leader';
+  if (!showsClocks.value) return `follows ${leader}`;
   return clock.status !== 'synchronized' ? clock.status : Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'out of sync' : 'in sync';
 }
 /** A clock that is further than this from the leader's is shown as out of sync, whatever status the node reports. */
@@ -120,6 +127,15 @@ const statusLabels: Readonly<Record<Exclude<NodeActivity['is'], 'idle'>, string>
   wanting: 'wants the lock',
   leading: 'leader',
 };
+
+/** The face of a node if the clocks are hidden. */
+const IdFace = ({ id }: { readonly id: number }) => (
+  <svg class="face id-face" viewBox="-100 -100 200 200" role="img" aria-label={`id ${id}`}>
+    <circle class="dial" r="92" />
+    <text dy="0.35em">{id}</text>
+    <path class="crossed" d="M-65 -65L65 65M65 -65L-65 65" />
+  </svg>
+);
 
 /** The icon of the ledger, the shared resource that the critical section protects. */
 const LedgerIcon = () => (

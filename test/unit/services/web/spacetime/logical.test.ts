@@ -21,7 +21,10 @@ const lanes = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 40 * id }
 const view = { fromUs: 0, usPerPx: 100, width: 1_000 };
 
 describe('by Lamport time', () => {
-  const ringMessages = messages('ring.election', [1, 2, 1_000, 5_000], [2, 3, 7_000, 4_000], [3, 1, 2_000, 60_000], [1, 3, 8_000, 0]);
+  const ringMessages = {
+    families: ['election'],
+    messages: messages('ring.election', [1, 2, 1_000, 5_000], [2, 3, 7_000, 4_000], [3, 1, 2_000, 60_000], [1, 3, 8_000, 0]),
+  } as const;
 
   it('a receiver continues from the timestamp of the message', () => {
     const { counts } = logicalScene(view, 100_000, lanes, ringMessages);

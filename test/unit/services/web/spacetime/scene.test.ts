@@ -5,9 +5,10 @@ import { Lanes } from '../../../../../services/web/history/lanes.ts';
 import { Messages } from '../../../../../services/web/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/history/snapshots.ts';
 import { type Source, sceneOf } from '../../../../../services/web/spacetime/scene.ts';
+import { families } from '../../../../../services/web/styles/message-style.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
-const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), snapshots: new SnapshotHistory(), wallUs: 0 });
+const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), snapshots: new SnapshotHistory(), wallUs: 0, families });
 /** The scale is one pixel per microsecond. */
 const from = (fromUs: number, source: Source) => sceneOf({ fromUs, usPerPx: 1, width: 500 }, rows, source);
 

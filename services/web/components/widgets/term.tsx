@@ -1,0 +1,37 @@
+/** Words that explain themselves on hover and focus. */
+import type { ComponentChildren } from 'preact';
+import { definitions, markTerms, type TermName } from '../../text/terms.ts';
+import { tooltipProps } from './tooltip.ts';
+
+interface TooltipTextProps {
+  readonly tooltip: string;
+  /** Pass `false` for a word that is repeated many times, so that the Tab key does not stop at each copy. */
+  readonly isFocusable?: boolean | undefined;
+  readonly children?: ComponentChildren;
+}
+
+export const TooltipText = ({ tooltip, isFocusable = true, children }: TooltipTextProps) => (
+  <span class="term" tabIndex={isFocusable ? 0 : undefined} {...tooltipProps(tooltip)}>
+    {children}
+  </span>
+);
+
+/** Shows `children`, or else the term's name. */
+export const Term = ({ name, children = name }: { readonly name: TermName; readonly children?: ComponentChildren }) => (
+  <TooltipText tooltip={definitions[name]}>{children}</TooltipText>
+);
+
+/** A sentence in which the first use of each term explains itself. */
+export const Explained = ({ text }: { readonly text: string }) => (
+  <span>
+    {markTerms(text).map((part) =>
+      part.term === undefined ? (
+        part.text
+      ) : (
+        <Term key={part.term} name={part.term}>
+          {part.text}
+        </Term>
+      ),
+    )}
+  </span>
+);

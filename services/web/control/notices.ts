@@ -1,0 +1,35 @@
+/** Short reports on the user's commands. The newest one shows for a while, and the command log retains the others. */
+import { signal } from '@preact/signals';
+import type { OperatorCommand } from './commands.ts';
+
+export interface Notice {
+  readonly id: number;
+  /** The browser's wall clock, in milliseconds since 1970. */
+  readonly atMs: number;
+  readonly text: string;
+  readonly ok: boolean;
+  /** The shell command to run by hand if the console cannot execute the command. */
+  readonly shellCommand?: string | undefined;
+  readonly undo?: OperatorCommand['undo'];
+}
+
+/** The notices on the screen, oldest first. */
+export const notices = signal<readonly Notice[]>([]);
+/** Newest first. */
+export const noticeLog = signal<readonly Notice[]>([]);
+
+const maxLogged = 50;
+/** An error shows for longer, because the user did not expect it. */
+const durationMs = { ok: 10_000, error: 20_000 } as const;
+
+export const dismissNotice = (id: number): void => {
+  notices.value = notices.peek().filter((notice) => notice.id !== id);
+};
+
+export function showNotice(content: Omit<Notice, 'id' | 'atMs'>): void {
+  const notice = { ...content, id: (noticeLog.peek()[0]?.id ?? 0) + 1, atMs: Date.now() };
+  noticeLog.value = [notice, ...noticeLog.peek()].slice(0, maxLogged);
+  // One key can send several commands, so a success does not replace an error.
+  notices.value = [...notices.peek().filter(({ ok }) => notice.ok && !ok), notice];
+  setTimeout(() => dismissNotice(notice.id), notice.ok ? durationMs.ok : durationMs.error);
+}
