@@ -3,8 +3,10 @@
  * client of the leader's clock. The ledger stores the register that critical sections write to. Each role is composed in its own file in
  * `shared/node/`.
  */
+
 import { initialSyncState, type SyncState } from './clocks/sync-state.ts';
 import { isForwardedKind } from './elections/index.ts';
+import { fullNameOf } from './model/message-names.ts';
 import { device } from './node/device.ts';
 import { member } from './node/member.ts';
 import { register } from './node/register.ts';
@@ -46,8 +48,8 @@ export const syncStateOf = (state: State): SyncState => (state.role === 'ledger'
 /** Whether a message is forwarded from node to node, and returned to its sender if it cannot be delivered. */
 export const isForwarded = ({ kind }: Node['message']): boolean => isForwardedKind(kind);
 
-/** The kind of a message for matching link rules. A resent message has the kind of the original. */
-export const carriedKind = (message: Node['message']): string => (message.kind === 'session.resent' ? message.message.kind : message.kind);
+/** The full name of a message, for matching link rules. A resent message has the name of the original. */
+export const carriedKind = (message: Node['message']): string => fullNameOf(message.kind === 'session.resent' ? message.message : message);
 
 /** Removes the field that the link layer adds to a message. */
 function stripLinkField(message: Node['message']): Node['message'] {

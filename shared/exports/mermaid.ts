@@ -1,5 +1,8 @@
 /** Messages as a Mermaid sequence diagram. */
+
 import type { HistoryEvent } from '../history.ts';
+import { displayNameOf, fullNameOf } from '../model/message-names.ts';
+import type { Node } from '../node.ts';
 import { printable } from '../report/transcript.ts';
 import { type Excerpt, type ExportResult, eventsInSpan, inDisplayOrder } from './excerpt.ts';
 
@@ -34,15 +37,17 @@ export function exportMermaid(excerpt: Excerpt): ExportResult {
 function arrowOf(event: HistoryEvent): readonly string[] {
   switch (event.kind) {
     case 'message.received':
-      return [`n${event.from}->>n${event.node}: ${event.message.kind}`];
+      return [`n${event.from}->>n${event.node}: ${labelOf(event.message)}`];
     case 'message.dropped':
-      return [`n${event.node}-xn${event.to}: ${event.message.kind} (${event.why})`];
+      return [`n${event.node}-xn${event.to}: ${labelOf(event.message)} (${event.why})`];
     case 'message.unanswered':
-      return [`n${event.node}-xn${event.to}: ${event.message.kind} (unanswered)`];
+      return [`n${event.node}-xn${event.to}: ${labelOf(event.message)} (unanswered)`];
     default:
       return [];
   }
 }
+
+const labelOf = (message: Node['message']): string => displayNameOf(fullNameOf(message));
 
 /** Writes punctuation as Mermaid's entity codes, such as `#59;` for a semicolon. */
 const escapeLabel = (name: string): string => printable(name).replaceAll(/[^\p{L}\p{M}\p{N} ._-]/gu, (character) => `#${character.codePointAt(0)};`);

@@ -1,5 +1,7 @@
 /** A space-time diagram as SVG, for slides and papers. True time runs to the right, and each node has a lane. */
+
 import type { HistoryEvent } from '../history.ts';
+import { displayNameOf, fullNameOf, programFamilyOf } from '../model/message-names.ts';
 import { catalogue } from '../node/catalogue.ts';
 import { addStarts } from '../replay/inferred-events.ts';
 import { printable } from '../report/transcript.ts';
@@ -36,6 +38,7 @@ const maxLegibleArrows = 2_500;
 
 const families = ['clock', 'election', 'lock', 'ledger'] as const;
 const familyByKind = new Map(Object.values(catalogue).flatMap(({ family, purposes }) => Object.keys(purposes).map((kind) => [kind, family])));
+const familyOf = (kind: string) => programFamilyOf(kind) ?? familyByKind.get(kind) ?? 'ledger';
 
 /** `top` is relative to the lane's line. A bar without a colour has that of its node. */
 const bars: Readonly<Record<ActivityKind, { readonly title: string; readonly colour?: string; readonly top: number; readonly height: number }>> = {
@@ -90,9 +93,9 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   function drawArrow({ kind, outcome, from, to, sentUs, endUs }: Arrow): string {
     const [y1, y2] = [lanes.get(from)?.y, lanes.get(to)?.y];
     if (y1 === undefined || y2 === undefined) return '';
-    const family = familyByKind.get(kind) ?? 'ledger';
+    const family = familyOf(kind);
     const end = outcome === 'received' ? { 'marker-end': `url(#${family})` } : { 'stroke-dasharray': '3 3' };
-    return element('line', { x1: xOf(sentUs), y1, x2: xOf(endUs), y2, stroke: colour(family), ...end }, title(`${kind}, ${outcome}`));
+    return element('line', { x1: xOf(sentUs), y1, x2: xOf(endUs), y2, stroke: colour(family), ...end }, title(`${displayNameOf(kind)}, ${outcome}`));
   }
 
   const plotHeight = laneHeight * lanes.size;
@@ -103,7 +106,7 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
 
   function drawLegend(): readonly string[] {
     const y = height - 9;
-    const usedFamilies = new Set(arrows.map(({ kind }) => familyByKind.get(kind) ?? 'ledger'));
+    const usedFamilies = new Set(arrows.map(({ kind }) => familyOf(kind)));
     const line = (more: Attributes) => (x: number) => element('line', { x1: x, y1: y - 4, x2: x + 16, y2: y - 4, ...more });
     const bar = (kind: ActivityKind) => (x: number) => element('rect', { x, y: y - 4 - bars[kind].height / 2, width: 16, ...barStyle(kind, '') });
     const entries = [
@@ -150,10 +153,10 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
 function arrowOf(event: HistoryEvent): readonly Arrow[] {
   const { node, trueUs: endUs } = event;
   if (event.kind === 'message.received')
-    return [{ kind: event.message.kind, outcome: 'received', from: event.from, to: node, sentUs: endUs - event.delayUs, endUs }];
+    return [{ kind: fullNameOf(event.message), outcome: 'received', from: event.from, to: node, sentUs: endUs - event.delayUs, endUs }];
   if (event.kind !== 'message.dropped' && event.kind !== 'message.unanswered') return [];
   const outcome = event.kind === 'message.dropped' ? event.why : 'unanswered';
-  return [{ kind: event.message.kind, outcome, from: node, to: event.to, sentUs: endUs, endUs }];
+  return [{ kind: fullNameOf(event.message), outcome, from: node, to: event.to, sentUs: endUs, endUs }];
 }
 
 /** Ticks at multiples of 1, 2 or 5 times a power of ten. */

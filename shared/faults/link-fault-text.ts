@@ -5,6 +5,7 @@
  * node means all of its links: `partition kmc,mit/sols 30s`, `delay kmc:mit uniform:5ms:9ms`, `lose kmc 0.2`, `heal`. A message filter may appear
  * among the arguments: `message=bully.ok nth=2` selects the second such message on each directed link from now on.
  */
+import { fullNameOf, type ProgramPart, parseProgramName } from '../model/message-names.ts';
 import { didYouMean, matchName } from '../names.ts';
 import { type Duration, explainDuration, parseDuration } from '../time.ts';
 import { delayExamples, formatDelay, parseDelay } from './delay.ts';
@@ -21,6 +22,8 @@ export interface NameResolver {
   readonly nodes?: readonly string[];
   /** The kinds of message. If this is omitted, any kind is accepted. */
   readonly messages?: readonly string[];
+  /** The part that a user's program fills. A name without a dot is then one of the program's message types. */
+  readonly program?: ProgramPart | undefined;
 }
 
 const usage: Readonly<Record<LinkCommandName, string>> = {
@@ -148,12 +151,19 @@ function parseFilter(rawArgs: readonly string[], names: NameResolver): Pick<Fram
   const filterValues = new Map(filters.map((arg) => arg.toLowerCase().split('=') as [string, string]));
   if (filterValues.size < filters.length) return `message and nth may each be given only once, found ${filters.join(' ')}`;
   const [typed, nth] = [filterValues.get('message'), filterValues.get('nth')];
-  const message = typed === undefined || names.messages === undefined ? typed : matchName(typed, names.messages);
+  const message = typed === undefined ? undefined : resolveMessage(typed, names);
   if (typed !== undefined && message === undefined)
     return `there is no message kind ${typed}${didYouMean(typed, names.messages ?? [])}: use a name such as bully.ok`;
   if (nth === undefined) return message === undefined ? {} : { message };
   if (!/^[1-9]\d{0,5}$/.test(nth)) return `${nth} is not a valid position: nth=1 is the first message`;
   return message === undefined ? '--nth needs the kind of message to count, such as --message bully.ok' : { message, nth: Number(nth) };
+}
+
+/** The types of a program are not known in advance, so any type is accepted. */
+function resolveMessage(typed: string, { messages, program }: NameResolver): string | undefined {
+  if (parseProgramName(typed) !== undefined) return typed;
+  if (program !== undefined && typed !== '' && !typed.includes('.')) return fullNameOf({ kind: `program.${program}`, type: typed });
+  return messages === undefined ? typed : matchName(typed, messages);
 }
 
 function parseProbability(text: string): number | undefined {

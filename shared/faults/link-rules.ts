@@ -4,6 +4,7 @@
  * Every matching rule applies, in any order, except that only the first delay applies. A cut takes precedence over a loss, and a loss over
  * corruption. Each copy of a duplicated frame samples its own delay. A frame that matches no rule is delivered at once.
  */
+import { selectsMessage } from '../model/message-names.ts';
 import type { NodeId } from '../protocol.ts';
 import { between, type Random } from '../random.ts';
 import { type Duration, milliseconds, none, sum, type TrueTime } from '../time.ts';
@@ -27,7 +28,7 @@ export type LinkDecision =
 export interface FrameFilter {
   readonly from?: readonly NodeId[];
   readonly to?: readonly NodeId[];
-  /** Only messages of this kind. */
+  /** Only messages of this kind, or with this full name (`shared/model/message-names.ts`). */
   readonly message?: string;
   /** Only the nth matching frame on each directed link, counted from 1. */
   readonly nth?: number;
@@ -121,7 +122,7 @@ const decideDelivery = (copies: number, notBefore: TrueTime | undefined, delay: 
 const matches = (rule: LinkRule, packet: Packet, stateOf: (rule: LinkRule) => LinkRuleState): boolean =>
   (rule.from?.includes(packet.from) ?? true) &&
   (rule.to?.includes(packet.to) ?? true) &&
-  (rule.message === undefined || rule.message === packet.kind) &&
+  (rule.message === undefined || selectsMessage(rule.message, packet.kind)) &&
   (rule.nth === undefined || ++stateOf(rule).matched === rule.nth);
 
 /** Rules that cut all frames between the sides, in both directions. Frames within a side pass. */

@@ -1,5 +1,7 @@
 /** Counts messages by kind and outcome. Messages are counted only at the point where they are passed to the link. */
+
 import type { MessageCount } from '../history.ts';
+import { countedNameOf } from '../model/message-names.ts';
 
 export type MessageOutcome = 'delivered' | 'dropped' | 'unanswered';
 
@@ -18,16 +20,22 @@ export class MessageCounter {
   }
 
   recordAttempt(kind: string): void {
-    this.#countOf(kind).attempted += 1;
+    this.#countOf(this.#limit(kind)).attempted += 1;
   }
 
   recordOutcome(kind: string, outcome: MessageOutcome): void {
-    this.#countOf(kind)[outcome] += 1;
-    this.#onOutcome(kind, outcome);
+    const counted = this.#limit(kind);
+    this.#countOf(counted)[outcome] += 1;
+    this.#onOutcome(counted, outcome);
   }
 
   all(): Readonly<Record<string, MessageCount>> {
     return Object.fromEntries([...this.#counts].map(([kind, count]) => [kind, { ...count }]));
+  }
+
+  /** Limits the number of counts, because a user's program can invent message types without end. */
+  #limit(kind: string): string {
+    return this.#counts.has(kind) ? kind : countedNameOf(kind, this.#counts.keys());
   }
 
   #countOf(kind: string): { -readonly [K in keyof MessageCount]: number } {

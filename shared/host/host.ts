@@ -5,12 +5,14 @@
  * Inputs are handled one at a time, and all effects of an input happen at its instant. The clock's rate can also change without an input (a
  * breakpoint). The host then records a new clock segment for the oracle, with the exact instant of the breakpoint.
  */
+
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { SyncState } from '../clocks/sync-state.ts';
 import { linkFaultRecordOf } from '../faults/link-event.ts';
 import type { LinkFault } from '../faults/types.ts';
 import type { EventBody } from '../history.ts';
 import { initialStamp, type Stamp } from '../logical/stamp.ts';
+import { fullNameOf } from '../model/message-names.ts';
 import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
 import type { Adjustment, ClockReadings, Input, NodeId, PersistentState } from '../protocol.ts';
@@ -63,7 +65,7 @@ export class Host implements DriverContext<Node>, Sender {
     const message = links.applyLies(from, to, original);
     const recorded = toRecordedMessage(message);
     if (recorded !== null) {
-      counts.recordAttempt(recorded.kind);
+      counts.recordAttempt(fullNameOf(recorded));
       this.#recorder.recordSent(to, recorded, stamp);
     }
     const sent = this.#clocks.now;
@@ -72,7 +74,7 @@ export class Host implements DriverContext<Node>, Sender {
     if (typeof outcome === 'string') {
       if (outcome === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
       if (recorded === null) return;
-      counts.recordOutcome(recorded.kind, 'dropped');
+      counts.recordOutcome(fullNameOf(recorded), 'dropped');
       this.#recordEvent({ kind: 'message.dropped', to, message: recorded, why: outcome });
       return;
     }
@@ -146,7 +148,7 @@ export class Host implements DriverContext<Node>, Sender {
    */
   reportDelivery({ to, message, recorded, repeated }: Envelope, accepted: boolean): void {
     if (repeated) return;
-    if (recorded !== null) this.#setup.counts.recordOutcome(recorded.kind, accepted ? 'delivered' : 'unanswered');
+    if (recorded !== null) this.#setup.counts.recordOutcome(fullNameOf(recorded), accepted ? 'delivered' : 'unanswered');
     if (accepted) return;
     if (recorded !== null) this.record({ kind: 'message.unanswered', to, message: recorded });
     if (isForwarded(message)) this.deliver({ kind: 'undelivered', to, message });
@@ -156,7 +158,7 @@ export class Host implements DriverContext<Node>, Sender {
     const { links, counts } = this.#setup;
     if (!links.hasBrokenSince({ from, to }, sent)) return true;
     if (repeated || recorded === null) return false;
-    counts.recordOutcome(recorded.kind, 'dropped');
+    counts.recordOutcome(fullNameOf(recorded), 'dropped');
     this.record({ kind: 'message.dropped', to, message: recorded, why: 'lost' });
     return false;
   }

@@ -20,6 +20,10 @@ export function fullNameOf(message: { readonly kind: string; readonly type?: unk
   return `${kind}.${type.slice(0, 32).replaceAll(/[^\p{L}\p{N}.-]/gu, '_') || '_'}`;
 }
 
+/** Returns the part that a program fills in a choice of algorithms, if there is one. */
+export const programPartOf = (choice: Readonly<Partial<Record<ProgramPart, string | null | undefined>>> | null): ProgramPart | undefined =>
+  (['clock', 'election', 'mutex'] as const).find((part) => choice?.[part] === 'program');
+
 /** Splits the full name or the kind of a program's message. Returns `undefined` for any other name. */
 export function parseProgramName(name: string): { readonly kind: string; readonly part: ProgramPart; readonly type: string | undefined } | undefined {
   const [, part, type] = programName.exec(name) ?? [];

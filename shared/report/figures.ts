@@ -2,9 +2,11 @@
  * Summarises a run in a few numbers, so that runs can be compared: messages, time without an agreed leader, waits for the critical section, and
  * verdicts.
  */
+
 import { Cluster } from '../checkers/cluster.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import type { HistoryEvent } from '../history.ts';
+import { fullNameOf } from '../model/message-names.ts';
 import { formatTerm } from '../protocol.ts';
 import type { CheckResult, Run } from '../scenario/scenario.ts';
 import { elapsed, later, type TrueTime } from '../time.ts';
@@ -30,7 +32,7 @@ export function figuresOf(
 ): Figures {
   const received = history.filter((event) => event.kind === 'message.received');
   const messages = Object.fromEntries(
-    [...Map.groupBy(received, ({ message }) => message.kind)].map(([kind, events]) => [kind, events.length]).sort(),
+    [...Map.groupBy(received, ({ message }) => fullNameOf(message))].map(([kind, events]) => [kind, events.length]).sort(),
   );
   // A cluster that is stuck records no events, so the last event can be long before the end.
   const end = Math.max(later(from, scenario.span), history.at(-1)?.trueUs ?? from) as TrueTime;

@@ -4,7 +4,9 @@
  * Symbols: `->` sent, `<-` received, `-x` dropped, `-?` the receiver is down, ` *` a protocol event, ` ~` a new clock segment. With logical
  * timestamps, a line ends with `L` (Lamport time), `V` (the vector, in node order) and `H` (hybrid time, as seconds and a counter).
  */
+
 import type { EventHeader, HistoryEvent } from '../history.ts';
+import { displayNameOf, fullNameOf } from '../model/message-names.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, elapsed, formatBound, formatOffset, type TrueTime } from '../time.ts';
 
@@ -43,13 +45,13 @@ const formatElapsed = (from: TrueTime, at: TrueTime): string => (elapsed(from, a
 export function describeEvent(event: HistoryEvent, names: Names): string {
   switch (event.kind) {
     case 'message.sent':
-      return `-> ${nameOf(names, event.to)} ${formatFields(event.message, names)}`;
+      return `-> ${nameOf(names, event.to)} ${formatMessage(event.message, names)}`;
     case 'message.received':
-      return `<- ${nameOf(names, event.from)} ${event.message.kind} after ${(event.delayUs / 1e3).toFixed(3)}ms`;
+      return `<- ${nameOf(names, event.from)} ${displayNameOf(fullNameOf(event.message))} after ${(event.delayUs / 1e3).toFixed(3)}ms`;
     case 'message.dropped':
-      return `-x ${nameOf(names, event.to)} ${event.message.kind} (${event.why})`;
+      return `-x ${nameOf(names, event.to)} ${displayNameOf(fullNameOf(event.message))} (${event.why})`;
     case 'message.unanswered':
-      return `-? ${nameOf(names, event.to)} ${event.message.kind}`;
+      return `-? ${nameOf(names, event.to)} ${displayNameOf(fullNameOf(event.message))}`;
     case 'link.shaped': {
       const { verb, to, how, lasts } = event;
       const receivers = to.length === 0 ? 'all' : to.map((id) => nameOf(names, id)).join('.');
@@ -60,6 +62,13 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
     default:
       return ` * ${formatFields(protocolFields(event), names)}`;
   }
+}
+
+/** A program's message appears under its own type, with its fields as JSON. */
+function formatMessage(message: { readonly kind: string; readonly body?: string }, names: Names): string {
+  const name = fullNameOf(message);
+  if (name === message.kind) return formatFields(message, names);
+  return message.body === '{}' ? displayNameOf(name) : `${displayNameOf(name)} ${message.body}`;
 }
 
 function formatSegment({ errorUs, ratePpm, offsetUs, boundUs, status }: Extract<HistoryEvent, { kind: 'clock.line' }>): string {

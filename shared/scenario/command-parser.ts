@@ -28,6 +28,7 @@ export interface CommandContext {
   readonly seed: number;
   /** The kinds of message. If this is omitted, any kind is accepted. */
   readonly messages?: readonly string[];
+  readonly program?: NameResolver['program'];
 }
 
 /** A command that stands for a series of faults, drawn from a seed. */
@@ -80,10 +81,11 @@ export function findNode<N extends NamedNode>(nodes: readonly N[], text: string)
   return nodes.find((node) => (name === undefined ? `${node.id}` === text : node.name === name));
 }
 
-export const nameResolverOf = ({ nodes, messages }: Omit<CommandContext, 'seed'>): NameResolver => ({
+export const nameResolverOf = ({ nodes, messages, program }: Omit<CommandContext, 'seed'>): NameResolver => ({
   node: (text) => findNode(nodes, text)?.name,
   nodes: nodes.map(({ name }) => name),
   ...(messages && { messages }),
+  ...(program && { program }),
 });
 
 /** `parts` is the text of one command, whole or split anywhere between words. An error states what was found and what is allowed. */

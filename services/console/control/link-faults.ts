@@ -8,6 +8,7 @@
 import { formatLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import { overlapOf } from '../../../shared/faults/overlap.ts';
 import { isLinkCommandName, type LinkCommandName, type LinkFault, maxFaultDuration } from '../../../shared/faults/types.ts';
+import { programPartOf } from '../../../shared/model/message-names.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 import type { Monitor } from '../monitor/monitor.ts';
@@ -48,7 +49,8 @@ export class LinkFaults {
       activeFaults.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
       return this.#broadcast(verb, args, (node) => this.#resetNode(node));
     }
-    const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds });
+    const program = programPartOf(this.#monitor.snapshot.state.setup);
+    const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds, program });
     if (!parsed.ok) return { ...parsed, understood: false };
     const linkFault = parsed.command as LinkFault<string>;
     const send = (node: NodeRecord): ReturnType<SendCommand> => this.#sendCommand(node, linkFault.verb, formatLinkFaultArguments(linkFault));

@@ -5,6 +5,7 @@
  * failure detector. Every event kind has an entry here; `null` means that it needs no explanation.
  */
 
+import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
@@ -145,7 +146,9 @@ export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: Even
   const reason = Object.hasOwn(reasons, event.kind) ? reasons[event.kind]?.(event, nameOf) : undefined;
   if (reason === undefined) return undefined;
   const trigger =
-    cause === undefined ? '' : ` ${nameOf(cause.from)}’s ${cause.kind} had just arrived, with a delay of ${formatTimeSpan(cause.delayUs)}.`;
+    cause === undefined
+      ? ''
+      : ` ${nameOf(cause.from)}’s ${displayNameOf(cause.kind)} had just arrived, with a delay of ${formatTimeSpan(cause.delayUs)}.`;
   const [part = ''] = event.kind.split('.');
   const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
   const paper = findAlgorithm(name)?.paper ?? papers[part];

@@ -1,4 +1,5 @@
 /** Paints a scene on a canvas. `services/web/spacetime/scene.ts` computes its content and layout. */
+import { displayNameOf } from '../../../shared/model/message-names.ts';
 import { colour } from '../styles/colours.ts';
 import { families, familyOf } from '../styles/message-style.ts';
 import type { AxisTick } from './axis.ts';
@@ -228,8 +229,8 @@ function labelArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow,
   ctx.fillStyle = colour(familyOf(message.kind));
   ctx.lineWidth = 3;
   ctx.strokeStyle = colour('ground');
-  ctx.strokeText(message.kind, 0, -4, Math.hypot(dx, dy) - 16);
-  ctx.fillText(message.kind, 0, -4, Math.hypot(dx, dy) - 16);
+  ctx.strokeText(displayNameOf(message.kind), 0, -4, Math.hypot(dx, dy) - 16);
+  ctx.fillText(displayNameOf(message.kind), 0, -4, Math.hypot(dx, dy) - 16);
   ctx.restore();
 }
 

@@ -1,5 +1,6 @@
 /** Draws messages on the topology's canvas. services/web/topology/flight.ts decides which are visible, and where. */
 
+import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { Message } from '../history/messages.ts';
 import { colour } from '../styles/colours.ts';
 import { familyOf, type Shape, shapeOf } from '../styles/message-style.ts';
@@ -66,7 +67,7 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
       case 'dot':
         shapes[shapeOf(message.kind)](ctx, at, size);
         occupied.push({ ...at, width: 2 * size, height: 2 * size });
-        if (hasLabels) drawLabel(ctx, message.kind, labelPosition, size, occupied);
+        if (hasLabels) drawLabel(ctx, displayNameOf(message.kind), labelPosition, size, occupied);
         break;
       case 'flying':
         drawDashedLine(ctx, from, at);
@@ -76,7 +77,7 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
         drawDashedLine(ctx, from, at);
         if (flight.is === 'unanswered') drawRing(ctx, at, size);
         else drawCross(ctx, at, size);
-        if (forceLabels) drawLabel(ctx, `${message.kind} ${flight.is}`, labelPosition, size, occupied);
+        if (forceLabels) drawLabel(ctx, `${displayNameOf(message.kind)} ${flight.is}`, labelPosition, size, occupied);
     }
   }
   ctx.globalAlpha = 1;

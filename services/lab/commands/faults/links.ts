@@ -1,8 +1,10 @@
 /** Commands for link faults on a running cluster: `lockstep partition`, `delay`, `lose` and others. `heal` undoes them. */
+
 import type { Command } from 'commander';
 import { describeLinkFault } from '../../../../shared/faults/descriptions.ts';
 import { formatLinkFaultArguments } from '../../../../shared/faults/link-fault-text.ts';
 import type { LinkCommandName, LinkFault } from '../../../../shared/faults/types.ts';
+import { programPartOf } from '../../../../shared/model/message-names.ts';
 import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { messageKinds } from '../../../../shared/wire.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
@@ -115,8 +117,8 @@ const formatOptions = ({ for: time, oneWay, message, nth }: Flags): readonly str
 ];
 
 async function injectLinkFault(console: ConsoleEndpoint, words: readonly string[]): Promise<CommandOutput> {
-  const { nodes } = await fetchState(console);
-  const parsed = parseClusterCommand(words, { nodes, seed: 0, messages: messageKinds });
+  const { nodes, setup } = await fetchState(console);
+  const parsed = parseClusterCommand(words, { nodes, seed: 0, messages: messageKinds, program: programPartOf(setup) });
   if (!parsed.ok) throw usageFailure(parsed.error);
   const fault = parsed.command as LinkFault<string>;
   const args = formatLinkFaultArguments(fault);

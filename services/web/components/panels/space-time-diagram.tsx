@@ -5,7 +5,9 @@
  * zooms with Ctrl. The History view has the same data as a table.
  */
 import { type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
+
 import { useEffect, useRef } from 'preact/hooks';
+import { displayNameOf } from '../../../../shared/model/message-names.ts';
 import type { Cone } from '../../analysis/cone.ts';
 import type { Message } from '../../history/messages.ts';
 import { zoomToLastElection } from '../../input/actions.ts';
@@ -20,6 +22,7 @@ import { allNodes, diagram as diagramState, prefersReducedMotion, store, utcOffs
 import { isSimulated } from '../../state/simulated.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
+import { SelectedMessageFields } from '../widgets/message-fields.tsx';
 import { NodeId } from '../widgets/node-id.tsx';
 import { MessageFaultButtons } from './message-faults.tsx';
 
@@ -103,7 +106,7 @@ function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome, delayUs 
   const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
-      <strong>{kind}</strong> {nameOf(from)} → {nameOf(to)}, {outcome === 'received' ? formatTimeSpan(delayUs) : outcome}
+      <strong>{displayNameOf(kind)}</strong> {nameOf(from)} → {nameOf(to)}, {outcome === 'received' ? formatTimeSpan(delayUs) : outcome}
     </p>
   );
 }
@@ -115,8 +118,8 @@ function CausalitySummary() {
   if (message === undefined) return null;
   return (
     <p class="caused" role="status">
-      <strong>{message.kind}</strong>:{' '}
-      {cone === undefined ? 'the surrounding events could not be fetched; old events are discarded' : <Counts {...cone} />}
+      <strong>{displayNameOf(message.kind)}</strong>
+      <SelectedMessageFields />: {cone === undefined ? 'the surrounding events could not be fetched; old events are discarded' : <Counts {...cone} />}
       {isSimulated && <MessageFaultButtons message={message} />}
       <button type="button" onClick={() => void selectMessage(undefined)} title="Esc">
         Close

@@ -1,6 +1,8 @@
 /** Draws the messages that are in transit at the playhead, and lists them for screen readers. Every drawn message is a real event of the history. */
+
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { displayNameOf } from '../../../../shared/model/message-names.ts';
 import { shownBetween } from '../../spacetime/scene.ts';
 import { everyFrame, isThrottled } from '../../state/animation.ts';
 import { shownFamilies } from '../../state/display.ts';
@@ -99,7 +101,7 @@ function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: V
         // Use one text node per item and reuse the elements. The browser needs as long to lay out this hidden list as all visible elements together.
         return (
           <li key={i} data-id={message.id} data-part={flight.progress} data-at={atUs} data-x={x} data-y={y}>
-            {`${message.kind} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
+            {`${displayNameOf(message.kind)} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
           </li>
         );
       })}

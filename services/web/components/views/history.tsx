@@ -1,4 +1,5 @@
 /** The History view: a table of the events up to the playhead, with filters and export buttons. */
+
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
@@ -12,6 +13,7 @@ import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
 import { explainWithCause } from '../panels/recent-events.tsx';
 import { SaveHistory } from '../panels/save-history.tsx';
+import { SelectedMessageFields } from '../widgets/message-fields.tsx';
 
 const rowHeights = { phone: 44, desktop: 26 };
 /** The number of extra rows rendered above and below the visible ones. */
@@ -130,6 +132,7 @@ function Details({ row: { event, message } }: { readonly row: Row }) {
     <aside class="details" aria-label="Selected event">
       {reason !== undefined && <p>{reason}</p>}
       <code>{JSON.stringify(event ?? message)}</code>
+      {message !== undefined && <SelectedMessageFields />}
     </aside>
   );
 }

@@ -1,4 +1,5 @@
 /** Message counts by kind and outcome. For the last election, the table also shows the counts that theory predicts. */
+import { displayNameOf } from '../../../../shared/model/message-names.ts';
 import type { ElectionView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { store } from '../../state/model.ts';
 import { formatCount, formatLimits, formatTermNumber } from '../../text/format.ts';
@@ -41,7 +42,9 @@ export function Messages() {
           <tbody>
             {kinds.map(([kind, counts]) => (
               <tr key={kind} class={last?.messages[kind] === undefined ? 'soft' : ''}>
-                <th scope="row">{kind}</th>
+                <th scope="row" title={kind}>
+                  {displayNameOf(kind)}
+                </th>
                 <td>{formatCount(counts.attempted)}</td>
                 <td>{formatCount(counts.delivered)}</td>
                 <td>{formatCount(counts.dropped)}</td>
