@@ -11,16 +11,17 @@ import { device } from './node/device.ts';
 import { member } from './node/member.ts';
 import { register } from './node/register.ts';
 import { isHousekeeping } from './node/routing.ts';
-import type { Node, NodeConfig, State } from './node/types.ts';
+import type { Node, NodeConfig, ProgramParts, State } from './node/types.ts';
 import type { Protocol } from './protocol.ts';
 
 export type { Choice, ClockAlgorithmName } from './node/setup.ts';
+export { settingsOf } from './node/setup.ts';
 export type { MemberState, Node, NodeConfig, Role, State } from './node/types.ts';
 
-export function node(config: NodeConfig): Protocol<Node> {
+export function node(config: NodeConfig, program: ProgramParts = {}): Protocol<Node> {
   switch (config.role) {
     case 'member':
-      return inRole('member', member(config));
+      return inRole('member', member(config, program));
     case 'device':
       return inRole('device', device(config));
     case 'ledger':

@@ -103,6 +103,8 @@ export interface PersistentState {
   readonly term: Term | null;
   /** The ledger's register, and the highest token that it was written with. */
   readonly register?: Register;
+  /** The JSON value that a user's program has stored. */
+  readonly program?: unknown;
 }
 
 /** Every input that a protocol can receive. */

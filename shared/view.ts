@@ -19,7 +19,7 @@ export function awaitedBy(config: MutexConfig): (state: State) => readonly NodeI
   // One protocol per algorithm, because the algorithm can be switched at run time.
   const locks = new Map<MutexAlgorithm, MutexProtocol>();
   return (state) => {
-    if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null) return [];
+    if (state.role !== 'member' || state.mutex === undefined || state.setup.mutex === null || state.setup.mutex === 'program') return [];
     const algorithm = state.setup.mutex;
     const lock = locks.get(algorithm) ?? mutex({ ...config, algorithm });
     locks.set(algorithm, lock);

@@ -4,8 +4,9 @@ import { berkeley } from './berkeley/descriptor.ts';
 import { cristian } from './cristian/descriptor.ts';
 import type { ClockDescriptor } from './descriptor.ts';
 import { marzullo } from './marzullo/descriptor.ts';
+import { program } from './program.ts';
 
-export const clockAlgorithms = { cristian, berkeley, marzullo } as const satisfies Readonly<Record<string, ClockDescriptor>>;
+export const clockAlgorithms = { cristian, berkeley, marzullo, program } as const satisfies Readonly<Record<string, ClockDescriptor>>;
 
 export type ClockKind = KindOf<(typeof clockAlgorithms)[keyof typeof clockAlgorithms]>;
 

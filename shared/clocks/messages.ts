@@ -1,5 +1,5 @@
 /** The message schemas of all clock algorithms. They are separate from `index.ts`, so that the simulator loads no schema library. */
-import type { Shapes } from '../model/schema.ts';
+import { programMessage, type Shapes } from '../model/schema.ts';
 import { messages as berkeley } from './berkeley/messages.ts';
 import { messages as cristian } from './cristian/messages.ts';
 import type { ClockKind } from './index.ts';
@@ -7,4 +7,5 @@ import type { ClockKind } from './index.ts';
 export const clockSchemas = {
   ...cristian,
   ...berkeley,
+  'program.clock': programMessage,
 } satisfies Shapes<ClockKind>;

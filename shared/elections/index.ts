@@ -7,24 +7,30 @@ import type { ElectionDescriptor, VariantDescriptor } from './descriptor.ts';
 import { hirschbergSinclair } from './hirschberg-sinclair/descriptor.ts';
 import type { electionShapes } from './messages.ts';
 import type { ElectionOptions } from './options.ts';
+import { program } from './program.ts';
 import { ring } from './ring/descriptor.ts';
 import { timed } from './timed/descriptor.ts';
 import type { Variant } from './variant.ts';
 
-const all = [bully, ring, changRoberts, hirschbergSinclair, timed] as const;
+const builtIn = [bully, ring, changRoberts, hirschbergSinclair, timed] as const;
+const all = [...builtIn, program] as const;
 
 type ClassicDescriptor = (typeof all)[number];
-type AnyDescriptor = ClassicDescriptor | Extract<ClassicDescriptor, { readonly safe: unknown }>['safe'];
+type BuiltInDescriptor = (typeof builtIn)[number];
+type AnyDescriptor = BuiltInDescriptor | Extract<ClassicDescriptor, { readonly safe: unknown }>['safe'];
 type TypesOf<A> = A extends { variant(options: ElectionOptions): Variant<infer W> } ? W : never;
 
 export type Algorithm = ClassicDescriptor['name'];
-export type ElectionKind = KindOf<AnyDescriptor>;
+export type ElectionKind = KindOf<AnyDescriptor | typeof program>;
 /** A compiler error here names a message kind that has no schema in `shared/elections/messages.ts`. */
 export type ElectionMessage = MessageOf<Pick<typeof electionShapes, ElectionKind>>;
-export type ElectionTimer = TypesOf<AnyDescriptor>['timer'];
-export type AlgorithmState = TypesOf<AnyDescriptor>['state'];
+export type ElectionTimer = TypesOf<AnyDescriptor>['timer'] | (typeof program)['timers'][number];
+/** A program's state is in its own process. */
+export type AlgorithmState = TypesOf<AnyDescriptor>['state'] | undefined;
 
-export const electionNames: readonly Algorithm[] = all.map(({ name }) => name);
+export type BuiltInElection = BuiltInDescriptor['name'];
+/** The elections that run without a user's program. Every list of choices offers these. */
+export const electionNames: readonly BuiltInElection[] = builtIn.map(({ name }) => name);
 export const elections = Object.fromEntries<ElectionDescriptor>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<
   Record<Algorithm, ElectionDescriptor>
 >;
@@ -64,4 +70,4 @@ export const electionOfKind = (kind: string): ElectionDescriptor | undefined => 
 
 /** Whether any election sends this message kind. */
 export const isElectionKind = (kind: string): boolean => kinds.has(kind);
-const kinds: ReadonlySet<string> = new Set(electionNames.flatMap((name) => [...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')]));
+const kinds: ReadonlySet<string> = new Set(all.flatMap(({ name }) => [...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')]));

@@ -1,5 +1,5 @@
 /** The message schemas of all elections. They are separate from `shared/elections/index.ts`, so that the simulator loads no schema library. */
-import type { Shapes } from '../model/schema.ts';
+import { programMessage, type Shapes } from '../model/schema.ts';
 import { messages as bully } from './bully/messages.ts';
 import { messages as changRoberts } from './chang-roberts/messages.ts';
 import { messages as hirschbergSinclair } from './hirschberg-sinclair/messages.ts';
@@ -14,4 +14,5 @@ export const electionShapes = {
   ...changRoberts,
   ...hirschbergSinclair,
   ...timed,
+  'program.election': programMessage,
 } satisfies Shapes;

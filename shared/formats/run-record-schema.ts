@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
 import { parseDelay } from '../faults/delay.ts';
 import { anyNodeId, count, integer, offset } from '../model/schema.ts';
-import { choices, isVariant, whichIsSafe } from '../node/switch-arguments.ts';
+import { isVariant, runnable, whichIsSafe } from '../node/switch-arguments.ts';
 import { nodeId } from '../protocol.ts';
 import { type Ppm, ppm, type TrueTime } from '../time.ts';
 import { setup } from '../wire/node-events.ts';
@@ -46,7 +46,7 @@ const election = z
   .refine(({ algorithm, mode }) => isVariant(algorithm, mode), whichIsSafe);
 
 const mutex = z.object({
-  algorithm: z.enum(choices.mutex),
+  algorithm: z.enum(runnable.mutex),
   generation: count,
   workload: z.object({ think: z.union([duration, z.enum(['saturated', 'off'])]), shortest: duration, longest: duration }),
   onCrash: z.enum(['block', 'suspect']),

@@ -8,6 +8,7 @@ import type { LockDescriptor } from './descriptor.ts';
 import { lamport } from './lamport/descriptor.ts';
 import { maekawa } from './maekawa/descriptor.ts';
 import type { lockMessages } from './messages.ts';
+import { program } from './program.ts';
 import { raymond } from './raymond/descriptor.ts';
 import { ricartAgrawala } from './ricart-agrawala/descriptor.ts';
 import { roucairolCarvalho } from './roucairol-carvalho/descriptor.ts';
@@ -15,7 +16,8 @@ import { suzukiKasami } from './suzuki-kasami/descriptor.ts';
 import type { Upkeep } from './token/messages.ts';
 import { tokenRing } from './token-ring/descriptor.ts';
 
-const all = [central, centralLease, tokenRing, lamport, ricartAgrawala, roucairolCarvalho, maekawa, suzukiKasami, raymond] as const;
+const builtIn = [central, centralLease, tokenRing, lamport, ricartAgrawala, roucairolCarvalho, maekawa, suzukiKasami, raymond] as const;
+const all = [...builtIn, program] as const;
 
 type Locks = (typeof all)[number];
 
@@ -24,7 +26,9 @@ export type MutexAlgorithm = Locks['name'];
 export type LockMessage = MessageOf<Pick<typeof lockMessages, KindOf<Locks> | Upkeep['kind']>>;
 export type LockTimer = Locks['timers'][number];
 
-export const lockNames: readonly MutexAlgorithm[] = all.map(({ name }) => name);
+export type BuiltInLock = (typeof builtIn)[number]['name'];
+/** The locks that run without a user's program. Every list of choices offers these. */
+export const lockNames: readonly BuiltInLock[] = builtIn.map(({ name }) => name);
 export const locks = Object.fromEntries<LockDescriptor>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<
   Record<MutexAlgorithm, LockDescriptor>
 >;
@@ -46,7 +50,7 @@ export const isLease = (kind: string): boolean => leaseKinds.has(kind);
 /** The message kinds that maintain a token or a session. They are not part of the published algorithms. */
 export const upkeepKinds: readonly string[] = [...all.flatMap((descriptor) => ('upkeep' in descriptor ? descriptor.upkeep : [])), ...sessionKinds];
 
-const kindsByLock = new Map(lockNames.map((name) => [name, new Set([...kindsOf(name), ...(locks[name].upkeep ?? [])])]));
+const kindsByLock = new Map(all.map(({ name }) => [name, new Set([...kindsOf(name), ...(locks[name].upkeep ?? [])])]));
 /** Timers that every lock has. */
 const commonTimers: readonly string[] = ['mutex.want', 'mutex.hold', 'mutex.write', 'session.resend', 'session.acknowledge'];
 export const lockTimersOf = (name: MutexAlgorithm): readonly string[] => [...commonTimers, ...locks[name].timers];

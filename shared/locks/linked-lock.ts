@@ -83,9 +83,9 @@ export interface LinkedLock {
   armTimers<S extends LockState>(state: S, now: Reading): LockStep<S>;
 }
 
-export function linkedLock(config: MutexConfig): LinkedLock {
+export function linkedLock(config: MutexConfig, implementation = locks[config.algorithm].lock(config)): LinkedLock {
   const { algorithm, onCrash } = config;
-  const lock = locks[algorithm].lock(config) as Lock<unknown, LockMessage, LockTimer>;
+  const lock = implementation as Lock<unknown, LockMessage, LockTimer>;
   const links: Links<LockMessage> = config.links === 'fair-loss' ? fairLoss() : perfectLinks(algorithm);
 
   return {

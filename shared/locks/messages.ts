@@ -1,5 +1,5 @@
 /** The message schemas of all locks. They are separate from `shared/locks/index.ts`, so that the simulator loads no schema library. */
-import type { Shapes } from '../model/schema.ts';
+import { programMessage, type Shapes } from '../model/schema.ts';
 import { messages as central } from './central/messages.ts';
 import { messages as centralLease } from './central-lease/messages.ts';
 import { messages as lamport } from './lamport/messages.ts';
@@ -22,4 +22,5 @@ export const lockMessages = {
   ...maekawa,
   ...suzukiKasami,
   ...raymond,
+  'program.mutex': programMessage,
 } satisfies Shapes;

@@ -1,7 +1,7 @@
 /** The mutants of all locks, by algorithm. */
 import { mutants as central } from './central/mutants.ts';
 import { mutants as centralLease } from './central-lease/mutants.ts';
-import type { MutexAlgorithm } from './index.ts';
+import type { BuiltInLock } from './index.ts';
 import { mutants as lamport } from './lamport/mutants.ts';
 import type { Mutant } from './lock.ts';
 import { mutants as maekawa } from './maekawa/mutants.ts';
@@ -14,7 +14,7 @@ import { mutants as tokenRing } from './token-ring/mutants.ts';
 
 type AnyMutant = Omit<Mutant<unknown, unknown>, 'plant'> & { plant(algorithm: never): object };
 
-export const lockMutants: Readonly<Record<MutexAlgorithm, readonly AnyMutant[]>> = {
+export const lockMutants: Readonly<Record<BuiltInLock, readonly AnyMutant[]>> = {
   central,
   'central-lease': centralLease,
   'token-ring': tokenRing,
@@ -28,6 +28,6 @@ export const lockMutants: Readonly<Record<MutexAlgorithm, readonly AnyMutant[]>>
 
 /** Returns a hook that applies the mutant to the lock `target` and leaves other locks unchanged. */
 export const mutateLock =
-  (target: MutexAlgorithm, { plant }: AnyMutant): LockMutator =>
+  (target: BuiltInLock, { plant }: AnyMutant): LockMutator =>
   (name, algorithm) =>
     name === target ? { ...algorithm, ...plant(algorithm as never) } : algorithm;

@@ -13,6 +13,7 @@ import { handleHoldExpired, handleLedgerReply, openSection, resendWrite, type Se
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
 import { type LinkedLock, type LockState, linkedLock, type Recovered } from './linked-lock.ts';
+import type { Lock } from './lock.ts';
 
 export interface MutexTypes {
   readonly state: MutexState;
@@ -39,10 +40,11 @@ export interface MutexProtocol extends Protocol<MutexTypes> {
 
 type MutexStep = Step<MutexTypes>;
 
-export function mutex(config: MutexConfig): MutexProtocol {
+/** `implementation` replaces the configured lock's own. */
+export function mutex(config: MutexConfig, implementation?: Lock<unknown, { readonly kind: string }>): MutexProtocol {
   const { workload, resend, generation, algorithm, onCrash } = config;
   const maySkipSuspects = locks[algorithm].maySkipSuspects === true && onCrash === 'suspect';
-  const lock: LinkedLock = linkedLock(config);
+  const lock: LinkedLock = linkedLock(config, implementation);
 
   return {
     waitingFor: (state) => (state.contender.phase === 'wanted' ? lock.waitingFor(state) : []),

@@ -29,6 +29,7 @@ export function metricSamplesOf(event: HistoryEvent | MutexEvent | LedgerEvent, 
     case 'berkeley.round-refused':
       return [round('berkeley', 'refused')];
     case 'berkeley.adjusted':
+    case 'program.adjusted':
       return [correction(event.how, event.by)];
     case 'cristian.read':
       return [round('cristian', 'ok'), correction(event.how, event.by)];

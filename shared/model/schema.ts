@@ -5,6 +5,7 @@
 import { z } from 'zod';
 import { type Incarnation, maxMembers, type NodeId, type Term } from '../protocol.ts';
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
+import { maxBodyLength, maxTypeLength } from './program.ts';
 
 /** Zod would otherwise probe for `eval`, which a browser reports under a content security policy. It probes when the first schema is built. */
 z.config({ jitless: true });
@@ -70,3 +71,18 @@ export const messageSchemas = <S extends Shapes>(shapes: S) =>
 /** Adds an `epoch` field to each message kind (`shared/locks/epochs.ts`). */
 export const withEpochField = <S extends Shapes>(shapes: S): { readonly [K in keyof S]: S[K] & { readonly epoch: typeof term } } =>
   Object.fromEntries(Object.entries(shapes).map(([kind, fields]) => [kind, { ...fields, epoch: term }])) as never;
+
+function isJsonObject(text: string): boolean {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' && value !== null && !Array.isArray(value);
+  } catch {
+    return false;
+  }
+}
+
+/** The fields of a message of a user's program (`shared/model/program.ts`). */
+export const programMessage = {
+  type: z.string().min(1).max(maxTypeLength),
+  body: z.string().max(maxBodyLength).refine(isJsonObject, 'the body is not a JSON object'),
+};

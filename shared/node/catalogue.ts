@@ -1,4 +1,4 @@
-/** The descriptors of all algorithms as plain data. The web UI receives this catalogue and has no list of its own. */
+/** The descriptors of all built-in algorithms as plain data. The web UI receives this catalogue and has no list of its own. */
 import { clockAlgorithms } from '../clocks/index.ts';
 import { total } from '../elections/cost.ts';
 import type { ElectionDescriptor as Election } from '../elections/descriptor.ts';
@@ -43,10 +43,18 @@ function electionOf({ source, purposes, forwards, anyLeads, safe, worst, cost }:
   return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst: { ...worst, messages } };
 }
 
+const isBuiltIn = ({ name }: { readonly name: string }): boolean => name !== 'program';
+
 export const catalogue: Catalogue = Object.fromEntries([
-  ...Object.values(clockAlgorithms).map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),
-  ...Object.values(locks).map((descriptor) => [descriptor.name, entryOf('lock', descriptor)]),
-  ...Object.values(elections).map((descriptor) => [descriptor.name, electionOf(descriptor)]),
+  ...Object.values(clockAlgorithms)
+    .filter(isBuiltIn)
+    .map((descriptor) => [descriptor.name, entryOf('clock', descriptor)]),
+  ...Object.values(locks)
+    .filter(isBuiltIn)
+    .map((descriptor) => [descriptor.name, entryOf('lock', descriptor)]),
+  ...Object.values(elections)
+    .filter(isBuiltIn)
+    .map((descriptor) => [descriptor.name, electionOf(descriptor)]),
 ]);
 
 export { fifoLocks, locksWithTopology } from '../locks/index.ts';

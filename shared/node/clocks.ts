@@ -5,7 +5,9 @@ import type { ClockDescriptor } from '../clocks/descriptor.ts';
 import type { Discipline } from '../clocks/disciplines/index.ts';
 import { clockAlgorithms } from '../clocks/index.ts';
 import { type Marzullo, marzullo, defaults as marzulloDefaults } from '../clocks/marzullo/marzullo.ts';
-import type { Effect, Input, Member, Reading } from '../protocol.ts';
+import type { ProgramClock } from '../clocks/program.ts';
+import { missingProgram } from '../model/program.ts';
+import type { Effect, Input, Member, Protocol, Reading } from '../protocol.ts';
 import type { Clock, Node, NodeConfig } from './types.ts';
 
 export interface ClockPartStep {
@@ -26,23 +28,35 @@ type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
 /** Applies the mutant, if there is one. */
 const applyMutant = <R>(plant: ((algorithm: R) => R) | undefined, algorithm: R): R => plant?.(algorithm) ?? algorithm;
 
+function refuseToRun(): never {
+  throw missingProgram('clock');
+}
+const withoutProgram: Protocol<ProgramClock> = { start: refuseToRun, step: refuseToRun };
+
 /** Returns a cached lookup of the clock algorithms for each discipline. */
-export function clocksByDiscipline(config: Configured): (discipline: Discipline) => Clocks {
+export function clocksByDiscipline(config: Configured, program: Protocol<ProgramClock> = withoutProgram): (discipline: Discipline) => Clocks {
   const cache = new Map<Discipline, Clocks>();
   return (discipline) => {
     const cached = cache.get(discipline);
     if (cached !== undefined) return cached;
-    const algorithms = createClocks({ ...config, cristian: { ...config.cristian, discipline }, berkeley: { ...config.berkeley, discipline } });
+    const algorithms = createClocks(
+      { ...config, cristian: { ...config.cristian, discipline }, berkeley: { ...config.berkeley, discipline } },
+      program,
+    );
     cache.set(discipline, algorithms);
     return algorithms;
   };
 }
 
-function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marzullo: marzulloConfig = marzulloDefaults }: Configured): Clocks {
+function createClocks(
+  { cristian: cristianConfig, berkeley: berkeleyConfig, marzullo: marzulloConfig = marzulloDefaults }: Configured,
+  program: Protocol<ProgramClock>,
+): Clocks {
   const algorithms = {
     cristian: applyMutant(cristianConfig.plant, cristian(cristianConfig)),
     berkeley: applyMutant(berkeleyConfig.plant, berkeley(berkeleyConfig)),
     marzullo: applyMutant(marzulloConfig.plant, marzullo(marzulloConfig)),
+    program,
   };
 
   return {
@@ -73,6 +87,11 @@ function createClocks({ cristian: cristianConfig, berkeley: berkeleyConfig, marz
           const { state, effects } = algorithms.marzullo.step(clock.state, input, now);
           return { state: { rule: 'marzullo', state }, effects };
         }
+        case 'program': {
+          if (!isProgramInput(input)) return undefined;
+          const { state, effects } = program.step(clock.state, input, now);
+          return { state: { rule: 'program', state }, effects };
+        }
       }
     },
   };
@@ -86,3 +105,4 @@ function belongsTo(input: Input<Node>, algorithm: Clock['rule']): boolean {
 const isCristianInput = (input: Input<Node>): input is Input<Cristian> => belongsTo(input, 'cristian');
 const isBerkeleyInput = (input: Input<Node>): input is Input<Berkeley> => belongsTo(input, 'berkeley');
 const isMarzulloInput = (input: Input<Node>): input is Input<Marzullo> => belongsTo(input, 'marzullo');
+const isProgramInput = (input: Input<Node>): input is Input<ProgramClock> => belongsTo(input, 'program');

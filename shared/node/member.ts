@@ -15,16 +15,19 @@ import { type Duration, type Ppm, ppm } from '../time.ts';
 import { andThen, emitEvent, ignoreInput, type Message, type NodeStep, sendTo } from './composition.ts';
 import { partsOf } from './parts.ts';
 import { isCommand, isOfElection, partOf, timersOf } from './routing.ts';
-import { isSameClock, isSameLock, type Setup } from './setup.ts';
+import { isSameClock, isSameLock, type Setup, settingsOf } from './setup.ts';
 import { type MemberNode, type SwitchableMember, switchable } from './switch.ts';
-import type { MemberState, Node, NodeConfig } from './types.ts';
+import type { MemberState, Node, NodeConfig, ProgramParts } from './types.ts';
 
 type MemberStep = NodeStep<MemberState>;
 
-export const member = (config: NodeConfig): MemberNode => switchable(createMember(config));
+export const member = (config: NodeConfig, program: ProgramParts = {}): MemberNode => switchable(createMember(config, program));
 
-function createMember(config: NodeConfig): SwitchableMember {
-  const { electionConfig, detector, clocks, electionFor, lockFor, stepDetector, stepElection, stepClock, stepMutex, relayAll } = partsOf(config);
+function createMember(config: NodeConfig, program: ProgramParts): SwitchableMember {
+  const { electionConfig, detector, clocks, electionFor, lockFor, stepDetector, stepElection, stepClock, stepMutex, relayAll } = partsOf(
+    config,
+    program,
+  );
 
   return {
     start(self, now, stored) {
@@ -67,7 +70,8 @@ function createMember(config: NodeConfig): SwitchableMember {
             andThen(clearTimers(next, timersOf(state.setup.election)), (cleared) => switchElection(cleared, electionPart, now)),
           )
         : stopped;
-      return isSameClock(setup, state.setup)
+      // A program has no discipline, so a new one concerns only the devices.
+      return setup.clock === 'program' || isSameClock(setup, state.setup)
         ? elected
         : andThen(elected, (next) => andThen(clearTimers(next, timersOf(state.setup.clock)), (cleared) => switchClock(cleared, now)));
     },
@@ -177,7 +181,7 @@ function createMember(config: NodeConfig): SwitchableMember {
   /** How fast the clock algorithm may slew the leader's own clock. Cristian's server slews only while it adopts the group's time. */
   function selfSlew({ setup, clock }: MemberState, now: Reading): Ppm {
     const slews = clock.rule === 'berkeley' || (clock.rule === 'cristian' && clock.state.adoption !== undefined);
-    return slews ? ppm(Math.max(config[setup.clock].policy.leader, now.slewing) + Math.abs(now.frequency)) : ppm(0);
+    return slews ? ppm(Math.max(config[settingsOf(setup.clock)].policy.leader, now.slewing) + Math.abs(now.frequency)) : ppm(0);
   }
 }
 
@@ -188,7 +192,7 @@ const initialSetup = ({ clock, cristian, berkeley, mutex: lockConfig }: NodeConf
   election: algorithm,
   mode,
   clock,
-  discipline: { cristian, berkeley }[clock].discipline,
+  discipline: { cristian, berkeley }[settingsOf(clock)].discipline,
   mutex: lockConfig?.algorithm ?? null,
 });
 

@@ -13,18 +13,20 @@ import { type Input, type Reading, type Signal, unchanged } from '../protocol.ts
 import { clocksByDiscipline } from './clocks.ts';
 import { andThen, ignoreInput, type NodeStep, relayEvents } from './composition.ts';
 import type { Choice, Setup } from './setup.ts';
-import type { MemberState, Node, NodeConfig } from './types.ts';
+import type { MemberState, Node, NodeConfig, ProgramParts } from './types.ts';
 
 type MemberStep = NodeStep<MemberState>;
 
-export function partsOf(config: NodeConfig) {
+export function partsOf(config: NodeConfig, program: ProgramParts) {
   const electionConfig: ElectionConfig = config.election ?? (config.mutex === undefined ? fixedLeaderConfig : manualElectionConfig);
   const lockConfig = config.mutex ?? mutexDefaults;
   const detector = failureDetector(electionConfig.detector);
-  const clocks = clocksByDiscipline(config);
-  const electionFor = memoise((choice: Choice): ElectionProtocol => election({ ...electionConfig, algorithm: choice.election, mode: choice.mode }));
+  const clocks = clocksByDiscipline(config, program.clock);
+  const electionFor = memoise(
+    (choice: Choice): ElectionProtocol => program.election ?? election({ ...electionConfig, algorithm: choice.election, mode: choice.mode }),
+  );
   const lockFor = memoise(({ mutex: algorithm, since }: Setup): MutexProtocol | undefined =>
-    algorithm === null ? undefined : mutex({ ...lockConfig, algorithm, generation: since.mutex }),
+    algorithm === null ? undefined : mutex({ ...lockConfig, algorithm, generation: since.mutex }, program.lock),
   );
 
   return { electionConfig, detector, clocks, electionFor, lockFor, stepDetector, stepElection, stepClock, stepMutex, relayAll };

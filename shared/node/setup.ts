@@ -11,9 +11,14 @@
 import type { Discipline } from '../clocks/disciplines/index.ts';
 import type { Algorithm, Mode } from '../elections/config.ts';
 import type { MutexAlgorithm } from '../locks/config.ts';
+import { type Workload, workloads } from '../model/program.ts';
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
 
-export type ClockAlgorithmName = 'cristian' | 'berkeley';
+export type BuiltInClock = 'cristian' | 'berkeley';
+export type ClockAlgorithmName = BuiltInClock | 'program';
+
+/** The built-in algorithm whose settings apply, such as rho and the period. Beside a program, devices still run Cristian's algorithm. */
+export const settingsOf = (clock: ClockAlgorithmName): BuiltInClock => (clock === 'program' ? 'cristian' : clock);
 
 /** The algorithms that a cluster runs. */
 export interface Choice {
@@ -120,3 +125,7 @@ export const updateSince = (from: Setup, to: Choice, number: number): Since => (
   clock: isSameClock(to, from) ? from.since.clock : number,
   mutex: to.mutex === from.mutex ? from.since.mutex : number,
 });
+
+/** The part that only one of the two choices leaves to a program. No switch can change that, because a program comes with a node's start. */
+export const findProgramChange = (a: Choice, b: Choice): Workload | undefined =>
+  workloads.find((part) => (a[part] === 'program') !== (b[part] === 'program'));

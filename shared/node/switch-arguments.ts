@@ -17,6 +17,13 @@ export const choices = {
   mutex: lockNames,
 } as const;
 
+/** The algorithms that a node can run. `program` needs a command at the node's start, so it is no choice of a switch. */
+export const runnable = {
+  election: [...choices.election, 'program'],
+  clock: [...choices.clock, 'program'],
+  mutex: [...choices.mutex, 'program'],
+} as const;
+
 /** The values that a user may type. `mutex=off` is `null` on the wire. */
 export const switchable: Readonly<Record<keyof Choice, readonly string[]>> = { ...choices, mutex: [...choices.mutex, 'off'] };
 

@@ -30,6 +30,7 @@ import {
   type Choice,
   choiceOf,
   compareSetupVersions,
+  findProgramChange,
   isSameChoice,
   isSameLock,
   type Outrun,
@@ -116,6 +117,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
     const refuse = (why: string): MemberStep => emitEvent(state, { kind: 'node.unswitched', why });
     if (leader !== member.self || term === undefined) return refuse('only the leader can switch algorithms');
     if (switchProgress.due !== undefined || !switchProgress.open) return refuse('the previous switch has not finished');
+    const programPart = findProgramChange(choice, setup);
+    if (programPart !== undefined) return refuse(`the ${programPart} algorithm cannot be switched to or from a program; restart the cluster instead`);
     if (!supportsMode(choice.election, choice.mode)) return refuse(safeVariantHint);
     if (isSameChoice(choice, setup)) return refuse('the cluster already runs these algorithms');
     const number = setup.number + 1;
@@ -175,7 +178,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
     now: Reading,
   ): MemberStep {
     const order = compareSetupVersions(setup, newestSetup(state));
-    if (order < 0) return unchanged(state);
+    if (order < 0 || findProgramChange(setup, state.setup) !== undefined) return unchanged(state);
     const begun = order > 0 ? adoptWhenOutside(state, setup, now) : unchanged(state);
     return andThen(begun, (next) => {
       if (next.switchProgress.due !== undefined) return unchanged(next);

@@ -3,13 +3,15 @@ import type { Berkeley, Config as BerkeleyConfig } from '../clocks/berkeley/berk
 import type { Cristian, Config as CristianConfig } from '../clocks/cristian/cristian.ts';
 import type { Discipline } from '../clocks/disciplines/index.ts';
 import type { Marzullo, Config as MarzulloConfig } from '../clocks/marzullo/marzullo.ts';
+import type { ProgramClock } from '../clocks/program.ts';
 import type { Discovery } from '../detector/discovery.ts';
 import type { Detector } from '../detector/heartbeat.ts';
 import type { ElectionConfig } from '../elections/config.ts';
-import type { Election } from '../elections/election.ts';
+import type { Election, ElectionProtocol } from '../elections/election.ts';
 import type { MutexConfig } from '../locks/config.ts';
+import type { Lock } from '../locks/lock.ts';
 import type { MutexTypes } from '../locks/mutex-protocol.ts';
-import type { NodeId } from '../protocol.ts';
+import type { NodeId, Protocol } from '../protocol.ts';
 import type { LedgerConfig, LedgerTypes } from '../register/fenced-register.ts';
 import type { ClockAlgorithmName, Setup, SetupTags, Switching, SwitchProgress } from './setup.ts';
 
@@ -31,7 +33,14 @@ export interface NodeConfig {
   readonly ledger?: LedgerConfig;
 }
 
-type Part = Detector | Election | Discovery | Cristian | Berkeley | Marzullo | MutexTypes | LedgerTypes;
+/** The implementation of the part whose algorithm is `program` (`shared/program/`). */
+export interface ProgramParts {
+  readonly clock?: Protocol<ProgramClock>;
+  readonly election?: ElectionProtocol;
+  readonly lock?: Lock<unknown, { readonly kind: string }>;
+}
+
+type Part = Detector | Election | Discovery | Cristian | Berkeley | Marzullo | ProgramClock | MutexTypes | LedgerTypes;
 
 export interface Node {
   readonly state: State;
@@ -80,4 +89,5 @@ export type State = MemberState | DeviceState | LedgerNodeState;
 export type Clock =
   | { readonly rule: 'cristian'; readonly state: Cristian['state'] }
   | { readonly rule: 'berkeley'; readonly state: Berkeley['state'] }
-  | { readonly rule: 'marzullo'; readonly state: Marzullo['state'] };
+  | { readonly rule: 'marzullo'; readonly state: Marzullo['state'] }
+  | { readonly rule: 'program'; readonly state: ProgramClock['state'] };

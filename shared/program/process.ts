@@ -1,5 +1,6 @@
 /** A running program as the conversation sees it. A child process, a JavaScript function or Pyodide can implement it. */
 import type { NodeId } from '../protocol.ts';
+import type { InputLine } from './protocol.ts';
 
 export interface Reply {
   /** The parsed answer: the first output line that is a JSON object with a `step`. The conversation validates it. */
@@ -24,6 +25,8 @@ export interface Position {
   readonly step: number;
   /** The `type` of the step's input. */
   readonly input: string;
+  /** The whole input, if the program gave no valid answer to it. */
+  readonly line?: InputLine;
 }
 
 /** The program broke the protocol or a limit. */

@@ -3,12 +3,11 @@
  *
  * Lockstep writes one JSON line, and the program answers with exactly one. No virtual time passes in between. All times are whole microseconds.
  */
+import { maxBodyLength, maxTypeLength, type Workload } from '../model/program.ts';
+
+export { type Workload, workloads } from '../model/program.ts';
 
 export const protocolVersion = 1;
-
-/** The part of a member that a program fills. */
-export const workloads = ['clock', 'election', 'mutex'] as const;
-export type Workload = (typeof workloads)[number];
 
 /** A message between two programs: any JSON object with a `type`. */
 export interface UserMessage {
@@ -59,10 +58,10 @@ export const programLimits = {
   outputBytesPerStep: 256 * 1_024,
   actionsPerStep: 1_000,
   /** Characters of a message type or a timer name. */
-  nameLength: 32,
+  nameLength: maxTypeLength,
   /** Characters of a message as JSON, without its `type`. */
-  messageLength: 4_096,
+  messageLength: maxBodyLength,
   storedLength: 65_536,
-  /** Steps of all nodes in one simulated run. */
+  /** Steps of all nodes in the first 40 s of a simulated run. A longer run gets more. */
   stepsPerRun: 20_000,
 } as const;

@@ -17,7 +17,7 @@ import type { LinkRule } from '../faults/link-rules.ts';
 import type { FaultAction, LinkFault } from '../faults/types.ts';
 import type { HistoryEvent } from '../history.ts';
 import type { MutexConfig } from '../locks/config.ts';
-import type { Choice, ClockAlgorithmName, NodeConfig, Role } from '../node.ts';
+import { type Choice, type ClockAlgorithmName, type NodeConfig, type Role, settingsOf } from '../node.ts';
 import type { ClockAt } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, longest, none, type Ppm, sum, type TrueTime } from '../time.ts';
@@ -162,7 +162,7 @@ export function nodeClockAssumptionsOf(
   heldFor: Duration = none,
 ): ClockAssumptions {
   const progress = progressLimitsOf(config);
-  const { rho, period } = config[config.clock];
+  const { rho, period } = config[settingsOf(config.clock)];
   return {
     rho,
     period,

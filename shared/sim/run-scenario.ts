@@ -1,7 +1,7 @@
 /** Runs a scenario in the simulator, in virtual time. */
 import { isLinkFault, mapFaultNodes, rulesOfFault } from '../faults/types.ts';
 import type { HistoryEvent } from '../history.ts';
-import { type Node, node } from '../node.ts';
+import { type Node, type NodeConfig, node } from '../node.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import {
   baseLinkRulesOf,
@@ -29,14 +29,16 @@ export function runScenario(scenario: Scenario, seed: number = scenario.seed, mu
 
 type SimulatorOptions = Pick<SimulatorSetup, 'seed' | 'vectors' | 'intervene' | 'observe' | 'delayedBySender'> & {
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
+  /** Creates the protocol of each node. Default: the built-in one. */
+  readonly protocolOf?: (config: NodeConfig) => Protocol<Node>;
 };
 
 /** Creates the simulator for a scenario, with its timeline scheduled. */
-export function createScenarioSimulator(scenario: Scenario, { mutate = (p) => p, ...setup }: SimulatorOptions): Simulator {
+export function createScenarioSimulator(scenario: Scenario, { mutate = (p) => p, protocolOf = node, ...setup }: SimulatorOptions): Simulator {
   const idOf = createIdLookup(scenario);
   const sim = new Simulator({
     ...setup,
-    processes: scenario.nodes.map((n) => ({ ...n, protocol: mutate(node(configOf(scenario, n.role))) })),
+    processes: scenario.nodes.map((n) => ({ ...n, protocol: mutate(protocolOf(configOf(scenario, n.role))) })),
     rules: [...(scenario.links ?? []).flatMap((link) => rulesOfFault(mapFaultNodes(link, idOf))), ...baseLinkRulesOf(scenario)],
   });
   for (const entry of withExpiries(scenario.timeline)) sim.at(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));

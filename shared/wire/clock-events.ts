@@ -1,7 +1,7 @@
 /** The schemas of the events of clocks and clock synchronisation. */
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
-import { anyNodeId, count, id, integer, rate } from '../model/schema.ts';
+import { anyNodeId, count, id, integer, nullable, rate } from '../model/schema.ts';
 import { maxMembers } from '../protocol.ts';
 import { eventSchema, text } from './event-schema.ts';
 
@@ -48,6 +48,7 @@ export const clockEvents = {
   }),
   'berkeley.round-refused': eventSchema('berkeley.round-refused', { round: count, reason: text }),
   'berkeley.adjusted': eventSchema('berkeley.adjusted', { round: count, by: integer, how }),
+  'program.adjusted': eventSchema('program.adjusted', { by: integer, how: z.literal('step'), bound: nullable(count) }),
   'berkeley.ignored': eventSchema('berkeley.ignored', {
     reason: z.enum(['stale-term', 'stale-round', 'not-leader', 'unasked', 'panic']),
     from: anyNodeId,

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { linkCommandNames } from '../faults/types.ts';
 import { anyNodeId, count, id, integer, nullable, rate } from '../model/schema.ts';
-import { choices } from '../node/switch-arguments.ts';
+import { choices, runnable } from '../node/switch-arguments.ts';
 import { maxMembers } from '../protocol.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
@@ -28,11 +28,11 @@ export const clockSegmentFields = {
 
 /** The algorithms that a member runs. */
 export const setup = {
-  election: z.enum(choices.election),
+  election: z.enum(runnable.election),
   mode: z.enum(choices.mode),
-  clock: z.enum(choices.clock),
+  clock: z.enum(runnable.clock),
   discipline: z.enum(choices.discipline),
-  mutex: nullable(z.enum(choices.mutex)),
+  mutex: nullable(z.enum(runnable.mutex)),
 };
 const fault = <F extends string, S extends z.core.$ZodLooseShape>(name: F, shape: S) =>
   eventSchema('clock.fault', { fault: z.literal(name), ...shape });

@@ -1,14 +1,14 @@
 /** The wire schemas of the messages for leader discovery and for switching algorithms. */
 import { z } from 'zod';
 import { count, messageSchema, nullable, term } from '../model/schema.ts';
-import { choices, isVariant, whichIsSafe } from '../node/switch-arguments.ts';
+import { choices, isVariant, runnable, whichIsSafe } from '../node/switch-arguments.ts';
 import { highestToken } from './mutex.ts';
 
-const algorithms = z.enum(choices.election);
+const algorithms = z.enum(runnable.election);
 const modes = z.enum(choices.mode);
-const clockAlgorithms = z.enum(choices.clock);
+const clockAlgorithms = z.enum(runnable.clock);
 const disciplines = z.enum(choices.discipline);
-const locks = z.enum(choices.mutex);
+const locks = z.enum(runnable.mutex);
 
 export const nodeMessages = {
   'node.leader': messageSchema('node.leader', { term: nullable(term) }),

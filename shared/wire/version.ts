@@ -11,7 +11,7 @@ export interface Versions {
   readonly most: number;
 }
 
-/** Version 2 allows the node id 0. A version 1 build refuses a CLUSTER with that id, so it never receives one. */
+/** Version 2 adds the node id 0 and the algorithm `program`. A version 1 build refuses to start with either, so it never receives them. */
 export const wireVersions: Versions = { least: 1, most: 2 };
 
 /** The version to use: that of the older build. `undefined` if it is too old for the other build. */

@@ -344,6 +344,7 @@ export const architecture: Architecture = {
       'shared/faults/',
       'shared/host/',
       'shared/node.ts',
+      'shared/program/',
       'shared/checkers/',
     ],
     packages: ['tinyqueue'],

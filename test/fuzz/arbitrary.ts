@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check';
 import { z } from 'zod';
-import { anyNodeId, id, senderIncarnation, senderTerm } from '../../shared/model/schema.ts';
+import { anyNodeId, id, programMessage, senderIncarnation, senderTerm } from '../../shared/model/schema.ts';
 import { termText, vector } from '../../shared/wire/event-schema.ts';
 import type { Roles, Sender } from '../../shared/wire/plausible.ts';
 
@@ -27,7 +27,9 @@ export function arbitrary(schema: z.core.$ZodType, context?: SenderContext): fc.
   if (schema === vector) return fc.dictionary(of(anyNodeId).map(String), fc.maxSafeNat(), { maxKeys: 20 }).map((entries) => ({ ...entries }));
   // A known sender must be plausible, so its numbers stay within a realistic range.
   if (schema instanceof z.ZodNumber) return number(schema, context === undefined ? Number.MAX_SAFE_INTEGER : 2 ** 40);
-  if (schema instanceof z.ZodString) return fc.string({ maxLength: schema.maxLength ?? 64 });
+  if (schema === programMessage.body)
+    return fc.dictionary(fc.string(), fc.jsonValue({ maxDepth: 1 }), { maxKeys: 3 }).map((body) => JSON.stringify(body));
+  if (schema instanceof z.ZodString) return fc.string({ minLength: schema.minLength ?? 0, maxLength: schema.maxLength ?? 64 });
   if (schema instanceof z.ZodBoolean) return fc.boolean();
   if (schema instanceof z.ZodNull) return fc.constant(null);
   if (schema instanceof z.ZodLiteral) return fc.constantFrom(...schema.values);

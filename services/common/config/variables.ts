@@ -36,7 +36,7 @@ const delay = z.string().transform((text, context): Delay | null => {
 
 /** The values of MUTEX. The default is the same as in scenarios. */
 export const mutexChoices = [...choices.mutex, 'off'] as const;
-export const defaultMutex = mutexConfigOf({}).algorithm;
+export const defaultMutex = mutexConfigOf({}).algorithm as (typeof choices.mutex)[number];
 
 const onOrOff = choice(['on', 'off', 'true', 'false', 'yes', 'no']).transform((word) => ['on', 'true', 'yes'].includes(word));
 const text = z.string().min(1).max(4_096);

@@ -26,7 +26,7 @@ export interface LineContext {
 }
 
 type Message = EventOf<'message.sent'>['message'];
-type Correction = EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>;
+type Correction = EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>;
 
 const debug = (text: string): LogLine => ({ level: 'debug', text });
 const info = (text: string): LogLine => ({ level: 'info', text });
@@ -36,7 +36,7 @@ export const lineOf = (event: HistoryEvent, context: LineContext): LogLine =>
   nodeLine(event) ?? electionLine(event, context) ?? clockLine(event, context) ?? lockLine(event, context.nameOf) ?? debug(event.kind);
 
 export const isCorrection = (event: HistoryEvent): event is Correction =>
-  event.kind === 'berkeley.adjusted' || event.kind === 'cristian.read' || event.kind === 'marzullo.selected';
+  event.kind === 'berkeley.adjusted' || event.kind === 'cristian.read' || event.kind === 'marzullo.selected' || event.kind === 'program.adjusted';
 
 /** The textbook name of each kind of election message: its last part, in capitals. */
 const messageNames: ReadonlyMap<string, string> = new Map(
@@ -131,7 +131,12 @@ function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineC
   }
 }
 
-const algorithmOf = { 'berkeley.adjusted': 'Berkeley', 'cristian.read': 'Cristian', 'marzullo.selected': 'Marzullo' } as const;
+const algorithmOf = {
+  'berkeley.adjusted': 'Berkeley',
+  'cristian.read': 'Cristian',
+  'marzullo.selected': 'Marzullo',
+  'program.adjusted': 'your program',
+} as const;
 
 function correctionLine({ kind, by, how }: Correction, wasCorrected: boolean): LogLine {
   const manner = how === 'step' ? 'in one step' : 'gradually';

@@ -104,6 +104,7 @@ export function recordReading(meters: Meters, event: HistoryEvent, wallUs: numbe
       meters.set('lockstep_peer_line_exchanges', { peer: nameOf(event.of) }, event.exchanges);
       break;
     case 'berkeley.adjusted':
+    case 'program.adjusted':
     case 'marzullo.selected':
       meters.set('lockstep_sync_last_success_timestamp_seconds', {}, inSeconds(wallUs));
       break;

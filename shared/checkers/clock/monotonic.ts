@@ -17,13 +17,14 @@ export function monotonicChecker(segments: SegmentsByNode, observer: Observer): 
   /** The clocks that were just stepped instead of slewed. */
   const stepped = new Set<NodeId>();
   let segmentCount = 0;
-  const recordCorrection = ({ node, how }: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>): unknown =>
+  const recordCorrection = ({ node, how }: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>): unknown =>
     how === 'step' && stepped.add(node);
   return {
     on: {
       'berkeley.adjusted': recordCorrection,
       'cristian.read': recordCorrection,
       'marzullo.selected': recordCorrection,
+      'program.adjusted': recordCorrection,
       'clock.line': (segment) => {
         const { node } = segment;
         const before = segments.get(node);

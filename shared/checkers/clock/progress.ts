@@ -69,7 +69,7 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
     return obstacle;
   }
 
-  function recordCorrection(event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected'>): void {
+  function recordCorrection(event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>): void {
     if (!isLeader(event.node)) corrections += 1;
     latest.set(event.node, event);
   }
@@ -101,6 +101,7 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
       'berkeley.adjusted': recordCorrection,
       'cristian.read': recordCorrection,
       'marzullo.selected': recordCorrection,
+      'program.adjusted': recordCorrection,
     },
     verdicts,
   };

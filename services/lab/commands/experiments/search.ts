@@ -7,7 +7,7 @@ import { writeFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
-import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
+import type { BuiltInLock } from '../../../../shared/locks/index.ts';
 import { modelCheckElection } from '../../../../shared/model-check/elections.ts';
 import type { SearchResult } from '../../../../shared/model-check/explore.ts';
 import { canModelCheck, type LockBounds, modelCheckLock, quorumsOf } from '../../../../shared/model-check/locks.ts';
@@ -125,7 +125,7 @@ function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): 
   }
   if (!isOneOf(choices.mutex, name))
     throw usageFailure(`there is no ${name} to search: use one of ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
-  const lock = name as MutexAlgorithm;
+  const lock = name as BuiltInLock;
   if (!canModelCheck(lock)) throw usageFailure(`${name} depends on timers, and time does not pass in model checking`);
   const mutation = flags.mutant === undefined ? undefined : findLockMutation(lock, flags.mutant);
   if (flags.mutant !== undefined && mutation === undefined)
@@ -133,7 +133,7 @@ function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): 
   return modelCheckLock(lock, { ...flags, ...quorumsFor(lock, flags), hold: holdTime, mostStates: maxStates }, mutation);
 }
 
-function quorumsFor(lock: MutexAlgorithm, { nodes, quorums: requested }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
+function quorumsFor(lock: BuiltInLock, { nodes, quorums: requested }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {
   if (requested === undefined) return {};
   if (!locksWithTopology('quorums').includes(lock))
     throw usageFailure(`--quorums: ${lock} has no quorums; use ${locksWithTopology('quorums').join(' or ')}`);

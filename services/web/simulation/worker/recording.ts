@@ -3,6 +3,7 @@
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
+import { settingsOf } from '../../../../shared/node/setup.ts';
 import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { type CheckResult, configOf, type Run } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../shared/time.ts';
@@ -41,7 +42,7 @@ export class Recording implements RunSource {
     this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
     const { algorithm: election, mode } = electionConfigOf(scenario);
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
-    const discipline = file.version === 1 ? 'offset' : settings[clock].discipline;
+    const discipline = file.version === 1 ? 'offset' : settings[settingsOf(clock)].discipline;
     this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
     // Of the console's notes, only command results are replayed. The monitor detects silent nodes by itself.
     const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');

@@ -1,0 +1,32 @@
+/** The descriptor and types of a clock algorithm that a user's program provides. */
+import { type ProgramMessage, type ProgramTimer, programDescriptor } from '../model/program.ts';
+import type { Member } from '../protocol.ts';
+import type { Duration } from '../time.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from './descriptor.ts';
+import type { StatusChanged, SyncState } from './sync-state.ts';
+
+/** The program has stepped the clock. `bound` is the error bound that it claims, if it claims one. */
+export interface ProgramAdjusted {
+  readonly kind: 'program.adjusted';
+  readonly by: Duration;
+  readonly how: 'step';
+  readonly bound: Duration | null;
+}
+
+export interface ProgramClock {
+  readonly state: { readonly member: Member; readonly sync: SyncState };
+  readonly message: ProgramMessage<'clock'>;
+  readonly timer: ProgramTimer<'clock'>;
+  readonly command: never;
+  readonly event: ProgramAdjusted | StatusChanged;
+}
+
+export const program = {
+  ...programDescriptor,
+  purposes: { 'program.clock': 'request' },
+  timers: ['program.clock-timer'],
+  commands: [],
+  safety: remoteReadingAssumptions,
+  liveness: ['no-loss', 'bounded-delay', 'no-crash'],
+  cost: () => Number.POSITIVE_INFINITY,
+} as const satisfies ClockDescriptor;

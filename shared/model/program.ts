@@ -1,0 +1,25 @@
+/** What the three families of algorithms know about a user's program. `shared/program/` runs it. */
+import type { Descriptor } from './descriptor.ts';
+
+/** The part of a member that a program fills. */
+export const workloads = ['clock', 'election', 'mutex'] as const;
+export type Workload = (typeof workloads)[number];
+
+/** A program's message between two nodes. `body` is the JSON object of all its fields except `type`. */
+export interface ProgramMessage<W extends Workload = Workload> {
+  readonly kind: `program.${W}`;
+  readonly type: string;
+  readonly body: string;
+}
+
+/** One timer of the host serves all timers of a program. */
+export type ProgramTimer<W extends Workload = Workload> = `program.${W}-timer`;
+
+/** The maximum number of characters of a message's `type` and `body`. */
+export const maxTypeLength = 32;
+export const maxBodyLength = 4_096;
+
+export const programDescriptor = { name: 'program', title: 'Your program', source: 'Your own code' } as const satisfies Partial<Descriptor>;
+
+/** The error for an attempt to run the algorithm `program` without a program. */
+export const missingProgram = (workload: Workload): Error => new Error(`the ${workload} algorithm is "program", but no program was given`);

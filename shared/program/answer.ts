@@ -1,0 +1,125 @@
+/** Validates a program's answer. The errors are sentences for the program's author, and the browser's worker loads no schema library. */
+import { ProgramError } from './process.ts';
+import { type InputLine, type ProgramAction, programLimits, type Workload } from './protocol.ts';
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** What an answer is checked against. */
+export interface Expected {
+  readonly step: InputLine['step'];
+  readonly workload: Workload;
+  readonly nodes: readonly number[];
+}
+
+/** The fields of each action, apart from `type`. */
+const fieldsOf: Readonly<Record<ProgramAction['type'], readonly string[]>> = {
+  send: ['to', 'message'],
+  set_timer: ['name', 'after'],
+  cancel_timer: ['name'],
+  store: ['value'],
+  log: ['text'],
+  enter: [],
+  leader: ['id'],
+  adjust: ['by', 'bound'],
+};
+const workloadOfAction: Readonly<Partial<Record<ProgramAction['type'], Workload>>> = { enter: 'mutex', leader: 'election', adjust: 'clock' };
+const dayUs = 86_400e6;
+
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+function show(value: unknown): string {
+  const text = JSON.stringify(value) ?? 'missing';
+  return text.length > 60 ? `${text.slice(0, 60)}...` : text;
+}
+
+function reject(reason: string): never {
+  throw new ProgramError(`the program ${reason}`);
+}
+
+/** Returns the actions of an answer, or throws a `ProgramError`. */
+export function parseAnswer(answer: unknown, expected: Expected): readonly ProgramAction[] {
+  if (!isObject(answer)) reject(`answered ${show(answer)}, but an answer is a JSON object with "step" and "do"`);
+  if (answer.step !== expected.step)
+    reject(`answered step ${show(answer.step)} instead of step ${expected.step}; each line needs exactly one answer`);
+  rejectUnknownFields(answer, ['step', 'do'], 'an answer');
+  const actions = answer.do;
+  if (!Array.isArray(actions)) reject(`gave an answer whose "do" is ${show(actions)}, but it must be a list of actions, such as []`);
+  const parsed = actions.map((action) => parseAction(action, expected));
+  // Printing must never fail a run.
+  const count = parsed.filter(({ type }) => type !== 'log').length;
+  if (count > programLimits.actionsPerStep) reject(`asked for ${count} actions in one step; the limit is ${programLimits.actionsPerStep}`);
+  return parsed;
+}
+
+function rejectUnknownFields(value: Fields, known: readonly string[], what: string): void {
+  const unknown = Object.keys(value).find((field) => !known.includes(field));
+  if (unknown !== undefined) reject(`gave ${what} with the unknown field ${show(unknown)}; its fields are ${known.join(', ')}`);
+}
+
+function parseAction(action: unknown, { workload, nodes }: Expected): ProgramAction {
+  const allowed = (Object.keys(fieldsOf) as ProgramAction['type'][]).filter((name) => (workloadOfAction[name] ?? workload) === workload);
+  if (!isObject(action)) reject(`gave the action ${show(action)}, but an action is a JSON object with a "type"`);
+  const type = allowed.find((name) => name === action.type);
+  if (type === undefined) reject(`gave an action of type ${show(action.type)}, but the workload ${workload} has only ${allowed.join(', ')}`);
+  rejectUnknownFields(action, ['type', ...fieldsOf[type]], `the action ${type}`);
+  switch (type) {
+    case 'send':
+      checkNode(action.to, nodes, 'sent a message to');
+      checkMessage(action.message);
+      break;
+    case 'set_timer':
+      checkName(action.name, 'the name of a timer');
+      checkMicroseconds(action.after, 0, 'the delay of a timer');
+      break;
+    case 'cancel_timer':
+      checkName(action.name, 'the name of a timer');
+      break;
+    case 'store':
+      if (action.value === undefined) reject('gave the action store without a "value"');
+      checkLength(action.value, programLimits.storedLength, 'stored a value');
+      break;
+    case 'log':
+      if (typeof action.text !== 'string') reject(`gave the action log whose "text" is ${show(action.text)}, but it must be a string`);
+      break;
+    case 'leader':
+      if (action.id !== null) checkNode(action.id, nodes, 'named as its leader');
+      break;
+    case 'adjust':
+      checkMicroseconds(action.by, -dayUs, 'the correction of the clock');
+      if (action.bound !== null && action.bound !== undefined) checkMicroseconds(action.bound, 0, 'the error bound');
+      break;
+    case 'enter':
+      break;
+  }
+  return action as ProgramAction;
+}
+
+function checkNode(id: unknown, nodes: readonly number[], did: string): void {
+  if (typeof id !== 'number') reject(`${did} ${id === undefined ? 'no node' : show(id)}, but a node id is one of the numbers ${nodes.join(', ')}`);
+  if (!nodes.includes(id)) reject(`${did} node ${id}, but the nodes are ${nodes.join(', ')}`);
+}
+
+function checkMessage(message: unknown): void {
+  if (!isObject(message)) reject(`sent the message ${show(message)}, but a message is a JSON object with a "type"`);
+  const { type, ...fields } = message;
+  checkName(type, 'the type of a message');
+  checkLength(fields, programLimits.messageLength, 'sent a message');
+}
+
+function checkName(name: unknown, what: string): void {
+  const { nameLength } = programLimits;
+  if (typeof name !== 'string' || name.length === 0 || name.length > nameLength || /\p{Cc}/u.test(name))
+    reject(`gave ${name === undefined ? 'nothing' : show(name)} as ${what}, but it must be a string of 1 to ${nameLength} printable characters`);
+}
+
+function checkLength(value: unknown, limit: number, did: string): void {
+  const { length } = JSON.stringify(value);
+  if (length > limit) reject(`${did} of ${length} characters; the limit is ${limit}`);
+}
+
+function checkMicroseconds(value: unknown, min: number, what: string): void {
+  if (typeof value !== 'number' || !Number.isInteger(value))
+    reject(`gave ${value === undefined ? 'nothing' : show(value)} as ${what}, but it must be a whole number of microseconds`);
+  if (value < 0 && min === 0) reject(`gave ${value / 1e6} s as ${what}, but it cannot be negative`);
+  if (Math.abs(value) > dayUs) reject(`gave ${value / 1e6} s as ${what}, but the limit is one day; check the unit`);
+}

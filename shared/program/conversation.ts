@@ -1,0 +1,135 @@
+/**
+ * The line protocol with the program of one node. It handles what all workloads share: timers, messages to the node itself, the stored value and
+ * printed text. The other actions go to the adapter of the workload.
+ */
+import type { ProgramMessage } from '../model/program.ts';
+import type { Member, NodeId, Reading } from '../protocol.ts';
+import { parseAnswer } from './answer.ts';
+import { type Launch, type Position, ProgramError, type ProgramProcess } from './process.ts';
+import { type Exchange, type InputLine, type ProgramAction, type ProgramInput, programLimits, protocolVersion, type Workload } from './protocol.ts';
+
+export type AdapterAction<W extends Workload> =
+  | { readonly type: 'send'; readonly to: NodeId; readonly message: ProgramMessage<W> }
+  | Extract<ProgramAction, { type: 'enter' | 'leader' | 'adjust' }>;
+
+export interface ConversationOptions {
+  /** The real time that the program has for one answer. */
+  readonly answerMs?: number | undefined;
+  readonly observe?: ((exchange: Exchange) => void) | undefined;
+}
+
+/** A timer or a message to the node itself. `at` is on the node's monotonic clock. */
+interface Pending {
+  readonly at: number;
+  readonly input: ProgramInput;
+}
+
+/** One conversation lasts for one start of the program. */
+export class Conversation<W extends Workload> {
+  readonly member: Member;
+  /** The readings of the step that the node is taking. */
+  now: Reading;
+  stored: unknown;
+  readonly #workload: W;
+  readonly #options: ConversationOptions;
+  readonly #process: ProgramProcess;
+  readonly #start: Reading;
+  #position: Position;
+  /** Sorted by time. Entries with equal times keep their order. */
+  #pending: readonly Pending[] = [];
+
+  constructor(workload: W, launch: Launch, options: ConversationOptions, member: Member, now: Reading, stored: unknown) {
+    this.member = member;
+    this.now = now;
+    this.stored = stored;
+    this.#workload = workload;
+    this.#options = options;
+    this.#start = now;
+    this.#position = { node: member.self, step: 0, input: 'init' };
+    this.#process = launch(member.self);
+  }
+
+  get isInitialised(): boolean {
+    return this.#position.step > 0;
+  }
+
+  /** When the next timer or message to the node itself is due. */
+  get nextDue(): number | undefined {
+    return this.#pending[0]?.at;
+  }
+
+  /** Sends `init`, unless it was sent already. */
+  initialise(): readonly AdapterAction<W>[] {
+    if (this.isInitialised) return [];
+    const { self: id, members: nodes } = this.member;
+    const seed = Math.floor(this.#start.random * 2 ** 32);
+    return this.ask({ type: 'init', protocol: protocolVersion, workload: this.#workload, id, nodes, seed, stored: this.stored });
+  }
+
+  deliver(type: 'message' | 'undelivered', peer: NodeId, message: ProgramMessage): readonly AdapterAction<W>[] {
+    // The second spread keeps a field `type` in the body from replacing the message's own.
+    const envelope = { type: message.type };
+    return this.ask({ type, peer, message: { ...envelope, ...JSON.parse(message.body), ...envelope } });
+  }
+
+  deliverDue(): readonly AdapterAction<W>[] {
+    const [first, ...rest] = this.#pending;
+    this.#pending = rest;
+    return first === undefined ? [] : this.ask(first.input);
+  }
+
+  ask(input: ProgramInput): readonly AdapterAction<W>[] {
+    const { answerMs = programLimits.answerMs, observe } = this.#options;
+    const { self: node, members: nodes } = this.member;
+    const step = this.#position.step + 1;
+    const line: InputLine = { step, now: this.now.mono - this.#start.mono, clock: this.now.clock, ...input };
+    this.#position = { node, step, input: input.type };
+    let printed: readonly string[] = [];
+    let actions: readonly ProgramAction[];
+    try {
+      const reply = this.#process.ask(JSON.stringify(line), step === 1 ? answerMs * programLimits.initFactor : answerMs);
+      printed = reply.printed;
+      actions = parseAnswer(reply.answer, { step, workload: this.#workload, nodes });
+    } catch (error) {
+      throw error instanceof ProgramError ? new ProgramError(error.reason, error.output || printed.join('\n'), { ...this.#position, line }) : error;
+    }
+    observe?.({ node, input: line, actions: [...printed.map((text) => ({ type: 'log', text }) as const), ...actions] });
+    return actions.flatMap((action) => this.#execute(action));
+  }
+
+  /** An error in the latest step. */
+  createError(reason: string): ProgramError {
+    return new ProgramError(reason, '', this.#position);
+  }
+
+  end(): void {
+    this.#process.end();
+  }
+
+  #execute(action: ProgramAction): readonly AdapterAction<W>[] {
+    switch (action.type) {
+      case 'send': {
+        const { to, message } = action;
+        if (to === this.member.self) return this.#schedule(0, { type: 'message', peer: to, message });
+        const { type, ...fields } = message;
+        return [{ type: 'send', to: to as NodeId, message: { kind: `program.${this.#workload}`, type, body: JSON.stringify(fields) } }];
+      }
+      case 'set_timer':
+      case 'cancel_timer':
+        this.#pending = this.#pending.filter(({ input }) => input.type !== 'timer' || input.name !== action.name);
+        return action.type === 'set_timer' ? this.#schedule(action.after, { type: 'timer', name: action.name }) : [];
+      case 'store':
+        this.stored = action.value;
+        return [];
+      case 'log':
+        return [];
+      default:
+        return [action];
+    }
+  }
+
+  #schedule(after: number, input: ProgramInput): readonly never[] {
+    this.#pending = [...this.#pending, { at: this.now.mono + after, input }].toSorted((a, b) => a.at - b.at);
+    return [];
+  }
+}

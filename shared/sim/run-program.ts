@@ -1,0 +1,67 @@
+/** Runs a scenario in the simulator, with a user's program in every member. */
+import type { HistoryEvent } from '../history.ts';
+import { type Node, type NodeConfig, node } from '../node.ts';
+import { type ProgramMember, programMember } from '../program/member.ts';
+import { type Launch, ProgramError } from '../program/process.ts';
+import { type Exchange, programLimits } from '../program/protocol.ts';
+import type { Protocol } from '../protocol.ts';
+import type { Run, Scenario } from '../scenario/scenario.ts';
+import { none, type TrueTime } from '../time.ts';
+import { createScenarioSimulator, labSheetEpoch } from './run-scenario.ts';
+
+export interface ProgramStep extends Exchange {
+  readonly at: TrueTime;
+}
+
+export interface ProgramRun {
+  /** If the program failed, the history ends there. */
+  readonly run: Run;
+  readonly steps: readonly ProgramStep[];
+  readonly error: ProgramError | undefined;
+}
+
+export interface ProgramRunOptions {
+  readonly answerMs?: number | undefined;
+  /** Whether events get vector clocks. Default: true. */
+  readonly vectors?: boolean | undefined;
+}
+
+/** A longer run may take this many steps in each simulated second, so that only a message storm or a timer loop reaches the limit. */
+const stepsPerSecond = 500;
+
+/** Every program that this starts has ended when it returns or throws. */
+export function runProgram(scenario: Scenario, launch: Launch, { answerMs, vectors = true }: ProgramRunOptions = {}): ProgramRun {
+  const history: HistoryEvent[] = [];
+  const steps: ProgramStep[] = [];
+  const members: ProgramMember[] = [];
+  const run = { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
+  let now = (): TrueTime => 0 as TrueTime;
+
+  function observe(exchange: Exchange): void {
+    const at = now();
+    const limit = Math.max(programLimits.stepsPerRun, Math.floor((stepsPerSecond * at) / 1e6));
+    if (steps.push({ ...exchange, at }) <= limit) return;
+    const { node: id, input } = exchange;
+    const reason = `the program took more than ${limit} steps in one run; look for messages that never stop, or a timer with a very short delay`;
+    throw new ProgramError(reason, '', { node: id, step: input.step, input: input.type });
+  }
+
+  function protocolOf(config: NodeConfig): Protocol<Node> {
+    if (config.role !== 'member') return node(config);
+    const member = programMember(config, launch, { answerMs, observe });
+    members.push(member);
+    return member;
+  }
+
+  try {
+    const sim = createScenarioSimulator(scenario, { seed: scenario.seed, protocolOf, vectors, observe: (event) => history.push(event) });
+    now = () => sim.now();
+    sim.run(scenario.span);
+    return { run, steps, error: undefined };
+  } catch (error) {
+    if (error instanceof ProgramError) return { run, steps, error };
+    throw error;
+  } finally {
+    for (const member of members) member.end();
+  }
+}
