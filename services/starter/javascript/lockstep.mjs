@@ -121,13 +121,19 @@ const inputs = {
   mutex: { ...common, ...detector, want: [], release: [], reset: ['peer'] },
 };
 
+/** Lockstep's limits for one step. The library checks them too, because only it can show the line of an endless loop. */
+const maxActions = 1000;
+const maxPrinted = 256 * 1024;
+const excerptLength = 2000;
+
 const handlerOf = (type) => `on${type[0].toUpperCase()}${type.slice(1)}`;
 
 /** Turns each input line into a call of a handler, and the handler's actions into the answer. */
 class Program {
   inputs = {};
   actions = [];
-  printed = [];
+  actionCount = 0;
+  printed = '';
 
   constructor(Kind) {
     this.Kind = Kind;
@@ -136,7 +142,7 @@ class Program {
   /** Returns the answer to one line. If a handler throws, describe() explains the error. */
   handleLine(line) {
     const event = JSON.parse(line);
-    Object.assign(this, { now: event.now / 1e6, clock: event.clock / 1e6, actions: [], printed: [] });
+    Object.assign(this, { now: event.now / 1e6, clock: event.clock / 1e6, actions: [], actionCount: 0, printed: '' });
     if (event.type === 'init') this.random = seededRandom(event.seed);
     // In a browser, all nodes share the global objects. So each step installs its replacements, and takes them out again.
     const restore = replace([
@@ -173,14 +179,16 @@ class Program {
   }
 
   log(text) {
-    this.printed.push(text);
+    if (this.printed.length > maxPrinted) throw new LockstepError(`One step printed more than ${maxPrinted / 1024} kB. Look for an endless loop.`);
+    this.printed += `${text}\n`;
     this.actions.push(JSON.stringify({ type: 'log', text }));
   }
 
   /** Returns what the failed step printed, and the stack trace without the lines of this library and of Node.js. */
   describe(error) {
     const stack = String(error?.stack ?? error).split('\n');
-    return [...this.printed, ...stack.filter((line) => !/^\s+at .*(?:lockstep\.mjs:|\bnode:)/.test(line))].join('\n');
+    const printed = this.printed === '' ? [] : [this.printed.slice(0, excerptLength).trimEnd()];
+    return [...printed, ...stack.filter((line) => !/^\s+at .*(?:lockstep\.mjs:|\bnode:)/.test(line))].join('\n');
   }
 }
 
@@ -210,7 +218,9 @@ export const host = {
 
 /** The action is encoded at once, so that a later change to an array does not change a message. */
 function act(action) {
-  runningProgram().actions.push(JSON.stringify(action, checkJson));
+  const program = runningProgram();
+  if (++program.actionCount > maxActions) throw new LockstepError(`One step has more than ${maxActions} actions. Look for an endless loop.`);
+  program.actions.push(JSON.stringify(action, checkJson));
 }
 
 /** Sets properties, and returns a function that restores them. */

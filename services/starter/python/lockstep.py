@@ -122,6 +122,28 @@ _INPUTS = {
     "mutex": {**_COMMON, **_DETECTOR, "want": (), "release": (), "reset": ("peer",)},
 }
 
+# Lockstep's limits for one step. The library checks them too, because only it can show the line of an endless loop.
+_MAX_ACTIONS = 1000
+_MAX_PRINTED = 256 * 1024
+_EXCERPT = 2000
+
+
+class _Printed(io.StringIO):
+    """The text that one step prints."""
+
+    taken = 0
+
+    def write(self, text: str) -> int:
+        if self.tell() > _MAX_PRINTED:
+            raise LockstepError(f"One step printed more than {_MAX_PRINTED // 1024} kB. Look for an endless loop.")
+        return super().write(text)
+
+    def take_new(self) -> str:
+        self.seek(self.taken)
+        text = self.read()
+        self.taken = self.tell()
+        return text
+
 
 class Program:
     """Turns each input line into a call of a handler, and the handler's actions into the answer."""
@@ -133,8 +155,8 @@ class Program:
         self.now = self.clock = 0.0
         self.inputs: dict[str, tuple[str, ...]] = {}
         self.actions: list[str] = []
-        self.printed = io.StringIO()
-        self.output = ""
+        self.action_count = 0
+        self.printed = _Printed()
         self.seed = 0
         self.members: tuple[int, ...] = ()
         self.random_state: Any = None
@@ -145,7 +167,7 @@ class Program:
         """Returns the answer to one line. If a handler raises an exception, describe() explains it."""
         event = _decode(line)
         self.now, self.clock = event["now"] / 1e6, event["clock"] / 1e6
-        self.actions, self.printed, self.output = [], io.StringIO(), ""
+        self.actions, self.action_count, self.printed = [], 0, _Printed()
         self.seed = event.get("seed", self.seed)
         # In a browser, all nodes share the modules. So each step installs its replacements, and takes them out again.
         replacements = self.replacements + [(vars(sys), "stdout", self.printed)]
@@ -191,17 +213,17 @@ class Program:
         self.kind.__init__(node)
 
     def act(self, type: str, **fields: Any) -> None:
+        self.action_count += 1
+        if self.action_count > _MAX_ACTIONS:
+            raise LockstepError(f"One step has more than {_MAX_ACTIONS} actions. Look for an endless loop.")
         self.log_printed()
         # The action is encoded at once, so that a later change to a list does not change a message.
         self.actions.append(_encode({"type": type, **fields}))
 
     def log_printed(self) -> None:
-        text = self.printed.getvalue()
+        text = self.printed.take_new()
         if text:
-            self.output += text
             self.actions.append(_encode({"type": "log", "text": text.rstrip("\n")}))
-            self.printed.seek(0)
-            self.printed.truncate()
 
     def check_node(self, id: Any) -> int:
         if isinstance(id, bool) or id not in self.members:
@@ -229,7 +251,8 @@ class Program:
 
         report = traceback.TracebackException.from_exception(error)
         report.stack[:] = [frame for frame in report.stack if frame.filename != run.__code__.co_filename]
-        return self.output + self.printed.getvalue() + "".join(report.format())
+        printed = self.printed.getvalue()[:_EXCERPT].rstrip("\n")
+        return (printed + "\n" if printed else "") + "".join(report.format())
 
 
 def serve(program: Program) -> None:
@@ -240,7 +263,7 @@ def serve(program: Program) -> None:
             continue
         try:
             answer = program.handle_line(line)
-        except Exception as error:
+        except (Exception, KeyboardInterrupt) as error:
             sys.stderr.write(program.describe(error))
             sys.exit(1)
         print(answer, flush=True)
