@@ -36,6 +36,13 @@ export function parseSpanOption(text: string): Duration {
   return value;
 }
 
+/** Parses a limit of real time, and returns it in milliseconds. */
+export function parseTimeoutOption(text: string): number {
+  const ms = Math.round(parseDurationOption(text) / 1_000);
+  if (ms < 1 || ms > 86_400_000) throw new InvalidArgumentError('Give a duration from 1ms to 24h.');
+  return ms;
+}
+
 function durationError(text: string, allowed: string): InvalidArgumentError {
   const cause = explainDuration(text);
   return new InvalidArgumentError(`Give ${allowed}${cause === undefined ? '' : ` (${cause})`}.`);

@@ -22,10 +22,12 @@ const stepsBetweenHeapChecks = 1_024;
 const formatGigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
 
-export function simulateWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
-  const { name, nodes, span, timeline } = scenario;
-  const tooLarge = (reason: string): Failure =>
-    usageFailure(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
+const sizeFailure = ({ name, nodes, span }: Scenario, reason: string): Failure =>
+  usageFailure(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
+
+/** Throws if the estimated size of the run exceeds the limits. */
+export function refuseLargeRun(scenario: Scenario, limits: Limits = defaultLimits): void {
+  const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
   const { events, bytes, heartbeats } = estimateRunSize(scenario);
   if (bytes > limits.heapBytes)
     throw tooLarge(
@@ -33,7 +35,12 @@ export function simulateWithinLimits(scenario: Scenario, seed: number, limits: L
     );
   if (events + heartbeats > limits.steps)
     throw tooLarge(`it takes about ${Math.round(events + heartbeats)} steps, and the limit is ${limits.steps}; ${shrinkHint}`);
+}
 
+export function simulateWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
+  const { name, nodes, span, timeline } = scenario;
+  const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
+  refuseLargeRun(scenario, limits);
   const history: HistoryEvent[] = [];
   const sim = createScenarioSimulator(scenario, { seed, vectors: true, observe: (event) => history.push(event) });
   // With no delay, a whole election or clock round happens in one instant. The limit allows for that.

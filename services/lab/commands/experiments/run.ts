@@ -6,17 +6,18 @@ import { fileTooLarge, lineCountError, maxHistoryBytes } from '../../../../share
 import { scenarioRunRecord } from '../../../../shared/formats/run-record.ts';
 import { formatRunReport } from '../../../../shared/report/report.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
-import { type CheckResult, checkRun, type Run } from '../../../../shared/scenario/scenario.ts';
+import { type CheckResult, checkRun, type Run, type Scenario } from '../../../../shared/scenario/scenario.ts';
 import { version } from '../../../common/package.ts';
-import { exitCodes } from '../../failure.ts';
+import { exitCodes, Failure } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
-import { parseSeedOption } from '../../options.ts';
+import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
 import { type Output, openOutput, refuseToOverwrite } from '../../output.ts';
 import { runInRealTime } from '../../runner/real-time.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 import { simulateWithinLimits } from '../../runner/simulated.ts';
+import { applyProgramFlags, type ProgramFlags } from '../../runner/with-program.ts';
 
-interface Flags {
+interface Flags extends ProgramFlags {
   readonly on: 'simulator' | 'processes' | 'docker';
   readonly seed?: number;
   readonly transcript?: boolean;
@@ -32,6 +33,7 @@ Examples:
   npx lockstep run my-scenario.yaml
   npx lockstep run lab-sheet-average --stamps
   npx lockstep run member-returns --on docker --history history.jsonl --json
+  npx lockstep run split-classic --election program --program "python3 bully.py"
 `;
 
 export function registerRun(program: Command): void {
@@ -46,22 +48,54 @@ export function registerRun(program: Command): void {
     .option('--stamps', 'print the transcript with the logical timestamps of each line: Lamport, vector, hybrid')
     .option('--history <file>', 'write the events to this file, one JSON object per line')
     .option('--json', 'print one JSON object')
+    .option('--program <command>', 'the command that starts your own program; it runs once for each member')
+    .addOption(new Option('--clock <algorithm>', "replace the scenario's clock algorithm with your program").choices(['program']))
+    .addOption(new Option('--election <algorithm>', "replace the scenario's election with your program").choices(['program']))
+    .addOption(new Option('--mutex <algorithm>', "replace the scenario's lock with your program").choices(['program']))
+    .option('--timeout <duration>', 'real time for each answer of the program (default: 2s)', parseTimeoutOption)
     .action(async (name: string, flags: Flags, command: Command) => {
-      const scenario = loadScenario(name);
-      if (flags.history !== undefined && !scenarios.includes(scenario)) refuseToOverwrite(name, flags.history);
+      const loaded = loadScenario(name);
+      const scenario = applyProgramFlags(loaded, flags);
+      if (flags.history !== undefined && !scenarios.includes(loaded)) refuseToOverwrite(name, flags.history);
       const output = flags.history === undefined ? undefined : openOutput(flags.history);
       const runSeed = flags.seed ?? scenario.seed;
       if (flags.on !== 'simulator') exitWhenInterrupted();
-      const run = flags.on === 'simulator' ? simulateWithinLimits(scenario, runSeed) : await runInRealTime(scenario, flags.on, runSeed);
+      const { run, printed = [], programError } = await play(scenario, runSeed, flags);
       const result = checkRun(run);
       const writeError = output && saveHistory(output, formatHistory(run, result, flags.on, runSeed));
+      if (programError !== undefined) throw new Failure([programError, ...(writeError === undefined ? [] : [writeError])].join('\n'));
       const detail = { withTranscript: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
       if (flags.json === true) console.log(formatJson(run, result, flags.on, runSeed));
-      else console.log([`Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`, '', ...formatRunReport(run, result, detail)].join('\n'));
+      else
+        console.log(
+          [
+            `Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`,
+            '',
+            ...formatRunReport(run, result, detail),
+            ...(detail.withTranscript ? printed : []),
+          ].join('\n'),
+        );
       if (writeError !== undefined) console.error(writeError);
       if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(formatNpmHint(name));
       process.exitCode = result.held && writeError === undefined ? exitCodes.success : exitCodes.failed;
     });
+}
+
+interface Played {
+  readonly run: Run;
+  /** What a user's program printed. */
+  readonly printed?: readonly string[];
+  /** Present if a user's program broke the protocol, which ended the run. */
+  readonly programError?: string | undefined;
+}
+
+async function play(scenario: Scenario, seed: number, { on, program, timeout }: Flags): Promise<Played> {
+  if (on !== 'simulator') return { run: await runInRealTime(scenario, on, seed) };
+  if (program === undefined) return { run: simulateWithinLimits(scenario, seed) };
+  const { formatPrinted, simulateWithProgram } = await import('../../runner/simulated-program.ts');
+  const played = simulateWithProgram(scenario, seed, program, timeout);
+  const { run, error } = played;
+  return { run, printed: formatPrinted(played), programError: error && `${error.message}\n${error.output}`.trimEnd() };
 }
 
 const runtimePhrases: Readonly<Record<Flags['on'], string>> = {

@@ -1,0 +1,38 @@
+/** Prepares a scenario for a user's program. The command comes from `--program` alone: a scenario can only say which part the program fills. */
+import { workloadsOf } from '../../../shared/program/member.ts';
+import { type Workload, workloads } from '../../../shared/program/protocol.ts';
+import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import { usageFailure } from '../failure.ts';
+
+export type ProgramFlags = Readonly<Partial<Record<Workload, 'program'>>> & {
+  readonly program?: string;
+  /** In milliseconds. */
+  readonly timeout?: number;
+};
+
+const partNames: Readonly<Record<Workload, string>> = { clock: 'clock algorithm', election: 'election', mutex: 'lock' };
+
+/** The expectations, lessons and lab sheet text of a scenario describe its own algorithm, so they are dropped with it. */
+function replaceAlgorithm(scenario: Scenario, workload: Workload): Scenario {
+  if (workloadsOf(scenario).includes(workload)) return scenario;
+  const { lessons: _, labSheet: __, ...rest } = scenario;
+  const part = workload === 'clock' ? 'program' : { ...scenario[workload], algorithm: 'program' };
+  return { ...rest, expectations: [], [workload]: part };
+}
+
+/** Throws a usage failure unless the scenario needs a program exactly if one is given. */
+export function applyProgramFlags(original: Scenario, flags: ProgramFlags): Scenario {
+  const scenario = workloads.filter((workload) => flags[workload] !== undefined).reduce(replaceAlgorithm, original);
+  const [workload, second] = workloadsOf(scenario);
+  if (workload === undefined) {
+    if (flags.program !== undefined)
+      throw usageFailure(`${scenario.name} does not say which part the program fills: add --clock program, --election program or --mutex program`);
+    if (flags.timeout !== undefined) throw usageFailure('--timeout applies only to a program: add --program "COMMAND"');
+    return scenario;
+  }
+  if (second !== undefined)
+    throw usageFailure(`a program fills one part, but here it would be the ${partNames[workload]} and the ${partNames[second]}`);
+  if (flags.program === undefined)
+    throw usageFailure(`the ${partNames[workload]} of ${scenario.name} is your own program: give its command, as in --program "python3 main.py"`);
+  return scenario;
+}
