@@ -9,6 +9,8 @@ import { faultLevels } from './simulation/experiment/presets.ts';
 import { isLandingPage } from './simulation/opening.ts';
 import { loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';
 import { syncWithUrl, view } from './state/model.ts';
+import { hasServedHistory } from './state/simulated.ts';
+import { parseUrlState } from './state/url-state.ts';
 
 /** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
 const prefetchDelayMs = 3_000;
@@ -22,7 +24,11 @@ export function start(app: HTMLElement): void {
   // The landing page and the iframe have no tabs. They use the Lab view's message filter.
   view.value = 'lab';
   if (isLandingPage) startSlowPlayback();
-  void syncRunWithUrl(isLandingPage ? landingExperiment : faultLevels['No faults']);
+  // A run in the fragment was chosen after the served history had been opened.
+  const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
+  void syncRunWithUrl(isLandingPage ? landingExperiment : faultLevels['No faults']).then(async () => {
+    if (opensHistory) await (await import('./simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
+  });
   if (isLandingPage) {
     const leave = (): void => {
       removeEventListener('hashchange', leave);

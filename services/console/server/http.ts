@@ -19,7 +19,7 @@ const selfSource = ["'self'"];
 const noSource = ["'none'"];
 
 /** Helmet's defaults would redirect plain HTTP to HTTPS, and allow inline styles. */
-const headers = helmet({
+export const securityHeaders = helmet({
   contentSecurityPolicy: {
     useDefaults: false,
     directives: {
@@ -48,7 +48,7 @@ const pageLimit = { min: 1, default: 500, max: 1_000 };
 export function createApp(access: Access, monitor: Monitor, commands: CommandRouter, staticFolder: string = webUiFolder): Express {
   const app = express();
   app.disable('x-powered-by');
-  app.use(headers);
+  app.use(securityHeaders);
   app.use((request, response, next) =>
     isAllowedHost(access, request.headers) ? next() : fail(response, 403, 'the console does not accept this host name'),
   );

@@ -47,8 +47,8 @@ const historyRequests = new Map<number, (found: Extract<FromWorker, { is: 'histo
 /** Functions that start the last requested run again, and the last run that worked. */
 let repeatRequested: (() => void) | undefined;
 let repeatLastGood: typeof repeatRequested;
-/** Whether the requested run is from a file. Playback moves to its start only when its first frames arrive. */
-let isFile = false;
+/** Places the playhead if the requested run is from a file. It is called only when the first frames arrive. */
+let seekInFile: (() => void) | undefined;
 let run = 0;
 let historyRequestCount = 0;
 const sendToWorker = (message: ToWorker): void => worker.postMessage(message);
@@ -68,8 +68,8 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       break;
     case 'frames':
       repeatLastGood = repeatRequested;
-      if (isFile) seekToStart();
-      isFile = false;
+      seekInFile?.();
+      seekInFile = undefined;
       batch(() => {
         for (const frame of message.frames) store.apply(frame, nowMs);
         store.connection.value = { is: 'live' };
@@ -114,7 +114,7 @@ function reportDrawn(runId: number): void {
 function startRun(repeat: () => void): void {
   run += 1;
   repeatRequested = repeat;
-  isFile = false;
+  seekInFile = undefined;
   runProgress.isOver = false;
   batch(() => {
     runResult.value = undefined;
@@ -159,7 +159,7 @@ function loadRun(shared: SharedRun): void {
 }
 
 /** Opens a saved run or a history. Any other file gives an error and changes nothing. */
-export async function openFile(file: File): Promise<void> {
+export async function openFile(file: File, seek = seekToStart): Promise<void> {
   if (file.size > maxHistoryBytes) return showError(fileTooLarge(file.name));
   try {
     const text = decodeText(new Uint8Array(await file.arrayBuffer()));
@@ -170,7 +170,7 @@ export async function openFile(file: File): Promise<void> {
     }
     if ('shared' in read) loadRun(read.shared);
     else playRecording(file.name, read.file);
-    isFile = true;
+    seekInFile = seek;
   } catch (error) {
     showError(`Cannot open ${file.name}: ${(error as Error).message}`);
   }
