@@ -1,18 +1,26 @@
 /** The assignments, and the functions that check a program against them. */
-import type { Launch } from '../program/process.ts';
-import type { Assignment, AssignmentName, Failure, Stage, Trial, TrialOptions, TrialResult } from './types.ts';
+import { catalogue } from './catalogue.ts';
+import { type Assignment, type AssignmentName, assignmentNames, type Stage, type Trial } from './types.ts';
 
-export declare const assignments: Readonly<Record<AssignmentName, Assignment>>;
+export { shrinkFailure } from './shrink.ts';
+export { runTrial } from './trial.ts';
+
+function describeAssignment(name: AssignmentName): Assignment {
+  const { stages, ...rest } = catalogue[name];
+  return { name, ...rest, stages: stages.map(({ name: stage, description, seeds }) => ({ name: stage, description, seeds })) };
+}
+
+export const assignments = Object.fromEntries(assignmentNames.map((name) => [name, describeAssignment(name)])) as Readonly<
+  Record<AssignmentName, Assignment>
+>;
+
+/** A scenario file holds a seed of 32 bits. */
+const seedCount = 2 ** 32;
 
 /** The trials of a stage: `seeds` consecutive seeds (default: the stage's) from `firstSeed` (default: 1). The first trial is repeated. */
-export declare function trialsOf(
+export const trialsOf = (
   assignment: Assignment,
   stage: Stage,
-  options?: { readonly firstSeed?: number | undefined; readonly seeds?: number | undefined },
-): readonly Trial[];
-
-/** Plays one seed of one stage, and checks the run. A failure is complete, but not shrunk. */
-export declare function runTrial(trial: Trial, launch: Launch, options?: TrialOptions): TrialResult;
-
-/** Removes faults, then nodes, while the same invariant is violated. The number of runs is bounded. */
-export declare function shrinkFailure(failure: Failure, launch: Launch, options?: TrialOptions): Failure;
+  { firstSeed = 1, seeds = stage.seeds }: { readonly firstSeed?: number | undefined; readonly seeds?: number | undefined } = {},
+): readonly Trial[] =>
+  Array.from({ length: seeds }, (_, i) => ({ assignment: assignment.name, stage: stage.name, seed: (firstSeed + i) % seedCount, repeat: i === 0 }));

@@ -18,6 +18,8 @@ export interface ProgramRun {
   readonly run: Run;
   readonly steps: readonly ProgramStep[];
   readonly error: ProgramError | undefined;
+  /** The end of the scenario, or the moment of the error. */
+  readonly endedAt: TrueTime;
 }
 
 export interface ProgramRunOptions {
@@ -57,9 +59,9 @@ export function runProgram(scenario: Scenario, launch: Launch, { answerMs, vecto
     const sim = createScenarioSimulator(scenario, { seed: scenario.seed, protocolOf, vectors, observe: (event) => history.push(event) });
     now = () => sim.now();
     sim.run(scenario.span);
-    return { run, steps, error: undefined };
+    return { run, steps, error: undefined, endedAt: now() };
   } catch (error) {
-    if (error instanceof ProgramError) return { run, steps, error };
+    if (error instanceof ProgramError) return { run, steps, error, endedAt: now() };
     throw error;
   } finally {
     for (const member of members) member.end();

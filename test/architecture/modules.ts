@@ -133,10 +133,11 @@ export const architecture: Architecture = {
       'shared/checkers/',
       'shared/sim/',
       'shared/scenario/scenario.ts',
-      'shared/scenario/text.ts',
       'shared/table.ts',
     ],
   },
+  'shared/assignments/checks/': { description: 'The invariants of the assignments.' },
+  'shared/assignments/stages/': { description: 'Draws the scenario of each stage from a seed.' },
   'shared/view.ts': {
     description: 'Reads values from a node’s state.',
     imports: [...foundations, 'shared/clocks/', 'shared/locks/', 'shared/node.ts'],

@@ -1,0 +1,42 @@
+/**
+ * The interface of an assignment's checks.
+ *
+ * The checkers in `shared/checkers/` excuse a violation if an assumption was broken. These checks excuse nothing: a stage stays within the
+ * assumptions of its algorithm, and so does every scenario that shrinking makes of it.
+ */
+import type { Run } from '../../scenario/scenario.ts';
+import type { AssignmentInvariant } from '../invariants.ts';
+import type { TimedExchange } from '../types.ts';
+
+export interface Observed {
+  readonly run: Run;
+  readonly steps: readonly TimedExchange[];
+}
+
+/** Times are true time, in microseconds. */
+export interface Violation {
+  readonly invariant: AssignmentInvariant;
+  readonly message: string;
+  readonly hint?: string;
+  readonly at: number;
+  /** A long trace starts here. */
+  readonly since: number;
+  /** A long trace shows only these nodes. */
+  readonly nodes: readonly number[];
+}
+
+/** Returns the first violation in a run. */
+export type Check = (observed: Observed) => Violation | undefined;
+
+export interface Send {
+  readonly at: number;
+  readonly from: number;
+  readonly to: number;
+  readonly type: string;
+}
+
+/** The messages that nodes sent to other nodes. */
+export const sendsOf = (steps: readonly TimedExchange[]): readonly Send[] =>
+  steps.flatMap(({ at, node, actions }) =>
+    actions.flatMap((action) => (action.type === 'send' && action.to !== node ? [{ at, from: node, to: action.to, type: action.message.type }] : [])),
+  );

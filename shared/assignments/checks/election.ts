@@ -1,0 +1,197 @@
+/** Checks the leaders that a program names. Each quiet period is checked, so that a later election cannot hide a failed one. */
+import { seconds } from '../../time.ts';
+import { formatLength, nameOf } from '../text.ts';
+import type { TimedExchange } from '../types.ts';
+import { type Check, type Observed, sendsOf, type Violation } from './check.ts';
+import { type QuietPeriod, quietPeriodsOf } from './periods.ts';
+
+/** The time that an election may take, including the detection of a crash. */
+export const electionTime = seconds(10);
+
+interface Choice {
+  readonly at: number;
+  readonly node: number;
+  readonly leader: number | null;
+}
+
+/** Each change of a node's leader. A node that starts has none. */
+function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
+  const current = new Map<number, number | null>();
+  return steps.flatMap(({ at, node, input, actions }) => {
+    const named = actions.findLast((action) => action.type === 'leader');
+    if (input.type !== 'init' && (named === undefined || named.id === current.get(node))) return [];
+    current.set(node, named?.id ?? null);
+    return [{ at, node, leader: named?.id ?? null }];
+  });
+}
+
+/** The periods that are long enough for an election. Without a failure detector, nodes cannot react to a crash until one is asked to. */
+function electionPeriodsOf({ run }: Observed): readonly QuietPeriod[] {
+  const hasDetector = run.scenario.election?.begins !== 'when-told';
+  return quietPeriodsOf(run).filter(({ from, until, isStartOrElect }) => from + electionTime < until && (hasDetector || isStartOrElect));
+}
+
+const highestOf = ({ running }: QuietPeriod): number => Math.max(...running.keys());
+const describeTime = (at: number, { from, cause }: QuietPeriod): string => `${formatLength(at - from)} after ${cause}`;
+
+type Finding = Pick<Violation, 'invariant' | 'nodes'> & { readonly text: string; readonly hint: string };
+
+function findDisagreement(period: QuietPeriod, leaderOf: (node: number) => number | null): Finding | undefined {
+  const invariant = 'election.agreement';
+  const nodes = [...period.running.keys()];
+  const undecided = nodes.find((node) => leaderOf(node) === null);
+  if (undecided !== undefined) {
+    const hint = nodes.every((node) => leaderOf(node) === null)
+      ? 'No node follows a leader. Start an election when a node starts, and call follow on every node with the id of the winner.'
+      : 'Every node must call follow with the id of the winner, also the winner itself and a node that has restarted.';
+    return { invariant, text: `${nameOf(undecided)} has no leader`, hint, nodes };
+  }
+  const follows = (node: number): string => `follows ${leaderOf(node) === node ? 'itself' : nameOf(leaderOf(node) ?? 0)}`;
+  const orphan = nodes.find((node) => !period.running.has(leaderOf(node) ?? 0));
+  if (orphan !== undefined) {
+    const hint =
+      'An election must start, and it must end even if a node that it needs is down. Look for a node that waits for a message that never comes.';
+    return { invariant, text: `${nameOf(orphan)} still ${follows(orphan)}, which is down`, hint, nodes };
+  }
+  const last = highestOf(period);
+  const other = nodes.find((node) => leaderOf(node) !== leaderOf(last));
+  if (other === undefined) return undefined;
+  const hint = 'Every running node must learn the result of an election. A node that starts must ask the others who leads.';
+  return { invariant, text: `${nameOf(other)} ${follows(other)}, but ${nameOf(last)} ${follows(last)}`, hint, nodes };
+}
+
+function findWrongWinner(period: QuietPeriod, leaderOf: (node: number) => number | null): Finding | undefined {
+  const highest = highestOf(period);
+  const leader = leaderOf(highest);
+  if (leader === highest) return undefined;
+  return {
+    invariant: 'election.highest',
+    text: `all nodes follow ${nameOf(leader ?? 0)}, but ${nameOf(highest)} is the highest running node`,
+    hint: 'The running node with the highest id must win, also if it has just restarted.',
+    nodes: [...period.running.keys()],
+  };
+}
+
+/** If any node may win, the algorithm may need votes. So only periods in which a majority is running are checked. */
+export const checkAgreement =
+  (winner: 'highest' | 'any'): Check =>
+  (observed) => {
+    const choices = choicesOf(observed.steps);
+    for (const period of electionPeriodsOf(observed)) {
+      if (period.running.size <= (winner === 'any' ? observed.run.scenario.nodes.length / 2 : 0)) continue;
+      const first = period.from + electionTime;
+      for (const at of [first, ...choices.map((choice) => choice.at).filter((time) => time > first && time < period.until)]) {
+        const leaderOf = (node: number): number | null => choices.findLast((choice) => choice.node === node && choice.at <= at)?.leader ?? null;
+        const found = findDisagreement(period, leaderOf) ?? (winner === 'highest' ? findWrongWinner(period, leaderOf) : undefined);
+        if (found === undefined) continue;
+        const { text, ...rest } = found;
+        return { ...rest, message: `${describeTime(at, period)}, ${text}.`, at, since: period.from };
+      }
+    }
+    return undefined;
+  };
+
+/** A node that has just restarted does not count as higher, because the others may not know yet that it is back. */
+export const checkNoEarlyWinner: Check = ({ run, steps }) => {
+  const periods = quietPeriodsOf(run);
+  for (const { at, node, leader } of choicesOf(steps)) {
+    const period = periods.find(({ from, until }) => from <= at && at < until);
+    if (leader !== node || period === undefined) continue;
+    const [higher] = [...period.running].findLast(([id, started]) => id > node && (started === 0 || started + electionTime <= at)) ?? [];
+    if (higher === undefined) continue;
+    return {
+      invariant: 'election.highest',
+      message: `${nameOf(node)} made itself the leader while ${nameOf(higher)}, which has a higher id, was running.`,
+      hint: 'A node may win only when it knows that no higher node is running. A message and its answer take up to 30 ms together.',
+      at,
+      since: period.from,
+      nodes: [node, higher],
+    };
+  }
+  return undefined;
+};
+
+/** Messages to and from the leader are allowed, because a program may watch the leader itself. */
+export const checkTermination: Check = (observed) => {
+  const sends = sendsOf(observed.steps);
+  for (const period of electionPeriodsOf(observed)) {
+    const leader = highestOf(period);
+    const late = sends.find(
+      ({ at, from, to }) => at >= period.from + electionTime && at < period.until && from !== leader && to < leader && period.running.has(to),
+    );
+    if (late === undefined) continue;
+    return {
+      invariant: 'election.termination',
+      message: `The election does not end: ${describeTime(late.at, period)}, ${nameOf(late.from)} still sends ${JSON.stringify(late.type)} to ${nameOf(late.to)}.`,
+      hint: 'Look for a message that no node stops, or a timer that stays set after the election.',
+      at: late.at,
+      since: period.from,
+      nodes: [...period.running.keys()],
+    };
+  }
+  return undefined;
+};
+
+export const checkAnnouncement: Check = (observed) => {
+  const sends = sendsOf(observed.steps);
+  for (const period of electionPeriodsOf(observed).filter(({ from }) => from > 0)) {
+    const winner = highestOf(period);
+    const at = period.from + electionTime;
+    // An election that changes nothing needs no announcement.
+    if (winner === observed.run.scenario.nodes.length) continue;
+    const informed = sends.filter((send) => send.from === winner && send.at >= period.from && send.at <= at).map(({ to }) => to);
+    const missed = [...period.running.keys()].find((node) => node !== winner && !informed.includes(node));
+    if (missed === undefined) continue;
+    return {
+      invariant: 'bully.announcement',
+      message: `${nameOf(winner)} won the election, but it sent no message to ${nameOf(missed)}.`,
+      hint: 'In the Bully algorithm, the winner itself sends the result to every lower node.',
+      at,
+      since: period.from,
+      nodes: [winner, missed],
+    };
+  }
+  return undefined;
+};
+
+/** Both directions are allowed: the ring may run either way, and a node may acknowledge a message. */
+export const checkNeighbours: Check = (observed) => {
+  const sends = sendsOf(observed.steps);
+  for (const period of electionPeriodsOf(observed)) {
+    const ring = [...period.running.keys()];
+    const isShortcut = (from: number, to: number): boolean =>
+      ring.includes(to) && ![1, ring.length - 1].includes(Math.abs(ring.indexOf(from) - ring.indexOf(to)));
+    const send = sends.find(({ at, from, to }) => at >= period.from && at < period.until && isShortcut(from, to));
+    if (send === undefined) continue;
+    return {
+      invariant: 'ring.neighbours',
+      message: `${nameOf(send.from)} sent ${JSON.stringify(send.type)} to ${nameOf(send.to)}, which is not its neighbour on the ring.`,
+      hint: 'Send each message to the next node in the order of the ids. Skip a node only if it is down.',
+      at: send.at,
+      since: period.from,
+      nodes: [send.from, send.to],
+    };
+  }
+  return undefined;
+};
+
+/** The limit admits the most expensive textbook variant: every id goes round the ring, then the result, and each message is acknowledged. */
+export const checkRingCost: Check = (observed) => {
+  const { length } = observed.run.scenario.nodes;
+  const limit = 2 * length * (length + 1);
+  const sends = sendsOf(observed.steps);
+  for (const period of electionPeriodsOf(observed).filter(({ from }) => from > 0)) {
+    const counted = sends.filter(({ at, to }) => at >= period.from && at < period.until && period.running.has(to));
+    const surplus = counted[limit];
+    if (surplus === undefined) continue;
+    return {
+      invariant: 'program.cost',
+      message: `One election took more than ${limit} messages, which is the limit for a ring of ${length} nodes.`,
+      hint: 'An election needs one round to find the winner and one to announce it. Look for a timer that starts it again too early.',
+      at: surplus.at,
+      since: period.from,
+      nodes: [...period.running.keys()],
+    };
+  }
+  return undefined;
+};

@@ -1,0 +1,53 @@
+/** Finds the violation in a run, and turns it into a failure that a student can read. */
+import type { ProgramError } from '../program/process.ts';
+import type { ProgramRun } from '../sim/run-program.ts';
+import type { TrueTime } from '../time.ts';
+import { findStage } from './catalogue.ts';
+import type { Violation } from './checks/check.ts';
+import { nameOf } from './text.ts';
+import { formatTrace } from './trace.ts';
+import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
+
+/** A run that the program broke off is not checked further, because its history is incomplete. */
+export function findViolation(trial: Trial, played: ProgramRun): Violation | undefined {
+  if (played.error !== undefined) return describeError(played.error, played.endedAt);
+  const violations = findStage(trial).checks.flatMap((check) => check(played) ?? []);
+  return violations.toSorted((a, b) => a.at - b.at)[0];
+}
+
+function describeError({ reason, position }: ProgramError, at: number): Violation {
+  const where = position === undefined ? 'At the start' : `On ${nameOf(position.node)}, in step ${position.step} (${position.input})`;
+  const message = `${where}, ${reason}${/[.?]$/.test(reason) ? '' : '.'}`;
+  return { invariant: 'program.protocol', message, at, since: 0, nodes: position === undefined ? [] : [position.node] };
+}
+
+export function createFailure(trial: Trial, { run, steps, error, endedAt }: ProgramRun, violation: Violation): Failure {
+  const { scenario } = run;
+  const { invariant, message, hint, at, nodes } = violation;
+  const position = invariant === 'program.protocol' ? error?.position : undefined;
+  const unanswered = position?.line && { at: endedAt, node: position.node, input: position.line, actions: [] };
+  return {
+    trial,
+    invariant,
+    message,
+    hint,
+    output: invariant === 'program.protocol' ? (error?.output ?? '') : '',
+    at: at as TrueTime,
+    nodes,
+    scenario,
+    original: { nodes: scenario.nodes.length, timeline: scenario.timeline.length },
+    run,
+    steps,
+    trace: formatTrace(scenario, steps, violation, unanswered),
+    inputs: inputsOf(unanswered === undefined ? steps : [...steps, unanswered]),
+  };
+}
+
+function inputsOf(steps: readonly TimedExchange[]): readonly ProcessInput[] {
+  const processes: (ProcessInput & { readonly lines: string[] })[] = [];
+  for (const { node, input } of steps) {
+    if (input.step === 1) processes.push({ node, start: processes.filter((earlier) => earlier.node === node).length + 1, lines: [] });
+    processes.findLast((process) => process.node === node)?.lines.push(JSON.stringify(input));
+  }
+  return processes;
+}

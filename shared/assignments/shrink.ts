@@ -1,0 +1,81 @@
+/** Makes the scenario of a failure smaller, so that its trace has only what causes the failure. */
+import { shrinkPlan } from '../faults/shrink.ts';
+import { isLinkFault, type LinkFault, mapFaultNodes } from '../faults/types.ts';
+import type { Launch } from '../program/process.ts';
+import type { Action, Scenario } from '../scenario/scenario.ts';
+import { runProgram } from '../sim/run-program.ts';
+import { milliseconds } from '../time.ts';
+import { catalogue } from './catalogue.ts';
+import { createFailure, findViolation } from './failure.ts';
+import { createNode } from './stages/stage.ts';
+import { nameOf } from './text.ts';
+import type { Failure, TrialOptions } from './types.ts';
+
+/**
+ * The work that shrinking may do, counted in steps and not in seconds, so that the result is the same on every machine. The first stage gets less,
+ * because a beginner fails there often and waits for the result.
+ */
+const budgets = { firstStage: 6_000, laterStage: 25_000 };
+/** Starting Python takes about as long as this many steps. */
+const stepsPerStart = 150;
+/** A run in which the program fails may have waited for a time-out. */
+const stepsPerError = 10_000;
+
+/** Removes faults, then nodes, while the same invariant is violated. The number of runs is bounded. */
+export function shrinkFailure(failure: Failure, launch: Launch, options: TrialOptions = {}): Failure {
+  const { trial, invariant, original } = failure;
+  // These failures may take a time-out to repeat, or may not repeat at all.
+  if (invariant === 'program.protocol' || invariant === 'program.determinism') return failure;
+  let budget = catalogue[trial.assignment].stages[0]?.name === trial.stage ? budgets.firstStage : budgets.laterStage;
+  let best = failure;
+
+  /** Keeps the scenario if it fails in the same way. */
+  function attempt(scenario: Scenario): boolean {
+    const played = runProgram(scenario, launch, options);
+    const starts = played.steps.filter(({ input }) => input.step === 1).length;
+    budget -= played.steps.length + stepsPerStart * starts + (played.error === undefined ? 0 : stepsPerError);
+    const violation = findViolation(trial, played);
+    if (violation?.invariant !== invariant) return false;
+    best = { ...createFailure(trial, played, violation), original };
+    return true;
+  }
+  const fails = (scenario: Scenario | undefined): boolean => scenario !== undefined && budget > 0 && attempt(scenario);
+
+  const first = withoutLaterEntries(failure);
+  shrinkPlan(first.timeline, (timeline) => fails({ ...first, timeline }));
+  for (let id = first.nodes.length; id >= 1; id -= 1) fails(removeNode(withoutLaterEntries(best), id));
+  // The last run ends just after the violation. It is played even if the budget is spent.
+  const span = milliseconds(Math.ceil(best.at / 1_000) + 100);
+  if (span < best.scenario.span) attempt({ ...withoutLaterEntries(best), span });
+  return best;
+}
+
+const withoutLaterEntries = ({ scenario, at }: Failure): Scenario => ({ ...scenario, timeline: scenario.timeline.filter((entry) => entry.at <= at) });
+
+/** Removes a node that has no entry of its own in the timeline. Higher nodes are renumbered, because a program may rely on ids without gaps. */
+function removeNode(scenario: Scenario, id: number): Scenario | undefined {
+  const name = nameOf(id);
+  const kept = scenario.nodes.filter((node) => node.name !== name);
+  if (kept.length < 2 || scenario.timeline.some((entry) => 'node' in entry && entry.node === name)) return undefined;
+  const rename = (old: string): string => nameOf(kept.findIndex((node) => node.name === old) + 1);
+
+  function renumber<A extends Action>(action: A): readonly A[] {
+    if (!isLinkFault<string>(action)) return [{ ...action, ...('node' in action && action.node !== undefined && { node: rename(action.node) }) }];
+    const fault = removeFromLinkFault(action, name);
+    return fault === undefined ? [] : [mapFaultNodes(fault, rename) as A];
+  }
+
+  return {
+    ...scenario,
+    nodes: kept.map(({ offset, drift }, i) => createNode(i + 1, offset, drift)),
+    timeline: scenario.timeline.flatMap(renumber),
+    ...(scenario.links && { links: scenario.links.flatMap(renumber) }),
+  };
+}
+
+/** Undefined if the fault affects nothing without the node. Stages select links only by `from`, and by one node there. */
+function removeFromLinkFault(fault: LinkFault<string>, name: string): LinkFault<string> | undefined {
+  if (fault.verb !== 'partition') return 'links' in fault && fault.links.from?.includes(name) ? undefined : fault;
+  const sides = fault.sides.map((side) => side.filter((node) => node !== name));
+  return sides.every((side) => side.length > 0) ? { ...fault, sides } : undefined;
+}

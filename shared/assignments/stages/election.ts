@@ -1,0 +1,170 @@
+/**
+ * The stages of the election assignments. Links lose nothing and keep the order of messages, as the papers assume. Only Bully must survive a crash
+ * during an election; the ring algorithms assume that there is none.
+ */
+import { constantDelay } from '../../faults/delay.ts';
+import { pick, type Random } from '../../random.ts';
+import type { TimelineEntry } from '../../scenario/scenario.ts';
+import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } from '../../time.ts';
+import type { Check } from '../checks/check.ts';
+import {
+  checkAgreement,
+  checkAnnouncement,
+  checkNeighbours,
+  checkNoEarlyWinner,
+  checkRingCost,
+  checkTermination,
+  electionTime,
+} from '../checks/election.ts';
+import { endOf } from '../checks/periods.ts';
+import { nameOf } from '../text.ts';
+import { crash, type DrawContext, drawInteger, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
+
+/** The time between two faults: an election, and then some time in which its result must stay. */
+const quietTime = sum(electionTime, seconds(3));
+const afterQuietTime = (random: Random, last: Duration = none): Duration => sum(last, quietTime, drawTime(random, 0, 1));
+
+/** Each sender has its own constant delay. That varies the order of arrivals, and no message overtakes another on a link. */
+function drawCluster(random: Random, count: number, begins: 'by-itself' | 'when-told' = 'by-itself'): Setup {
+  const drawDelay = () => constantDelay(milliseconds(drawInteger(random, 5, 15)));
+  const nodes = drawNodes(random, count);
+  const links = nodes.map(({ name }) => ({ verb: 'delay', links: { from: [name] }, delay: drawDelay() }) as const);
+  return { ...idleClock, nodes, election: { algorithm: 'program', begins }, delay: drawDelay(), links, timeline: [], span: quietTime };
+}
+
+const withFaults = (cluster: Setup, timeline: readonly TimelineEntry[]): Setup => ({
+  ...cluster,
+  timeline,
+  span: microseconds(Math.max(0, ...timeline.map(endOf)) + quietTime),
+});
+
+/** Finds the node that leads after the first election. */
+type FindLeader = (context: DrawContext, cluster: Setup) => number;
+
+const highestNode: FindLeader = (_, { nodes }) => nodes.length;
+const rehearsedLeader: FindLeader = (context, cluster) =>
+  context
+    .rehearse(cluster)
+    .flatMap(({ actions }) => actions)
+    .findLast((action) => action.type === 'leader')?.id ?? highestNode(context, cluster);
+
+const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] => idsUpTo(nodes.length).filter((id) => !ids.includes(id));
+
+/** `second`: which other node is down too. `caller`: which of the running nodes is asked. */
+function drawOneNotices(
+  context: DrawContext,
+  findLeader: FindLeader,
+  second: 'none' | 'highest' | 'any',
+  caller: 'lowest' | 'highest' | 'any',
+): Setup {
+  const { random } = context;
+  const choose = (ids: readonly number[], which: 'lowest' | 'highest' | 'any'): number =>
+    which === 'any' ? pick(random, ids) : which === 'lowest' ? Math.min(...ids) : Math.max(...ids);
+  const cluster = drawCluster(random, 5, 'when-told');
+  const leader = findLeader(context, cluster);
+  const down = second === 'none' ? [leader] : [leader, choose(othersOf(cluster, leader), second)];
+  const at = afterQuietTime(random);
+  const elect = { at: sum(at, seconds(1)), verb: 'elect', node: nameOf(choose(othersOf(cluster, ...down), caller)) } as const;
+  return withFaults(cluster, [...down.map((id) => crash(id, at)), elect]);
+}
+
+function drawLeaderDies(context: DrawContext, findLeader: FindLeader, count: number): Setup {
+  const cluster = drawCluster(context.random, count);
+  return withFaults(cluster, [crash(findLeader(context, cluster), afterQuietTime(context.random))]);
+}
+
+/** A node is down either too briefly to be suspected, or long enough for an election to end. */
+function drawRestarts(context: DrawContext, findLeader: FindLeader): Setup {
+  const { random, cycle } = context;
+  const cluster = drawCluster(random, cycle([4, 3, 3]));
+  const leader = findLeader(context, cluster);
+  const isLeaderBrief = cycle([true, false]);
+  const victims = [
+    { id: leader, isBrief: isLeaderBrief },
+    { id: pick(random, othersOf(cluster, leader)), isBrief: !isLeaderBrief },
+  ];
+  const timeline: TimelineEntry[] = [];
+  for (const { id, isBrief } of shuffle(random, victims)) {
+    const at = afterQuietTime(random, microseconds(Math.max(0, ...timeline.map(endOf))));
+    timeline.push(crash(id, at, isBrief ? drawTime(random, 0.05, 0.3) : afterQuietTime(random)));
+  }
+  return withFaults(cluster, timeline);
+}
+
+/** The second crash comes just after a message of the successor. A crash at a random time almost never falls into the election. */
+function drawSuccessorDies(context: DrawContext): Setup {
+  const { random, cycle, rehearse } = context;
+  const first = drawLeaderDies(context, highestNode, cycle([4, 3, 5]));
+  const died = minus(first.span, quietTime);
+  const successor = first.nodes.length - 1;
+  const steps = rehearse(first).filter(({ at, node }) => at > died && node === successor);
+  const victory = steps.find(({ actions }) => actions.some((action) => action.type === 'leader' && action.id === successor));
+  const sends = steps.filter(({ at, actions }) => at <= (victory?.at ?? at) && actions.some(({ type }) => type === 'send'));
+  const step = cycle([false, true]) ? (sends.findLast((send) => send !== victory) ?? victory) : pick(random, sends);
+  return step === undefined ? first : withFaults(first, [...first.timeline, crash(successor, microseconds(step.at + 1))]);
+}
+
+function commonStages(findLeader: FindLeader, checks: readonly Check[]): readonly StagePlan[] {
+  return [
+    {
+      name: 'start',
+      description: 'All nodes start together, and must agree on a leader.',
+      seeds: 3,
+      checks,
+      draw: ({ random, cycle }) => drawCluster(random, cycle([5, 3, 4])),
+    },
+    {
+      name: 'one-notices',
+      description: 'The leader crashes, and sometimes a second node. There is no failure detector: one node is asked to start an election.',
+      seeds: 6,
+      checks,
+      draw: (context) => drawOneNotices(context, findLeader, context.cycle(['any', 'none', 'highest']), context.cycle(['highest', 'lowest'])),
+    },
+    {
+      name: 'leader-dies',
+      description: 'The leader crashes, and the failure detector tells every node.',
+      seeds: 3,
+      checks,
+      draw: (context) => drawLeaderDies(context, findLeader, context.cycle([5, 3, 4])),
+    },
+    {
+      name: 'restarts',
+      description: 'The leader and another node crash and restart, one after the other.',
+      seeds: 6,
+      checks,
+      draw: (context) => drawRestarts(context, findLeader),
+    },
+  ];
+}
+
+const highestWins = [checkAgreement('highest'), checkNoEarlyWinner, checkTermination];
+
+const messagesStage = (description: string, checks: readonly Check[]): StagePlan => ({
+  name: 'messages',
+  description,
+  seeds: 2,
+  checks: [...highestWins, ...checks],
+  draw: (context) => drawOneNotices(context, highestNode, 'none', context.cycle(['any', 'lowest'])),
+});
+
+export const bullyStages: readonly StagePlan[] = [
+  ...commonStages(highestNode, highestWins),
+  messagesStage('One node starts an election, and the winner itself must tell every node.', [checkAnnouncement]),
+  {
+    name: 'successor-dies',
+    description: 'The leader crashes, and the next highest node crashes during the election.',
+    seeds: 6,
+    checks: highestWins,
+    draw: drawSuccessorDies,
+  },
+];
+
+export const ringStages: readonly StagePlan[] = [
+  ...commonStages(highestNode, highestWins),
+  messagesStage('One node starts an election. Messages must go round the ring, and there may be at most 2n(n + 1).', [
+    checkNeighbours,
+    checkRingCost,
+  ]),
+];
+
+export const electionStages: readonly StagePlan[] = commonStages(rehearsedLeader, [checkAgreement('any')]);

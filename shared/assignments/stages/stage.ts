@@ -1,0 +1,63 @@
+/** The definition of a stage, and the parts that the scenarios of all stages share. */
+
+import { nodeId } from '../../protocol.ts';
+import { between, type Random } from '../../random.ts';
+import type { Scenario, ScenarioNode, TimelineEntry } from '../../scenario/scenario.ts';
+import { type Duration, milliseconds, none, ppm, seconds } from '../../time.ts';
+import type { Check } from '../checks/check.ts';
+import { nameOf } from '../text.ts';
+import type { Stage, TimedExchange } from '../types.ts';
+
+/** The part of a scenario that a stage chooses. */
+export type Setup = Omit<Scenario, 'name' | 'title' | 'seed' | 'loss' | 'expectations'>;
+
+export interface DrawContext {
+  readonly random: Random;
+  /** Chooses by the seed in turn, so that any few consecutive seeds cover every case. */
+  readonly cycle: <T>(cases: readonly T[]) => T;
+  /** Plays a scenario, so that the stage can aim a fault at what the program does. A run stays the same up to an added fault. */
+  readonly rehearse: (setup: Setup) => readonly TimedExchange[];
+}
+
+export interface StagePlan extends Stage {
+  readonly draw: (context: DrawContext) => Setup;
+  /** The earliest violation is reported. Of simultaneous ones, the first in this list is. */
+  readonly checks: readonly Check[];
+}
+
+/** An integer from `min` to `max`, both included. */
+export const drawInteger = (random: Random, min: number, max: number): number => Math.floor(between(random, min, max + 1));
+
+/** A time from `min` to `max` seconds, in whole milliseconds. */
+export const drawTime = (random: Random, min: number, max: number): Duration => milliseconds(Math.round(1_000 * between(random, min, max)));
+
+export const shuffle = <T>(random: Random, items: readonly T[]): readonly T[] =>
+  items
+    .map((item) => ({ item, key: random() }))
+    .toSorted((a, b) => a.key - b.key)
+    .map(({ item }) => item);
+
+export const idsUpTo = (count: number): readonly number[] => Array.from({ length: count }, (_, i) => i + 1);
+
+export const createNode = (id: number, offset: Duration = none, drift = 0): ScenarioNode => ({
+  id: nodeId(id),
+  name: nameOf(id),
+  role: 'member',
+  offset,
+  drift: ppm(drift),
+});
+
+/** Nodes whose clocks differ, so that an election or a lock cannot rely on them. */
+export const drawNodes = (random: Random, count: number): readonly ScenarioNode[] =>
+  idsUpTo(count).map((id) => createNode(id, drawTime(random, 0, 2), drawInteger(random, -100, 100)));
+
+/** Lockstep's own clock algorithm does not start during the run, so that the history has only the program's messages. */
+export const idleClock = { clock: 'cristian', tuning: { cristian: { settle: seconds(600) } } } as const;
+
+/** Without `lasts`, the node stays down. */
+export const crash = (id: number, at: Duration, lasts?: Duration): TimelineEntry => ({
+  at,
+  verb: 'kill',
+  node: nameOf(id),
+  ...(lasts === undefined ? {} : { lasts }),
+});

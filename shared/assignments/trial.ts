@@ -1,0 +1,54 @@
+/** Plays one seed of one stage with a program. */
+import { type Launch, ProgramError } from '../program/process.ts';
+import { stream } from '../random.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { type ProgramRun, runProgram } from '../sim/run-program.ts';
+import { findStage } from './catalogue.ts';
+import { compareRuns } from './checks/determinism.ts';
+import { createFailure, findViolation } from './failure.ts';
+import type { Setup } from './stages/stage.ts';
+import type { Trial, TrialOptions, TrialResult } from './types.ts';
+
+/** Plays one seed of one stage, and checks the run. A failure is complete, but not shrunk. */
+export function runTrial(trial: Trial, launch: Launch, options: TrialOptions = {}): TrialResult {
+  const { assignment, seed } = trial;
+  const stage = findStage(trial);
+  const runs: ProgramRun[] = [];
+
+  function play(setup: Setup, launcher: Launch = launch): ProgramRun {
+    const scenario: Scenario = { name: `${assignment}-${stage.name}-${seed}`, title: stage.description, seed, loss: 0, expectations: [], ...setup };
+    const played = runProgram(scenario, launcher, options);
+    runs.push(played);
+    return played;
+  }
+
+  const setup = stage.draw({
+    random: stream(seed, 'stage', stage.name),
+    cycle: <T>(cases: readonly T[]) => cases.at(seed % cases.length) as T,
+    rehearse: (rehearsed) => play(rehearsed).steps,
+  });
+  let played = runs.find(({ error }) => error !== undefined) ?? play(setup);
+  let violation = findViolation(trial, played);
+  if ((violation !== undefined || trial.repeat === true) && played.steps.length > 0) {
+    // The second run stops before a step that failed, so that a program that hangs costs one time-out and not two.
+    const second = play(played.run.scenario, played.error === undefined ? launch : stopAfter(played.steps.length, launch));
+    violation = compareRuns(played.steps, second.steps) ?? violation;
+    if (violation === undefined && second.error !== undefined) [played, violation] = [second, findViolation(trial, second)];
+  }
+  const steps = runs.reduce((total, run) => total + run.steps.length, 0);
+  return { trial, steps, failure: violation && createFailure(trial, played, violation) };
+}
+
+function stopAfter(steps: number, launch: Launch): Launch {
+  let left = steps;
+  return (node) => {
+    const process = launch(node);
+    return {
+      ask(line, timeoutMs) {
+        if (left-- <= 0) throw new ProgramError('the program is not asked again');
+        return process.ask(line, timeoutMs);
+      },
+      end: () => process.end(),
+    };
+  };
+}
