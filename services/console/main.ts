@@ -92,6 +92,7 @@ async function run(config: Config): Promise<void> {
       catalogue,
       scenarios: runnableScenarios(cluster),
       structure: structureOf(monitor.lock, membersOf(cluster)),
+      ring: monitor.ring,
     },
     can: commands.executors,
   });

@@ -9,6 +9,8 @@ import { maxMembers } from '../protocol.ts';
 
 export interface Entry {
   readonly family: 'clock' | 'election' | 'lock';
+  /** The display name. A console of an earlier release sends none. */
+  readonly title?: string;
   /** The first citation, as surnames and year: `Ricart and Agrawala 1981`. */
   readonly paper: string;
   /** The algorithm's message kinds and the purpose of each. */
@@ -24,14 +26,18 @@ export interface Entry {
 /** The entries by algorithm name. */
 export type Catalogue = Readonly<Record<string, Entry>>;
 
-const entryOf = (family: Entry['family'], { source, purposes, topology }: Pick<Lock, 'source' | 'purposes' | 'topology'>): Entry => ({
+const entryOf = (
+  family: Entry['family'],
+  { title, source, purposes, topology }: Pick<Lock, 'title' | 'source' | 'purposes' | 'topology'>,
+): Entry => ({
   family,
+  title,
   paper: source.replace(/,.*|[A-Z]\. /g, ''),
   purposes,
   topology,
 });
 
-function electionOf({ source, purposes, forwards, anyLeads, safe, worst, cost }: Election): Entry {
+function electionOf({ title, source, purposes, forwards, anyLeads, safe, worst, cost }: Election): Entry {
   const all = Array.from({ length: maxMembers }, (_, i) => i + 1);
   const messages = all.map((n) => {
     const ids = all.slice(0, n);
@@ -39,7 +45,7 @@ function electionOf({ source, purposes, forwards, anyLeads, safe, worst, cost }:
     const expected = cost({ ids, down: [], initiators, equalDelays: false }, { alive: ids, first: 1, initiators: initiators.length });
     return total(Object.values(expected).map((kind) => kind?.delivered.most ?? 0));
   });
-  const entry = entryOf('election', { source, purposes: safe?.purposes ?? purposes });
+  const entry = entryOf('election', { title, source, purposes: safe?.purposes ?? purposes });
   return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst: { ...worst, messages } };
 }
 

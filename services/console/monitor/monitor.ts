@@ -51,6 +51,8 @@ export class Monitor {
   readonly nodes: readonly NodeRecord[];
   /** The configured lock settings. They apply to whichever lock algorithm runs. */
   readonly lock: MutexConfig;
+  /** The configured order of a ring election. */
+  readonly ring: ElectionConfig['ring'];
   readonly #checker: LiveChecker;
   /** The nodes that were up and are now silent. */
   readonly #silent = new Set<NodeRecord>();
@@ -73,6 +75,7 @@ export class Monitor {
     this.history = history;
     this.runtime = runtime;
     this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
+    this.ring = election?.ring;
     this.lock = mutex ?? mutexConfigOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
     this.#checker = new LiveChecker(clocks, this.nodes, election, mutex, heartbeatFaults);

@@ -260,6 +260,10 @@ export interface HelloFrame {
   readonly scenarios: readonly { readonly name: string; readonly title: string }[];
   /** The quorums or the tree, if the lock has a fixed structure. */
   readonly structure: LockStructure;
+  /** The members' ids in the order of a ring election. Absent if the order is ascending. */
+  readonly ring?: readonly number[] | undefined;
+  /** Set in a simulated run that holds no election. */
+  readonly hasFixedLeader?: boolean;
 }
 
 /** The chart values of the last minute, sent after `hello`. All numbers are whole microseconds. */

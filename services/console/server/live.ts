@@ -25,7 +25,7 @@ export interface LiveOptions {
   readonly monitor: Monitor;
   /** The interval between pings on each socket. */
   readonly pingMs: number;
-  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure'>;
+  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure' | 'ring'>;
   /** Returns the host's wall clock minus true time. */
   readonly wallUs: () => number;
   /** Returns the current executor of each command. */

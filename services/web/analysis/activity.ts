@@ -1,5 +1,5 @@
 /** A node's most important activity at one instant, and whether it is a leader. Both are read from its bars in services/web/history/lanes.ts. */
-import type { NodeView } from '../../console/protocol/live-frames.ts';
+import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import type { BarKind, Lanes } from '../history/lanes.ts';
 
 export interface NodeActivity {
@@ -10,8 +10,18 @@ export interface NodeActivity {
 /** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
 export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
 
+export const leadersOf = (state: Pick<StateView, 'nodes'> | undefined): readonly NodeView[] => state?.nodes.filter(isLeading) ?? [];
+
 /** Limits how long a node is shown as electing. If the leader stays the same, the node that started the election gets no result. */
 const maxElectionUs = 3_000_000;
+
+/** Like `activityOf`, but the displayed state decides whether the node is up and whether it leads, as it does for the header. */
+export function shownActivityOf(node: NodeView | undefined, lanes: Lanes, atUs: number, sectionsUs = atUs): NodeActivity['is'] {
+  if (!node?.up) return 'down';
+  const { is } = activityOf(lanes, node.id, atUs, sectionsUs);
+  if (is === 'electing' || is === 'inside' || is === 'wanting') return is;
+  return isLeading(node) ? 'leading' : 'idle';
+}
 
 /** `sectionsUs` is the instant used for the node's critical section state. */
 export function activityOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): NodeActivity {

@@ -23,7 +23,7 @@ const formatNames = (names: readonly string[]): string =>
 const longWaitUs = 10_000_000;
 
 /** Describes the cluster at `atUs`. `sinceUs` returns the time at which a node began to wait for the lock. */
-export function statusLineOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number): StatusLine {
+export function statusLineOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number, showsClocks = true): StatusLine {
   const { nodes, leader, verdicts, spreadUs, faults } = state;
   const bug = verdicts.find(({ verdict }) => verdict === 'bug');
   if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.detail}.`, tone: 'bad' };
@@ -37,7 +37,8 @@ export function statusLineOf(state: StateView, sinceUs: (id: number) => number |
   const others = [...new Set(nodes.flatMap((n) => (isLeading(n) && n.name !== leader ? [n.name] : [])))];
   if (others.length > 0) return { text: `${formatNames([leader, ...others])} each believe that they are the leader.`, tone: 'warn' };
   if (unavailable !== '') return { text: `${unavailable}. ${leader} is the leader.`, tone: 'warn' };
-  const fault = faults.at(-1);
+  // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still up.
+  const fault = faults.findLast(({ verb }) => verb !== 'kill' && verb !== 'pause');
   if (fault !== undefined)
     return {
       text: `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`,
@@ -54,6 +55,7 @@ export function statusLineOf(state: StateView, sinceUs: (id: number) => number |
   const starving = nodes.find(({ id }) => atUs - (sinceUs(id) ?? atUs) > longWaitUs);
   if (starving !== undefined)
     return { text: `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`, tone: 'warn' };
+  if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
   const convergence = convergenceOf(state);
   if (convergence === 'calm')
     return { text: `All is well: ${leader} is the leader, and the clocks agree within ${formatTimeSpan(spreadUs)}.`, tone: 'good' };

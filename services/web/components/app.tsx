@@ -6,6 +6,7 @@ import { clocks, isLecture, store, view } from '../state/model.ts';
 import { Header } from './header.tsx';
 import { Help } from './help.tsx';
 import { Operate } from './operate/operate.tsx';
+import { FooterNotices } from './panels/aside-notes.tsx';
 import { Caveats } from './panels/caveats.tsx';
 import { LabErrors } from './panels/lab-errors.tsx';
 import { PlaybackControls } from './panels/playback-controls.tsx';
@@ -47,6 +48,7 @@ export function App() {
       <Caveats />
       <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
       <footer>
+        <FooterNotices />
         <Predict />
         <PlaybackControls />
       </footer>

@@ -1,14 +1,22 @@
-/** The header: the view tabs, the leader, the clock spread and the connection status. It is readable from the back of a lecture hall. */
+/** The header: the view tabs, the algorithms, the leaders, the clock spread and the connection status. It is readable from the back of a lecture hall. */
 
+import { computed } from '@preact/signals';
+import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
+import { leadersOf } from '../analysis/activity.ts';
 import { convergenceOf } from '../analysis/spread.ts';
 import { recording } from '../playback/run-progress.ts';
-import { store, view } from '../state/model.ts';
+import { showsClocks } from '../state/display.ts';
+import { allNodes, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import { views } from '../state/url-state.ts';
+import { describeSetup } from '../text/algorithms.ts';
 import * as format from '../text/format.ts';
+import { nameWithId } from '../text/nodes.ts';
 import { OperateSwitch } from './operate/switch.tsx';
 import { viewDefinitions } from './views.tsx';
 import { Crown, statusIcons } from './widgets/icons.tsx';
+import { NodeId } from './widgets/node-id.tsx';
+import { Term } from './widgets/term.tsx';
 
 const spreadStatuses = {
   unknown: { shape: statusIcons.plain, text: 'no clock data yet' },
@@ -19,11 +27,14 @@ const spreadStatuses = {
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
   return (
     <header class="top">
-      <h1>
-        <Logo />
-        Lockstep
-      </h1>
-      <ViewTabs />
+      <div class="masthead">
+        <h1>
+          <Logo />
+          Lockstep
+        </h1>
+        <ViewTabs />
+        <RunningAlgorithms />
+      </div>
       <ClusterSummary />
       <div class="controls">
         <ConnectionStatus />
@@ -39,34 +50,80 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
 /** The only part of the header that renders again on every snapshot. */
 function ClusterSummary() {
   const state = store.shown.value;
-  const spreadStatus = state === undefined ? 'unknown' : convergenceOf(state);
-  const StatusIcon = spreadStatuses[spreadStatus].shape;
   return (
     <>
-      <p class="fact leader" title={state?.term === null || state === undefined ? '' : `term ${state.term}`}>
-        <span class="label">leader</span>
-        {state?.leader ? (
-          <strong>
-            <Crown />
-            {state.leader} <span class="soft">term {format.formatTermNumber(state.term)}</span>
-          </strong>
-        ) : (
-          <strong class="soft">none</strong>
-        )}
-      </p>
+      <Leaders leaders={leadersOf(state)} />
       <p class="fact">
         <span class="label">up</span>
         <strong>{state === undefined ? '–' : `${state.nodes.filter((n) => n.up).length} of ${state.nodes.length}`}</strong>
       </p>
-      <p class={`spread ${spreadStatus}`} title="The largest difference between two members’ clocks">
-        <span class="label">spread</span>
-        <strong>{format.formatTimeSpan(state?.spreadUs)}</strong>
-        <span class="mood">
-          <StatusIcon />
-          <span class="word">{spreadStatuses[spreadStatus].text}</span>
-        </span>
-      </p>
+      {showsClocks.value && <Spread state={state} />}
     </>
+  );
+}
+
+/** Names every node that believes that it is the leader. */
+function Leaders({ leaders }: { readonly leaders: readonly NodeView[] }) {
+  const [only] = leaders.length === 1 ? leaders : [];
+  const title = only === undefined ? leaders.map(nameWithId).join(', ') : `term ${only.term}`;
+  return (
+    <p class={`fact leader ${leaders.length > 1 ? 'several' : ''}`} title={title}>
+      <span class="label">
+        <Term name="leader">{leaders.length > 1 ? `${leaders.length} leaders` : 'leader'}</Term>
+        {only !== undefined && (
+          <>
+            {' in '}
+            <Term name="term" /> {format.formatTermNumber(only.term)}
+          </>
+        )}
+      </span>
+      <strong class={leaders.length === 0 ? 'soft' : ''}>
+        {leaders.length === 0 && 'none'}
+        {only !== undefined && <Crown />}
+        {leaders.map(({ id, name }) => (
+          <span key={id} class={`who hue-${allNodes.value.find((node) => node.id === id)?.hue ?? 0}`}>
+            <NodeId id={id} /> {name}{' '}
+          </span>
+        ))}
+      </strong>
+    </p>
+  );
+}
+
+function Spread({ state }: { readonly state: StateView | undefined }) {
+  const status = state === undefined ? 'unknown' : convergenceOf(state);
+  const StatusIcon = spreadStatuses[status].shape;
+  return (
+    <p class={`spread ${status}`}>
+      <span class="label">
+        <Term name="spread" />
+      </span>
+      <strong>{format.formatTimeSpan(state?.spreadUs)}</strong>
+      <span class="mood">
+        <StatusIcon />
+        <span class="word">{spreadStatuses[status].text}</span>
+      </span>
+    </p>
+  );
+}
+
+/** The setup as text, so that the list renders again only after a switch. */
+const setupKey = computed(() => JSON.stringify(store.shown.value?.setup));
+
+function RunningAlgorithms() {
+  setupKey.value;
+  const setup = store.shown.peek()?.setup;
+  const parts = setup == null ? [] : describeSetup(setup, store.hello.value?.hasFixedLeader ?? false);
+  return (
+    <ul class="running" aria-label="Running algorithms">
+      {parts
+        .filter(({ part }) => part !== 'clocks' || showsClocks.value)
+        .map(({ part, title }) => (
+          <li key={part}>
+            <span class="soft">{part}:</span> {title}
+          </li>
+        ))}
+    </ul>
   );
 }
 

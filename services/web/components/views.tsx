@@ -4,6 +4,7 @@ import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { View } from '../state/url-state.ts';
 import { storyProgress } from '../stories/progress.ts';
+import { AsideNotes } from './panels/aside-notes.tsx';
 import { Inspector } from './panels/inspector.tsx';
 import { StatusPanel } from './panels/status-panel.tsx';
 import { Topology } from './topology/topology.tsx';
@@ -15,6 +16,7 @@ const Overview = () => (
   <div class="with-stage">
     <Topology />
     <aside>
+      <AsideNotes />
       <Story />
       {storyProgress.value === undefined && <StatusPanel />}
       <Inspector />

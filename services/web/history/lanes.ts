@@ -6,7 +6,8 @@
  */
 
 import { isNote } from '../../../shared/history.ts';
-import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
+import { formatTerm, type Term } from '../../../shared/protocol.ts';
+import type { ConsoleEvent, FaultView, StateView } from '../../console/protocol/live-frames.ts';
 import { describeFault } from '../text/faults.ts';
 import { formatShortToken, formatTermNumber } from '../text/format.ts';
 import { lastUpTo, retentionUs } from './series.ts';
@@ -21,6 +22,8 @@ export interface Bar {
   /** Infinite while the activity lasts. */
   toUs: number;
   label: string;
+  /** The whole term of a `leads` bar. */
+  readonly term?: string | null | undefined;
 }
 
 /** Snapshots also show these activities, so they confirm that such a bar continues. */
@@ -28,6 +31,7 @@ const kindsInSnapshots: ReadonlySet<BarKind> = new Set(['up', 'leads']);
 
 /** The time span of a fault that an operator injected. */
 export interface FaultSpan {
+  readonly fault: FaultView;
   readonly verb: string;
   readonly label: string;
   readonly fromUs: number;
@@ -100,12 +104,13 @@ export class Lanes {
       if (fault.toUs < atUs - retentionUs) this.faults.delete(id);
     }
     // Active faults arrive only once a second, so the bar starts at the fault's own time.
-    for (const { id, verb, args, sinceUs } of faults)
-      if (!this.faults.has(id))
-        this.faults.set(id, {
-          verb,
-          label: describeFault({ verb, args }, clusterLeader),
-          fromUs: Math.min(atUs, sinceUs),
+    for (const fault of faults)
+      if (!this.faults.has(fault.id))
+        this.faults.set(fault.id, {
+          fault,
+          verb: fault.verb,
+          label: describeFault(fault, clusterLeader),
+          fromUs: Math.min(atUs, fault.sinceUs),
           toUs: Number.POSITIVE_INFINITY,
         });
     for (const { id, name, up, leader, term: nodeTerm, incarnation } of nodes) {
@@ -114,7 +119,7 @@ export class Lanes {
         const startUs = (incarnation ?? 0) - wallUs;
         this.#markUp(id, incarnation, this.bars(id, 'up').length === 0 && startUs > 0 ? Math.min(atUs, startUs) : atUs);
         const ledSinceUs = last !== null && last.term === nodeTerm ? last.beganUs + last.durationUs : atUs;
-        if (leader === name) this.#open(id, 'leads', Math.min(atUs, ledSinceUs), `term ${formatTermNumber(nodeTerm)}`);
+        if (leader === name) this.#open(id, 'leads', Math.min(atUs, ledSinceUs), `term ${formatTermNumber(nodeTerm)}`, nodeTerm);
         else if (leader !== null) this.#endLeadership(id, atUs);
       }
     }
@@ -142,7 +147,7 @@ export class Lanes {
         break;
       case 'election.elected':
         this.#close(node, 'election', trueUs);
-        if (event.leader === node) this.#open(node, 'leads', trueUs, `term ${(event.term as { readonly number?: number }).number}`);
+        if (event.leader === node) this.#open(node, 'leads', trueUs, `term ${(event.term as Term).number}`, formatTerm(event.term as Term));
         else this.#endLeadership(node, trueUs);
         break;
       case 'election.stepped-down':
@@ -200,14 +205,14 @@ export class Lanes {
   }
 
   /** The backlog arrives after the first snapshots. So an open bar may turn out to have begun earlier, or after another bar. */
-  #open(node: number, kind: BarKind, atUs: number, label: string): void {
+  #open(node: number, kind: BarKind, atUs: number, label: string, term?: string | null): void {
     const last = this.bars(node, kind).at(-1);
     const openBar = last?.toUs === Number.POSITIVE_INFINITY ? last : undefined;
     if (openBar?.label === label && openBar.fromUs <= atUs) return;
     this.#close(node, kind, atUs);
-    if (openBar === undefined || openBar.fromUs <= atUs) this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label });
+    if (openBar === undefined || openBar.fromUs <= atUs) this.#push({ kind, node, fromUs: atUs, toUs: Number.POSITIVE_INFINITY, label, term });
     else if (openBar.label === label) openBar.fromUs = atUs;
-    else this.#push({ kind, node, fromUs: atUs, toUs: openBar.fromUs, label });
+    else this.#push({ kind, node, fromUs: atUs, toUs: openBar.fromUs, label, term });
   }
 
   /** Also shortens a bar that a snapshot has already closed, because the event gives the earlier, exact time. */

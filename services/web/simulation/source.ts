@@ -250,7 +250,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     batch(() => {
       (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
       if (read?.ok !== false) return;
-      showError(read.error);
+      labErrors.value = [read.error, 'The page shows its default run instead, not the run that was shared.'];
       unreadableRun = run;
     });
   };

@@ -2,6 +2,7 @@
  * Lays out one span of true time for the space-time diagram, in pixels: lanes, bars, messages, and the seconds of each node's own clock. True time
  * runs to the right, and every node has a lane (Lamport 1978, figure 1, rotated).
  */
+import { drawnBars } from '../history/drawn-bars.ts';
 import type { Bar, BarKind, Lanes } from '../history/lanes.ts';
 import type { Message, Messages } from '../history/messages.ts';
 import type { SnapshotHistory } from '../history/snapshots.ts';
@@ -82,7 +83,7 @@ export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, si
   const toUs = view.fromUs + view.width * view.usPerPx;
   const sinceUs = instantAt(view, Math.max(0, sinceX - minMarkGapPx));
   const kinds = barOrder.filter((kind) => barFamilies[kind] === undefined || source.families.includes(barFamilies[kind]));
-  const spans = rows.flatMap((row) => kinds.flatMap((kind) => spansOf(view, row, barsOf(source, row.id, kind, view.fromUs, toUs))));
+  const spans = rows.flatMap((row) => kinds.flatMap((kind) => spansOf(view, row, drawnBars(source, row.id, kind, view.fromUs, toUs))));
   const arrows = arrowsOf(view, rows, source);
   // Shift the counting window, so that the first and last tiles get the same level of detail as their neighbours.
   const durationUs = toUs - view.fromUs;
@@ -133,20 +134,6 @@ export function arrowsOf(view: Viewport, rows: readonly Row[], source: MessageSo
       arrows.push({ message, from: [xOf(view, message.sentUs), from.y], to: [xOf(view, arrivedUs), to.y] });
   }
   return arrows;
-}
-
-/** A node reports its events ten times per second. The events since its last report are lost if it is killed. */
-const unreportedUs = 200_000;
-
-/** An `up` bar is extended beyond the node's last report, to the last message that another node received from it. */
-function barsOf({ lanes, messages }: Source, node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
-  if (kind !== 'up') return lanes.between(node, kind, fromUs, toUs);
-  return lanes.between(node, kind, fromUs - unreportedUs, toUs).map((bar) => {
-    const last = messages.all
-      .between(bar.toUs, bar.toUs + unreportedUs)
-      .findLast(({ from, sentUs }) => from === node && !lanes.at(node, kind, sentUs));
-    return last === undefined ? bar : { ...bar, toUs: last.sentUs };
-  });
 }
 
 const spansOf = (view: Viewport, row: Row, bars: readonly Bar[]): readonly Span[] =>

@@ -13,6 +13,7 @@ import { type LogEntry, LogHistory } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
 import { createRing, mergeBacklog, pushSample, type Ring } from '../history/ring.ts';
 import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
+import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
@@ -41,9 +42,9 @@ const sameClockUs = 1_000_000;
 
 export interface Store {
   readonly hello: ReadonlySignal<HelloFrame | undefined>;
-  /** The displayed state, at the playhead's instant; `undefined` before the first frame. */
+  /** The displayed state, at the playhead's instant; `undefined` before the first frame. Its numbers are those of the last snapshot. */
   readonly shown: ReadonlySignal<StateView | undefined>;
-  /** The instant of the displayed state. */
+  /** The instant of the displayed numbers. */
   readonly shownUs: () => number;
   readonly log: ReadonlySignal<readonly LogEntry[]>;
   /** The newest rare event, for screen readers. */
@@ -204,15 +205,18 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     const atUs = playback.at(nowMs);
     const snapshot = snapshots.at(atUs);
     if (snapshot === undefined) return;
-    const stateChanges = changesBetween(displayed?.state ?? snapshot.state, snapshot.state);
-    const isRare = moved !== playback.moved.peek() || stateChanges.length > 0;
     const motion = playback.motion.peek();
+    // A page that has just opened is live at an instant before its first snapshot, for which it may have no events yet.
+    const state = stateAt({ lanes, messages, events }, snapshot, motion === 'live' ? Math.max(atUs, snapshot.atUs) : atUs);
+    const before = displayed?.state ?? state;
+    const stateChanges = changesBetween(before, state);
+    const isRare = moved !== playback.moved.peek() || stateChanges.length > 0 || outlineOf(before) !== outlineOf(state);
     if (displayed !== undefined && !isRare && nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0)) return;
     updatedMs = nowMs;
     moved = playback.moved.peek();
-    displayed = snapshot;
+    displayed = { atUs: snapshot.atUs, state };
     batch(() => {
-      shown.value = snapshot.state;
+      shown.value = state;
       log.value = logHistory.at(atUs);
       if (isSimulatedRun()) announcement.value = stateChanges.at(-1)?.text ?? announcement.peek();
     });
@@ -273,6 +277,9 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     updateDisplay,
   };
 }
+
+/** The leaders and the faults, which the display must not show late. */
+const outlineOf = ({ nodes, faults }: StateView): string => [nodes.map(({ name, leader }) => name === leader), faults.map(({ id }) => id)].join();
 
 const inMs = (us: number | null): number | null => (us === null ? null : us / 1_000);
 const curvesOf = ({ errorUs, deviationUs, boundUs }: CurvePoints): readonly (number | null)[] => [errorUs, deviationUs, boundUs].map(inMs);

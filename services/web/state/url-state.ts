@@ -31,7 +31,8 @@ export function parseUrlState(fragment: string): UrlState {
     node: params.get('node') ?? undefined,
     atUs: number('at'),
     speed: number('speed'),
-    run: params.get('run') ?? undefined,
+    // A shared URL starts with `#run=`. If it is cut off inside that word, it holds an empty run, which is reported as damaged.
+    run: params.get('run') ?? (/^#?ru?$/.test(fragment) ? '' : undefined),
     story: params.get('story') ?? undefined,
     assignment: params.get('assignment') ?? undefined,
   };

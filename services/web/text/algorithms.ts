@@ -1,6 +1,7 @@
 /** The algorithm catalogue that the console sends in its first frame. The web UI has no other knowledge of the algorithms. */
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import type { Catalogue, Entry } from '../../../shared/node/catalogue.ts';
+import type { SetupView } from '../../console/protocol/live-frames.ts';
 
 let known: Catalogue = {};
 const senders = new Map<string, Entry>();
@@ -15,3 +16,18 @@ export const findAlgorithm = (name: string | null | undefined): Entry | undefine
 /** Returns the algorithm that sends this kind of message. Messages to and from the ledger belong to no algorithm. */
 export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose => senderOf(kind)?.purposes[kind] ?? (kind === 'ledger.write' ? 'request' : 'reply');
+
+/** The name of an algorithm for people. */
+const titleOf = (name: string): string => (name === 'program' ? 'your program' : (findAlgorithm(name)?.title ?? name));
+
+/** Names the algorithm of each part of the setup. A part that is off is left out. */
+export function describeSetup(
+  { clock, election, mode, mutex }: SetupView,
+  hasFixedLeader: boolean,
+): readonly { readonly part: string; readonly title: string }[] {
+  return [
+    { part: 'clocks', title: titleOf(clock) },
+    ...(hasFixedLeader ? [] : [{ part: 'election', title: `${titleOf(election)}${mode === 'safe' ? ', safe mode' : ''}` }]),
+    ...(mutex === null ? [] : [{ part: 'lock', title: titleOf(mutex) }]),
+  ];
+}

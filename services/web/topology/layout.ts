@@ -1,6 +1,7 @@
 /**
- * Positions the nodes of the topology. The layout depends only on the cluster and the available size, so nodes never move. Members are on an ellipse,
- * clockwise from the top in order of id. The ledger is in the centre, and devices are in the bottom corners.
+ * Positions the nodes of the topology. The layout depends only on the cluster, its ring and the available size, so no fault moves a node. Members are
+ * on an ellipse, clockwise from the top in order of id. The ledger is in the centre, and devices are in the bottom corners. A ring is in its own
+ * order, and is as round as its labels allow.
  *
  * In a small cluster, no link passes through a third node, because that would look like two links to that node. To achieve this, devices are placed
  * on either side of the top member, and the ledger moves away from the centre if two members are opposite each other.
@@ -35,22 +36,24 @@ const minRadius = 16;
 /** With more members, links cannot avoid other faces unless the faces are too small to read. */
 const maxSmallMembers = 6;
 const maxSmallDevices = 2;
+/** The width of a small ring relative to its height. Labels are below the faces, so this looks round. */
+const ringAspect = 1.35;
 /** The size of the ledger's icon relative to a face. */
 const ledgerScale = 0.9;
 
-/** Returns the layout with the largest faces that fit. `fontSize` is in pixels. */
-export function computeLayout(cluster: readonly LayoutNode[], width: number, height: number, fontSize = 14): Layout {
+/** Returns the layout with the largest faces that fit. `fontSize` is in pixels. `ring` lists the members' ids in ring order. */
+export function computeLayout(cluster: readonly LayoutNode[], width: number, height: number, fontSize = 14, ring?: readonly number[]): Layout {
   const labelHeight = Math.round(labelLines * fontSize) + 2;
   let radius = Math.max(minRadius, Math.round(Math.min(64, height * 0.108, width * 0.064)));
-  let positions = placeNodes(cluster, width, height, radius, labelHeight);
-  const isSmall = isSmallCluster(cluster);
+  let positions = placeNodes(cluster, width, height, radius, labelHeight, ring);
+  const isSmall = ring === undefined && isSmallCluster(cluster);
   const halfWidth = isSmall ? 0 : labelHalfWidth * fontSize;
   while (
     radius > minRadius &&
     (isCrowded([...positions.values()], radius, labelHeight, halfWidth) || (isSmall && hasBlockedLink(cluster, positions, radius)))
   ) {
     radius -= 1;
-    positions = placeNodes(cluster, width, height, radius, labelHeight);
+    positions = placeNodes(cluster, width, height, radius, labelHeight, ring);
   }
   return { radius, positions };
 }
@@ -80,15 +83,24 @@ function hasBlockedLink(cluster: readonly LayoutNode[], positions: ReadonlyMap<n
   );
 }
 
-function placeNodes(cluster: readonly LayoutNode[], width: number, height: number, radius: number, labelHeight: number): ReadonlyMap<number, Point> {
-  const members = cluster.filter(({ role }) => role === 'member').toSorted((a, b) => a.id - b.id);
+function placeNodes(
+  cluster: readonly LayoutNode[],
+  width: number,
+  height: number,
+  radius: number,
+  labelHeight: number,
+  ring: readonly number[] | undefined,
+): ReadonlyMap<number, Point> {
+  const rankOf = ({ id }: LayoutNode): number => ring?.indexOf(id) ?? id;
+  const members = cluster.filter(({ role }) => role === 'member').toSorted((a, b) => rankOf(a) - rankOf(b));
   const devices = cluster.filter(({ role }) => role === 'device').toSorted((a, b) => a.id - b.id);
   const top = radius + crownHeight + 6;
   const bottom = height - radius - labelHeight - 4;
 
-  const isSmall = isSmallCluster(cluster);
+  const isSmall = ring === undefined && isSmallCluster(cluster);
+  const isRound = ring !== undefined && members.length <= maxSmallMembers;
   // On a flat ellipse, equal angles would crowd the nodes at the sides, where labels are above one another.
-  const flatness = isSmall ? 0 : Math.max(0, (width - height) / (width + height) / 2);
+  const flatness = isSmall || isRound ? 0 : Math.max(0, (width - height) / (width + height) / 2);
   const angles = members.map((_, i) => (2 * Math.PI * i) / members.length).map((angle) => angle - flatness * Math.sin(2 * angle));
   const lowest = Math.max(0, ...angles.map((angle) => -Math.cos(angle)));
   const radiusY = (bottom - top) / (1 + lowest);
@@ -97,7 +109,12 @@ function placeNodes(cluster: readonly LayoutNode[], width: number, height: numbe
   /** Leave space for a device next to the lowest members. */
   const maxOffsetX = devices.length === 0 || isSmall ? width : width / 2 - sideMargin - 2 * radius - 12;
   const sides = angles.flatMap((angle) => (radiusY * (lowest + Math.cos(angle)) < 2 * radius + labelHeight ? [Math.abs(Math.sin(angle))] : []));
-  const radiusX = Math.min(width * 0.36, width / 2 - radius - 12, ...sides.map((side) => maxOffsetX / Math.max(side, 1e-9)));
+  const radiusX = Math.min(
+    isRound ? radiusY * ringAspect : width,
+    width * 0.36,
+    width / 2 - radius - 12,
+    ...sides.map((side) => maxOffsetX / Math.max(side, 1e-9)),
+  );
 
   const positions = new Map<number, Point>();
   for (const [i, { id }] of members.entries()) {

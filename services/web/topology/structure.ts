@@ -16,17 +16,24 @@ export function everyPair(ids: readonly number[]): readonly Pair[] {
   return ids.flatMap((a, i) => ids.slice(i + 1).map((b): Pair => [a, b]));
 }
 
-/** Returns the links of the ring, in order of id, and of the star around the leader. The star includes devices, which read the leader's clock. */
-export function algorithmLinks({ nodes, leader, setup }: Pick<StateView, 'nodes' | 'leader' | 'setup'>): readonly Pair[] {
-  const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
-  const ring =
-    usesTopology('ring', { setup }) && members.length > 2 ? members.map((id, i): Pair => [id, members[(i + 1) % members.length] as number]) : [];
+/** Returns the members' ids in the order of each ring in use. An election's ring can have any order, and a lock's ring is in order of id. */
+export function ringsOf(state: WithSetup | undefined, hello: Pick<HelloFrame, 'cluster' | 'ring'> | undefined): readonly (readonly number[])[] {
+  const ids = (hello?.cluster ?? []).flatMap(({ id, role }) => (role === 'member' ? [id] : [])).sort((a, b) => a - b);
+  if (ids.length < 3) return [];
+  const ifRing = (name: string | null | undefined, order: readonly number[]) => (findAlgorithm(name)?.topology === 'ring' ? [order] : []);
+  const rings = [...ifRing(state?.setup?.election, hello?.ring ?? ids), ...ifRing(state?.setup?.mutex, ids)];
+  return rings.filter((ring, i) => ring.join() !== rings[i - 1]?.join());
+}
+
+/** Returns the link from each member of a ring to its successor. */
+export const ringLinks = (ring: readonly number[]): readonly Pair[] => ring.map((id, i) => [id, ring[(i + 1) % ring.length] as number]);
+
+/** Returns the star around the leader. It includes devices, which read the leader's clock. */
+export function starLinks({ nodes, leader }: Pick<StateView, 'nodes' | 'leader'>): readonly Pair[] {
   const centre = nodes.find(({ name }) => name === leader)?.id;
-  const star =
-    centre === undefined
-      ? []
-      : nodes.flatMap(({ id, role, up }): readonly Pair[] => (id === centre || role === 'ledger' || !up ? [] : [[centre, id]]));
-  return [...ring, ...star];
+  return centre === undefined
+    ? []
+    : nodes.flatMap(({ id, role, up }): readonly Pair[] => (id === centre || role === 'ledger' || !up ? [] : [[centre, id]]));
 }
 
 /** Returns the edges of the token's tree, if Raymond's algorithm is running. */

@@ -2,6 +2,7 @@
 
 import { comparedExperiment } from '../../simulation/source.ts';
 import { isLecture } from '../../state/model.ts';
+import { AsideNotes } from '../panels/aside-notes.tsx';
 import { StatusPanel } from '../panels/status-panel.tsx';
 import { Topology } from '../topology/topology.tsx';
 import { ComparisonTable, SideBySide } from './compare.tsx';
@@ -24,6 +25,7 @@ export function Lab() {
     <div class="with-stage lab tall">
       <Topology />
       <aside>
+        <AsideNotes />
         <StatusPanel />
         {guideProgress.value !== undefined && <GuidePanel {...guideProgress.value} />}
         {guideProgress.value === undefined && !isLecture.value && (

@@ -4,6 +4,7 @@ import type { OperatorCommand } from '../../control/commands.ts';
 import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
 import { describeFault } from '../../text/faults.ts';
+import { Menu } from '../widgets/menu.tsx';
 
 /** Returns the command that undoes a fault, or `undefined` if the console cannot run that command. */
 const undoCommandOf = ({ undo }: FaultView): OperatorCommand | undefined =>
@@ -19,31 +20,42 @@ export function undoAll(): void {
   }
 }
 
+/** Shows the newest fault. The others are in a menu, so that the toolbar fits in one row. */
 export function ActiveFaultList() {
   const faults = store.shown.value?.faults ?? [];
+  const newest = faults.at(-1);
   return (
     <fieldset class="in-force" aria-label="Active faults">
-      {faults.map((fault) => {
-        const undoCommand = undoCommandOf(fault);
-        return (
-          <button
-            key={fault.id}
-            type="button"
-            disabled={undoCommand === undefined}
-            onClick={() => undoCommand && requestCommand(undoCommand)}
-            title={`${fault.verb} ${fault.args.join(' ')}: ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
-          >
-            <span class="what">{describeFault(fault, store.shown.value?.leader)}</span> <span class="left">{formatRemaining(fault)}</span>
-            {undoCommand !== undefined && <span aria-hidden="true">×</span>}
-          </button>
-        );
-      })}
+      {newest !== undefined && <FaultButton fault={newest} />}
+      {faults.length > 1 && (
+        <Menu label={`all ${faults.length}`}>
+          {faults.map((fault) => (
+            <FaultButton key={fault.id} fault={fault} />
+          ))}
+        </Menu>
+      )}
       {faults.length > 0 && (
         <button type="button" onClick={undoAll} aria-keyshortcuts="b">
           Undo all <kbd>b</kbd>
         </button>
       )}
     </fieldset>
+  );
+}
+
+function FaultButton({ fault }: { readonly fault: FaultView }) {
+  const undoCommand = undoCommandOf(fault);
+  return (
+    <button
+      type="button"
+      class="fault"
+      disabled={undoCommand === undefined}
+      onClick={() => undoCommand && requestCommand(undoCommand)}
+      title={`${fault.verb} ${fault.args.join(' ')}: ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
+    >
+      <span class="what">{describeFault(fault, store.shown.value?.leader)}</span> <span class="left">{formatRemaining(fault)}</span>
+      {undoCommand !== undefined && <span aria-hidden="true">×</span>}
+    </button>
   );
 }
 

@@ -18,14 +18,15 @@ import { isOperating, openDialog, operatorCapabilities, pendingConfirmation, req
 import { store } from '../../state/model.ts';
 import { isPaused } from '../../text/faults.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
+import { Menu } from '../widgets/menu.tsx';
 import { ActiveFaultList, undoAll } from './active-faults.tsx';
 import { AlgorithmsDialog } from './algorithms.tsx';
 import { ClockDialog } from './clock.tsx';
 import { listenToOperateKeys } from './keys.ts';
 import { LinksDialog } from './links.tsx';
 import { NemesisDialog } from './nemesis.tsx';
+import { NoticeLog } from './notices.tsx';
 import { PartitionDialog } from './partition.tsx';
-import { Toasts } from './toasts.tsx';
 import './operate.css';
 
 export function Operate() {
@@ -50,7 +51,7 @@ export function Operate() {
     <>
       {isOperating.value && (
         <section class="operate" aria-label="Operate">
-          <button type="button" onClick={killLeader} aria-keyshortcuts="k">
+          <button type="button" class="kill-leader" onClick={killLeader} aria-keyshortcuts="k">
             Kill leader <kbd>k</kbd>
           </button>
           <button type="button" onClick={startElection} aria-keyshortcuts="e">
@@ -59,18 +60,21 @@ export function Operate() {
           <button type="button" onClick={() => (openDialog.value = { kind: 'partition' })} aria-keyshortcuts="p">
             Partition <kbd>p</kbd>
           </button>
-          <button type="button" onClick={() => requestCommand(scrambleCommand)} disabled={!store.shown.value?.leader}>
-            Scramble clocks
-          </button>
-          <button type="button" onClick={() => (openDialog.value = { kind: 'links' })}>
-            Links
-          </button>
           <button type="button" onClick={() => (openDialog.value = { kind: 'algorithms' })}>
             Algorithms
           </button>
-          <button type="button" onClick={() => (openDialog.value = { kind: 'nemesis' })}>
-            Nemesis
-          </button>
+          <Menu label="More">
+            <button type="button" onClick={() => requestCommand(scrambleCommand)} disabled={!store.shown.value?.leader}>
+              Scramble clocks
+            </button>
+            <button type="button" onClick={() => (openDialog.value = { kind: 'links' })}>
+              Links
+            </button>
+            <button type="button" onClick={() => (openDialog.value = { kind: 'nemesis' })}>
+              Nemesis
+            </button>
+            <NoticeLog />
+          </Menu>
           <NodeCommands node={node} openClockDialog={() => (openDialog.value = { kind: 'clock' })} />
           <ActiveFaultList />
         </section>
@@ -81,7 +85,6 @@ export function Operate() {
       {dialog?.kind === 'nemesis' && <NemesisDialog onClose={onClose} />}
       {dialog?.kind === 'clock' && <ClockDialog node={node} onClose={onClose} />}
       <ConfirmDialog />
-      <Toasts />
     </>
   );
 }
@@ -116,7 +119,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
             Kill
           </button>
           <button type="button" onClick={() => requestCommand(pauseCommand(node, duration.value, resumable))}>
-            Pause
+            Pause node
           </button>
           <select aria-label="Pause for" value={duration.value} onChange={(event) => (duration.value = event.currentTarget.value)}>
             {faultDurations.map(({ value, text }) => (
@@ -136,7 +139,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
         </>
       ) : (
         <button type="button" onClick={() => requestCommand(isNodePaused ? resumeCommand(node) : restartCommand(node))}>
-          {isNodePaused ? 'Resume' : 'Restart'}
+          {isNodePaused ? 'Resume node' : 'Restart'}
         </button>
       )}
     </fieldset>

@@ -4,6 +4,7 @@ import { describeLockCost } from '../../analysis/lock-cost.ts';
 import { store } from '../../state/model.ts';
 import { formatCount, formatShortToken } from '../../text/format.ts';
 import { Padlock, statusIcons } from '../widgets/icons.tsx';
+import { Explained, Term } from '../widgets/term.tsx';
 
 export function MutexPanel() {
   const state = store.shown.value;
@@ -40,7 +41,11 @@ export function MutexPanel() {
           </tbody>
         </table>
       </section>
-      {state?.ledger == null ? null : <p class="soft">{describeLedger(state.ledger)}</p>}
+      {state?.ledger == null ? null : (
+        <p class="soft">
+          <Explained text={describeLedger(state.ledger)} />
+        </p>
+      )}
       {cost === undefined ? null : <p class="soft">{cost}</p>}
     </section>
   );
@@ -57,7 +62,12 @@ function LockState({ node: { up, mutex } }: { readonly node: NodeView }) {
     case 'held':
       return (
         <>
-          <Padlock /> inside{mutex.token === null ? '' : `, token ${formatShortToken(mutex.token)}`}
+          <Padlock /> inside
+          {mutex.token !== null && (
+            <>
+              , <Term name="fencing token">token</Term> {formatShortToken(mutex.token)}
+            </>
+          )}
         </>
       );
     case 'wanted':

@@ -2,6 +2,7 @@
 
 import { notableEntries, type StatusLine as StatusSummary, statusLineOf } from '../../analysis/status-line.ts';
 import { replaySlowly } from '../../input/actions.ts';
+import { showsClocks } from '../../state/display.ts';
 import { store, utcOffsetMinutes } from '../../state/model.ts';
 import { usePlayhead } from '../../state/use-playhead.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
@@ -21,7 +22,7 @@ export function currentStatusSentence(): StatusSummary | undefined {
   if (state === undefined) return undefined;
   const atUs = store.shownUs();
   const waitingSince = (id: number): number | undefined => store.lanes.at(id, 'wanted', atUs)?.fromUs;
-  return store.connection.value.is === 'reconnecting' ? disconnected : statusLineOf(state, waitingSince, atUs);
+  return store.connection.value.is === 'reconnecting' ? disconnected : statusLineOf(state, waitingSince, atUs, showsClocks.value);
 }
 
 export function StatusPanel() {
@@ -45,9 +46,7 @@ export function StatusPanel() {
         {changes.map((change) => (
           <li key={change.id} class={change.tone}>
             <time>{formatTimeOfDay(wallUs + change.atUs, utcOffsetMinutes()).slice(0, 8)}</time>
-            <span class="text" title={change.text}>
-              {change.text}
-            </span>
+            <span class="text">{change.text}</span>
             <button type="button" onClick={() => replaySlowly(change.atUs)} aria-label={`Replay slowly: ${change.text}`}>
               Replay
             </button>

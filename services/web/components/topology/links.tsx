@@ -1,10 +1,13 @@
-/** Draws the links between nodes. All links are faint, the links that the algorithms use are stronger, and links with faults are marked. */
+/**
+ * Draws the links between nodes. All links are faint, the links that the algorithms use are stronger, and links with faults are marked. If an
+ * algorithm uses a ring, only the ring is drawn, with an arrow to each successor.
+ */
 import { computed } from '@preact/signals';
 import { store } from '../../state/model.ts';
 import { type FaultyLink, findFaultyLinks } from '../../topology/faulty-links.ts';
 import { hullPath } from '../../topology/hull.ts';
 import { type Layout, type Point, segmentBetween } from '../../topology/layout.ts';
-import { algorithmLinks, everyPair, type Pair, quorumOf, treeOf } from '../../topology/structure.ts';
+import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf } from '../../topology/structure.ts';
 
 /** Degraded links get labels only if there are at most this many. More labels would overlap. */
 const maxLabels = 3;
@@ -27,21 +30,26 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
     return from && to && segmentBetween(from, to, radius + 6);
   };
   const lines = (pairs: readonly Pair[], kind: string) =>
-    pairs.flatMap((pair) => {
+    pairs.flatMap((pair, i) => {
       const segment = faulty.some((link) => connects(link, pair)) ? undefined : endpointsOf(pair);
       if (segment === undefined) return [];
       const [from, to] = segment;
-      return [<line key={`${kind} ${pair.join()}`} class={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />];
+      return [<line key={`${kind} ${i}`} class={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />];
     });
   const hello = store.hello.value;
   const selectedMember = members.find(({ name }) => name === store.selected.value);
   const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => positions.get(id) ?? []);
+  const ring = ringsOf(state, hello).flatMap(ringLinks);
   const degraded = faulty.filter(({ is }) => is === 'worse');
   return (
     <svg class="links" aria-hidden="true" focusable="false">
       {quorum.length > 0 && <path class="quorum" d={hullPath(quorum)} stroke-width={2.7 * radius} />}
-      {lines(everyPair(members.map(({ id }) => id)), 'mesh')}
-      {lines(algorithmLinks(state), 'used')}
+      {ring.length === 0 && lines(everyPair(members.map(({ id }) => id)), 'mesh')}
+      {ring.length === 0 && lines(starLinks(state), 'used')}
+      {lines(ring, 'ring')}
+      <marker id="ring-arrow" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="4" markerHeight="4" orient="auto">
+        <path d="M0 0L10 5L0 10Z" />
+      </marker>
       {lines(treeOf(state, hello), 'tree')}
       {faulty.map((link) => {
         const segment = endpointsOf(link.pair);

@@ -7,13 +7,14 @@
 import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
-import { activityOf, type NodeActivity } from '../../analysis/activity.ts';
+import { isLeading, type NodeActivity, shownActivityOf } from '../../analysis/activity.ts';
 import { showsClocks } from '../../state/display.ts';
 import { allNodes, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
 import { isPaused } from '../../text/faults.ts';
 import { definitions } from '../../text/terms.ts';
 import { computeLayout, type Layout } from '../../topology/layout.ts';
+import { ringsOf } from '../../topology/structure.ts';
 import { PartitionTool } from '../operate/partition-tool.tsx';
 import { ClockFace } from '../widgets/clock-face.tsx';
 import { Crown, Padlock } from '../widgets/icons.tsx';
@@ -23,12 +24,19 @@ import { tooltipProps } from '../widgets/tooltip.ts';
 import { Links } from './links.tsx';
 import { MessageLayer } from './message-layer.tsx';
 
+/** Snapshots arrive several times a second, but the ring changes only with the algorithms. */
+const ringKey = computed(() => ringsOf(store.shown.value, store.hello.value).join());
+
 export function Topology() {
   const host = useRef<HTMLElement>(null);
   const size = useSignal({ width: 0, height: 0, text: 14 });
   const cluster = store.hello.value?.cluster ?? [];
   const { width, height, text } = size.value;
-  const layout = useMemo(() => computeLayout(cluster, width, height, text), [cluster, width, height, text]);
+  const ring = ringKey.value;
+  const layout = useMemo(
+    () => computeLayout(cluster, width, height, text, ringsOf(store.shown.peek(), store.hello.peek())[0]),
+    [cluster, width, height, text, ring],
+  );
 
   useLayoutEffect(() => {
     store.wantsMessages.value = true;
@@ -66,8 +74,9 @@ interface TopologyNodeProps {
 }
 
 function TopologyNode({ node: { id, name, role }, layout: { positions, radius } }: TopologyNodeProps) {
-  const activity = usePlayhead((atUs) => activityOf(store.lanes, id, atUs, sectionsAt(atUs)).is, [id]);
-  const isLeader = usePlayhead((atUs) => activityOf(store.lanes, id, atUs).leads, [id]);
+  const shownNode = (): NodeView | undefined => store.shown.peek()?.nodes.find((node) => node.id === id);
+  const activity = usePlayhead((atUs) => shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs)), [id]);
+  const isLeader = usePlayhead(() => isLeading(shownNode()), [id]);
   // Reusing the same element lets Preact skip the diff of the clock face.
   const hasClock = showsClocks.value;
   const face = useMemo(

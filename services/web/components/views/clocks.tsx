@@ -1,5 +1,6 @@
 /** The Clocks view: each node's clock, its true error and its error bound. */
-import { clocks } from '../../state/model.ts';
+import { explainErrorAndBound } from '../../analysis/error-and-bound.ts';
+import { clocks, store } from '../../state/model.ts';
 import { ClockTracking } from '../panels/clock-tracking.tsx';
 import { ErrorBoundPanel } from '../panels/error-bound-panel.tsx';
 import { ErrorPanel } from '../panels/error-panel.tsx';
@@ -14,6 +15,7 @@ export const Clocks = () => (
         <ClockCard key={node.name} node={node} digit={i < 9 ? i + 1 : undefined} />
       ))}
     </section>
+    <ErrorNote />
     <div class="course">
       <ErrorPanel />
       <ErrorBoundPanel />
@@ -23,3 +25,10 @@ export const Clocks = () => (
     <NumbersTable />
   </>
 );
+
+/** Explains the selected clock's error, or else another clock's, if it exceeds the bound. */
+function ErrorNote() {
+  const nodes = store.shown.value?.nodes ?? [];
+  const node = [...nodes.filter(({ name }) => name === store.selected.value), ...nodes].find(explainErrorAndBound);
+  return <p class="note error-note">{node && `${node.name}: ${explainErrorAndBound(node)}`}</p>;
+}

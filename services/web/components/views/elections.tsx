@@ -1,18 +1,16 @@
 /** The Elections view: the leaders over time, the last ten elections, and the messages of the last election compared with theory. */
-import { useEffect } from 'preact/hooks';
 import { replaySlowly } from '../../input/actions.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
 import { formatCount, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { DiagramPanel } from '../panels/diagram-panel.tsx';
 import { BarTimeline } from '../widgets/bar-timeline.tsx';
+import { Term } from '../widgets/term.tsx';
 import { Messages } from './messages.tsx';
 
 const maxElections = 10;
 
 export function Elections() {
-  useEffect(() => {
-    store.wantsMessages.value = true;
-  }, []);
   return (
     <div class="two-columns">
       <section class="panel wide" aria-labelledby="led-title">
@@ -28,6 +26,7 @@ export function Elections() {
         <MessagesBySender />
       </div>
       <Messages />
+      <DiagramPanel />
     </div>
   );
 }
@@ -51,7 +50,7 @@ function RecentElections() {
             <li key={event.seq}>
               <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes())}</time>
               <span class="text">
-                {nameOf(event.node)} won, term {(event.term as { readonly number: number }).number}
+                {nameOf(event.node)} won, <Term name="term" /> {(event.term as { readonly number: number }).number}
               </span>
               <button type="button" onClick={() => replaySlowly(event.trueUs)} aria-label={`Replay slowly: ${nameOf(event.node)} won`}>
                 Replay

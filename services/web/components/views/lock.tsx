@@ -5,9 +5,11 @@ import { waitingNodes } from '../../analysis/waits.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
 import { usesTopology } from '../../topology/structure.ts';
+import { DiagramPanel } from '../panels/diagram-panel.tsx';
 import { MutexPanel } from '../panels/mutex-panel.tsx';
 import { WaitForGraph } from '../panels/wait-for-graph.tsx';
 import { BarTimeline } from '../widgets/bar-timeline.tsx';
+import { Term } from '../widgets/term.tsx';
 
 const maxHolders = 12;
 const lookBackUs = 60_000_000;
@@ -17,7 +19,8 @@ export const Lock = () => (
     <section class="panel wide" aria-labelledby="sections-title">
       <div class="panel-head">
         <h2 id="sections-title">
-          Critical sections <span class="soft">in the last minute; pale while waiting, red if two nodes held the lock at once</span>
+          <Term name="critical section">Critical sections</Term>{' '}
+          <span class="soft">in the last minute; pale while waiting, red if two nodes held the lock at once</span>
         </h2>
       </div>
       <BarTimeline label="Critical sections of the last minute" kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
@@ -31,6 +34,7 @@ export const Lock = () => (
       <WaitForGraph />
       <Queue />
     </div>
+    <DiagramPanel />
   </div>
 );
 
@@ -73,7 +77,10 @@ function RecentHolders() {
     <section class="panel" aria-labelledby="passed-title">
       <div class="panel-head">
         <h2 id="passed-title">
-          Lock holders <span class="soft">newest first, with fencing tokens</span>
+          Lock holders{' '}
+          <span class="soft">
+            newest first, with <Term name="fencing token">fencing tokens</Term>
+          </span>
         </h2>
       </div>
       <ol class="passed">
@@ -98,7 +105,7 @@ function TokenPath({ atUs }: { readonly atUs: number }) {
   const path = tokenPathOf(store.messages, atUs);
   return path.length === 0 ? null : (
     <p class="soft">
-      Path of the token: <strong>{path.map(nameOf).join(' → ')}</strong>
+      Path of the <Term name="token" />: <strong>{path.map(nameOf).join(' → ')}</strong>
     </p>
   );
 }
@@ -111,7 +118,7 @@ function Quorums() {
     <section class="panel" aria-labelledby="quorums-title">
       <div class="panel-head">
         <h2 id="quorums-title">
-          Quorums <span class="soft">any two share a member, which grants one request at a time</span>
+          <Term name="quorum">Quorums</Term> <span class="soft">any two share a member, which grants one request at a time</span>
         </h2>
       </div>
       <ul class="quorums">

@@ -5,6 +5,7 @@ import type { BarKind } from '../../history/lanes.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
+import { NodeId } from './node-id.tsx';
 
 const windowUs = 60_000_000;
 
@@ -31,9 +32,11 @@ export function BarTimeline({ label, kinds, exclusive }: BarTimelineProps) {
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
     <figure class="ribbons" aria-label={label}>
-      {members.map(({ name, hue }, i) => (
+      {members.map(({ id, name, hue }, i) => (
         <div key={name} class={`ribbon hue-${hue}`}>
-          <span>{name}</span>
+          <span>
+            <NodeId id={id} /> {name}
+          </span>
           <svg viewBox="0 0 100 10" preserveAspectRatio="none" role="img" aria-label={`${name}: ${lanes[i]?.length} in the last minute`}>
             {lanes[i]?.map((bar) => (
               <g key={`${bar.kind} ${bar.fromUs}`}>

@@ -6,6 +6,7 @@ import * as format from '../../text/format.ts';
 import { ClockFace } from './clock-face.tsx';
 import { ClockFacts } from './clock-facts.tsx';
 import { Crown, Padlock, statusIcons } from './icons.tsx';
+import { NodeId } from './node-id.tsx';
 
 interface CardNode {
   readonly id: number;
@@ -44,7 +45,7 @@ export function ClockCard({ node, digit }: { readonly node: CardNode; readonly d
           {holdsLock && <Padlock />}
           {holdsLock && <span class="unseen">, inside the critical section</span>}
         </button>
-        {node.role === 'device' && <span class="role">device</span>}
+        {node.role === 'device' ? <span class="role">device</span> : <NodeId id={node.id} />}
       </h2>
       <div class="face-box">
         <ClockFace name={node.name} />
@@ -55,7 +56,9 @@ export function ClockCard({ node, digit }: { readonly node: CardNode; readonly d
         )}
       </div>
       <p class="reading">{view === undefined || !up ? '–' : formatReading(view)}</p>
-      <ClockFacts view={view} />
+      <dl>
+        <ClockFacts view={view} isFocusable={selected} />
+      </dl>
       <SyncBadge view={view} up={up} />
     </article>
   );

@@ -2,29 +2,33 @@
 import type { ComponentChildren } from 'preact';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import * as format from '../../text/format.ts';
+import { definitions } from '../../text/terms.ts';
+import { TooltipText } from './term.tsx';
 
-/** Shows no values for a node that is down. */
-export function ClockFacts({ view, children }: { readonly view: NodeView | undefined; readonly children?: ComponentChildren }) {
+interface ClockFactsProps {
+  readonly view: NodeView | undefined;
+  /** Whether the Tab key stops at the terms. */
+  readonly isFocusable?: boolean;
+}
+
+/** The rows of a description list. It shows no values for a node that is down. */
+export function ClockFacts({ view, isFocusable }: ClockFactsProps) {
   const clock = view?.up ? view.clock : undefined;
+  const facts = [
+    ['error', definitions.error, format.formatSigned(clock?.errorUs)],
+    ['offset', definitions.offset, format.formatSigned(clock?.offsetUs)],
+    ['true offset', definitions['true offset'], format.formatSigned(clock?.trueOffsetUs)],
+    ['bound', definitions['error bound'], format.formatErrorBound(clock?.boundUs)],
+    ['drift', definitions.drift, format.formatPpm(clock?.driftPpm)],
+  ] as const;
   return (
-    <dl>
-      <Fact term="error" tooltip="This clock minus true time. Positive: it is ahead." strong>
-        {format.formatSigned(clock?.errorUs)}
-      </Fact>
-      <Fact term="offset" tooltip="The leader’s clock minus this one, as this node estimates it. Positive: the leader is ahead.">
-        {format.formatSigned(clock?.offsetUs)}
-      </Fact>
-      <Fact term="true offset" tooltip="The actual value of the offset. No node knows it.">
-        {format.formatSigned(clock?.trueOffsetUs)}
-      </Fact>
-      <Fact term="bound" tooltip="The maximum error of the offset, according to this node.">
-        {format.formatErrorBound(clock?.boundUs)}
-      </Fact>
-      <Fact term="drift" tooltip="The rate error of the uncorrected clock. Positive: it runs fast.">
-        {format.formatPpm(clock?.driftPpm)}
-      </Fact>
-      {children}
-    </dl>
+    <>
+      {facts.map(([term, tooltip, value]) => (
+        <Fact key={term} term={term} tooltip={tooltip} strong={term === 'error'} isFocusable={isFocusable}>
+          {value}
+        </Fact>
+      ))}
+    </>
   );
 }
 
@@ -34,12 +38,17 @@ interface FactProps {
   readonly strong?: boolean;
   /** The value needs a whole row. */
   readonly wide?: boolean;
+  readonly isFocusable?: boolean | undefined;
   readonly children: ComponentChildren;
 }
 
-export const Fact = ({ term, tooltip, strong, wide, children }: FactProps) => (
-  <div class={strong ? 'strong' : wide ? 'wide' : ''} title={tooltip}>
-    <dt>{term}</dt>
+export const Fact = ({ term, tooltip, strong, wide, isFocusable, children }: FactProps) => (
+  <div class={strong ? 'strong' : wide ? 'wide' : ''}>
+    <dt>
+      <TooltipText tooltip={tooltip} isFocusable={isFocusable}>
+        {term}
+      </TooltipText>
+    </dt>
     <dd>{children}</dd>
   </div>
 );

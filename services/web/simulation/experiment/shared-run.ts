@@ -25,7 +25,10 @@ export const maxUrlLength = 2_000;
 /** The only release that wrote format version 1. */
 const releaseOfVersion1 = '0.1.0';
 
-const damaged: SharedRunResult = { ok: false, error: 'This URL holds no run that Lockstep can read. It may have been cut off: copy all of it.' };
+const damaged: SharedRunResult = {
+  ok: false,
+  error: 'This URL is damaged: it holds no run that Lockstep can read. It may have been cut off: copy all of it.',
+};
 
 const tooLong = `this run is longer than ${groupDigits(maxRunLength)} characters, the limit for a run.`;
 const rejectUrl = (error: string): SharedRunResult => ({ ok: false, error: `Cannot open this URL: ${error}` });

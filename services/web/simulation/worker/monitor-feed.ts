@@ -121,6 +121,8 @@ export class MonitorFeed {
       catalogue,
       scenarios: [],
       structure,
+      ring: this.monitor.ring,
+      hasFixedLeader: this.#scenario.election === undefined,
     } as const;
     return this.#frame({ type: 'hello', ...fields });
   }

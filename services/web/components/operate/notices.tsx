@@ -1,0 +1,61 @@
+/** The results of the last commands, and the log of earlier ones. A notice takes its own space on the page, so it covers nothing. */
+import { dismissNotice, type Notice, noticeLog, notices } from '../../control/notices.ts';
+import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
+import { utcOffsetMinutes } from '../../state/model.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+import { statusIcons } from '../widgets/icons.tsx';
+
+/** The log has the notices that do not fit. */
+const maxShown = 2;
+
+export function Notices() {
+  if (operatorCapabilities.value === null && notices.value.length === 0) return null;
+  return (
+    <ul class="toasts" aria-live="polite">
+      {notices.value.slice(-maxShown).map((notice) => (
+        <li key={notice.id} class={notice.ok ? 'good' : 'bad'}>
+          <NoticeText {...notice} />
+          <NoticeButton {...notice} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const NoticeText = ({ text, shellCommand }: Notice) => (
+  <span class="text">
+    {shellCommand === undefined ? (
+      text
+    ) : (
+      <>
+        The console cannot do this. Run in a terminal: <code>{shellCommand}</code>
+      </>
+    )}
+  </span>
+);
+
+function NoticeButton({ id, ok, undo }: Notice) {
+  if (ok && undo === undefined) return null;
+  const onClick = (): void => {
+    dismissNotice(id);
+    if (undo !== undefined) requestCommand(undo.command);
+  };
+  return (
+    <button type="button" onClick={onClick}>
+      {undo?.label ?? 'Dismiss'}
+    </button>
+  );
+}
+
+export const NoticeLog = () => (
+  <ol class="notice-log" aria-label="Results of your commands" tabIndex={0}>
+    {noticeLog.value.map((notice) => (
+      <li key={notice.id} class={notice.ok ? 'good' : 'bad'}>
+        <time>{formatTimeOfDay(notice.atMs * 1_000, utcOffsetMinutes()).slice(0, 8)}</time>
+        {notice.ok ? <statusIcons.good /> : <statusIcons.bad />}
+        <NoticeText {...notice} />
+      </li>
+    ))}
+    {noticeLog.value.length === 0 && <li class="soft">The results of your commands appear here.</li>}
+  </ol>
+);

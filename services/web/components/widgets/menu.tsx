@@ -1,0 +1,32 @@
+/** A button that opens a small panel below it. Esc, a click outside, or a click on one of the panel's buttons closes the panel. */
+import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { placePopover } from './popover.ts';
+
+export function Menu({ label, children }: { readonly label: string; readonly children: ComponentChildren }) {
+  const id = useId();
+  const button = useRef<HTMLButtonElement>(null);
+  const panel = useRef<HTMLDivElement>(null);
+  const isOpen = useSignal(false);
+  useLayoutEffect(() => {
+    if (isOpen.value && panel.current !== null && button.current !== null) placePopover(panel.current, button.current);
+  });
+  return (
+    <>
+      <button type="button" class="menu-button" ref={button} popovertarget={id}>
+        {label}
+      </button>
+      <div
+        id={id}
+        class="menu"
+        popover="auto"
+        ref={panel}
+        onToggle={({ newState }) => (isOpen.value = newState === 'open')}
+        onClickCapture={({ target }) => (target as Element).closest('button') && panel.current?.hidePopover()}
+      >
+        {isOpen.value && children}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,26 @@
+/** The bars as the space-time diagram draws them. A killed node's last events are lost, so its bars are completed from the messages that it sent. */
+import type { Bar, BarKind, Lanes } from './lanes.ts';
+import type { Messages } from './messages.ts';
+
+export interface BarSource {
+  readonly lanes: Lanes;
+  readonly messages: Messages;
+}
+
+/** A node reports its events ten times per second. The events since its last report are lost if it is killed. */
+const unreportedUs = 200_000;
+
+/** A node is up, and stays the leader, beyond its last report: until the last message that another node received from it. */
+export function drawnBars({ lanes, messages }: BarSource, node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
+  if (kind !== 'up' && kind !== 'leads') return lanes.between(node, kind, fromUs, toUs);
+  return lanes.between(node, kind, fromUs - unreportedUs, toUs).map((bar) => {
+    if (bar.toUs === Number.POSITIVE_INFINITY || (kind === 'leads' && lanes.at(node, 'up', bar.toUs) !== undefined)) return bar;
+    const last = messages.all
+      .between(bar.toUs, bar.toUs + unreportedUs)
+      .findLast(({ from, sentUs }) => from === node && !lanes.at(node, 'up', sentUs));
+    return last === undefined ? bar : { ...bar, toUs: last.sentUs };
+  });
+}
+
+export const drawnBarAt = (source: BarSource, node: number, kind: BarKind, atUs: number): Bar | undefined =>
+  drawnBars(source, node, kind, atUs, atUs).findLast(({ toUs }) => atUs < toUs);
