@@ -230,7 +230,7 @@ export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]):
 
 /** The verdict on the message cost of a manually started election. */
 function electionCostVerdicts({ history, scenario }: Run): readonly Verdict[] {
-  if (scenario.election === undefined) return [];
+  if (scenario.election === undefined || scenario.election.algorithm === 'program') return [];
   const config = electionConfigOf(scenario);
   const counted = config.begins === 'when-told' ? manualElectionOf(history, config, scenario.delay.distribution === 'constant') : undefined;
   return counted === undefined ? [] : [counted.verdict];

@@ -7,7 +7,7 @@ import { maxElectionBackoff } from '../../elections/backoff.ts';
 import type { ElectionConfig } from '../../elections/config.ts';
 import { electionDescriptorOf } from '../../elections/index.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
-import type { EventOf } from '../../history.ts';
+import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
@@ -32,36 +32,55 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
   /** When a node last stopped, or `undefined` if an election has started since. Initially the start of the run. */
   let noElectionSince: TrueTime | undefined = 0 as TrueTime;
 
-  function checkAgreement(at: TrueTime): readonly Verdict[] {
-    const { live, members, follows } = cluster;
-    if (live.length === 0) return agreed.verdicts(at, 0, 'no node is up');
-    const leaderOf = (id: NodeId | undefined): NodeId | undefined => (id === undefined ? undefined : follows.get(id)?.leader);
-    const name = (id: NodeId | undefined): string => (id === undefined ? 'no leader' : cluster.name(id));
+  /** The last time at which all live nodes agreed. Tracked only for a user's program. */
+  let lastAgreedAt = 0 as TrueTime;
+
+  const leaderOf = (id: NodeId | undefined): NodeId | undefined => (id === undefined ? undefined : cluster.follows.get(id)?.leader);
+  const name = (id: NodeId | undefined): string => (id === undefined ? 'no leader' : cluster.name(id));
+
+  function findDissent(): { readonly leader: NodeId; readonly isMinority: boolean; readonly dissenting: readonly NodeId[] } {
+    const { live, members } = cluster;
     const elected = leaderOf(live[0]);
     const leader = anyLeads === true && elected !== undefined && live.includes(elected) ? elected : (Math.max(...live) as NodeId);
     const isMinority = mode === 'safe' && live.length < majority(members.size);
     const dissenting = live.filter((id) => (isMinority ? leaderOf(id) === id : leaderOf(id) !== leader));
+    return { leader, isMinority, dissenting };
+  }
+
+  function recordAgreement({ trueUs }: HistoryEvent): void {
+    if (algorithm === 'program' && findDissent().dissenting.length === 0) lastAgreedAt = trueUs;
+  }
+
+  function checkAgreement(at: TrueTime): readonly Verdict[] {
+    const { live } = cluster;
+    if (live.length === 0) return agreed.verdicts(at, 0, 'no node is up');
+    const { leader, isMinority, dissenting } = findDissent();
     if (dissenting.length === 0)
       return agreed.verdicts(
         at,
         live.length,
         isMinority
           ? 'only a minority is up, and there is no leader'
-          : `agreement: ${live.length === 1 ? 'the only running node follows' : `all ${live.length} running nodes follow`} ${name(leader)}`,
+          : `${live.length === 1 ? 'the only running node follows' : `all ${live.length} running nodes follow`} ${name(leader)}`,
       );
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
     // If elections start only on command and none has started since a node stopped, that stop still explains the disagreement.
     const since = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
-    // A disturbed election may be retried only after a backoff.
-    const backoffWindow = { at, since: (since - maxElectionBackoff) as TrueTime, about: cluster.ids, assumptions: disturbances };
-    return [agreed.verdict(at, '', { at, since, or: backoffWindow, description: says, proof: [] })];
+    // A disturbed election may be retried only after a backoff. A textbook program never retries it, because it has no heartbeats that would tell it.
+    const disturbedSince = Math.min(since - maxElectionBackoff, algorithm === 'program' ? lastAgreedAt : since) as TrueTime;
+    const disturbed = { at, since: disturbedSince, about: cluster.ids, assumptions: disturbances };
+    return [agreed.verdict(at, '', { at, since, or: disturbed, description: says, proof: [] })];
   }
 
   return {
     on: {
-      'node.stopped': ({ trueUs }) => {
-        noElectionSince = trueUs;
+      'election.elected': recordAgreement,
+      'election.stepped-down': recordAgreement,
+      'node.started': recordAgreement,
+      'node.stopped': (event) => {
+        recordAgreement(event);
+        noElectionSince = event.trueUs;
       },
       'election.started': (event) => {
         const { node, trueUs: at } = event;

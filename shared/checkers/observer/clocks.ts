@@ -53,6 +53,20 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       const description = `the raw clock of ${cluster.name(node)} jumped by ${formatMs(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
       tracker.recordBroken(event, 'continuous-clocks', [node], description, { until: event.fault === 'strobe' ? forever : at });
     },
+    // A program steps its clock where a built-in algorithm slews. It answers for its own followers' bounds only while it leads.
+    'program.adjusted': (event) => {
+      const { node, by } = event;
+      if (by === 0) return;
+      const isLeader = cluster.follows.get(node)?.leader === node;
+      for (const { node: follower, leader } of cluster.follows.values())
+        if (leader === node && !(isLeader && cluster.members.has(follower)))
+          tracker.recordBroken(
+            event,
+            'continuous-clocks',
+            [node, follower],
+            `the program of ${cluster.name(node)} stepped the clock that ${cluster.name(follower)} reads`,
+          );
+    },
     // Injected faults end when the node restarts.
     'node.started': ({ node, trueUs: at }) => {
       if (strobing.delete(node)) brokenAssumptions.end('continuous-clocks', [node], at);
