@@ -2,11 +2,14 @@
  * Writes a program's output line by line. If the disk is full, or the reader is gone or too slow, lines are dropped and counted. Otherwise a failed
  * write would crash the program or block it forever.
  */
+
 import { writeSync } from 'node:fs';
+import { pluralise } from '../../shared/checkers/plural.ts';
 
 type Write = (file: number, bytes: Uint8Array) => number;
 
-const lostNotice = (lost: number): string => `{"level":"warn","msg":"${lost} lines could not be written and were dropped"}\n`;
+const lostNotice = (lost: number): string =>
+  `{"level":"warn","msg":"${pluralise(lost, 'line')} could not be written and ${lost === 1 ? 'was' : 'were'} dropped"}\n`;
 
 export class Printer {
   readonly #file: number;

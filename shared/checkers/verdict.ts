@@ -6,7 +6,7 @@
  * severe violation decides the verdict, not the first.
  */
 import type { HistoryEvent } from '../history.ts';
-import type { Assumption } from '../model/assumptions.ts';
+import { type Assumption, assumptions as statements } from '../model/assumptions.ts';
 import type { TrueTime } from '../time.ts';
 import type { BrokenAssumption, BrokenAssumptions, Cause } from './broken-assumptions.ts';
 
@@ -161,11 +161,17 @@ export class Findings {
 
   #buildVerdict(summary: string, violation: Violation | undefined, explanation: BrokenAssumption | undefined): Verdict {
     const proof = [...new Set([...(explanation?.proof ?? []), ...(violation?.proof ?? [])])].toSorted((a, b) => a.trueUs - b.trueUs);
-    const detail = [summary, violation?.description, explanation?.description].filter((text) => text !== undefined && text !== '').join('; ');
+    const detail = [summary, violation?.description, explanation && describeBroken(explanation)]
+      .filter((text) => text !== undefined && text !== '')
+      .join('; ');
     const found = { rule: this.#invariant, verdict: verdictKindOf(violation !== undefined, explanation?.assumption), detail };
     return proof.length === 0 ? found : { ...found, evidence: proof.map(evidenceOf) };
   }
 }
+
+/** Names the assumption beside the event that broke it. The descriptions of the observer's own assumptions already say what is missing. */
+const describeBroken = ({ assumption, description }: Pick<BrokenAssumption, 'assumption' | 'description'>): string =>
+  observerAssumptions.includes(assumption) ? description : `${description} (broken assumption: ${statements[assumption]})`;
 
 /** The kind of verdict, given whether the invariant was violated and which of its assumptions was broken, if any. */
 export function verdictKindOf(isViolated: boolean, broken: string | undefined): VerdictKind {

@@ -11,7 +11,8 @@ export const assumptions = {
   fifo: 'each link delivers messages in the order in which they were sent',
   'bounded-delay': 'no message takes longer than the timeouts allow',
   'least-delay': 'no message is faster than the minimum delay that clock readings assume',
-  'accurate-detector': 'no live node is suspected (strong accuracy, Chandra and Toueg 1996)',
+  /** Strong accuracy (Chandra and Toueg 1996). */
+  'accurate-detector': 'no live node is suspected',
   'no-long-pause': 'no node is paused for longer than the failure detector or a lease allows',
   'no-crash': 'every required node is up',
   'no-restart': 'a crashed node does not restart',
@@ -22,7 +23,7 @@ export const assumptions = {
   'unique-ids': 'no two running nodes have the same id',
   'all-permissions': 'a node enters the critical section only with every permission that it needs from live nodes',
   'unexpired-lease': 'a node that holds a lease renews it or leaves the critical section before it expires',
-  'bounded-drift': 'no raw clock drifts by more than rho',
+  'bounded-drift': 'no raw clock drifts faster than the limit rho',
   'steady-rates': 'the rate of a raw clock changes only gradually',
   'continuous-clocks': 'no raw clock jumps',
   'honest-clocks': 'every node reports its clock truthfully',

@@ -38,8 +38,8 @@ describe('the source', () => {
     ];
     expect(sources.flatMap(([path, text]) => kinds.flatMap((kind) => (text.includes(`'${kind}'`) ? [`${path}: ${kind}`] : [])))).toEqual([]);
   });
-  it('names the subject instead of writing "whoever"', () =>
-    expect([...programs].flatMap(([path, text]) => (/whoever/i.test(text) ? [path] : []))).toEqual([]));
+  it('names the subject instead of using an indefinite pronoun', () =>
+    expect([...programs].flatMap(([path, text]) => (/who(?:m|so)?ever/i.test(text) ? [path] : []))).toEqual([]));
   it('has a description for every folder', () => expect(undescribedFolders(architecture, everything)).toEqual([]));
   it('opens every file with a docstring', () => expect(withoutDocstring(programs)).toEqual([]));
   it('keeps the main file of each algorithm within 80 lines', () => {

@@ -31,7 +31,7 @@ export function runLockWithFaults(
   { crashes = 0, cuts = 0, pauses = 0, gaps = 0, loss = 0 }: LockFaults,
   mutate: NonNullable<Setup['mutate']> = (protocol) => protocol,
 ): LockCluster {
-  const random = stream(seed, 'misfortunes');
+  const random = stream(seed, 'faults');
   const cut = new Map<string, number>();
   const isCut = (a: number, b: number): boolean => (cut.get(`${Math.min(a, b)}/${Math.max(a, b)}`) ?? 0) > 0;
   const sever = (a: number, b: number, by: number): void => {

@@ -1,5 +1,7 @@
 /** The state of the cluster as a table of text, one line per node. */
+
 import { styleText } from 'node:util';
+import { pluralise } from '../../../shared/checkers/plural.ts';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { formatBound, formatOffset } from '../../../shared/time.ts';
@@ -107,7 +109,7 @@ function criticalSectionLine({ mutex, ledger }: StateView): readonly string[] {
   const inside = mutex.holders.length === 0 ? 'free' : `${mutex.holders.join(', ')} inside`;
   const ledgerText =
     ledger === null ? '' : `; the ledger holds ${ledger.value ?? 'nothing yet'}, ${ledger.refused} refused, ${ledger.overlaps} overlaps`;
-  return [`  critical section (${mutex.algorithm}): ${inside}, ${mutex.entries} entries${ledgerText}`];
+  return [`  critical section (${mutex.algorithm}): ${inside}, ${pluralise(mutex.entries, 'entry', 'entries')}${ledgerText}`];
 }
 
 const styleOf = ({ up, clock }: NodeView): Style => {

@@ -7,7 +7,7 @@ export type WaitEdge = readonly [from: string, to: string];
 export const waitingNodes = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
 /**
- * Returns the graph's edges. In Maekawa's algorithm, a node is also a voter and may wait for its own vote. That edge is omitted, because it is
+ * Returns the graph's edges. In Maekawa's algorithm, a node is also an arbiter and may wait for its own vote. That edge is omitted, because it is
  * unknown here which node holds the vote.
  */
 export const waitEdgesOf = (nodes: readonly NodeView[]): readonly WaitEdge[] =>

@@ -48,7 +48,9 @@ it('names the holder that was paused in the critical section, not the node that 
   const found = verdictLookup(30, [...idle, ...inside]);
   expect(found('mutex.exclusion')).toMatchObject({
     verdict: 'expected-violation',
-    detail: expect.stringMatching(/sols entered when mit had been in the critical section for \S+ ms; mit was paused for \S+ ms$/),
+    detail: expect.stringMatching(
+      /sols entered when mit had been in the critical section for \S+ ms; mit was paused for \S+ ms \(broken assumption: [^)]+\)$/,
+    ),
     evidence: [
       expect.objectContaining({ node: 2, kind: 'mutex.entered' }),
       expect.objectContaining({ node: 4, kind: 'mutex.entered' }),

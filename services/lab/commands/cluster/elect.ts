@@ -1,5 +1,7 @@
 /** `lockstep elect`: makes a member start an election, even if the leader is healthy, and prints the winner. */
+
 import type { Command } from 'commander';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
 import { type Duration, formatOffset } from '../../../../shared/time.ts';
 import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
@@ -54,7 +56,7 @@ async function elect(console: ConsoleEndpoint, from: string | undefined): Promis
 }
 
 const formatWinner = ({ leader, term, durationUs, delivered }: ElectionView): string =>
-  `${leader} leads (term ${term?.split('.')[0]}), after ${formatOffset(durationUs as Duration).slice(1)} and ${delivered} messages`;
+  `${leader} leads (term ${term?.split('.')[0]}), after ${formatOffset(durationUs as Duration).slice(1)} and ${pluralise(delivered, 'message')}`;
 
 /** Returns the member named by `from`, or else the running member with the lowest id. */
 export function chooseInitiator({ nodes }: Pick<StateView, 'nodes'>, from: string | undefined): string {

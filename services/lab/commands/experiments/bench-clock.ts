@@ -1,6 +1,8 @@
 /** `lockstep bench clock`: measures the error of synchronised clocks, compared with chronyd. */
+
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
 import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
@@ -103,7 +105,7 @@ function formatReport({ clock, discipline, runs, seconds, seed: runSeed, chrony,
   const { cores, memoryGb, platform, node } = describeMachine();
   return [
     "True error of the followers' clocks relative to their reference clock, measured by the oracle",
-    `${clock}, ${discipline}; medians of ${runs} runs of ${seconds} s, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    `${clock}, ${discipline}; medians of ${pluralise(runs, 'run')} of ${seconds} s, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
     ...(chrony === null ? [] : [`chrony ${chrony}: three clients of a server on the same host, each with one exchange per second`]),
     ...(note === undefined ? [] : [note]),
     '',

@@ -1,5 +1,7 @@
 /** `lockstep compare`: simulates the same cluster with the same faults under several election or lock algorithms. */
+
 import { type Command, Option } from 'commander';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
 import type { Algorithm } from '../../../../shared/elections/config.ts';
 import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { type NemesisKind, nemesisKinds, planNemesis } from '../../../../shared/faults/nemesis.ts';
@@ -71,7 +73,7 @@ export function registerCompare(program: Command): void {
         return [name, figuresOf(run, checkRun(run))];
       });
       const lines = [
-        `${base.timeline.length} faults in ${flags.for / 1e6} s, seed ${flags.seed}, the same for every algorithm`,
+        `${pluralise(base.timeline.length, 'fault')} in ${flags.for / 1e6} s, seed ${flags.seed}, the same for every algorithm`,
         '',
         ...formatComparison(runs),
       ];

@@ -6,6 +6,7 @@
 import { writeFileSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import type { BuiltInLock } from '../../../../shared/locks/index.ts';
 import { modelCheckElection } from '../../../../shared/model-check/elections.ts';
@@ -67,7 +68,7 @@ export function registerSearch(program: Command): void {
     .option('--losses <n>', 'maximum number of lost messages', integerIn(0, 3), 0)
     .option('--timers <n>', 'maximum number of timeouts that expire too early', integerIn(0, 3), 0)
     .option('--reorder', 'allow messages on a link to arrive out of order')
-    .option('--no-yields', "in Maekawa's lock, a voter never asks for its vote back, so a deadlock is possible")
+    .option('--no-yields', "in Maekawa's lock, an arbiter (voter) never asks for its vote back, so a deadlock is possible")
     .option('--quorums <sets>', "each member's quorum in Maekawa's lock, including the member itself (default: a grid)", parseQuorumsOption)
     .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
     .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
@@ -85,7 +86,7 @@ export function registerSearch(program: Command): void {
         violation === null
           ? [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`]
           : [
-              `${violation.rule} is violated after ${violation.steps.length} steps, found in ${states} states:`,
+              `${violation.rule} is violated after ${pluralise(violation.steps.length, 'step')}, found in ${states} states:`,
               ...violation.steps.map((step, i) => `${`${i + 1}`.padStart(3)}. ${step}`),
             ];
       // Print the result first, because writing the scenario can fail.

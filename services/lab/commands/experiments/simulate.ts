@@ -112,7 +112,7 @@ export function registerSimulate(program: Command): void {
     )
     .addOption(new Option('--tree <shape>', "shape of the tree in Raymond's lock").choices(['star', 'binary', 'line']).default('binary'))
     .addOption(new Option('--quorums <how>', "construction of the quorums in Maekawa's lock").choices(['grid', 'plane']).default('grid'))
-    .option('--no-yields', "in Maekawa's lock, a voter never asks for its vote back, so a deadlock is possible")
+    .option('--no-yields', "in Maekawa's lock, an arbiter (voter) never asks for its vote back, so a deadlock is possible")
     .addOption(
       new Option('--links <kind>', 'perfect links resend lost messages and keep their order; fair-loss links do neither')
         .choices(['perfect', 'fair-loss'])

@@ -1,7 +1,9 @@
 /**
  * `lockstep nemesis` injects random faults into the running cluster. `lockstep profile` injects the faults that are typical of a phone or a laptop.
  */
+
 import { Argument, type Command, Option } from 'commander';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
 import { describeLinkFault, describeNodeFault } from '../../../../shared/faults/descriptions.ts';
 import { nemesisKinds } from '../../../../shared/faults/nemesis.ts';
 import { profiles } from '../../../../shared/faults/profiles.ts';
@@ -64,7 +66,8 @@ async function runPlan(typed: FaultPlan, { plan }: Flags, cluster: RunningCluste
   const state = await fetchState(cluster.console);
   const timeline = planFaults(typed.verb === 'profile' ? { ...typed, node: requireNodeView(state, typed.node).name } : typed, state.nodes);
   const lines = timeline.map((entry) => describeEntry(entry));
-  if (plan === true) return { fields: { seed, plan: lines }, text: [...lines, `${lines.length} faults planned, none injected`].join('\n') };
+  if (plan === true)
+    return { fields: { seed, plan: lines }, text: [...lines, `${pluralise(lines.length, 'fault')} planned, none injected`].join('\n') };
   const failed: string[] = [];
   const interrupted = createInterruptSignal();
   const onStep = (entry: TimelineEntry, error: string | undefined): void => {
@@ -72,7 +75,7 @@ async function runPlan(typed: FaultPlan, { plan }: Flags, cluster: RunningCluste
     logProgress(`${describeEntry(entry)}${error === undefined ? '' : `: ${error}`}`);
   };
   await executeTimeline({ from: trueNow(), timeline, span, onStep, signal: interrupted }, cluster);
-  const summary = interrupted.aborted ? 'interrupted' : `${lines.length} faults`;
+  const summary = interrupted.aborted ? 'interrupted' : `${pluralise(lines.length, 'fault')}`;
   const failureNote = failed.length === 0 ? '' : `, of which ${failed.length} could not be injected`;
   return { fields: { seed, plan: lines, failed }, text: `${summary} with seed ${seed}${failureNote}; all faults are undone` };
 }

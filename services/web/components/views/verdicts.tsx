@@ -8,9 +8,9 @@ import { statusIcons } from '../widgets/icons.tsx';
 /** The icon and label of each verdict, in the order in which the view lists them. */
 export const verdictStyles = {
   bug: { shape: statusIcons.bad, tone: 'bad', text: 'bug' },
+  inconclusive: { shape: statusIcons.plain, tone: 'plain', text: 'inconclusive' },
   'expected-violation': { shape: statusIcons.warn, tone: 'warn', text: 'violated, as expected' },
   'at-risk': { shape: statusIcons.warn, tone: 'warn', text: 'at risk' },
-  inconclusive: { shape: statusIcons.plain, tone: 'plain', text: 'inconclusive' },
   holds: { shape: statusIcons.good, tone: 'good', text: 'holds' },
 } as const;
 

@@ -17,7 +17,7 @@ export interface SearchRequest {
   readonly nodes: number;
   /** The number of timeouts that may expire too early. */
   readonly timers: number;
-  /** Whether the voters in Maekawa's algorithm ask for their votes back (inquire and yield). */
+  /** Whether the arbiters in Maekawa's algorithm ask for their votes back (inquire and yield). */
   readonly yields: boolean;
 }
 export type SearchOutcome = SearchResult & { readonly run?: Experiment | undefined };

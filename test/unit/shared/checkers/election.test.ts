@@ -181,7 +181,7 @@ describe('election.one-lease', () => {
 describe('election.agreement', () => {
   it('holds if all live nodes follow the highest one', () => {
     const agreed = new ElectionHistory();
-    expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 4 running nodes follow p5' });
+    expect(agreed.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 4 running nodes follow p5' });
     expect(agreed.follows(1, 3, 2).verdict('agreement')).toMatchObject({ verdict: 'bug', detail: 'p1 follows p3, but the leader should be p5' });
     expect(agreed.follows(1, 5, 3).found('agreement')).toBe('holds');
   });
@@ -194,7 +194,7 @@ describe('election.agreement', () => {
     expect(crashed.after(2_324).found('agreement')).toBe('expected-violation');
     expect(crashed.after(1).found('agreement')).toBe('bug');
     for (const node of [3, 2, 1]) crashed.follows(node, 3, 2);
-    expect(crashed.verdict('agreement').detail).toBe('agreement: all 3 running nodes follow p3');
+    expect(crashed.verdict('agreement').detail).toBe('all 3 running nodes follow p3');
   });
   it('allows exactly ten more seconds after a disturbance', () => {
     const lost = { to: 1, message: { kind: 'bully.coordinator' }, why: 'lost' };
@@ -222,7 +222,7 @@ describe('election.agreement', () => {
   });
   it('in safe mode, is required of the smallest majority', () => {
     const three = new ElectionHistory({ mode: 'safe' }).stops(1).after(90_000);
-    expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 3 running nodes follow p5' });
+    expect(three.verdict('agreement')).toMatchObject({ verdict: 'holds', detail: 'all 3 running nodes follow p5' });
   });
   it('in safe mode, requires that a minority has no leader', () => {
     const minority = new ElectionHistory({ mode: 'safe' }).stops(1).stops(2).stops(3).after(90_000);
@@ -301,5 +301,5 @@ it('a switch of the election algorithm resets the checks and keeps past violatio
   restarted.after(60_000).emit(3, 'election.elected', { leader: 3, term: term(3, 3) }, 2);
   expect([restarted.after(2_325).found('one-leader'), restarted.after(1).found('one-leader')]).toEqual(['holds', 'bug']);
   expect(switched(apart, 2, 'ring').verdict('one-leader').detail).not.toContain('under ring');
-  expect(apart.verdict('agreement').detail).toBe('agreement: all 4 running nodes follow p5');
+  expect(apart.verdict('agreement').detail).toBe('all 4 running nodes follow p5');
 });

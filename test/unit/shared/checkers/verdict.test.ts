@@ -55,7 +55,7 @@ describe('without a violation', () => {
     expect(new Invariant().breaks('fifo', 1).findings.verdict(at(1), 'summary')).toEqual({
       rule: 'a.rule',
       verdict: 'at-risk',
-      detail: 'summary; fifo broke at 1',
+      detail: 'summary; fifo broke at 1 (broken assumption: each link delivers messages in the order in which they were sent)',
     }));
 });
 
@@ -100,9 +100,11 @@ describe('a violation', () => {
     const findings = new Findings('a.rule', ['no-long-pause', 'no-loss'], brokenAssumptions);
     brokenAssumptions.add({ assumption: 'no-long-pause', of: [], from: at(8), until: at(9), description: 'it was paused', proof: [] });
     const now = { at: at(10), since: at(10), description: 'violated', proof: [] };
-    expect(findings.verdict(at(10), '', now).detail).toBe('violated; it was paused');
+    expect(findings.verdict(at(10), '', now).detail).toBe(
+      'violated; it was paused (broken assumption: no node is paused for longer than the failure detector or a lease allows)',
+    );
     brokenAssumptions.add({ assumption: 'no-loss', of: [], from: at(9), until: at(11), description: 'the link is cut', proof: [] });
-    expect(findings.verdict(at(10), '', now).detail).toBe('violated; the link is cut');
+    expect(findings.verdict(at(10), '', now).detail).toBe('violated; the link is cut (broken assumption: links lose no message)');
   });
   it.each(['awake-observer', 'complete-history'] as const)('is explained by a known broken assumption in preference to %s', (missed) =>
     expect(new Invariant().breaks(missed, 9.5).breaks('fifo', 9).violated(10).found(90)).toBe('expected-violation'),
@@ -115,11 +117,11 @@ describe('a violation', () => {
       brokenAssumptions.add({ assumption, of: [], from: at(1), until: at(1), description: assumption, proof: [] });
     broke('accurate-detector');
     findings.record({ at: at(1), since: at(1), description: 'violated', proof: [] });
-    expect(findings.verdict(at(1), '').detail).toBe('violated; accurate-detector');
+    expect(findings.verdict(at(1), '').detail).toBe('violated; accurate-detector (broken assumption: no live node is suspected)');
     brokenAssumptions.add({ assumption: 'no-long-pause', of: [], from: at(0.5), until: at(0.5), description: 'an earlier one', proof: [] });
-    expect(findings.verdict(at(1), '').detail).toBe('violated; an earlier one');
+    expect(findings.verdict(at(1), '').detail).toMatch(/^violated; an earlier one \(broken assumption: no node is paused/);
     broke('no-long-pause');
-    expect(findings.verdict(at(1), '').detail).toBe('violated; no-long-pause');
+    expect(findings.verdict(at(1), '').detail).toMatch(/^violated; no-long-pause \(broken assumption: no node is paused/);
   });
 });
 

@@ -35,7 +35,7 @@ describe('a cluster with one leader', () => {
     for (const rule of ['one-per-term', 'term-order', 'one-leader', 'agreement']) {
       expect(verdictOf(monitor, `election.${rule}`), rule).toMatchObject({ verdict: 'holds' });
     }
-    expect(verdictOf(monitor, 'election.agreement')?.detail).toBe('agreement: all 3 running nodes follow master');
+    expect(verdictOf(monitor, 'election.agreement')?.detail).toBe('all 3 running nodes follow master');
     // No node has executed a leader's command or started an election.
     expect([verdictOf(monitor, 'election.no-stale-command'), verdictOf(monitor, 'election.calm')]).toEqual([undefined, undefined]);
   });
@@ -49,7 +49,7 @@ describe('a cluster with one leader', () => {
     mit.event('election.elected', { trueUs: 4_300_000, leader: 2, term: termOf(2, 2) });
     kmc.event('election.elected', { trueUs: 4_310_000, leader: 2, term: termOf(2, 2) });
     advance(monitor, [kmc, mit], 9_000_000);
-    expect(verdictOf(monitor, 'election.agreement')).toMatchObject({ verdict: 'holds', detail: 'agreement: all 2 running nodes follow mit' });
+    expect(verdictOf(monitor, 'election.agreement')).toMatchObject({ verdict: 'holds', detail: 'all 2 running nodes follow mit' });
     expect(verdictOf(monitor, 'election.one-leader')).toMatchObject({ verdict: 'holds' });
   });
 
@@ -71,7 +71,7 @@ describe('a cluster with one leader', () => {
     kmc.node.connected = true;
     advance(monitor, [kmc, mit, master], 5_100_000);
     advance(monitor, [kmc, mit, master], 18_000_000);
-    expect(verdictOf(monitor, 'election.agreement')?.detail).toBe('agreement: all 3 running nodes follow master');
+    expect(verdictOf(monitor, 'election.agreement')?.detail).toBe('all 3 running nodes follow master');
   });
 
   it('still agrees after the connection to one node was lost for a while', () => {
@@ -84,7 +84,7 @@ describe('a cluster with one leader', () => {
     advance(monitor, [kmc, mit, master], 5_500_000);
     expect(verdictOf(monitor, 'election.agreement')).toMatchObject({
       verdict: 'at-risk',
-      detail: expect.stringContaining('agreement: all 3 running nodes follow master'),
+      detail: expect.stringContaining('all 3 running nodes follow master'),
     });
     advance(monitor, [kmc, mit, master], 18_000_000);
     expect(verdictOf(monitor, 'election.agreement')).toMatchObject({ verdict: 'holds' });
