@@ -23,6 +23,7 @@ beforeAll(async () => {
   page.setDefaultTimeout(60_000);
   await page.goto(lab.url);
   await page.locator('.node .crown').waitFor();
+  await page.getByRole('button', { name: 'clock messages', pressed: false }).click();
 });
 afterAll(async () => {
   await browser?.close();

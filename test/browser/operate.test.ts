@@ -71,9 +71,11 @@ it('p partitions the nodes, and b undoes all faults', async () => {
   await until(({ faults }) => faults.some(({ verb, args }) => verb === 'partition' && args[0] === 'mit,tapmi,mobile,laptop,ledger/kmc,sols,master'));
   await page.locator('.in-force', { hasText: 'cut off: kmc, sols, master' }).waitFor();
   await page.keyboard.press('2');
-  await press('Pause');
+  await press('Pause node');
   await until(({ faults }) => faults.some(({ verb, args }) => verb === 'pause' && args[0] === 'mit'));
   await page.locator('.in-force', { hasText: 'mit paused' }).waitFor();
+  expect(await page.locator('.operate').evaluate((bar) => bar.scrollWidth - bar.clientWidth), 'the toolbar fits').toBe(0);
+  expect(await page.getByRole('button', { name: 'Pause', exact: true }).count()).toBe(1);
   expect(await page.locator('.stage').boundingBox(), 'no node has moved').toEqual(topology);
   expect(await seriousViolationsOn(page)).toEqual([]);
   await page.keyboard.press('b');
@@ -97,7 +99,7 @@ it('n and e act on the selected node, and a line across the topology opens the p
   await toast('kmc starts an election').waitFor();
   const topology = await page.locator('.stage').boundingBox();
   if (topology === null) throw new Error('the topology is not visible');
-  await page.mouse.move(topology.x + topology.width * 0.3, topology.y + 8);
+  await page.mouse.move(topology.x + topology.width * 0.3, topology.y + 30);
   await page.mouse.down();
   await page.mouse.move(topology.x + topology.width * 0.62, topology.y + topology.height * 0.8, { steps: 4 });
   await page.mouse.up();

@@ -87,7 +87,7 @@ describe('the web UI', () => {
     await allSynchronized(page);
     await page.locator('.spread.calm').waitFor();
     expect(await page.locator('.top .mood').textContent()).toBe('within the error bounds');
-    expect(await page.locator('.fact.leader').textContent()).toMatch(/master term \d+$/);
+    expect(await page.locator('.fact.leader').textContent()).toMatch(/^leader in term \d+id 5 master/);
   });
 
   it('shows the initial convergence in a page that is opened later', async () => {

@@ -19,6 +19,7 @@ const phones = [{ width: 390, height: 844 }];
 const browser = await startChromium();
 const page = await browser.newPage({ viewport: projector, colorScheme: 'dark' });
 page.setDefaultTimeout(60_000);
+await page.addInitScript(`if (location.protocol === 'http:') localStorage.setItem('lockstep.hint', 'seen')`);
 
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
@@ -81,7 +82,7 @@ async function calm(lab: Lab): Promise<void> {
   // Wait until the start-up has scrolled out of the space-time diagram.
   await waitForEntries(lab, 40);
   await page.locator('.now .sentence.good').waitFor();
-  await waitForMessage(/berkeley\.poll from/, 2);
+  await waitForMessage(/ledger\.\w+ from/);
   await screenshot('overview', [...phones, ...screens]);
   for (const [name, key] of Object.entries({ predict: 'q', lecturer: 'l' })) {
     await press(key);
@@ -126,7 +127,7 @@ async function election(lab: Lab): Promise<void> {
 async function split(lab: Lab): Promise<void> {
   await page.getByRole('switch', { name: 'Operate' }).click();
   await screenshot('dividing-line', screens, async (take) => {
-    await movePointer('.stage', 0.38, 0.03);
+    await movePointer('.stage', 0.38, 0.09);
     await page.mouse.down();
     await movePointer('.stage', 0.56, 0.7);
     await take();

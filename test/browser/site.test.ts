@@ -149,6 +149,15 @@ describe('the site', () => {
     await page.close();
   });
 
+  it('keeps the playback controls in one row while the playhead is behind', async () => {
+    const page = await open('#view=lab&at=12000000');
+    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    await page.keyboard.press('z');
+    const [play, toLive] = [await page.locator('.transport .play').boundingBox(), await page.locator('.to-live').boundingBox()];
+    expect(toLive?.y).toBeLessThan((play?.y ?? 0) + (play?.height ?? 0));
+    await page.close();
+  });
+
   it('shows the settings beside the topology on a wide screen', async () => {
     const page = await open('#view=lab');
     const stage = await page.locator('.stage').boundingBox();

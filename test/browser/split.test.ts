@@ -19,12 +19,17 @@ beforeAll(async () => {
 });
 afterAll(() => visit?.end());
 
+it('names both leaders and the algorithms in the header', async () => {
+  await page.locator('.fact.leader', { hasText: /^2 leaders\s*id 3 tapmi id 5 master/ }).waitFor();
+  expect(await page.locator('.running li').allTextContents()).toEqual(['clocks: Berkeley', 'election: Bully', 'lock: Central lock with leases']);
+});
+
 it('shows both leaders in the Clocks view', async () => {
   await show('Clocks');
   await page.locator('.card.leads').first().waitFor();
   const crowned = await page
     .locator('.card', { has: page.locator('.icon.crown') })
-    .locator('h2')
+    .locator('h2 button')
     .allTextContents();
   expect(crowned.map((title) => title.split(',')[0])).toEqual(['tapmi', 'master']);
   for (const name of ['tapmi', 'master']) {

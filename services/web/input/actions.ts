@@ -6,7 +6,7 @@ import { replayOf } from '../playback/replay.ts';
 import { xOf, zoomViewport } from '../playback/viewport.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { fitDiagram, releaseScale } from '../state/diagram-span.ts';
-import { diagram, store } from '../state/model.ts';
+import { diagram, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 
 const { playback } = store;
@@ -43,6 +43,9 @@ export function zoomToLastElection(): void {
   // A simulated run is computed ahead, so the rest of an election in progress is known. In a live cluster it is not.
   playback.seek(isSimulated ? span.toUs : Math.min(span.toUs, liveUs));
   fitDiagram(span, ['election']);
+  const strip = document.querySelector('.strip');
+  if (strip === null) view.value = 'room';
+  else strip.scrollIntoView({ block: 'nearest' });
 }
 
 /** Replays the events leading up to `atUs` in slow motion, then returns to live. */

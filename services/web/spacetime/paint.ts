@@ -49,13 +49,19 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
   for (const fault of faults) paintFault(ctx, fault);
   for (const span of spans) if (span.to > sinceX - endPx) paintSpan(ctx, span);
   paintSeconds(ctx, seconds);
+  const labelTerms = (): void => {
+    for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') drawLabel(ctx, bar.label, from, to, row.y - 6, 'soft');
+  };
+  // A term's label is where the winner's announcements start. If there are few arrows, it must not hide them.
+  const isSparse = expectedArrows <= maxLabels;
+  if (isSparse) labelTerms();
   if (expectedArrows > maxArrows) paintDensity(ctx, densityOf(arrows));
   else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, expectedArrows <= maxArrowheads);
   /** The positions of the labels so far. A label that would cover another is omitted. */
   const labelPositions: (readonly [number, number])[] = [];
   if (arrows.length <= maxLabels) for (const arrow of arrows) labelArrow(ctx, arrow, labelPositions);
   // Paint the labels last, so that they are on top.
-  for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') drawLabel(ctx, bar.label, from, to, row.y - 6, 'soft');
+  if (!isSparse) labelTerms();
   for (const { from, to, label, isPartition, level } of faults)
     drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, isPartition ? 'bad' : 'warn');
 }
@@ -136,7 +142,10 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
       ctx.fillRect(from + 1, y - 4 - barHeight, width - 2, 2);
       return;
     case 'election':
+      // The bar is pale, because the election's arrows cross it in the same colour.
+      ctx.globalAlpha = 0.3;
       box(y - 5 - barHeight, barHeight, 'election');
+      ctx.globalAlpha = 1;
       return;
     case 'wanted':
       ctx.strokeStyle = colour('lock');

@@ -35,7 +35,7 @@ function howToKill(): string {
 }
 
 const tips: Readonly<Record<(typeof targets)[number], () => string>> = {
-  clocks: () => 'These are the clocks. Each node has its own, and the nodes exchange messages to agree on the time.',
+  clocks: () => 'These are the clocks. Each node has its own, and they must agree on the time.',
   kill: () => `Kill the leader, which has the crown. ${howToKill()}`,
   diagram: () => 'Watch the election in the diagram below. Each arrow is a message. Press “Zoom to the last election”.',
 };

@@ -25,11 +25,17 @@ export function Inspector() {
           <span class="soft">{view?.up === false ? 'down' : hasClock && view?.clock.status}</span>
         </h2>
       </div>
-      <dl>
-        {hasClock && <ClockFacts view={view} />}
-        {view?.up && view.role !== 'ledger' && <RoleFacts view={view} />}
-      </dl>
+      {hasClock && (
+        <dl>
+          <ClockFacts view={view} />
+        </dl>
+      )}
       {note !== undefined && <p class="note">{note}</p>}
+      {view?.up && view.role !== 'ledger' && (
+        <dl>
+          <RoleFacts view={view} />
+        </dl>
+      )}
       <RecentEvents />
     </section>
   );

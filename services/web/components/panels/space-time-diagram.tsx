@@ -222,6 +222,8 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
     hover.value = undefined;
   });
   listen('wheel', (event) => {
+    // In a view that scrolls, the wheel moves the page.
+    if (!event.ctrlKey && event.deltaX === 0 && diagram.closest('.diagram-panel') !== null) return;
     event.preventDefault();
     hover.value = undefined;
     releaseScale();

@@ -45,8 +45,10 @@ export function StatusPanel() {
       <ul>
         {changes.map((change) => (
           <li key={change.id} class={change.tone}>
-            <time>{formatTimeOfDay(wallUs + change.atUs, utcOffsetMinutes()).slice(0, 8)}</time>
-            <span class="text">{change.text}</span>
+            <span class="text">
+              <time>{formatTimeOfDay(wallUs + change.atUs, utcOffsetMinutes()).slice(0, 8)}</time>
+              {change.text}
+            </span>
             <button type="button" onClick={() => replaySlowly(change.atUs)} aria-label={`Replay slowly: ${change.text}`}>
               Replay
             </button>

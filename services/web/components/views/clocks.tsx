@@ -30,5 +30,5 @@ export const Clocks = () => (
 function ErrorNote() {
   const nodes = store.shown.value?.nodes ?? [];
   const node = [...nodes.filter(({ name }) => name === store.selected.value), ...nodes].find(explainErrorAndBound);
-  return <p class="note error-note">{node && `${node.name}: ${explainErrorAndBound(node)}`}</p>;
+  return <p class="note error-note">{node && `Why is the error of ${node.name} larger than its bound? ${explainErrorAndBound(node)}`}</p>;
 }

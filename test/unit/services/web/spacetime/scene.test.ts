@@ -6,6 +6,8 @@ import { Messages } from '../../../../../services/web/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/history/snapshots.ts';
 import { type Source, sceneOf } from '../../../../../services/web/spacetime/scene.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
+import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
+import { catalogue } from '../../../../../shared/node/catalogue.ts';
 
 const rows = [1, 2, 3].map((id) => ({ id, name: `p${id}`, hue: id, y: 20 * id }));
 const empty = (): Source => ({ lanes: new Lanes(), messages: new Messages(), snapshots: new SnapshotHistory(), wallUs: 0, families });
@@ -63,4 +65,14 @@ it('draws the lane of a killed node up to the last message of that incarnation',
   ].flatMap(([node = 0, atUs = 0], i) => [i, 0, node, 2, atUs, 1, 0]);
   source.messages.addFrame({ uptoUs: 400, kinds: ['bully.ok'], rows: sent, more: [] });
   expect(from(0, source).spans.map(({ bar }) => bar.toUs)).toEqual([150, Number.POSITIVE_INFINITY]);
+});
+
+it('leaves out the messages and bars of a hidden family, and does not count them', () => {
+  setCatalogue(catalogue);
+  const source = empty();
+  const sent = [0, 1, 1, 1].flatMap((kind, i) => [i, kind, 1, 2, 10 * i + 1, 1, 0]);
+  source.messages.addFrame({ uptoUs: 500, kinds: ['bully.ok', 'berkeley.poll'], rows: sent, more: [] });
+  source.lanes.addEvent({ node: 1, incarnation: 1, seq: 1, kind: 'mutex.entered', trueUs: 5 } as ConsoleEvent);
+  const { arrows, expectedArrows, spans } = from(0, { ...source, families: ['election'] });
+  expect([arrows.map(({ message }) => message.kind), expectedArrows, spans.map(({ bar }) => bar.kind)]).toEqual([['bully.ok'], 1, ['up']]);
 });

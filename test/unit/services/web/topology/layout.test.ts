@@ -94,3 +94,13 @@ it('positions members clockwise by id, from the top', () => {
   expect(bottom?.y).toBeGreaterThan(right?.y ?? 0);
   expect(left?.x).toBeLessThan(400);
 });
+
+it.each([3, 5, 8, 12])('places a ring of %i members clockwise in its own order, and no two faces overlap', (members) => {
+  const ring = Array.from({ length: members }, (_, i) => ((i * 7 + 2) % members) + 1);
+  const { positions, radius } = computeLayout(cluster(members), 878, 344, 14, ring);
+  const centre = positions.get(103);
+  const angles = ring.map((id) => positions.get(id)).map(({ x, y }) => (Math.atan2(x - centre.x, centre.y - y) + 2 * Math.PI) % (2 * Math.PI));
+  expect(angles).toEqual(angles.toSorted((a, b) => a - b));
+  const all = [...positions.values()];
+  for (const [i, a] of all.entries()) for (const b of all.slice(i + 1)) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThan(2 * radius);
+});

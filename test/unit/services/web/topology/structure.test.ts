@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
 import { hullOf, hullPath } from '../../../../../services/web/topology/hull.ts';
-import { quorumOf, treeOf } from '../../../../../services/web/topology/structure.ts';
+import { quorumOf, ringsOf, treeOf } from '../../../../../services/web/topology/structure.ts';
 import { mutexDefaults } from '../../../../../shared/locks/config.ts';
 import { catalogue } from '../../../../../shared/node/catalogue.ts';
 import { nodeId } from '../../../../../shared/protocol.ts';
@@ -45,6 +45,14 @@ it('draws a ring for the ring algorithms', () => {
   const onRing = Object.keys(catalogue).filter((name) => catalogue[name]?.topology === 'ring');
   expect(onRing).toEqual(expect.arrayContaining(['token-ring', 'ring', 'chang-roberts', 'hirschberg-sinclair']));
   expect(onRing).not.toContain('bully');
+});
+
+it('has the configured ring for an election, and the ring in order of id for a lock', () => {
+  const cluster = members.map((id) => ({ id, name: `p${id}`, role: 'member' }));
+  const rings = (election, mutex, ring) => ringsOf({ setup: { election, mutex } }, { cluster, ring }).map((ids) => ids.join(''));
+  expect(rings('bully', 'central', members)).toEqual([]);
+  expect(rings('ring', 'token-ring', members)).toEqual(['53124', '12345']);
+  expect(rings('ring', 'token-ring', undefined)).toEqual(['12345']);
 });
 
 describe('a hull', () => {

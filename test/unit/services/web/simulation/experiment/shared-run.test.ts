@@ -11,6 +11,7 @@ import {
   type SharedRun,
   writeSavedRun,
 } from '../../../../../../services/web/simulation/experiment/shared-run.ts';
+import { formatUrlState, parseUrlState } from '../../../../../../services/web/state/url-state.ts';
 import { between, pick, stream } from '../../../../../../shared/random.ts';
 import { release } from '../../../../../../shared/release.ts';
 
@@ -48,6 +49,19 @@ it('rejects text that is not a run', async () => {
   const text = await encodeSharedRun(faultLevels['Severe faults']);
   for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`]) expect((await decodeSharedRun(wrong)).error).toContain('cut off');
   expect(readSavedRun('{"scenario":"split-classic"}', 'run.json')).toBeUndefined();
+});
+
+it('reports a URL as damaged wherever its run is cut off', async () => {
+  for (const shared of [randomRun(1, 0), randomRun(2, 3)]) {
+    const run = await encodeSharedRun(shared);
+    const fragment = formatUrlState({ run, view: 'lab', atUs: 3_000_000 });
+    for (let length = '#r'.length; length <= fragment.length; length += 1) {
+      const read = await decodeSharedRun(parseUrlState(fragment.slice(0, length)).run ?? expect.fail(`no run in ${length} characters`));
+      expect(read, `${length}`).toEqual(
+        length < `#run=${run}`.length ? { ok: false, error: expect.stringContaining('damaged') } : { ok: true, shared },
+      );
+    }
+  }
 });
 
 it('says that a run in a later format needs a later Lockstep', async () => {

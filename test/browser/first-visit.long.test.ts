@@ -1,0 +1,88 @@
+/** A first visit to a live cluster: the three tips, the terms that explain themselves, the message filter, and the notices. */
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { definitions } from '../../services/web/text/terms.ts';
+import { seriousViolationsOn } from './accessibility.ts';
+import { type Visit, visitSimulated } from './simulated.ts';
+
+let visit: Visit;
+let page: Page;
+beforeAll(async () => {
+  visit = await visitSimulated({}, 15);
+  ({ page } = visit);
+  await page.locator('.node .crown').waitFor();
+});
+afterAll(() => visit?.end());
+
+const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+const tip = (text: string) => page.locator('.hint', { hasText: text }).waitFor();
+const shownFamilies = () => page.locator('.families [aria-pressed="true"]').allTextContents();
+
+it('explains a term on hover and on focus, until Esc', async () => {
+  const tooltip = page.getByRole('tooltip');
+  await page.locator('.top .term', { hasText: /^term$/ }).hover();
+  expect(await tooltip.textContent()).toBe(definitions.term);
+  await page.locator('.node.ledger button').hover();
+  expect(await tooltip.textContent()).toBe(definitions.ledger);
+  await page.mouse.move(0, 0);
+  await tooltip.waitFor({ state: 'detached' });
+  await page.locator('.inspector .term', { hasText: 'bound' }).focus();
+  expect(await tooltip.textContent()).toBe(definitions['error bound']);
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await tooltip.waitFor({ state: 'detached' });
+  await page.locator('.inspector .note', { hasText: 'The bound holds' }).waitFor();
+});
+
+it('leads through three tips to an election that fills the diagram', async () => {
+  await tip('These are the clocks');
+  await press('Next tip');
+  await tip('Switch on “Operate”');
+  await page.getByRole('switch', { name: 'Operate' }).click();
+  await page.getByRole('button', { name: /^Kill leader/ }).click();
+  const notice = await page.locator('.toasts li', { hasText: 'master was killed' }).boundingBox();
+  const [topology, diagram] = [await page.locator('.stage').boundingBox(), await page.locator('.strip').boundingBox()];
+  expect(notice.x).toBeGreaterThan(topology.x + topology.width);
+  expect(notice.y + notice.height).toBeLessThan(diagram.y);
+  await page.locator('.fact.leader', { hasText: 'sols' }).waitFor();
+  await press('Next tip');
+  await tip('Watch the election');
+  await press('Zoom to the last election');
+  await page.locator('.line.paused').waitFor();
+  expect(await shownFamilies()).toEqual(['election']);
+  await press('Done');
+  await page.keyboard.press('End');
+  await expect.poll(shownFamilies).toEqual(['election', 'lock', 'ledger']);
+});
+
+it('has one message filter for each view', async () => {
+  await press('clock messages');
+  await page
+    .getByRole('list', { name: 'Messages in transit' })
+    .getByText(/^berkeley\./)
+    .first()
+    .waitFor({ state: 'attached' });
+  await visit.show('Lock');
+  await expect.poll(shownFamilies).toEqual(['lock', 'ledger']);
+  await visit.show('Overview');
+  await expect.poll(shownFamilies).toEqual(['clock', 'election', 'lock', 'ledger']);
+});
+
+it('removes an error by itself, and retains it in the log', async () => {
+  await page.route('**/api/commands', (route) => route.fulfill({ json: { ok: false, error: 'refused for the test' } }));
+  await page.keyboard.press('e');
+  const error = page.locator('.toasts li', { hasText: 'refused for the test' });
+  await error.waitFor();
+  await error.waitFor({ state: 'detached' });
+  await press('More');
+  await page.locator('.notice-log li', { hasText: 'refused for the test' }).waitFor();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await press('Links');
+  await page.getByRole('dialog').waitFor();
+});
+
+it('shows no tip on the next visit', async () => {
+  await page.reload();
+  await page.locator('.node .crown').waitFor();
+  expect(await page.locator('.hint').count()).toBe(0);
+});
