@@ -33,7 +33,7 @@ const LOCAL = 'http://localhost:8080';
  * The regular expression that "All" stands for. Without one, Grafana uses the values that it last fetched, which omit an algorithm that was
  * just switched on. Elections and locks are listed by name because they also select message kinds, and `.+` would match every kind.
  */
-const allValues = { node: '.+', clock: '.+', election: `(${electionNames.join('|')})`, mutex: `(${lockNames.join('|')})` };
+const allValues = { node: '.+', clock: '.+', election: `(${electionNames.join('|')}|program)`, mutex: `(${lockNames.join('|')}|program)` };
 
 /** A graph step can be longer than the scrape interval. This range covers the whole step, so that no event is missed. */
 const stepRange = '[$__rate_interval]';

@@ -7,10 +7,15 @@ export const node = 'node=~"$node"';
  * The names of the algorithm variables. Each dashboard has its own, because Grafana passes selections on to the other dashboards, and an election
  * algorithm is not a valid lock.
  */
-export type AlgorithmVariable = 'clock' | 'election' | 'mutex';
+const algorithmVariables = ['clock', 'election', 'mutex'] as const;
+export type AlgorithmVariable = (typeof algorithmVariables)[number];
 export const algorithmOf = (choice: AlgorithmVariable): string => `algorithm=~"$${choice}"`;
-/** Matches the message kinds of the selected algorithms. A kind starts with the name of its algorithm. */
-export const kindOf = (choice: AlgorithmVariable): string => `kind=~"$${choice}[.].+"`;
+/**
+ * Matches the message kinds of the selected algorithms. A kind starts with the name of its algorithm. A user's program has the same name in every
+ * part, so the kinds of the other parts are excluded.
+ */
+export const kindOf = (choice: AlgorithmVariable): string =>
+  `kind=~"$${choice}[.].+",kind!~"program[.](${algorithmVariables.filter((other) => other !== choice).join('|')}).*"`;
 
 export const neutralSteps: readonly Step[] = [{ color: 'text', value: null }];
 export const zeroExpectedSteps: readonly Step[] = [
