@@ -9,6 +9,8 @@ interface Entry {
   readonly times?: number;
   /** The event's kind, or at level debug the whole event. */
   readonly event?: unknown;
+  /** The last output of a user's program that failed. */
+  readonly output?: string;
   readonly err?: { readonly stack?: string };
 }
 
@@ -19,7 +21,7 @@ export const sanitise = (text: string): string => withoutControls(text).slice(0,
 
 /** Turns one JSON log line into `12:00:01.250 INFO  kmc: message`. Most other keys are left out, so each message must stand alone. */
 export function formatLogLine(json: string): string {
-  const { time, level, node, msg, times, event, err } = JSON.parse(json) as Entry;
+  const { time, level, node, msg, times, event, output, err } = JSON.parse(json) as Entry;
   const parts = [
     time?.slice(11, 23),
     level.toUpperCase().padEnd(5),
@@ -28,7 +30,7 @@ export function formatLogLine(json: string): string {
     times && `(${times} times since the last such line)`,
     typeof event === 'object' && JSON.stringify(event),
   ];
-  const lines = [parts.filter(Boolean).join(' '), ...(err?.stack?.split('\n').map((line) => `    ${line}`) ?? [])];
+  const lines = [parts.filter(Boolean).join(' '), ...((output ?? err?.stack)?.split('\n').map((line) => `    ${line}`) ?? [])];
   return `${lines.map(withoutControls).join('\n')}\n`;
 }
 

@@ -3,6 +3,7 @@
  *
  * Every value is validated here, before any port is opened, so the console never starts with an invalid configuration.
  */
+
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import type { BrokenAssumption } from '../../shared/checkers/broken-assumptions.ts';
@@ -18,6 +19,7 @@ import { type Cluster, parseCluster } from '../common/cluster.ts';
 import { electionConfig, validateElection } from '../common/config/elections.ts';
 import { validateQuorums } from '../common/config/mutexes.ts';
 import { type ConfiguredLinkFault, linkFaultsOf } from '../common/config/network.ts';
+import { validateProgramPart } from '../common/config/program.ts';
 import { protocolConfig } from '../common/config/protocol-config.ts';
 import { choice, variables as nodeVariables, settingOf } from '../common/config/variables.ts';
 import { readKey } from '../common/files.ts';
@@ -137,7 +139,7 @@ export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
       return [name, parsed.data];
     }),
   ) as Values;
-  errors.push(...validateElection(values));
+  errors.push(...validateElection(values), ...validateProgramPart(values));
   const parsed = parseCluster(settingOf(env, 'CLUSTER') ?? '');
   if (!parsed.ok) errors.push(...parsed.errors.map((error) => `CLUSTER ${error}`));
   errors.push(...validateQuorums(values, parsed.ok ? parsed.cluster : undefined));

@@ -1,12 +1,15 @@
 /** Runs one node of the cluster, configured by its environment, until it is asked to stop. */
+
 import closeWithGrace from 'close-with-grace';
+import { ProgramError } from '../../shared/program/process.ts';
 import { readConfig } from '../common/config/node-config.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
 import { waitWhileKilled } from './control/kill-marker.ts';
-import { startNode } from './node.ts';
+import { type RunningNode, startNode } from './node.ts';
+import { waitAfterFailure } from './program/after-failure.ts';
 
 /** The exit code for a configuration error, which a restart does not fix (EX_CONFIG in sysexits). */
 const configErrorCode = 78;
@@ -27,7 +30,24 @@ const { port } = config.self;
 const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
 await waitWhileKilled(config, log);
-const node = startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
+const reportReady = (): void => void process.send?.({ type: 'ready' });
+const node = await startOrStayDown();
+
+async function startOrStayDown(): Promise<RunningNode> {
+  try {
+    return startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
+  } catch (error) {
+    if (error instanceof ProgramError) return stayDown(error);
+    throw error;
+  }
+}
+
+/** Exits when the operator restarts the node, so that the container engine starts a fresh process. */
+async function stayDown(error: ProgramError): Promise<never> {
+  process.once('disconnect', () => process.exit(1));
+  log.info(`exits: ${await waitAfterFailure(config, log, error, reportReady)}`);
+  process.exit(1);
+}
 
 // Open the NTP port first: a node must not join the cluster or report ready unless it has all its ports.
 await node.ntp?.listen().catch((error: NodeJS.ErrnoException) => {
@@ -42,7 +62,7 @@ node.server.once('error', (error: NodeJS.ErrnoException) => {
 node.server.listen(port, config.listenHost, () => {
   node.server.removeAllListeners('error').on('error', (error) => log.error({ error: error.message }, `HTTP server error: ${error.message}`));
   log.debug({ port }, `listens on ${config.listenHost}:${port}`);
-  process.send?.({ type: 'ready' });
+  reportReady();
 });
 
 const grace = closeWithGrace({ delay: deadlineMs, logger: false }, async ({ err }) => {
@@ -52,6 +72,11 @@ const grace = closeWithGrace({ delay: deadlineMs, logger: false }, async ({ err 
 void node.superseded.then(async (reason) => {
   await node.stop();
   exitWithErrors([reason]);
+});
+void node.programFailed?.then(async (error) => {
+  grace.uninstall();
+  await node.stop('crashed');
+  await stayDown(error);
 });
 // The launcher has exited, so no other program would stop this node.
 process.once('disconnect', () => grace.close());

@@ -4,10 +4,12 @@
  * Every event passes through `record`, which feeds the history, the log and the metrics. This file only connects the parts; the protocol makes all
  * decisions.
  */
+
 import type { Server } from 'node:http';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { MessageCounter } from '../../shared/host/counts.ts';
 import { type NodeConfig, node as nodeProtocol } from '../../shared/node.ts';
+import type { ProgramError } from '../../shared/program/process.ts';
 import { stream } from '../../shared/random.ts';
 import { longest, milliseconds, seconds, shortest } from '../../shared/time.ts';
 import { wireVersions } from '../../shared/wire.ts';
@@ -31,6 +33,7 @@ import { MutexTracker } from './metrics/mutex-status.ts';
 import { createNodeMetrics } from './metrics/node-metrics.ts';
 import { describeNodeState, generationOf, registerOf, setupOf } from './metrics/state-response.ts';
 import { NtpServer } from './ntp/ntp.ts';
+import { startLiveProgram } from './program/live-program.ts';
 import { NodeRuntime } from './runtime.ts';
 import { type RestoredState, restoreState, StateError } from './state.ts';
 
@@ -40,8 +43,10 @@ export interface RunningNode {
   readonly ntp: NtpServer | undefined;
   /** Resolves with an error message when a later process runs with this node's id. */
   readonly superseded: Promise<string>;
-  /** Closes all connections, and resolves when the port is free. */
-  stop(): Promise<void>;
+  /** Resolves when the user's program fails; `undefined` if the node runs none. */
+  readonly programFailed: Promise<ProgramError> | undefined;
+  /** Closes all connections, and resolves when the port is free. `how` is what the history records. */
+  stop(how?: 'left' | 'crashed'): Promise<void>;
 }
 
 const fail = (reason: string): never => {
@@ -76,7 +81,8 @@ const configForFirstStart = (node: NodeConfig): NodeConfig => {
 
 /**
  * Starts a node. `host` reports the error of this host's true time. `exit` is called if the state cannot be persisted, at the start or later. It must
- * end the process at once, because a node must not send a vote or an acknowledgement that it would forget in a restart.
+ * end the process at once, because a node must not send a vote or an acknowledgement that it would forget in a restart. Throws a
+ * `ProgramError` if the user's program fails in its first step.
  */
 export function startNode(
   config: Config,
@@ -146,14 +152,15 @@ export function startNode(
   const metricsSetup = { config, peers: transport.peers, version, oscillator: () => restored.clock.oscillator, nameOf };
   const nodeMetrics = createNodeMetrics(metricsSetup, wallNow());
   const { meters } = nodeMetrics;
-  const counts = new MessageCounter(nodeMetrics.kinds, (kind, outcome) =>
-    meters.add({ metric: 'lockstep_messages_total', labels: { kind, outcome }, value: 1 }),
-  );
+  const counts = new MessageCounter(nodeMetrics.kinds, nodeMetrics.countMessage);
+  const nodeConfig = restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node);
+  const program = config.program && startLiveProgram(nodeConfig, config.program, log);
+  void program?.failed.then(() => firstSamples.stop());
 
   const runtime = new NodeRuntime({
     self,
     member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
-    protocol: firstSamples.hold(nodeProtocol(restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node))),
+    protocol: firstSamples.hold(program?.protocol ?? nodeProtocol(nodeConfig)),
     clock: restored.clock,
     drift: config.oscillator.drift,
     rules: config.rules,
@@ -299,13 +306,14 @@ export function startNode(
   };
   const frequencyTimer = setInterval(persistFrequency, persistFrequencyEveryMs);
 
-  async function stop(): Promise<void> {
+  async function stop(how: 'left' | 'crashed' = 'left'): Promise<void> {
     stopWatchingStalls();
     firstSamples.stop();
     clearInterval(frequencyTimer);
     persistFrequency();
     ntp?.close();
-    runtime.stop();
+    runtime.stop(how);
+    program?.end();
     watchers.close();
     transport.close();
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
@@ -317,5 +325,5 @@ export function startNode(
     clearTimeout(closeTimer);
   }
 
-  return { server, ntp, superseded: superseded.promise, stop };
+  return { server, ntp, superseded: superseded.promise, programFailed: program?.failed, stop };
 }

@@ -180,10 +180,10 @@ export class NodeRuntime implements Ports {
     return { reading, line, clock: clockAt(line, leaderSegment, line.trueUs), state };
   }
 
-  /** Records an orderly stop and cancels all timers. */
-  stop(): void {
+  /** Records the stop and cancels all timers. */
+  stop(how: 'left' | 'crashed' = 'left'): void {
     this.#faults.stop();
-    this.#host.end('left');
+    this.#host.end(how);
     this.#alarms.stop();
   }
 

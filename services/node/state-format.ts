@@ -2,7 +2,7 @@
  * The format of `node.json`: its schema, its versions and its only reader.
  *
  * Version 1 (commit 0913cc4) and version 2 (release 0.1.0, which adds `frequency`) have no marker. From version 3 on, a file has the keys
- * `format` and `version`. The reader checks the marker first, because it must not mistake a file of a later version for a damaged one.
+ * `format` and `version`, and may have `program`. The reader checks the marker first, because it must not mistake a file of a later version for a damaged one.
  */
 
 import { z } from 'zod';
@@ -35,10 +35,12 @@ const version1 = z.strictObject({
 });
 /** `frequency` corrects the rate of the oscillator, in parts per million. */
 const version2 = version1.extend({ frequency: z.number().min(-1_000).max(1_000) });
-const version3 = version2.extend({ format: z.literal(format), version: z.literal(3) });
+/** `program` is the value that a user's program has stored: any JSON. */
+const content = version2.extend({ program: z.unknown().optional() });
+const version3 = content.extend({ format: z.literal(format), version: z.literal(3) });
 
 /** The content of a state file, without its marker. */
-export type NodeState = z.infer<typeof version2>;
+export type NodeState = z.infer<typeof content>;
 
 /** Every version, each with its migration to `NodeState`. The schemas are strict, so a file fits at most one. */
 const anyVersion: z.ZodType<NodeState> = z.union([
@@ -59,7 +61,7 @@ export function parseState(text: string, wallUs: number): ParsedState {
   const later = laterMarker.safeParse(value).data;
   if (later !== undefined) return { kind: 'later-version', version: later.version };
   const state = anyVersion.safeParse(value).data;
-  return state === undefined || findImplausibleNumber(state, maxPlausibleNumber(wallUs)) !== undefined
+  return state === undefined || findImplausibleNumber({ ...state, program: null }, maxPlausibleNumber(wallUs)) !== undefined
     ? { kind: 'unreadable' }
     : { kind: 'state', state };
 }

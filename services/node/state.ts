@@ -1,6 +1,6 @@
 /**
- * The state that survives a node's restart: its incarnation, its oscillator and frequency correction, the highest term that it accepted, and the
- * ledger's register.
+ * The state that survives a node's restart: its incarnation, its oscillator and frequency correction, the highest term that it accepted, the
+ * ledger's register, and the value that a user's program has stored.
  *
  * A hardware oscillator keeps running when a process dies, so a node that restarts on the same host must find the same one. The file stores the
  * oscillator's start time and wander seed, and the oscillator is advanced from there.
@@ -47,7 +47,7 @@ export interface RestoredState {
 /** The state cannot be read or written, so the node must not run. The message says what to do. */
 export class StateError extends Error {}
 
-type ProtocolFields = Pick<NodeState, 'term' | 'register'>;
+type ProtocolFields = Pick<NodeState, 'term' | 'register' | 'program'>;
 
 export function restoreState(directory: string, start: StartContext): RestoredState {
   const file = join(directory, 'node.json');
@@ -82,9 +82,10 @@ export function restoreState(directory: string, start: StartContext): RestoredSt
 }
 
 /** Selects the protocol's fields from the state, without those of the runtime. */
-const pickProtocolFields = ({ term, register }: ProtocolFields): ProtocolFields => ({
+const pickProtocolFields = ({ term, register, program }: ProtocolFields): ProtocolFields => ({
   term,
   ...(register === undefined ? {} : { register }),
+  ...(program === undefined ? {} : { program }),
 });
 
 /** Whether the stored oscillator is still valid: same host, same boot and same settings. */

@@ -2,7 +2,6 @@
 
 import type { HistoryEvent } from '../history.ts';
 import { displayNameOf, fullNameOf } from '../model/message-names.ts';
-import type { Node } from '../node.ts';
 import { printable } from '../report/transcript.ts';
 import { type Excerpt, type ExportResult, eventsInSpan, inDisplayOrder } from './excerpt.ts';
 
@@ -47,7 +46,7 @@ function arrowOf(event: HistoryEvent): readonly string[] {
   }
 }
 
-const labelOf = (message: Node['message']): string => displayNameOf(fullNameOf(message));
+const labelOf = (message: { readonly kind: string }): string => displayNameOf(fullNameOf(message));
 
 /** Writes punctuation as Mermaid's entity codes, such as `#59;` for a semicolon. */
 const escapeLabel = (name: string): string => printable(name).replaceAll(/[^\p{L}\p{M}\p{N} ._-]/gu, (character) => `#${character.codePointAt(0)};`);

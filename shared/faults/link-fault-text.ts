@@ -5,7 +5,9 @@
  * node means all of its links: `partition kmc,mit/sols 30s`, `delay kmc:mit uniform:5ms:9ms`, `lose kmc 0.2`, `heal`. A message filter may appear
  * among the arguments: `message=bully.ok nth=2` selects the second such message on each directed link from now on.
  */
-import { fullNameOf, type ProgramPart, parseProgramName } from '../model/message-names.ts';
+
+import { fullNameOf, parseProgramName } from '../model/message-names.ts';
+import type { Workload } from '../model/program.ts';
 import { didYouMean, matchName } from '../names.ts';
 import { type Duration, explainDuration, parseDuration } from '../time.ts';
 import { delayExamples, formatDelay, parseDelay } from './delay.ts';
@@ -23,7 +25,7 @@ export interface NameResolver {
   /** The kinds of message. If this is omitted, any kind is accepted. */
   readonly messages?: readonly string[];
   /** The part that a user's program fills. A name without a dot is then one of the program's message types. */
-  readonly program?: ProgramPart | undefined;
+  readonly program?: Workload | undefined;
 }
 
 const usage: Readonly<Record<LinkCommandName, string>> = {

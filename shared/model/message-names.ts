@@ -5,7 +5,7 @@
  * their full name, which ends with the program's own type: `program.election.ok`. The full name of a built-in message is its kind.
  */
 
-export type ProgramPart = 'clock' | 'election' | 'mutex';
+import { maxTypeLength, type Workload, workloads } from './program.ts';
 
 const programKind = /^program\.(clock|election|mutex)$/;
 const programName = /^program\.(clock|election|mutex)(?:\.([\p{L}\p{N}_.-]{1,32}))?$/u;
@@ -17,17 +17,17 @@ export const maxCountedTypes = 16;
 export function fullNameOf(message: { readonly kind: string; readonly type?: unknown }): string {
   const { kind, type } = message;
   if (typeof type !== 'string' || !programKind.test(kind)) return kind;
-  return `${kind}.${type.slice(0, 32).replaceAll(/[^\p{L}\p{N}.-]/gu, '_') || '_'}`;
+  return `${kind}.${type.slice(0, maxTypeLength).replaceAll(/[^\p{L}\p{N}.-]/gu, '_') || '_'}`;
 }
 
 /** Returns the part that a program fills in a choice of algorithms, if there is one. */
-export const programPartOf = (choice: Readonly<Partial<Record<ProgramPart, string | null | undefined>>> | null): ProgramPart | undefined =>
-  (['clock', 'election', 'mutex'] as const).find((part) => choice?.[part] === 'program');
+export const programPartOf = (choice: Readonly<Partial<Record<Workload, string | null | undefined>>> | null): Workload | undefined =>
+  workloads.find((part) => choice?.[part] === 'program');
 
 /** Splits the full name or the kind of a program's message. Returns `undefined` for any other name. */
-export function parseProgramName(name: string): { readonly kind: string; readonly part: ProgramPart; readonly type: string | undefined } | undefined {
+export function parseProgramName(name: string): { readonly kind: string; readonly part: Workload; readonly type: string | undefined } | undefined {
   const [, part, type] = programName.exec(name) ?? [];
-  return part === undefined ? undefined : { kind: `program.${part}`, part: part as ProgramPart, type };
+  return part === undefined ? undefined : { kind: `program.${part}`, part: part as Workload, type };
 }
 
 /** The name to show for a full name: `ok` for `program.election.ok`. Any other name stays as it is. */

@@ -51,7 +51,7 @@ async function cluster(settings: Readonly<Record<string, string>> = {}): Promise
     prometheus: `http://127.0.0.1:${PROMETHEUS_PORT}`,
     grafana: `http://127.0.0.1:${GRAFANA_PORT}`,
     project: name,
-    image: `lockstep/node:${version}`,
+    image: `lockstep/${settings.PROGRAM_COMMAND === undefined ? 'node' : 'python'}:${version}`,
     compose: (...args) => docker('compose', '--progress', 'quiet', '-p', name, ...args),
     composeWith: (more, ...args) => runDocker(more)(['compose', '--progress', 'quiet', '-p', name, ...args]),
     docker,

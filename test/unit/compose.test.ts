@@ -157,6 +157,8 @@ describe('lockstep compose', () => {
   });
 });
 
+const programOverride = parse(readFileSync(new URL('../../docker-compose.program.yml', import.meta.url), 'utf8'), { merge: true }).services;
+
 describe('one cluster', () => {
   const entriesOf = (cluster: string) =>
     cluster.split(',').map((entry) => {
@@ -175,7 +177,16 @@ describe('one cluster', () => {
   test('passes on every node variable, except those that are the same in every container', () => {
     const fixed = ['LISTEN_HOST', 'KEY_FILE', 'STATE_DIR'];
     const known = Object.keys(variables).filter((variable) => !fixed.includes(variable));
-    for (const [name, { environment }] of nodes) expect(Object.keys(environment ?? {}).sort(), name).toEqual(known.sort());
+    const ofProgram = Object.keys(programOverride.kmc.environment);
+    for (const [name, { environment }] of nodes) expect([...Object.keys(environment ?? {}), ...ofProgram].sort(), name).toEqual(known.sort());
+  });
+
+  test('with docker-compose.program.yml, has one image for all of Lockstep, and mounts the program read-only in every member', () => {
+    const own = Object.entries(compose.services).flatMap(([name, { image }]) => (image === compose.services.key.image ? [name] : []));
+    expect(Object.keys(programOverride).sort()).toEqual(own.sort());
+    expect(new Set(own.map((name) => programOverride[name].image)).size).toBe(1);
+    const members = nodes.flatMap(([name, { environment }]) => (Number(environment.NODE_ID) <= 100 ? [name] : []));
+    expect(own.filter((name) => programOverride[name].volumes?.[0].read_only).sort()).toEqual(members.sort());
   });
 
   test.each([

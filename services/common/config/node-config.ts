@@ -3,6 +3,7 @@
  *
  * Every value is validated before the node opens a port. Each error names the variable, its value and the allowed values.
  */
+
 import { randomInt } from 'node:crypto';
 import type { LinkRule } from '../../../shared/faults/link-rules.ts';
 import type { NodeConfig } from '../../../shared/node.ts';
@@ -14,6 +15,7 @@ import { type LogFormat, sanitise } from '../log.ts';
 import { validateElection } from './elections.ts';
 import { validateQuorums } from './mutexes.ts';
 import { linkRulesOf } from './network.ts';
+import { type ProgramConfig, programConfig, validateProgramCommand, validateProgramPart } from './program.ts';
 import { protocolConfig } from './protocol-config.ts';
 import { readVariables, settingOf, type VariableName, type VariableValues } from './variables.ts';
 
@@ -25,6 +27,8 @@ export interface Config {
   readonly stateDir: string;
   readonly oscillator: OscillatorConfig;
   readonly node: NodeConfig;
+  /** The user's own program. Only members run it. */
+  readonly program: ProgramConfig | undefined;
   readonly mode: 'classic' | 'safe';
   readonly rules: readonly LinkRule[];
   readonly seed: number;
@@ -63,7 +67,8 @@ export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
   if (typeof key === 'string') errors.push(`KEY_FILE=${values.KEY_FILE} ${key}`);
   const directoryError = values.STATE_DIR === undefined ? undefined : checkWritable(values.STATE_DIR);
   if (directoryError !== undefined) errors.push(`STATE_DIR=${values.STATE_DIR} ${directoryError}`);
-  errors.push(...validateElection(values), ...validateQuorums(values, cluster));
+  errors.push(...validateElection(values), ...validateQuorums(values, cluster), ...validateProgramPart(values));
+  if (self?.role === 'member') errors.push(...validateProgramCommand(values));
   const links = linkRulesOf(values, cluster ?? []);
   if (typeof links === 'string') errors.push(links);
   const node = protocolConfig(values, self?.role ?? 'member', cluster ?? []);
@@ -84,6 +89,7 @@ export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
     stateDir: STATE_DIR,
     oscillator,
     node,
+    program: self.role === 'member' ? programConfig(values) : undefined,
     mode: MODE,
     rules: buildLinkRules(values, links),
     seed,

@@ -1,7 +1,9 @@
 /** The environment variables of a node, with their allowed values and defaults. */
+
 import { z } from 'zod';
 import { type Delay, delayExamples, parseDelay } from '../../../shared/faults/delay.ts';
-import { matchName } from '../../../shared/names.ts';
+import { listChoices, matchName } from '../../../shared/names.ts';
+import { runnable } from '../../../shared/node/switch-arguments.ts';
 import { type NodeId, nodeId } from '../../../shared/protocol.ts';
 import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/time.ts';
 import { mutexConfigOf, parseElectionStart } from '../../../shared/tuning.ts';
@@ -35,8 +37,8 @@ const delay = z.string().transform((text, context): Delay | null => {
 });
 
 /** The values of MUTEX. The default is the same as in scenarios. */
-export const mutexChoices = [...choices.mutex, 'off'] as const;
-export const defaultMutex = mutexConfigOf({}).algorithm as (typeof choices.mutex)[number];
+export const mutexChoices = [...runnable.mutex, 'off'] as const;
+export const defaultMutex = mutexConfigOf({}).algorithm;
 
 const onOrOff = choice(['on', 'off', 'true', 'false', 'yes', 'no']).transform((word) => ['on', 'true', 'yes'].includes(word));
 const text = z.string().min(1).max(4_096);
@@ -92,11 +94,8 @@ export const variables = {
   DRIFT_PPM: { type: rate(-500, 500).prefault('0'), allowed: 'parts per million, -500 to 500' },
   WANDER_PPM: { type: rate(0, 100).prefault('0'), allowed: 'parts per million, 0 to 100' },
   RHO_PPM: { type: rate(0, 100_000).optional(), allowed: 'parts per million, 0 to 100000' },
-  CLOCK: { type: choice(['berkeley', 'cristian']).default('berkeley'), allowed: 'berkeley or cristian' },
-  ELECTION: {
-    type: choice(choices.election).default('bully'),
-    allowed: `${choices.election.slice(0, -1).join(', ')} or ${choices.election.at(-1)}`,
-  },
+  CLOCK: { type: choice(runnable.clock).default('berkeley'), allowed: listChoices(runnable.clock) },
+  ELECTION: { type: choice(runnable.election).default('bully'), allowed: listChoices(runnable.election) },
   ELECTION_BEGINS: {
     type: z
       .string()
@@ -138,6 +137,9 @@ export const variables = {
   MUTEX_YIELDS: { type: onOrOff.optional(), allowed: 'on or off' },
   MUTEX_TREE: { type: choice(['star', 'binary', 'line']).optional(), allowed: 'star, binary or line' },
   FENCING: { type: onOrOff.prefault('on'), allowed: 'on or off' },
+  PROGRAM_COMMAND: { type: text.optional(), allowed: 'the shell command that starts your own program, such as python3 bully.py' },
+  PROGRAM_FOLDER: { type: text.optional(), allowed: 'the folder in which PROGRAM_COMMAND runs' },
+  PROGRAM_TIMEOUT_MS: { type: integer(10, 600_000).optional(), allowed: 'milliseconds, 10 to 600000' },
   PING_MS: { type: integer(10, 60_000).prefault('500'), allowed: 'milliseconds, 10 to 60000' },
   LINK_DELAY: {
     type: delay.prefault('uniform:2ms:8ms'),

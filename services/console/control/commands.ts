@@ -4,9 +4,11 @@
  * A command acts on a node's process (`services/console/control/process-control.ts`), on a node's algorithms or clock, or on the links of the whole
  * cluster. A command that arrives twice with the same id is executed once. A command that was meant for another term is not executed.
  */
+
 import { randomInt } from 'node:crypto';
 import { z } from 'zod';
 import { isLinkCommandName, type LinkCommandName, type LinkFault, linkCommandNames } from '../../../shared/faults/types.ts';
+import { programPartOf } from '../../../shared/model/message-names.ts';
 import type { Choice } from '../../../shared/node.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import type { Action } from '../../../shared/scenario/scenario.ts';
@@ -137,6 +139,9 @@ export function createCommandRouter(
 
 /** Returns the reason if the choice conflicts with what the cluster runs. */
 function switchConflict({ snapshot }: Monitor, choice: Partial<Choice>): string | undefined {
+  const part = programPartOf(snapshot.state.setup);
+  if (part !== undefined && (choice[part] !== undefined || (part === 'election' && choice.mode === 'safe')))
+    return `your own program is the ${part} algorithm, so that part cannot be switched: start the cluster again without the program`;
   const { election, mode } = { ...snapshot.state.setup, ...choice };
   if (election === undefined || mode === undefined || isVariant(election, mode)) return undefined;
   return `there is no safe variant of ${election}: ${whichIsSafe}`;

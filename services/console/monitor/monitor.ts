@@ -128,6 +128,10 @@ export class Monitor {
       case 'down':
         this.activeFaults.begin({ verb: 'kill', args: [node.name], untilUs: nowUs + frame.forUs, undo: { verb: 'restart', args: [node.name] } });
         break;
+      case 'failed':
+        this.handleDisconnect(node);
+        node.failure = { summary: frame.summary, output: frame.output };
+        break;
     }
   }
 

@@ -4,11 +4,13 @@
  * A node regularly sends a watermark: the time up to which it has sent all its events. Before the watermark, the segments describe the node's clock
  * exactly. After it, the clock's rate may already have changed. So a snapshot is never taken later than the watermark of a node that is up.
  */
+
 import type { HistoryEvent } from '../../../shared/history.ts';
+import { countedNameOf } from '../../../shared/model/message-names.ts';
 import { type ClockSegment, clockAt, pendingAt } from '../../../shared/oracle.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import type { HostClockView, MessageCount, Role, SetupView } from '../protocol/live-frames.ts';
+import type { HostClockView, MessageCount, ProgramFailureView, Role, SetupView } from '../protocol/live-frames.ts';
 import {
   applyLedgerEvent,
   emptySectionLog,
@@ -27,6 +29,8 @@ export interface NodeRecord {
   connected: boolean;
   /** Whether the node's address is unreachable. A closed connection does not prove this: the node or the console may only be paused or busy. */
   gone: boolean;
+  /** The failure of the user's program that ended the node. The next start clears it. */
+  failure: ProgramFailureView | undefined;
   bootId: string | undefined;
   /** The error bound of the host's true time. */
   host: HostClockView | undefined;
@@ -66,6 +70,7 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   role,
   connected: false,
   gone: true,
+  failure: undefined,
   bootId: undefined,
   host: undefined,
   build: undefined,
@@ -98,6 +103,7 @@ const maxRelativeDrift = 1e-3;
 export function recordHello(node: NodeRecord, bootId: string, incarnation: Incarnation): void {
   node.connected = true;
   node.gone = false;
+  node.failure = undefined;
   if (node.bootId !== bootId) node.minLagUs = Number.POSITIVE_INFINITY;
   node.bootId = bootId;
   if (node.incarnation === incarnation) return;
@@ -166,7 +172,8 @@ export function segmentEventAt(node: NodeRecord, at: TrueTime): HistoryEvent | u
 export function sumMessageCounts(counts: readonly MessageCounts[]): MessageCounts {
   const sums: Record<string, MessageCount> = {};
   for (const count of counts) {
-    for (const [kind, { attempted, delivered, dropped, unanswered }] of Object.entries(count)) {
+    for (const [name, { attempted, delivered, dropped, unanswered }] of Object.entries(count)) {
+      const kind = Object.hasOwn(sums, name) ? name : countedNameOf(name, Object.keys(sums));
       const sum = sums[kind] ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
       sums[kind] = {
         attempted: sum.attempted + attempted,

@@ -68,9 +68,21 @@ export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'sev
 const maxSynchronisedOffsetUs = 100_000;
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
-  const { id, name, role } = node;
+  const { id, name, role, failure } = node;
   const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
-  if (segment === undefined) return { id, name, role, up: up.has(id), leader: null, term: null, incarnation: null, clock: unknownClock, mutex: null };
+  if (segment === undefined)
+    return {
+      id,
+      name,
+      role,
+      up: up.has(id),
+      leader: null,
+      term: null,
+      incarnation: null,
+      clock: unknownClock,
+      mutex: null,
+      ...(failure && { failure }),
+    };
   const leader = nodes.find((n) => n.id === segment.leader);
   const reference = leader === undefined || !up.has(leader.id) ? undefined : clockSegmentAt(leader, at);
   const reading = clockAt(segment, reference, at);

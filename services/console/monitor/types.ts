@@ -2,7 +2,7 @@
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { ClockSegment } from '../../../shared/oracle.ts';
 import type { EventRead } from '../../../shared/wire/events.ts';
-import type { HostClockView, MessageCount, SetupView } from '../protocol/live-frames.ts';
+import type { HostClockView, MessageCount, ProgramFailureView, SetupView } from '../protocol/live-frames.ts';
 
 export type NodeFrame =
   | {
@@ -21,6 +21,7 @@ export type NodeFrame =
   | { readonly type: 'events'; readonly events: readonly HistoryEvent[]; readonly unreadable?: readonly Unreadable[] }
   | ({ readonly type: 'upto' } & Watermark)
   | { readonly type: 'down'; readonly forUs: number }
+  | ({ readonly type: 'failed' } & ProgramFailureView)
   | { readonly type: 'result'; readonly id: string; readonly ok: boolean; readonly error?: string };
 
 /** The node has sent all its events up to `trueUs`. The other fields give its state at that time. */

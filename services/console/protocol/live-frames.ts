@@ -56,6 +56,15 @@ export interface NodeView {
   readonly clock: ClockView;
   /** `null` if the node is down or does not use the critical section. */
   readonly mutex: MutexView | null;
+  /** Present while the node is down because the user's program failed. */
+  readonly failure?: ProgramFailureView;
+}
+
+export interface ProgramFailureView {
+  /** The step, its input and the cause, on one line. */
+  readonly summary: string;
+  /** The end of what the program printed, such as a stack trace. It may be empty. */
+  readonly output: string;
 }
 
 /** A member's critical section state. */

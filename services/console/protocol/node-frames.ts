@@ -7,12 +7,14 @@
 
 import { z } from 'zod';
 import { parseJson } from '../../../shared/formats/json.ts';
+import { parseProgramName } from '../../../shared/model/message-names.ts';
 import { anyNodeId, count, nullable } from '../../../shared/model/schema.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { type EventOrigin, type EventRead, readEvent } from '../../../shared/wire/events.ts';
 import { setup } from '../../../shared/wire/node-events.ts';
 import { findImplausibleNumber } from '../../../shared/wire/plausible.ts';
 import { maxPlausibleNumber, messageKinds } from '../../../shared/wire.ts';
+import { maxFailureLength } from '../../common/program-failure.ts';
 import type { NodeFrame } from '../monitor/types.ts';
 
 /** The node that sent a frame, and the time of arrival. */
@@ -28,7 +30,7 @@ export interface FrameSender extends EventOrigin {
 const toleranceUs = ({ isElsewhere = false }: FrameSender): number => (isElsewhere ? 1_000_000 : 100_000);
 
 const text = z.string().max(64);
-/** Only known message kinds are counted, because the totals stay in memory while the console runs. */
+/** Only known message kinds and the types of a user's program are counted, because the totals stay in memory while the console runs. */
 const countedKinds: ReadonlySet<string> = new Set(messageKinds);
 /** More than the number of message kinds that exist. */
 const maxKinds = 256;
@@ -56,6 +58,8 @@ const frame = z.discriminatedUnion('type', [
   }),
   /** The node was killed by a command, and stays down for `forUs` microseconds. */
   z.object({ type: z.literal('down'), forUs: count }),
+  /** The user's program failed, and the node stays down until it is restarted. */
+  z.object({ type: z.literal('failed'), summary: z.string().max(maxFailureLength), output: z.string().max(maxFailureLength) }),
   z.object({ type: z.literal('events'), events: z.array(z.unknown()) }),
   z.object({
     type: z.literal('upto'),
@@ -84,7 +88,11 @@ export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | u
   if (parsed.type !== 'upto') return parsed as NodeFrame;
   const trueUs = parsed.trueUs - sender.aheadUs;
   if (trueUs > sender.nowUs + toleranceUs(sender)) return undefined;
-  return { ...parsed, trueUs, messages: Object.fromEntries(Object.entries(parsed.messages).filter(([kind]) => countedKinds.has(kind))) };
+  return {
+    ...parsed,
+    trueUs,
+    messages: Object.fromEntries(Object.entries(parsed.messages).filter(([kind]) => countedKinds.has(parseProgramName(kind)?.kind ?? kind))),
+  };
 }
 
 /** Converts an event's true time to the console's clock, and rejects an event from the future. */

@@ -27,7 +27,7 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
   };
   writeFileSync(override, JSON.stringify({ services }));
   const project = `lockstep-bench-${process.pid}-${label}`;
-  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '' });
+  const compose = composeProject(project, [override], { CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '' });
   const remove = (): void => {
     process.off('exit', remove);
     compose('down', '--volumes');

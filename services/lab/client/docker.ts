@@ -12,11 +12,15 @@ const composeTimeoutMs = 180_000;
 /** Without this, `down` would leave the containers of a profile running. */
 const everyProfile = ['--profile', 'ten'] as const;
 
-/** Returns a function that runs `docker compose` for a separate project, with the project's Compose file and `override`. */
-export function composeProject(project: string, override: string, env: Readonly<Record<string, string>>): (...args: readonly string[]) => Result {
+/** Returns a function that runs `docker compose` for a separate project, with the project's Compose file and `overrides`. */
+export function composeProject(
+  project: string,
+  overrides: readonly string[],
+  env: Readonly<Record<string, string>>,
+): (...args: readonly string[]) => Result {
   return (...args) => {
     const { ok, output } = runDocker(
-      ['compose', '-p', project, ...everyProfile, '-f', 'docker-compose.yml', '-f', override, ...args],
+      ['compose', '-p', project, ...everyProfile, ...['docker-compose.yml', ...overrides].flatMap((file) => ['-f', file]), ...args],
       env,
       composeTimeoutMs,
     );

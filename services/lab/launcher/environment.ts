@@ -9,11 +9,13 @@ import { publicUrl } from './public-url.ts';
 
 /** An omitted setting comes from the launcher's own environment, or else from the program's default. */
 export interface LaunchSettings {
-  readonly clock?: 'cristian' | 'berkeley' | undefined;
+  readonly clock?: 'cristian' | 'berkeley' | 'program' | undefined;
   readonly election?: Algorithm | undefined;
   readonly mode?: Mode | undefined;
   /** `off` disables mutual exclusion. */
   readonly mutex?: MutexAlgorithm | 'off' | undefined;
+  /** The command of the user's own program, which fills the part whose algorithm is `program`. */
+  readonly program?: string | undefined;
   /** As in LINK_DELAY: `uniform:2ms:8ms`, or `none`. */
   readonly linkDelay?: string | undefined;
   readonly linkLoss?: number | undefined;
@@ -45,7 +47,7 @@ export function nodeEnvironment(node: LabNode, nodes: readonly LabNode[], settin
     DRIFT_PPM: `${node.driftPpm}`,
     // NTP uses UDP, so it can share the number of the node's TCP port.
     NTP_PORT: `${portOf(workspace.ports, node.id)}`,
-    ...definedVariables({ SEED: settings.seed }),
+    ...definedVariables({ SEED: settings.seed, PROGRAM_COMMAND: settings.program }),
     ...settings.env,
     ...node.env,
   };

@@ -9,6 +9,7 @@
 import { maxDelayOf } from '../../../shared/faults/delay.ts';
 import { type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
 import { partOf } from '../../../shared/node/routing.ts';
+import { workloadOf } from '../../../shared/program/member.ts';
 import type { Run, Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { type Duration, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
@@ -16,9 +17,11 @@ import { trueNow, wallNow } from '../../common/clock.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
 import { cannotStart, Failure } from '../failure.ts';
+import { requireWorkingProgram } from '../launcher/own-program.ts';
 import { prepareHistory } from './collected-history.ts';
 import { simulatorOnlySettings } from './environment.ts';
-import { type RealRuntime, startRealCluster } from './runtimes.ts';
+import { watchProgram } from './program-watch.ts';
+import { type OwnProgram, type RealRuntime, startRealCluster } from './runtimes.ts';
 import { executeTimeline } from './timeline.ts';
 
 const startTimeoutMs = 60_000;
@@ -39,26 +42,31 @@ const defaultSettle = milliseconds(500);
 /** The delay that the timers of an idle machine occasionally add. */
 const minJitter = milliseconds(2);
 
-/** Runs the scenario in real time, and returns when its span has passed and the cluster has stopped. */
-export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number): Promise<Run> {
+/** Runs the scenario in real time, and returns when its span has passed and the cluster has stopped. A program that fails ends the run. */
+export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number, program?: OwnProgram): Promise<Run> {
   const unsupported = simulatorOnlySettings(scenario);
   if (unsupported.length > 0)
     throw cannotStart(`${scenario.name} uses settings that only the simulator supports (${unsupported.join(', ')}): run it --on simulator`);
+  const part = workloadOf(scenario);
+  // The host may lack the interpreter that the image has.
+  if (program !== undefined && part !== undefined && on === 'processes') requireWorkingProgram({ command: program.command, folder: '.' }, part);
   for (const startUpWait of startUpWaits[on]) {
-    const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0));
+    const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0), program);
     if (run !== undefined) return run;
   }
   throw new Failure(`not every node of ${scenario.name} started in time: this machine is too busy`);
 }
 
 /** Returns `undefined` if clock corrections began before all nodes were up. */
-async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, startUpWait: Duration): Promise<Run | undefined> {
-  const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait));
+async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, startUpWait: Duration, program?: OwnProgram): Promise<Run | undefined> {
+  const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait), program);
+  const watch = program && watchProgram(cluster.console);
+  const signal = watch?.signal ?? new AbortController().signal;
   try {
-    await waitUntilAllUp(cluster.console);
+    await waitUntilAllUp(cluster.console, signal);
     const hasElections = scenario.election !== undefined;
     const from = hasElections
-      ? await waitUntilAllTrusted(scenario, cluster.console)
+      ? await waitUntilAllTrusted(scenario, cluster.console, signal)
       : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
     if (!hasElections && trueNow() > from) return undefined;
     const onStep = (entry: TimelineEntry, error: string | undefined): void => {
@@ -67,12 +75,17 @@ async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, sta
       const { verb, args } = commandOf(entry);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
     };
-    const down = await executeTimeline({ ...scenario, from, onStep }, cluster);
+    const down = await executeTimeline({ ...scenario, from, onStep, signal }, cluster);
+    signal.throwIfAborted();
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
     const collected = prepareHistory(await fetchHistory(cluster.console), killed);
     const history = hasElections ? collected.filter((event) => event.trueUs > from || !isStartUpNoise(event)) : collected;
     return { scenario, history, from, epoch: wallNow() - trueNow(), jitter: jitterOf(scenario, history, from) };
+  } catch (error) {
+    // A failed program also makes later commands fail, so it is the cause to report.
+    throw signal.aborted ? signal.reason : error;
   } finally {
+    watch?.stop();
     await cluster.stop();
   }
 }
@@ -91,12 +104,11 @@ function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: Tr
 }
 
 /** Waits until the console reports every node as up. */
-const waitUntilAllUp = (endpoint: ConsoleEndpoint): Promise<true> =>
-  waitForResult(
-    startTimeoutMs,
-    'not every node came up',
-    async () => (await fetchState(endpoint).catch(() => undefined))?.nodes.every((n) => n.up) === true,
-  );
+const waitUntilAllUp = (endpoint: ConsoleEndpoint, signal: AbortSignal): Promise<true> =>
+  waitForResult(startTimeoutMs, 'not every node came up', async () => {
+    signal.throwIfAborted();
+    return (await fetchState(endpoint).catch(() => undefined))?.nodes.every((n) => n.up) === true;
+  });
 
 /** Returns the start time of the highest member, which leads from then on. */
 async function fetchLeaderStart({ nodes }: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
@@ -110,12 +122,13 @@ async function fetchLeaderStart({ nodes }: Scenario, endpoint: ConsoleEndpoint):
  * Waits until every member trusts every other, because a message to a node that is not yet reachable would count as unanswered. Also waits, for at
  * most `stableWithinMs`, until the start-up load has passed. Returns the time at which the cluster was ready.
  */
-async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
+async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint, signal: AbortSignal): Promise<TrueTime> {
   const slowFrom = Math.max(slowUs, 2 * slowestLink(scenario));
   const members = scenario.nodes.filter(({ role }) => role === 'member').length;
   const deadline = performance.now() + stableWithinMs;
   let readyAt = 0 as TrueTime;
   await waitForResult(startTimeoutMs, 'not every member received a heartbeat from every other', async () => {
+    signal.throwIfAborted();
     const latestByPair = new Map<string, HistoryEvent>();
     const history = await fetchHistory(endpoint);
     for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') latestByPair.set(`${e.node} ${e.peer}`, e);

@@ -1,4 +1,5 @@
 /** Starts a scenario's cluster in a real runtime: as processes on loopback, or in containers. */
+
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,11 +12,18 @@ import { controlContainer, listContainers } from '../client/containers.ts';
 import { composeProject } from '../client/docker.ts';
 import { cannotStart } from '../failure.ts';
 import type { LabNode } from '../launcher/cluster.ts';
+import { definedVariables } from '../launcher/environment.ts';
 import { launch } from '../launcher/launcher.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
 import { nodesEnvironment, sharedEnvironment } from './environment.ts';
 
 export type RealRuntime = 'processes' | 'docker';
+
+/** The user's own program. It runs in the current folder. */
+export interface OwnProgram {
+  readonly command: string;
+  readonly answerMs?: number | undefined;
+}
 
 export interface RealCluster {
   readonly console: ConsoleEndpoint;
@@ -24,14 +32,26 @@ export interface RealCluster {
 }
 
 /** Starts the scenario's cluster. Each clock is first corrected `settle` after its node starts. */
-export const startRealCluster = (scenario: Scenario, on: RealRuntime, seed: number, settle: Duration): Promise<RealCluster> =>
-  on === 'processes' ? startAsProcesses(scenario, seed, settle) : startAsContainers(scenario, seed, settle);
+export const startRealCluster = (scenario: Scenario, on: RealRuntime, seed: number, settle: Duration, program?: OwnProgram): Promise<RealCluster> =>
+  (on === 'processes' ? startAsProcesses : startAsContainers)(scenario, seed, settle, programEnvironment(program));
+
+type Environment = Readonly<Record<string, string>>;
+
+/** An empty command overrides one in the user's environment. */
+const programEnvironment = (program: OwnProgram | undefined): Environment =>
+  program === undefined
+    ? { PROGRAM_COMMAND: '' }
+    : definedVariables({ PROGRAM_COMMAND: program.command, PROGRAM_FOLDER: process.cwd(), PROGRAM_TIMEOUT_MS: program.answerMs });
 
 const labNodes = ({ nodes }: Scenario): readonly LabNode[] =>
   nodes.map(({ id, name, role, offset, drift }) => ({ id, name, role, offsetMs: offset / 1_000, driftPpm: drift }));
 
-async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration): Promise<RealCluster> {
-  const launcher = await launch({ nodes: labNodes(scenario), env: nodesEnvironment(scenario, seed, settle), ports: { base: 0, console: 0 } });
+async function startAsProcesses(scenario: Scenario, seed: number, settle: Duration, program: Environment): Promise<RealCluster> {
+  const launcher = await launch({
+    nodes: labNodes(scenario),
+    env: { ...nodesEnvironment(scenario, seed, settle), ...program },
+    ports: { base: 0, console: 0 },
+  });
   return {
     console: { consoleUrl: launcher.consoleUrl, token: launcher.workspace.token },
     control: (command, node) => launcher.control(command, node),
@@ -43,7 +63,7 @@ async function startAsProcesses(scenario: Scenario, seed: number, settle: Durati
 const serviceOf = (node: string): string => node.toLowerCase();
 
 /** Uses the project's Compose file, with a separate project name and the scenario's settings. */
-async function startAsContainers(scenario: Scenario, seed: number, settle: Duration): Promise<RealCluster> {
+async function startAsContainers(scenario: Scenario, seed: number, settle: Duration, program: Environment): Promise<RealCluster> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
   const override = join(folder, 'override.json');
   const token = randomBytes(16).toString('hex');
@@ -53,10 +73,11 @@ async function startAsContainers(scenario: Scenario, seed: number, settle: Durat
     const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
     return [serviceOf(name), { environment }] as const;
   });
-  const console = { environment: { CLUSTER: cluster, ...sharedEnvironment(scenario), OPERATOR_TOKEN: token } };
+  const console = { environment: { CLUSTER: cluster, ...sharedEnvironment(scenario), CLOCK: scenario.clock, OPERATOR_TOKEN: token } };
   writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(nodeServices), console } }));
   const project = `lockstep-${scenario.name.toLowerCase()}`;
-  const compose = composeProject(project, override, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off' });
+  const overrides = [...(program.PROGRAM_COMMAND ? ['docker-compose.program.yml'] : []), override];
+  const compose = composeProject(project, overrides, { CONSOLE_PORT: `${port}`, WAIT_FOR_PROMETHEUS: 'off', ...program });
   const cleanUp = (): void => {
     compose('down', '--volumes');
     rmSync(folder, { recursive: true, force: true });

@@ -25,7 +25,10 @@ const formatOptional = (us: number | null, formatter: (d: Duration) => string): 
 const columns: readonly Column[] = [
   { title: 'node', cell: ({ name }) => name },
   // The ledger's clock is never synchronised.
-  { title: 'status', cell: ({ up, role, clock }) => (!up ? 'down' : role === 'ledger' ? 'ledger' : clock.status) },
+  {
+    title: 'status',
+    cell: ({ up, role, clock, failure }) => (failure !== undefined ? 'program failed' : !up ? 'down' : role === 'ledger' ? 'ledger' : clock.status),
+  },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, formatOffset) },
   { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetUs, formatOffset) },
   { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, formatBound) },

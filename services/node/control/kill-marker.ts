@@ -11,13 +11,9 @@ import { z } from 'zod';
 import { maxFaultDuration } from '../../../shared/faults/types.ts';
 import { type Duration, elapsed, later, shortest, type TrueTime } from '../../../shared/time.ts';
 import { bootId, trueNow } from '../../common/clock.ts';
-import { consoleId, fingerprint } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import type { Logger } from '../../common/log.ts';
-import { createAcceptor, runHandshake, SeenNonces } from '../../common/net/handshake.ts';
-import { serve } from '../../common/net/http.ts';
-import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
-import { decodeConsoleFrame } from './console-frames.ts';
+import { serveWhileDown } from './down-server.ts';
 
 const markerSchema = z.strictObject({ bootId: z.string(), untilUs: z.int().min(0) });
 
@@ -48,11 +44,13 @@ function readKillDeadline(stateDir: string, now: TrueTime = trueNow()): TrueTime
 const removeMarker = (stateDir: string): void => rmSync(markerPath(stateDir), { force: true });
 
 /** Resolves when the node may start: at once, unless a valid marker exists. */
-export async function waitWhileKilled({ stateDir, cluster, self, key, listenHost, pingMs }: Config, log: Logger): Promise<void> {
+export async function waitWhileKilled(config: Config, log: Logger): Promise<void> {
+  const { stateDir, self } = config;
   const until = readKillDeadline(stateDir);
   if (until === undefined) return;
-  const released = Promise.withResolvers<string>();
-  const expiryTimer = setTimeout(() => released.resolve('the kill has expired'), elapsed(trueNow(), until) / 1_000);
+  const remainingUs = (): number => Math.max(0, elapsed(trueNow(), until));
+  const expired = Promise.withResolvers<string>();
+  const expiryTimer = setTimeout(() => expired.resolve('the kill has expired'), remainingUs() / 1_000);
   // A user who stops the container by hand expects the node to run on the next start.
   const onTerminate = (): void => {
     removeMarker(stateDir);
@@ -60,41 +58,17 @@ export async function waitWhileKilled({ stateDir, cluster, self, key, listenHost
   };
   process.once('SIGTERM', onTerminate);
 
-  const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
-  const seen = new SeenNonces();
-  const missing = () => [`a restart: the operator killed this node, and it starts again in ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s`];
-  const { server, closeConnections } = serve(cluster, { missing }, ['/history'], (_, socket, admit) => {
-    runHandshake(
-      socket,
-      createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
-      ({ ok }) => {
-        if (!ok) return;
-        admit();
-        keepAlive(socket, slowKeepAlive(pingMs));
-        socket.send(JSON.stringify({ type: 'down', forUs: Math.max(0, elapsed(trueNow(), until)) }));
-        socket.on('message', (data, binary) => {
-          const frame = binary ? undefined : decodeConsoleFrame(String(data));
-          if (frame?.type !== 'command') return;
-          const isRestart = frame.verb === 'restart';
-          const result = isRestart ? { ok: true } : { ok: false, error: `${self.name} was killed by the operator: restart it first` };
-          socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => isRestart && released.resolve('the operator restarted it'));
-        });
-      },
-    );
+  const server = serveWhileDown(config, {
+    missing: () => `a restart: the operator killed this node, and it starts again in ${Math.ceil(remainingUs() / 1e6)} s`,
+    frame: () => ({ type: 'down', forUs: remainingUs() }),
+    refusal: `${self.name} was killed by the operator: restart it first`,
   });
-  server.once('error', (error) => released.resolve(`it cannot listen: ${error.message}`));
-  server.listen(self.port, listenHost);
-  log.warn(
-    { untilUs: until },
-    `was killed by the operator, and stays down for ${Math.ceil(elapsed(trueNow(), until) / 1e6)} s or until it is restarted`,
-  );
+  log.warn({ untilUs: until }, `was killed by the operator, and stays down for ${Math.ceil(remainingUs() / 1e6)} s or until it is restarted`);
 
-  const reason = await released.promise;
+  const reason = await Promise.race([server.released, expired.promise]);
   clearTimeout(expiryTimer);
   process.off('SIGTERM', onTerminate);
   removeMarker(stateDir);
-  const closed = new Promise((resolve) => server.close(resolve));
-  closeConnections();
-  await closed;
+  await server.close();
   log.info(`starts again: ${reason}`);
 }

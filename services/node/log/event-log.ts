@@ -4,7 +4,9 @@
  *
  * An election message that goes to several nodes in one step is one line, which keeps a Bully election linear in the number of nodes.
  */
+
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
+import { fullNameOf } from '../../../shared/model/message-names.ts';
 import type { Logger } from '../../common/log.ts';
 import { describeMessage, isCorrection, isElectionMessage, lineOf } from './log-lines.ts';
 import type { NameOf } from './log-reasons.ts';
@@ -32,7 +34,7 @@ export function eventLogger(log: Logger, nameOf: NameOf, average: string): (even
     const description = describeMessage(message, nameOf);
     if (pending?.description !== description) {
       flush();
-      pending = { kind: message.kind, description, to: [] };
+      pending = { kind: fullNameOf(message), description, to: [] };
       queueMicrotask(flush);
     }
     pending.to.push(nameOf(to));

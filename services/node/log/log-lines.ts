@@ -3,10 +3,12 @@
  *
  * Level info has the events that a student needs to follow the lab. Events that occur in every round or critical section have level debug.
  */
+
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
+import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/model/message-names.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import type { FencingToken } from '../../../shared/protocol.ts';
-import { formatMilliseconds } from '../../common/log-text.ts';
+import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
 import { describeReason, isLeaderChange, type NameOf } from './log-reasons.ts';
 
 export interface LogLine {
@@ -45,10 +47,11 @@ const messageNames: ReadonlyMap<string, string> = new Map(
     .flatMap(([algorithm, { purposes }]) => Object.keys(purposes).map((full) => [full, full.slice(algorithm.length + 1).toUpperCase()] as const)),
 );
 
-export const isElectionMessage = ({ kind }: Message): boolean => messageNames.has(kind);
+export const isElectionMessage = ({ kind }: Message): boolean => messageNames.has(kind) || programFamilyOf(kind) === 'election';
 
-/** An election message under its textbook name, with the nodes that it names: `PROBE (candidate mit, phase 1)`. */
+/** An election message under its textbook name, with the nodes that it names: `PROBE (candidate mit, phase 1)`. A program's message has its type and fields. */
 export function describeMessage(message: Message, nameOf: NameOf): string {
+  if ('body' in message) return `${displayNameOf(fullNameOf(message))}${message.body === '{}' ? '' : ` ${sanitise(message.body)}`}`;
   const name = messageNames.get(message.kind) ?? message.kind;
   // An announcement that travels around a ring comes from a neighbour, not from the winner.
   if ('hops' in message && 'term' in message) return `${name} (winner ${nameOf(message.term.node)})`;
@@ -158,7 +161,7 @@ function lockLine(event: HistoryEvent, nameOf: NameOf): LogLine | undefined {
       if (event.on.length === 0) return info('is no longer waiting for a suspected node');
       return warn(`cannot enter the critical section: no answer from ${event.on.map(nameOf).join(', ')}`);
     case 'mutex.recovered':
-      return debug(`received ${event.message.kind} from ${nameOf(event.from)} after it was resent`);
+      return debug(`received ${displayNameOf(fullNameOf(event.message))} from ${nameOf(event.from)} after it was resent`);
     case 'mutex.skipped':
       return warn(`continues without the permission of ${nameOf(event.past)}, which seems to be down`);
     case 'mutex.lapsed':

@@ -2,6 +2,7 @@
  * Collects a node's metrics. Events increment counters and set some gauges; the other gauges are read at each scrape. The exported series follow the
  * running algorithms, including after a switch.
  */
+
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { labelsOf, type RunningAlgorithms, type RunningLabels } from '../../../shared/metrics/kinds.ts';
@@ -14,12 +15,14 @@ import { type Meters, createMeters as registerMeters } from '../../common/metric
 import type { LocalSnapshot } from '../runtime.ts';
 import { ElectionMeter } from './election-meter.ts';
 import { clearReadings, type LinkStatus, recordReading, setClockGauges, setFaultGauges, setPeerGauges } from './gauges.ts';
+import { MessageMeter } from './message-meter.ts';
 import { MutexMeter } from './mutex-meter.ts';
 
 export interface NodeMetrics {
   readonly meters: Meters;
   /** The message kinds that are counted from the start. */
   readonly kinds: readonly string[];
+  countMessage(kind: string, outcome: string): void;
   observe(event: HistoryEvent, wallUs: number): void;
   /** Clears the readings of a peer whose link has closed. */
   onDisconnected(peer: Peer): void;
@@ -45,6 +48,7 @@ export function createNodeMetrics({ config, peers, version, oscillator, nameOf }
   const meters = registerMeters(self.role, { ...labels, peers: namesOf(peers), members: namesOf(members), rules: [] });
   const elections = new ElectionMeter(labels.election, node.election?.mode, meters);
   const mutex = new MutexMeter(labels.mutex, meters);
+  const messages = new MessageMeter(labels.kinds, meters);
   const suspected = new Set<NodeId>();
   let lies = 0;
   meters.set('lockstep_build_info', { version, wire: `${wireVersions.most}`, node_version: process.version }, 1);
@@ -55,6 +59,7 @@ export function createNodeMetrics({ config, peers, version, oscillator, nameOf }
   function applySwitch(running: RunningAlgorithms, generation: number): void {
     const next: RunningLabels = labelsOf(self.role, running);
     meters.setLabels(next);
+    messages.setKinds(next.kinds);
     elections.switchTo(next.election, running.election?.mode);
     mutex.switchTo(next.mutex, generation);
   }
@@ -62,6 +67,7 @@ export function createNodeMetrics({ config, peers, version, oscillator, nameOf }
   return {
     meters,
     kinds: labels.kinds,
+    countMessage: (kind, outcome) => messages.count(kind, outcome),
     observe(event, at) {
       if (event.kind === 'node.switched') applySwitch(runningAfter(event), event.generation);
       for (const sample of metricSamplesOf(event, nameOf)) meters.add(sample);
@@ -90,7 +96,7 @@ export function createNodeMetrics({ config, peers, version, oscillator, nameOf }
       setClockGauges(meters, snapshot);
       setPeerGauges(meters, peers, { queued: (id) => links.queued(id), isUp: (id) => links.isUp(id) && !suspected.has(id) });
       setFaultGauges(meters, { oscillator: oscillator(), configured: config.oscillator, rules: config.rules, lies });
-      return meters.text();
+      return messages.scrape(meters.text);
     },
   };
 }

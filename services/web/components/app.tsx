@@ -11,6 +11,7 @@ import { Caveats } from './panels/caveats.tsx';
 import { LabErrors } from './panels/lab-errors.tsx';
 import { PlaybackControls } from './panels/playback-controls.tsx';
 import { Predict } from './panels/predict.tsx';
+import { ProgramFailures } from './panels/program-failures.tsx';
 import { SpaceTimeDiagram } from './panels/space-time-diagram.tsx';
 import { Story, viewDefinitions, waitingText } from './views.tsx';
 import { lazy } from './widgets/lazy.tsx';
@@ -43,6 +44,7 @@ export function App() {
     <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
       <Header openHelp={openHelp} />
       <LabErrors />
+      <ProgramFailures />
       <Operate />
       {view.value !== 'room' && <Story />}
       <Caveats />

@@ -1,5 +1,7 @@
 /** `lockstep status`: prints the console's view of the cluster, once or continuously. */
+
 import type { Command } from 'commander';
+import { formatProgramFailures } from '../../../common/program-failure.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../../client/console-client.ts';
 import { findCluster, type RunningCluster } from '../../client/find.ts';
@@ -51,7 +53,8 @@ export function registerStatus(program: Command): void {
 
 function createPrinter({ runtime, name }: RunningCluster, watch: boolean): (state: StateView) => void {
   const heading = `  ${runtime}, ${name}`;
-  if (!watch || !isInteractive()) return (state) => console.log([heading, ...formatStatusTable(state, coloured)].join('\n'));
+  if (!watch || !isInteractive())
+    return (state) => console.log([heading, ...formatStatusTable(state, coloured), ...formatProgramFailures(state.nodes)].join('\n'));
   const window = createScreen(process.stdout);
   return (state) => window.draw([heading, ...formatStatusTable(state, coloured, window.rows - 1)]);
 }
@@ -66,4 +69,5 @@ export async function watchState(endpoint: ConsoleEndpoint, show: (state: StateV
   }
 }
 
-const isHealthy = ({ verdicts }: StateView): boolean => verdicts.every(({ verdict }) => verdict !== 'bug' && verdict !== 'inconclusive');
+const isHealthy = ({ nodes, verdicts }: StateView): boolean =>
+  nodes.every(({ failure }) => failure === undefined) && verdicts.every(({ verdict }) => verdict !== 'bug' && verdict !== 'inconclusive');

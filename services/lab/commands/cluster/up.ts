@@ -4,10 +4,13 @@
  * The console starts first, so that the user can watch the nodes start in the web UI. On a terminal, a live table shows every clock. If the output is
  * piped, each change is printed as one line instead.
  */
+
 import { type Command, Option } from 'commander';
-import { choices } from '../../../../shared/wire.ts';
+import { runnable } from '../../../../shared/node/switch-arguments.ts';
 import { validateElection } from '../../../common/config/elections.ts';
+import { programConfig, programParts, type SettingNames, validateProgramCommand, validateProgramPart } from '../../../common/config/program.ts';
 import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
+import { formatProgramFailures } from '../../../common/program-failure.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
@@ -17,6 +20,7 @@ import { clusterOf, maxLabMembers, minLabMembers } from '../../launcher/cluster.
 import { assignToHosts, emulatedTrueTime } from '../../launcher/emulated-hosts.ts';
 import { definedVariables, type LaunchSettings, portOf } from '../../launcher/environment.ts';
 import { type Launcher, launch, type UnexpectedExit } from '../../launcher/launcher.ts';
+import { requireWorkingProgram } from '../../launcher/own-program.ts';
 import { defaultConsolePort, defaultPortBase, loopback, readPortVariable } from '../../launcher/ports.ts';
 import { scaleIntervals } from '../../launcher/scaled-intervals.ts';
 import { buildWebUi } from '../../launcher/web-build.ts';
@@ -33,10 +37,11 @@ Examples:
   npx lockstep up --nodes 3 --clock cristian
   npx lockstep up --nodes 8 --election ring
   npx lockstep up --mutex ricart-agrawala
+  npx lockstep up --election program --program "python3 bully.py"
   npx lockstep up --port-base 5200 --console-port 8090
 `;
 
-interface Flags extends Pick<LaunchSettings, 'clock' | 'election' | 'mode' | 'mutex' | 'seed'> {
+interface Flags extends Pick<LaunchSettings, 'clock' | 'election' | 'mode' | 'mutex' | 'program' | 'seed'> {
   readonly nodes?: number;
   readonly hosts?: number;
   readonly portBase?: number;
@@ -58,12 +63,13 @@ export function registerUp(program: Command): void {
       integerIn(minLabMembers, maxLabMembers),
     )
     .option('--hosts <n>', 'emulate this many hosts with different clocks, so that true time is uncertain (default: 1)', integerIn(2, 9))
-    .addOption(new Option('--clock <algorithm>', 'clock synchronisation algorithm (default: CLOCK, or berkeley)').choices(['cristian', 'berkeley']))
-    .addOption(new Option('--election <algorithm>', 'election algorithm (default: ELECTION, or bully)').choices(choices.election))
+    .addOption(new Option('--clock <algorithm>', 'clock synchronisation algorithm (default: CLOCK, or berkeley)').choices(runnable.clock))
+    .addOption(new Option('--election <algorithm>', 'election algorithm (default: ELECTION, or bully)').choices(runnable.election))
     .addOption(
       new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority (default: MODE, or classic)').choices(['classic', 'safe']),
     )
     .addOption(new Option('--mutex <algorithm>', `mutual exclusion algorithm (default: MUTEX, or ${defaultMutex})`).choices([...mutexChoices]))
+    .option('--program <command>', 'command that starts your own program, for the part whose algorithm is program (default: PROGRAM_COMMAND)')
     .option('--seed <n>', 'random seed for links and clocks (default: a new one each time)', parseSeedOption)
     .option(
       '--port-base <port>',
@@ -77,6 +83,7 @@ export function registerUp(program: Command): void {
 
 async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Flags): Promise<void> {
   checkElectionFlags(settings);
+  const hasProgram = checkProgramFlags(settings);
   const { env } = process;
   const ports = {
     base: portBase ?? readPortVariable(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase,
@@ -103,12 +110,19 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
     nodes: hosts === undefined ? members : assignToHosts(members, hosts),
     ports,
     // Long enough for the user to see the clock offsets before the first correction.
-    env: { SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000', ...scaled?.env, ...(hosts === undefined ? {} : { TRUE_TIME: emulatedTrueTime(0) }) },
+    env: {
+      SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000',
+      ...scaled?.env,
+      ...(hosts === undefined ? {} : { TRUE_TIME: emulatedTrueTime(0) }),
+      // The author of a program reads the logs for its output.
+      ...(hasProgram && { LOG_FORMAT: settingOf(env, 'LOG_FORMAT') ?? 'text' }),
+    },
     onUnexpectedExit: (exit) => view.log(formatUnexpectedExit(exit)),
   });
 
   try {
     await view.showStart(launcher, performance.now() - began);
+    if (hasProgram && json !== true) view.print([`  To see what your program prints: tail -f ${launcher.workspace.folder}/*.log`, '']);
     void webBuild.then((buildError) => buildError !== undefined && view.log(`the web UI could not be built: ${buildError}`));
     view.bindKeys(launcher, () => stop(exitCodes.success));
     await followState(launcher, view, () => isStopping);
@@ -129,12 +143,30 @@ function checkElectionFlags({ election, mode }: Pick<Flags, 'election' | 'mode'>
   if (error !== undefined) throw election === undefined && mode === undefined ? cannotStart(error) : usageFailure(error);
 }
 
+const asOptions: SettingNames = { part: (part) => `--${part} program`, command: '--program', example: '--program "python3 bully.py"' };
+
+/** Checks the settings of the user's own program, and tries its command. Returns whether there is a program. */
+function checkProgramFlags({ clock, election, mutex, program: command }: Flags): boolean {
+  if (command?.trim() === '') throw usageFailure(`--program is empty: give a command, such as ${asOptions.example}`);
+  const given = definedVariables({ CLOCK: clock, ELECTION: election, MUTEX: mutex, PROGRAM_COMMAND: command });
+  const values = readVariables({ ...process.env, ...given }, () => undefined);
+  const names = command !== undefined || programParts(given).length > 0 ? asOptions : undefined;
+  const [error] = [...validateProgramPart(values, names), ...validateProgramCommand(values, names)];
+  if (error !== undefined) throw names === undefined ? cannotStart(error) : usageFailure(error);
+  const [program, [part]] = [programConfig(values), programParts(values)];
+  if (program === undefined || part === undefined) return false;
+  requireWorkingProgram(program, part);
+  return true;
+}
+
 /** The output for a running cluster: a live table or a log. */
 interface View {
   showStart(launcher: Launcher, totalMs: number): Promise<void>;
   bindKeys(launcher: Launcher, quit: () => void): void;
   show(state: StateView, before: StateView | undefined): void;
   log(line: string): void;
+  /** Prints lines in full. On a terminal they stay above the table. */
+  print(lines: readonly string[]): void;
 }
 
 async function followState({ consoleUrl, workspace }: Launcher, view: View, isStopped: () => boolean): Promise<void> {
@@ -142,10 +174,19 @@ async function followState({ consoleUrl, workspace }: Launcher, view: View, isSt
   while (!isStopped()) {
     const state = await fetchState({ consoleUrl, token: workspace.token }).catch(() => undefined);
     if (isStopped()) return;
-    if (state !== undefined) view.show(state, before);
+    if (state !== undefined) {
+      view.print(formatNewFailures(before, state));
+      view.show(state, before);
+    }
     before = state ?? before;
     await new Promise((resolve) => setTimeout(resolve, refreshIntervalMs));
   }
+}
+
+function formatNewFailures(before: StateView | undefined, { nodes }: StateView): readonly string[] {
+  const failed = nodes.filter(({ id, failure }) => failure !== undefined && before?.nodes.find((node) => node.id === id)?.failure === undefined);
+  const restarts = failed.map(({ name }) => `npx lockstep restart ${name}`).join('; ');
+  return failed.length === 0 ? [] : [...formatProgramFailures(failed), `Fix your program, then run: ${restarts}`, ''];
 }
 
 async function formatStartReport(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
@@ -188,6 +229,9 @@ function createPipedView(json: boolean): View {
       if (!json) for (const change of changesOf(before, state)) log(change);
     },
     log,
+    print: (lines) => {
+      for (const line of lines) (json ? console.error : console.log)(line);
+    },
   };
 }
 
@@ -220,6 +264,11 @@ function createTerminalView(): View {
     },
     log: (text) => {
       messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);
+    },
+    print: (lines) => {
+      if (lines.length === 0) return;
+      window.draw([]);
+      console.log(lines.join('\n'));
     },
   };
 }

@@ -90,7 +90,8 @@ interface Played {
 }
 
 async function play(scenario: Scenario, seed: number, { on, program, timeout }: Flags): Promise<Played> {
-  if (on !== 'simulator') return { run: await runInRealTime(scenario, on, seed) };
+  if (on !== 'simulator')
+    return { run: await runInRealTime(scenario, on, seed, program === undefined ? undefined : { command: program, answerMs: timeout }) };
   if (program === undefined) return { run: simulateWithinLimits(scenario, seed) };
   const { formatPrinted, simulateWithProgram } = await import('../../runner/simulated-program.ts');
   const played = simulateWithProgram(scenario, seed, program, timeout);

@@ -1,5 +1,7 @@
 /** The dialog that switches the algorithms of a running cluster. The leader sends the change to all nodes. */
+
 import { useSignal } from '@preact/signals';
+import { programPartOf } from '../../../../shared/model/message-names.ts';
 import { switchCommand } from '../../control/commands.ts';
 import { sendCommand } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
@@ -13,6 +15,8 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
   const currentValue = (setting: Setting): string => state?.setup?.[setting] ?? 'off';
   const chosen = useSignal<Readonly<Partial<Record<Setting, string>>>>({});
   const changed = Object.fromEntries(Object.entries(chosen.value).filter(([setting, name]) => name !== currentValue(setting as Setting)));
+  const programPart = programPartOf(state?.setup ?? null);
+  const isFixed = (setting: Setting): boolean => setting === programPart || (setting === 'mode' && programPart === 'election');
   return (
     <FormDialog
       title="Algorithms of all nodes"
@@ -24,15 +28,19 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
       {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
         <Field key={setting} label={text}>
           <select
+            disabled={isFixed(setting)}
             value={chosen.value[setting] ?? currentValue(setting)}
             onChange={(event) => (chosen.value = { ...chosen.value, [setting]: event.currentTarget.value })}
           >
-            {(store.hello.value?.choices[setting] ?? []).map((name) => (
+            {(isFixed(setting) ? [currentValue(setting)] : (store.hello.value?.choices[setting] ?? [])).map((name) => (
               <option key={name}>{name}</option>
             ))}
           </select>
         </Field>
       ))}
+      {programPart !== undefined && (
+        <p class="soft">Your own program is the {programPart} algorithm. To change that, start the cluster again without the program.</p>
+      )}
     </FormDialog>
   );
 }

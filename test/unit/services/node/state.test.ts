@@ -225,3 +225,12 @@ describe('the state file', () => {
     expect(readdirSync(folder)).toEqual(['node.json']);
   });
 });
+
+describe("the value that a user's program stores", () => {
+  it('survives restarts, even with numbers that would be implausible as a term', () => {
+    const program = { votes: [1e300, null, 'a'] };
+    restoreState(folder, start).persist({ term: null, program });
+    restoreState(folder, start);
+    expect(restoreState(folder, start).stored).toEqual({ term: null, program });
+  });
+});

@@ -1,0 +1,62 @@
+/** Reads the settings of a user's own program from the environment. A command comes from nowhere else. */
+import { statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { listChoices } from '../../../shared/names.ts';
+import { programLimits, type Workload, workloads } from '../../../shared/program/protocol.ts';
+import type { VariableValues } from './variables.ts';
+
+export interface ProgramConfig {
+  /** One line for the shell. */
+  readonly command: string;
+  /** The command's working directory. */
+  readonly folder: string;
+  readonly answerMs: number;
+}
+
+type PartValues = Readonly<Partial<Record<Uppercase<Workload>, string | undefined>>>;
+
+/** The parts whose algorithm is `program`. */
+export const programParts = (values: PartValues): readonly Workload[] =>
+  workloads.filter((part) => values[part.toUpperCase() as Uppercase<Workload>] === 'program');
+
+export const programConfig = ({ PROGRAM_COMMAND, PROGRAM_FOLDER = '.', PROGRAM_TIMEOUT_MS }: VariableValues): ProgramConfig | undefined =>
+  PROGRAM_COMMAND === undefined
+    ? undefined
+    : { command: PROGRAM_COMMAND, folder: resolve(PROGRAM_FOLDER), answerMs: PROGRAM_TIMEOUT_MS ?? programLimits.answerMs };
+
+/** How an error message names the settings: as variables or as options. */
+export interface SettingNames {
+  part(part: Workload): string;
+  readonly command: string;
+  readonly example: string;
+}
+
+const asVariables: SettingNames = {
+  part: (part) => `${part.toUpperCase()}=program`,
+  command: 'PROGRAM_COMMAND',
+  example: 'PROGRAM_COMMAND="python3 bully.py"',
+};
+
+/** Returns an error if more than one part is `program`. This check applies to all nodes and to the console. */
+export function validateProgramPart(values: PartValues, names: SettingNames = asVariables): readonly string[] {
+  const parts = programParts(values);
+  return parts.length > 1 ? [`${parts.map(names.part).join(' and ')} cannot be combined: a program fills one part at a time`] : [];
+}
+
+/** Returns an error unless a member has both a part and a command, or neither. Other nodes run no program. */
+export function validateProgramCommand(values: VariableValues, names: SettingNames = asVariables): readonly string[] {
+  const [part] = programParts(values);
+  const program = programConfig(values);
+  if (program === undefined)
+    return part === undefined ? [] : [`${names.part(part)} needs the command that starts your program, such as ${names.example}`];
+  if (part === undefined) return [`${names.command} needs the part that your program fills: add ${listChoices(workloads.map(names.part))}`];
+  return isFolder(program.folder) ? [] : [`PROGRAM_FOLDER=${values.PROGRAM_FOLDER} is not a folder`];
+}
+
+function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}

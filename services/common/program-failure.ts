@@ -1,0 +1,27 @@
+/** The failure of a user's program in a live cluster, as the node reports it and as terminals print it. */
+import type { ProgramError } from '../../shared/program/process.ts';
+import { printable } from '../../shared/report/transcript.ts';
+
+export interface ProgramFailure {
+  readonly summary: string;
+  readonly output: string;
+}
+
+/** In characters, for the summary and for the output. */
+export const maxFailureLength = 4_000;
+
+/** The text is safe to print. If the output is too long, its end remains, because Python names the error in the last line. */
+export function toProgramFailure({ reason, output, position }: ProgramError): ProgramFailure {
+  const summary = position === undefined ? reason : `step ${position.step} (${position.input}): ${reason}`;
+  const lines = output.trimEnd().replaceAll('\t', '    ').split(/\r?\n/);
+  return { summary: printable(summary).slice(0, maxFailureLength), output: lines.map(printable).join('\n').slice(-maxFailureLength) };
+}
+
+/** Returns one line for each failed node, followed by its output. An output that repeats an earlier one is left out. */
+export function formatProgramFailures(nodes: readonly { readonly name: string; readonly failure?: ProgramFailure }[]): readonly string[] {
+  const failed = nodes.flatMap(({ name, failure }) => (failure === undefined ? [] : [{ name, ...failure }]));
+  return [...Map.groupBy(failed, ({ output }) => output)].flatMap(([output, group]) => [
+    ...group.map(({ name, summary }) => `${name}: ${summary}`),
+    ...(output === '' ? [] : output.split('\n').map((line) => `  | ${line}`)),
+  ]);
+}

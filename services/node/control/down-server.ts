@@ -1,0 +1,59 @@
+/** The port of a node that is down while its process runs. It answers only health checks and the console, which can restart the node. */
+import { consoleId, fingerprint } from '../../common/cluster.ts';
+import type { Config } from '../../common/config/node-config.ts';
+import { createAcceptor, runHandshake, SeenNonces } from '../../common/net/handshake.ts';
+import { serve } from '../../common/net/http.ts';
+import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
+import { decodeConsoleFrame } from './console-frames.ts';
+
+interface DownReason {
+  /** What the node waits for, as the readiness check reports it. */
+  missing(): string;
+  /** The frame that tells the console why the node is down. */
+  frame(): object;
+  /** The answer to any command other than `restart`. */
+  readonly refusal: string;
+  readonly onListening?: () => void;
+}
+
+export interface DownServer {
+  /** Resolves with a reason when the operator restarts the node, or if the port cannot be opened. */
+  readonly released: Promise<string>;
+  /** Resolves when the port is free. */
+  close(): Promise<unknown>;
+}
+
+export function serveWhileDown({ cluster, self, key, listenHost, pingMs }: Config, reason: DownReason): DownServer {
+  const released = Promise.withResolvers<string>();
+  const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
+  const seen = new SeenNonces();
+  const { server, closeConnections } = serve(cluster, { missing: () => [reason.missing()] }, ['/history'], (_, socket, admit) => {
+    runHandshake(
+      socket,
+      createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
+      ({ ok }) => {
+        if (!ok) return;
+        admit();
+        keepAlive(socket, slowKeepAlive(pingMs));
+        socket.send(JSON.stringify(reason.frame()));
+        socket.on('message', (data, binary) => {
+          const frame = binary ? undefined : decodeConsoleFrame(String(data));
+          if (frame?.type !== 'command') return;
+          const isRestart = frame.verb === 'restart';
+          const result = isRestart ? { ok: true } : { ok: false, error: reason.refusal };
+          socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => isRestart && released.resolve('the operator restarted it'));
+        });
+      },
+    );
+  });
+  server.once('error', (error) => released.resolve(`it cannot listen: ${error.message}`));
+  server.listen(self.port, listenHost, reason.onListening);
+  return {
+    released: released.promise,
+    close() {
+      const closed = new Promise((resolve) => server.close(resolve));
+      closeConnections();
+      return closed;
+    },
+  };
+}

@@ -1,0 +1,52 @@
+/**
+ * Counts messages by kind and outcome. The message types of a user's program are not known in advance, so each gets its series when it is first
+ * sent. `MessageCounter` limits their number.
+ *
+ * Prometheus sees no increase in a series that first appears at one. So if the node is being scraped, a new type shows zero for one scrape.
+ */
+import { parseProgramName } from '../../../shared/model/message-names.ts';
+import type { Meters } from '../../common/metrics.ts';
+
+export class MessageMeter {
+  readonly #meters: Pick<Meters, 'add' | 'setLabels'>;
+  #kinds: readonly string[];
+  readonly #types = new Set<string>();
+  /** The counts by outcome of each type that has not been scraped yet. */
+  readonly #withheld = new Map<string, Map<string, number>>();
+  #wasScraped = false;
+
+  constructor(kinds: readonly string[], meters: Pick<Meters, 'add' | 'setLabels'>) {
+    this.#kinds = kinds;
+    this.#meters = meters;
+  }
+
+  /** Sets the kinds of the running algorithms, and keeps the program's types. */
+  setKinds(kinds: readonly string[]): void {
+    this.#kinds = kinds;
+    this.#meters.setLabels({ kinds: [...kinds, ...this.#types] });
+  }
+
+  count(kind: string, outcome: string): void {
+    if (!this.#types.has(kind) && !this.#kinds.includes(kind) && parseProgramName(kind) !== undefined) {
+      this.#types.add(kind);
+      this.setKinds(this.#kinds);
+      if (this.#wasScraped) this.#withheld.set(kind, new Map());
+    }
+    const withheld = this.#withheld.get(kind);
+    if (withheld === undefined) this.#add(kind, outcome, 1);
+    else withheld.set(outcome, (withheld.get(outcome) ?? 0) + 1);
+  }
+
+  /** Renders the metrics with `render`, and then adds the counts that this scrape showed as zero. */
+  async scrape(render: () => Promise<string>): Promise<string> {
+    const shown = [...this.#withheld];
+    this.#wasScraped = true;
+    const text = await render();
+    for (const [kind, counts] of shown) if (this.#withheld.delete(kind)) for (const [outcome, value] of counts) this.#add(kind, outcome, value);
+    return text;
+  }
+
+  #add(kind: string, outcome: string, value: number): void {
+    this.#meters.add({ metric: 'lockstep_messages_total', labels: { kind, outcome }, value });
+  }
+}

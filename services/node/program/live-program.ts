@@ -1,0 +1,69 @@
+/**
+ * Runs a user's program as one part of a live member. Each start of the node starts one child process.
+ *
+ * The node waits for each answer, so a slow step acts like a pause. What the program prints goes to the node's log, not to the history.
+ */
+import type { Node, NodeConfig } from '../../../shared/node.ts';
+import { programMember } from '../../../shared/program/member.ts';
+import { ProgramError } from '../../../shared/program/process.ts';
+import type { Exchange } from '../../../shared/program/protocol.ts';
+import type { Protocol } from '../../../shared/protocol.ts';
+import { printable } from '../../../shared/report/transcript.ts';
+import type { ProgramConfig } from '../../common/config/program.ts';
+import type { Logger } from '../../common/log.ts';
+import { createProgramLauncher } from '../../common/program/launcher.ts';
+
+export interface LiveProgram {
+  /** After a `ProgramError`, which `start` also throws, the protocol ignores every input. */
+  readonly protocol: Protocol<Node>;
+  readonly failed: Promise<ProgramError>;
+  /** Ends the child process. */
+  end(): void;
+}
+
+const maxLinesPerStep = 50;
+const maxLineLength = 1_000;
+
+export function startLiveProgram(config: NodeConfig, { command, folder, answerMs }: ProgramConfig, log: Logger): LiveProgram {
+  const launcher = createProgramLauncher(command, { cwd: folder });
+  const member = programMember(config, launcher.launch, { answerMs, observe: (exchange) => logPrinted(log, exchange) });
+  const failed = Promise.withResolvers<ProgramError>();
+  let hasEnded = false;
+
+  function end(): void {
+    hasEnded = true;
+    member.end();
+    launcher.close();
+  }
+
+  const protocol: Protocol<Node> = {
+    start(...args) {
+      try {
+        return member.start(...args);
+      } catch (error) {
+        end();
+        if (error instanceof ProgramError) failed.resolve(error);
+        throw error;
+      }
+    },
+    step(state, input, now) {
+      if (hasEnded) return { state, effects: [] };
+      try {
+        return member.step(state, input, now);
+      } catch (error) {
+        if (!(error instanceof ProgramError)) throw error;
+        end();
+        failed.resolve(error);
+        return { state, effects: [] };
+      }
+    },
+  };
+  return { protocol, failed: failed.promise, end };
+}
+
+function logPrinted(log: Logger, { input: { step }, actions }: Exchange): void {
+  const lines = actions.flatMap((action) => (action.type === 'log' ? action.text.split(/\r?\n/) : []));
+  const fields = { event: 'program.printed', step };
+  for (const line of lines.slice(0, maxLinesPerStep)) log.info(fields, `prints: ${printable(line.slice(0, maxLineLength))}`);
+  if (lines.length > maxLinesPerStep) log.info(fields, `prints ${lines.length - maxLinesPerStep} more lines in this step, which the log leaves out`);
+}
