@@ -4,6 +4,7 @@
  */
 import type { ProgramMessage } from '../model/program.ts';
 import type { Member, NodeId, Reading } from '../protocol.ts';
+import { type Duration, later } from '../time.ts';
 import { parseAnswer } from './answer.ts';
 import { type Launch, type Position, ProgramError, type ProgramProcess } from './process.ts';
 import { type Exchange, type InputLine, type ProgramAction, type ProgramInput, programLimits, protocolVersion, type Workload } from './protocol.ts';
@@ -123,6 +124,10 @@ export class Conversation<W extends Workload> {
         return [];
       case 'log':
         return [];
+      case 'adjust':
+        // One step of the node may hold two inputs for the program, and the second must show the adjusted clock.
+        this.now = { ...this.now, clock: later(this.now.clock, action.by as Duration) };
+        return [action];
       default:
         return [action];
     }

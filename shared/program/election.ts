@@ -68,7 +68,7 @@ export function programElection(current: () => Conversation<'election'>, begins:
     expiredLeaseTimer: () => undefined,
     takeOver: unchanged,
 
-    start(member, _, stored) {
+    start(member, now, stored) {
       terms = new PeerTerms();
       const state: ElectionState = {
         leadership: initialLeadership(member, stored),
@@ -78,7 +78,10 @@ export function programElection(current: () => Conversation<'election'>, begins:
         interrupted: undefined,
         awaited: new Set(peers(member)),
       };
-      return state.awaited.size === 0 ? initialise(state) : unchanged(state);
+      if (state.awaited.size === 0) return initialise(state);
+      // After a restart, the peers must trust this node again before its program speaks. Otherwise a ring that skips suspects would leave it out.
+      const message = { kind: 'heartbeat.beat', incarnation: member.incarnation, leader: null, term: null, sent: now.mono } as const;
+      return { state, effects: member.incarnation > 1 ? peers(member).map((to) => ({ kind: 'send', to, message })) : [] };
     },
 
     step(state, input) {

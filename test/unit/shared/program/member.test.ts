@@ -69,6 +69,13 @@ describe('every workload', () => {
 });
 
 describe('an election', () => {
+  test('peers trust a restarted node before a message of its program arrives', () => {
+    const timeline = [{ at: seconds(1), verb: 'kill', node: 'n1', lasts: seconds(2.1) }];
+    const { steps } = runProgram(scenarioOf('election', { timeline }), launcher(bully));
+    const inputs = steps.filter(({ node, input }) => node === 2 && input.peer === 1 && input.now > 1.5e6).map(({ input }) => input.type);
+    expect(inputs.slice(0, 3)).toEqual(['suspect', 'trust', 'message']);
+  });
+
   const timeline = [at(2, 'kill', 'n3')];
 
   test('all nodes reach the same term of the leader that their programs name', () => {
@@ -123,6 +130,13 @@ describe('a lock', () => {
 });
 
 describe('a clock', () => {
+  test('an adjustment in init is part of the clock in the next input', () => {
+    const create = () => (line) => (line.type === 'init' ? [{ type: 'adjust', by: 7 }] : []);
+    const { steps } = runProgram(scenarioOf('clock', { election: undefined }), launcher(create));
+    const [init, leader] = steps.filter(({ node }) => node === 1).map(({ input }) => input);
+    expect(leader).toMatchObject({ type: 'leader', now: 0, clock: init.clock + 7 });
+  });
+
   test('adjust steps the clock, and the claimed bound is checked', () => {
     const verdictOf = (create) => checkRun(runProgram(scenarioOf('clock'), launcher(create)).run).verdicts.find(({ rule }) => rule === 'clock.bound');
     const overconfident = (id) => {
