@@ -47,7 +47,7 @@ function inputsOf(steps: readonly TimedExchange[]): readonly ProcessInput[] {
   const processes: (ProcessInput & { readonly lines: string[] })[] = [];
   for (const { node, input } of steps) {
     if (input.step === 1) processes.push({ node, start: processes.filter((earlier) => earlier.node === node).length + 1, lines: [] });
-    processes.findLast((process) => process.node === node)?.lines.push(JSON.stringify(input));
+    processes.findLast((latest) => latest.node === node)?.lines.push(JSON.stringify(input));
   }
   return processes;
 }

@@ -5,6 +5,7 @@ import { isLinkFault } from '../faults/types.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../program/protocol.ts';
 import { isClusterRequest, type Scenario } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
+import { seconds } from '../time.ts';
 import type { Violation } from './checks/check.ts';
 import { endOf } from './checks/periods.ts';
 import { nameOf } from './text.ts';
@@ -12,6 +13,8 @@ import type { TimedExchange } from './types.ts';
 
 /** A long trace keeps its first steps, which show the cause, and its last ones, which show the result. */
 const [firstSteps, lastSteps] = [12, 12];
+/** Steps before so long a pause belong to an earlier election. */
+const idleTime = seconds(10);
 const maxLinesPerStep = 8;
 const [maxInputLength, maxActionLength] = [64, 100];
 
@@ -99,14 +102,28 @@ function faultNotesOf({ timeline }: Scenario): readonly Note[] {
   });
 }
 
-/** Narrows the steps until they are few: first to the time since the cause, then to the nodes involved. */
-function selectSteps(steps: readonly TimedExchange[], { at, since, nodes }: Violation): readonly TimedExchange[] {
+/** Selects the steps up to the violation. If they are many, it narrows them to the time since the cause, and then to the nodes involved. */
+function selectSteps(steps: readonly TimedExchange[], { at, since, nodes }: Violation): readonly (TimedExchange | Note)[] {
   const isRoutine = ({ input, actions }: TimedExchange): boolean => input.type === 'trust' && actions.length === 0;
   const all = steps.filter((step) => step.at <= at && !isRoutine(step));
-  const recent = all.filter((step) => step.at >= since);
+  const resumed = all.findLastIndex((step, i) => step.at - (all[i - 1]?.at ?? step.at) >= idleTime && (all[i - 1]?.at ?? 0) < since);
+  const active = all.slice(Math.max(0, resumed));
+  const recent = active.filter((step) => step.at >= since);
   const involved = recent.filter((step) => nodes.includes(step.node));
-  const fitting = [all, recent].find(({ length }) => length <= firstSteps + lastSteps) ?? involved;
-  return fitting.length > 0 ? fitting : all.slice(-lastSteps);
+  const fitting = [active, recent].find(({ length }) => length <= firstSteps + lastSteps) ?? involved;
+  const selected = fitting.length > 0 ? fitting : all.slice(-lastSteps);
+  const note = (step: TimedExchange | undefined, text: string): readonly Note[] => (step === undefined ? [] : [{ at: step.at, text: `... ${text}` }]);
+  const earlier = all.filter((step) => step.at < (selected[0]?.at ?? 0));
+  const middle = selected.slice(firstSteps, -lastSteps);
+  return [
+    ...note(earlier[0], `${pluralise(earlier.length, 'step')} not shown`),
+    ...(fitting === involved && involved.length < recent.length
+      ? note(selected[0], `only the steps of ${nodes.map(nameOf).join(', ')} are shown`)
+      : []),
+    ...selected.slice(0, firstSteps),
+    ...note(middle[0], `${pluralise(middle.length, 'step')} not shown`),
+    ...selected.slice(firstSteps + middle.length),
+  ];
 }
 
 /** `unanswered` is the step in which the program failed, if it did. */
@@ -116,30 +133,31 @@ export function formatTrace(
   violation: Violation,
   unanswered?: TimedExchange,
 ): readonly string[] {
-  const selected = selectSteps(steps, violation);
-  const omitted = selected.slice(firstSteps, -lastSteps);
-  const shown = omitted.length === 0 ? selected : [...selected.slice(0, firstSteps), ...selected.slice(-lastSteps)];
   const entries = [
-    ...faultNotesOf(scenario)
-      .filter(({ at }) => at <= violation.at)
-      .map(({ at, text }) => ({ at, text: `-- ${text}` })),
-    ...shown.slice(0, firstSteps),
-    ...omitted.slice(0, 1).map(({ at }) => ({ at, text: `... ${pluralise(omitted.length, 'step')} not shown` })),
-    ...shown.slice(firstSteps),
+    ...faultNotesOf(scenario).flatMap(({ at, text }) => (at <= violation.at ? [{ at, text: `-- ${text}` }] : [])),
+    ...selectSteps(steps, violation),
     ...(unanswered === undefined ? [] : [unanswered]),
     { at: violation.at, text: `!! ${violation.invariant} is violated` },
   ].toSorted((a, b) => a.at - b.at);
-  const timeWidth = (violation.at / 1e6).toFixed(6).length;
-  const rows = entries.flatMap((entry): readonly (readonly string[])[] => {
-    const time = (entry.at / 1e6).toFixed(6).padStart(timeWidth);
-    if ('text' in entry) return [[`${time}  ${entry.text}`]];
-    const [first = entry === unanswered ? '(no valid answer)' : '(nothing)', ...rest] = describeActions(entry.actions);
-    return [[time, nameOf(entry.node), shorten(describeInput(entry.input), maxInputLength), first], ...rest.map((line) => ['', '', '', line])];
-  });
-  const all = [['time (s)', 'node', 'input', 'actions'], ...rows];
+  const formatTime = (us: number): string => (us / 1e6).toFixed(6);
+  const timeOf = ({ at }: { readonly at: number }): string => formatTime(at).padStart(Math.max(8, formatTime(violation.at).length));
+  const row = (time: string, node: string, clock: string, input: string, action: string): readonly string[] =>
+    scenario.clock === 'program' ? [time, node, clock, input, action] : [time, node, input, action];
+
+  function rowsOf(step: TimedExchange): readonly (readonly string[])[] {
+    const { node, input, actions } = step;
+    const [first = step === unanswered ? '(no valid answer)' : '(nothing)', ...rest] = describeActions(actions);
+    const head = row(timeOf(step), nameOf(node), formatTime(input.clock), shorten(describeInput(input), maxInputLength), first);
+    return [head, ...rest.map((line) => row('', '', '', '', line))];
+  }
+
+  const lines = [
+    row('time (s)', 'node', 'its clock', 'input', 'actions'),
+    ...entries.flatMap((entry): readonly (string | readonly string[])[] => ('text' in entry ? [`${timeOf(entry)}  ${entry.text}`] : rowsOf(entry))),
+  ];
   const table = formatTable(
-    all.map((cells) => (cells.length === 1 ? [] : cells)),
-    { leftColumns: 4 },
+    lines.map((line) => (typeof line === 'string' ? [] : line)),
+    { leftColumns: 5 },
   );
-  return table.map((line, i) => line || (all[i]?.[0] ?? ''));
+  return lines.map((line, i) => (typeof line === 'string' ? line : (table[i] ?? '')));
 }

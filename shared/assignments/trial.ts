@@ -42,13 +42,13 @@ export function runTrial(trial: Trial, launch: Launch, options: TrialOptions = {
 function stopAfter(steps: number, launch: Launch): Launch {
   let left = steps;
   return (node) => {
-    const process = launch(node);
+    const program = launch(node);
     return {
       ask(line, timeoutMs) {
         if (left-- <= 0) throw new ProgramError('the program is not asked again');
-        return process.ask(line, timeoutMs);
+        return program.ask(line, timeoutMs);
       },
-      end: () => process.end(),
+      end: () => program.end(),
     };
   };
 }

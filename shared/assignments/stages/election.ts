@@ -50,16 +50,13 @@ const rehearsedLeader: FindLeader = (context, cluster) =>
 
 const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] => idsUpTo(nodes.length).filter((id) => !ids.includes(id));
 
-/** `second`: which other node is down too. `caller`: which of the running nodes is asked. */
-function drawOneNotices(
-  context: DrawContext,
-  findLeader: FindLeader,
-  second: 'none' | 'highest' | 'any',
-  caller: 'lowest' | 'highest' | 'any',
-): Setup {
+type Rank = 'lowest' | 'middle' | 'highest';
+
+/** `second`: which of the other nodes is down too. `caller`: which of the running nodes is asked. */
+function drawOneNotices(context: DrawContext, findLeader: FindLeader, second: Rank | 'none', caller: Rank): Setup {
   const { random } = context;
-  const choose = (ids: readonly number[], which: 'lowest' | 'highest' | 'any'): number =>
-    which === 'any' ? pick(random, ids) : which === 'lowest' ? Math.min(...ids) : Math.max(...ids);
+  const choose = (ids: readonly number[], rank: Rank): number =>
+    pick(random, { lowest: ids.slice(0, 1), middle: ids.slice(1, -1), highest: ids.slice(-1) }[rank]);
   const cluster = drawCluster(random, 5, 'when-told');
   const leader = findLeader(context, cluster);
   const down = second === 'none' ? [leader] : [leader, choose(othersOf(cluster, leader), second)];
@@ -118,7 +115,7 @@ function commonStages(findLeader: FindLeader, checks: readonly Check[]): readonl
       description: 'The leader crashes, and sometimes a second node. There is no failure detector: one node is asked to start an election.',
       seeds: 6,
       checks,
-      draw: (context) => drawOneNotices(context, findLeader, context.cycle(['any', 'none', 'highest']), context.cycle(['highest', 'lowest'])),
+      draw: (context) => drawOneNotices(context, findLeader, context.cycle(['middle', 'none', 'highest']), context.cycle(['highest', 'lowest'])),
     },
     {
       name: 'leader-dies',
@@ -144,7 +141,7 @@ const messagesStage = (description: string, checks: readonly Check[]): StagePlan
   description,
   seeds: 2,
   checks: [...highestWins, ...checks],
-  draw: (context) => drawOneNotices(context, highestNode, 'none', context.cycle(['any', 'lowest'])),
+  draw: (context) => drawOneNotices(context, highestNode, 'none', context.cycle(['middle', 'lowest'])),
 });
 
 export const bullyStages: readonly StagePlan[] = [

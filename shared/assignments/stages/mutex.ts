@@ -88,9 +88,9 @@ function drawRestarts(random: Random, count: number): Setup {
     { victim: 'idle', isBrief: true },
     { victim: 'inside', isBrief: random() < 0.5 },
     { victim: 'waiting', isBrief: true },
-    { victim: 'idle', isBrief: false },
   ] as const;
-  const entries = shuffle(random, rounds).flatMap(({ victim, isBrief }, round) => {
+  // The first round is the simplest: requests go to a node that is down.
+  const entries = [{ victim: 'idle', isBrief: false }, ...shuffle(random, rounds)].flatMap(({ victim, isBrief }, round) => {
     const order = shuffle(random, idsUpTo(count));
     const id = order.at(victim === 'inside' ? 0 : -1) ?? 1;
     const from = seconds(1 + 4 * round);
@@ -104,8 +104,7 @@ function drawRestarts(random: Random, count: number): Setup {
 
 const checks = [checkExclusion, checkProgress];
 
-/** No node crashes in these stages, because a token or a coordinator would be lost with it. */
-export const mutexStages: readonly StagePlan[] = [
+const basicStages: readonly StagePlan[] = [
   {
     name: 'alone',
     description: 'One node at a time wants to enter.',
@@ -120,6 +119,9 @@ export const mutexStages: readonly StagePlan[] = [
     checks,
     draw: ({ random, cycle }) => drawCrowd(random, cycle([4, 3, 5, 3])),
   },
+];
+
+const hardStages: readonly StagePlan[] = [
   {
     name: 'busy',
     description: 'Every node wants to enter again as soon as it has left, and each must get its turn.',
@@ -136,8 +138,11 @@ export const mutexStages: readonly StagePlan[] = [
   },
 ];
 
+/** No node crashes in these stages, because a token or a coordinator would be lost with it. */
+export const mutexStages: readonly StagePlan[] = [...basicStages, ...hardStages];
+
 export const ricartAgrawalaStages: readonly StagePlan[] = [
-  ...mutexStages,
+  ...basicStages,
   {
     name: 'messages',
     description: 'A node needs the permission of every other node, and a request may cost at most 2(n − 1) messages.',
@@ -145,6 +150,7 @@ export const ricartAgrawalaStages: readonly StagePlan[] = [
     checks: [...checks, checkPermission, checkEntryCost],
     draw: ({ random, cycle }) => drawCrowd(random, cycle([4, 3])),
   },
+  ...hardStages,
   {
     name: 'restarts',
     description: 'Nodes crash and restart while others wait. The others then get the input reset.',
