@@ -9,6 +9,8 @@ import { parse } from 'yaml';
 import { variables as nodeVariables } from '../../services/common/config/variables.ts';
 import { readConfig as readConsoleConfig } from '../../services/console/config.ts';
 import { invariantDescriptions } from '../../services/web/text/invariants.ts';
+import { assignments } from '../../shared/assignments/index.ts';
+import { assignmentInvariants } from '../../shared/assignments/invariants.ts';
 import { invariants } from '../../shared/checkers/invariants.ts';
 import { disciplines } from '../../shared/clocks/disciplines/index.ts';
 import { clockAlgorithms } from '../../shared/clocks/index.ts';
@@ -110,6 +112,17 @@ function invariantTable(topics, before) {
   return table(['Invariant', 'Property', 'Source', 'Assumptions'], rows, before);
 }
 
+/** A stage that several assignments share takes one row. */
+function stageTable(workload) {
+  const family = Object.values(assignments).filter((assignment) => assignment.workload === workload);
+  const stages = family.flatMap(({ name, stages: own }) => own.map((stage) => ({ ...stage, assignment: name })));
+  const rows = [...Map.groupBy(stages, ({ description }) => description).values()].map((same) => {
+    const [{ name, description, seeds }] = same;
+    return [code(name), description, `${seeds}`, same.length === family.length ? 'all' : codes(same.map(({ assignment }) => assignment))];
+  });
+  return table(['Stage', 'What happens', 'Seeds', 'Assignments'], rows);
+}
+
 function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
   const labelTexts = Object.entries(labels).map(([label, values]) => code(label) + (Array.isArray(values) ? ` (${values.join(', ')})` : ''));
   const type = buckets === undefined ? kind : `${kind}, ${buckets[0]} to ${buckets.at(-1)} s`;
@@ -162,6 +175,21 @@ export const generators = {
     table(
       ['Assumption', 'Meaning'],
       Object.entries(assumptions).map(([name, meaning]) => [code(name), meaning]),
+    ),
+
+  assignments: () =>
+    table(
+      ['Assignment', 'Task'],
+      Object.values(assignments).map(({ name, description }) => [code(name), description]),
+    ),
+  'clock-stages': () => stageTable('clock'),
+  'election-stages': () => stageTable('election'),
+  'lock-stages': () => stageTable('mutex'),
+  'assignment-invariants': (before) =>
+    table(
+      ['Invariant', 'Property', 'Checked in'],
+      Object.entries(assignmentInvariants).map(([name, property]) => [code(name), property, written]),
+      before,
     ),
 
   'clock-messages': (before) => messageTable('clock', before),
