@@ -5,6 +5,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
+import { pyodideFiles } from './pyodide-files.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -83,5 +84,5 @@ export default defineConfig(({ mode }) => ({
   },
   // Without `comments: false`, bundler annotations would stay in the worker's files.
   worker: { format: 'es', plugins: () => [forbidZod], rolldownOptions: { output: { comments: false } } },
-  plugins: mode === 'site' ? [site, openingFirst] : [],
+  plugins: [pyodideFiles, ...(mode === 'site' ? [site, openingFirst] : [])],
 }));

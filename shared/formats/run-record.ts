@@ -108,7 +108,7 @@ export function addSwitch(switches: readonly Switch[], reported: Switch): readon
 
 export function scenarioRunRecord(
   { scenario, history, from, jitter }: Run,
-  { expectations }: CheckResult,
+  { expectations }: Pick<CheckResult, 'expectations'>,
   { release, runtime, seed }: Pick<RunInfo, 'release' | 'runtime'> & { readonly seed: number },
 ): RunRecord {
   const { name, title, lessons = {}, span, links = [], timeline } = scenario;

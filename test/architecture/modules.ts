@@ -420,6 +420,7 @@ export const architecture: Architecture = {
     imports: [...library, 'services/web/', 'services/starter/'],
     packages: ['preact', '@preact/signals', 'codemirror', '@codemirror', '@lezer', 'pyodide'],
   },
+  'services/web/editor/worker/': { description: 'Runs the user’s program, in JavaScript or in Python.' },
   'services/web/history/': { description: 'Stores recent events, messages and snapshots.' },
   'services/web/input/': { description: 'Keys, focus and selection.' },
   'services/web/playback/': { description: 'The playhead.' },
@@ -434,7 +435,8 @@ export const architecture: Architecture = {
   'services/web/styles/hues.ts': { description: 'The colour of each node, in the web UI and in Grafana.', imports: [] },
   'services/web/text/': { description: 'Sentences and number formats.' },
   'services/web/topology/': { description: 'The layout and drawing of nodes and messages.' },
-  'services/web/vite.config.ts': { description: 'The build.', imports: [], packages: 'any' },
+  'services/web/vite.config.ts': { description: 'The build.', imports: ['services/web/pyodide-files.ts'], packages: 'any' },
+  'services/web/pyodide-files.ts': { description: 'Copies Pyodide into the build.', imports: [], packages: 'any' },
   'services/lab/': {
     description: 'The `lockstep` command.',
     imports: [...library, 'services/common/', 'services/console/', 'services/lab/mutants/', ...webProtocol, ...monitor],

@@ -37,6 +37,13 @@ export const securityHeaders = helmet({
   strictTransportSecurity: false,
 });
 
+/**
+ * The worker of the Code view runs the user's program, so it must evaluate text and compile WebAssembly. A worker takes its policy from its own
+ * response, so the page's policy stays strict.
+ */
+const programWorker = /^\/assets\/program-worker-[\w-]+\.js$/;
+const programWorkerPolicy = "default-src 'none';script-src 'self' 'unsafe-eval';connect-src 'self'";
+
 const seconds = 1_000;
 /**
  * Wrong tokens are counted per connection address, because a client can forge the forwarding headers. All clients behind one proxy therefore share a
@@ -116,6 +123,10 @@ export function createApp(access: Access, monitor: Monitor, commands: CommandRou
     },
   );
 
+  app.get(programWorker, (_, response, next) => {
+    response.set('content-security-policy', programWorkerPolicy);
+    next();
+  });
   app.use(express.static(staticFolder, { index: 'index.html', redirect: false }));
   app.get('/', (_, response) => {
     response.type('html').send(notBuiltHtml);

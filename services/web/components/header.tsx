@@ -25,6 +25,8 @@ const spreadStatuses = {
 } as const;
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
+  // In the Code view, these facts would look like results of the user's program.
+  const showsCluster = view.value !== 'code';
   return (
     <header class="top">
       <div class="masthead">
@@ -33,12 +35,12 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
           Lockstep
         </h1>
         <ViewTabs />
-        <RunningAlgorithms />
+        {showsCluster && <RunningAlgorithms />}
       </div>
-      <ClusterSummary />
+      {showsCluster && <ClusterSummary />}
       <div class="controls">
-        <ConnectionStatus />
-        <OperateSwitch />
+        {showsCluster && <ConnectionStatus />}
+        {showsCluster && <OperateSwitch />}
         <button type="button" onClick={openHelp} title="?">
           Help
         </button>

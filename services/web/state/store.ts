@@ -122,6 +122,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     const now = frame.cluster.map((n) => n.name);
     if (now.join() === names.join()) return;
     names = now;
+    follower.value = undefined;
     ring = createRing(maxSamples, now.length * curvesPerNode);
   }
 

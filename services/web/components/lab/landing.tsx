@@ -56,6 +56,11 @@ export function Landing({ leave }: { readonly leave: () => void }) {
         <button type="button" class="plain-link" onClick={leave}>
           Open the lab
         </button>
+        , or{' '}
+        <a class="plain-link" href="#view=code">
+          write your own algorithm
+        </a>
+        .
       </p>
     </main>
   );

@@ -6,6 +6,7 @@ import { plotWidth, type SvgStyle } from '../../../../shared/exports/svg.ts';
 import { writeHistorySpan } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { fetchHistorySpan } from '../../connection/api.ts';
+import { download } from '../../input/download.ts';
 import { axisTicksOf } from '../../spacetime/axis.ts';
 import { allNodes, store, utcOffsetMinutes } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
@@ -82,10 +83,4 @@ async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promi
   };
   const format: ExportFormat = exportFormats[name];
   return format.write({ events, nodes, fromUs, untilUs }, style);
-}
-
-function download(text: string, name: string, type: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type }));
-  Object.assign(document.createElement('a'), { href: url, download: name }).click();
-  URL.revokeObjectURL(url);
 }

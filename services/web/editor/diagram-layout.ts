@@ -1,0 +1,158 @@
+/**
+ * Lays out the steps of a failing run as a space-time diagram, in columns.
+ *
+ * The columns keep the order of the steps but not their distances. A message takes milliseconds and a time-out takes seconds, so a linear axis would
+ * have no room for the message types.
+ */
+import type { Failure, TimedExchange } from '../../../shared/assignments/types.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
+import type { InputLine, ProgramAction, UserMessage } from '../../../shared/program/protocol.ts';
+import { formatSigned } from '../text/format.ts';
+
+export interface Point {
+  readonly node: number;
+  readonly column: number;
+}
+
+/** A step or a crash. `cause` is empty for a message, which has an arrow. */
+export interface Mark extends Point {
+  readonly isCrash: boolean;
+  readonly cause: string;
+  readonly effect: string;
+}
+
+export interface Arrow {
+  readonly from: Point;
+  readonly to: number;
+  readonly message: UserMessage;
+  /** The column in which the message arrived; `late` if it arrived after the last column. */
+  arrival: number | 'late' | 'lost';
+}
+
+export interface Bar {
+  readonly kind: 'down' | 'leads' | 'inside';
+  readonly node: number;
+  readonly from: number;
+  to: number;
+}
+
+export interface Layout {
+  /** The true time of the first mark in each column. */
+  readonly columns: readonly number[];
+  readonly marks: readonly Mark[];
+  readonly arrows: readonly Arrow[];
+  readonly bars: readonly Bar[];
+}
+
+/** Messages that arrive at different nodes within this time share a column. */
+const sameColumnUs = 50_000;
+
+type Crash = { readonly at: number; readonly node: number; readonly input?: undefined; readonly actions?: undefined };
+type Sent = { readonly at: number; readonly arrow: Arrow };
+
+/** A message without a step is still on its way if the run ended within this time, and the network has not reported it as lost. */
+const maxDelayUs = 1_000_000;
+
+type FailedRun = Pick<Failure, 'at' | 'steps' | 'inputs' | 'nodes'> & { readonly run: Pick<Failure['run'], 'history'> };
+
+/** Returns the step in which the program failed, if it did. Only the inputs record that step. */
+function unansweredStep({ at, steps, inputs, nodes: [node] }: FailedRun): TimedExchange | undefined {
+  const lines = inputs.filter((process) => process.node === node).flatMap((process) => process.lines);
+  const line = lines[steps.filter((step) => step.node === node).length];
+  return node === undefined || line === undefined ? undefined : { at, node, input: JSON.parse(line), actions: [] };
+}
+
+export function layOut(failure: FailedRun): Layout {
+  const { at: untilUs, steps, run } = failure;
+  const unanswered = unansweredStep(failure);
+  const crashes = run.history.flatMap(({ kind, node, trueUs }): readonly Crash[] => (kind === 'node.stopped' ? [{ at: trueUs, node }] : []));
+  const findSend = sendFinder(run.history);
+  const columns: number[] = [];
+  const marks: Mark[] = [];
+  const sent: Sent[] = [];
+  const bars: Bar[] = [];
+  const lastColumns = new Map<number, number>();
+  let hasOnlyMessages = false;
+
+  for (const item of [...steps, ...(unanswered === undefined ? [] : [unanswered]), ...crashes].sort((a, b) => a.at - b.at)) {
+    const { at, node, input, actions = [] } = item;
+    const arrow = input === undefined ? undefined : findSend(item, sent);
+    if (at > untilUs) {
+      if (arrow?.arrival === 'lost') arrow.arrival = 'late';
+      continue;
+    }
+    const effect = item === unanswered ? 'fails here' : (actions.flatMap(effectOf).at(-1) ?? '');
+    const isPlainMessage = input?.type === 'message' && item !== unanswered && !actions.some(({ type }) => type === 'enter');
+    const gapUs = at - (columns.at(-1) ?? Number.NEGATIVE_INFINITY);
+    const isAfterCauses = Math.max(lastColumns.get(node) ?? -1, arrow?.from.column ?? -1) < columns.length - 1;
+    if (!isAfterCauses || gapUs > (hasOnlyMessages && isPlainMessage ? sameColumnUs : 0)) {
+      columns.push(at);
+      hasOnlyMessages = true;
+    }
+    hasOnlyMessages &&= isPlainMessage;
+    const point = { node, column: columns.length - 1 };
+    lastColumns.set(node, point.column);
+    marks.push({ ...point, isCrash: input === undefined, cause: input === undefined ? 'crash' : causeOf(input), effect });
+    if (arrow?.arrival === 'lost') arrow.arrival = point.column;
+    for (const action of actions)
+      if (action.type === 'send') sent.push({ at, arrow: { from: point, to: action.to, message: action.message, arrival: 'lost' } });
+    updateBars(bars, point, item);
+  }
+  const endUs = Math.max(untilUs, run.history.at(-1)?.trueUs ?? 0);
+  const losses = run.history.filter((event) => event.kind === 'message.dropped' || event.kind === 'message.unanswered');
+  for (const { at, arrow } of sent) {
+    const isReported = (): boolean => losses.some(({ node, to, trueUs }) => node === arrow.from.node && to === arrow.to && trueUs >= at);
+    if (arrow.arrival === 'lost' && endUs - at < maxDelayUs && !isReported()) arrow.arrival = 'late';
+  }
+  return { columns, marks, arrows: sent.map(({ arrow }) => arrow), bars };
+}
+
+/** Returns a function that finds the arrow of the message that a step received. Equal messages are told apart by their recorded delay. */
+function sendFinder(history: readonly HistoryEvent[]): (step: TimedExchange, sent: readonly Sent[]) => Arrow | undefined {
+  const delays = new Map(
+    history.flatMap((event) => (event.kind === 'message.received' ? [[`${event.from} ${event.node} ${event.trueUs}`, event.delayUs]] : [])),
+  );
+  return ({ at, node, input }, sent) => {
+    if (input.type !== 'message') return undefined;
+    const sentUs = at - (delays.get(`${input.peer} ${node} ${at}`) ?? 0);
+    const text = textOf(input.message);
+    const isSame = ({ from, to, message }: Arrow): boolean => from.node === input.peer && to === node && textOf(message) === text;
+    // A perfect link may have sent the message again, later than the program did.
+    return sent.findLast(({ at: atUs, arrow }) => atUs <= sentUs && arrow.arrival === 'lost' && isSame(arrow))?.arrow;
+  };
+}
+
+/** Delivery may move `type` to another position among the fields. */
+const textOf = ({ type, ...fields }: UserMessage): string => JSON.stringify([type, fields]);
+
+function updateBars(bars: Bar[], { node, column }: Point, { input, actions = [] }: TimedExchange | Crash): void {
+  const open = (kind: Bar['kind']): Bar | undefined => bars.findLast((bar) => bar.node === node && bar.kind === kind && bar.to === Infinity);
+  const set = (kind: Bar['kind'], isOn: boolean): void => {
+    const bar = open(kind);
+    if (isOn && bar === undefined) bars.push({ kind, node, from: column, to: Infinity });
+    else if (!isOn && bar !== undefined) bar.to = column;
+  };
+  set('down', input === undefined);
+  if (input === undefined) set('leads', false);
+  if (input === undefined || input.type === 'release') set('inside', false);
+  if (input?.type === 'leader') set('leads', input.id === node);
+  for (const action of actions) {
+    if (action.type === 'enter') set('inside', true);
+    if (action.type === 'leader') set('leads', action.id === node);
+  }
+}
+
+const nameOf = (id: number | null): string => (id === null ? 'nobody' : `n${id}`);
+
+function causeOf(input: InputLine): string {
+  if (input.type === 'message') return '';
+  if (input.type === 'timer') return `timer ${input.name}`;
+  if (input.type === 'leader') return `leader ${nameOf(input.id)}`;
+  return 'peer' in input ? `${input.type} ${nameOf(input.peer)}` : input.type;
+}
+
+function effectOf(action: ProgramAction): readonly string[] {
+  if (action.type === 'leader') return [`follow ${nameOf(action.id)}`];
+  if (action.type === 'adjust') return [formatSigned(action.by)];
+  return action.type === 'enter' ? ['enter'] : [];
+}

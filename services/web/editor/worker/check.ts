@@ -1,0 +1,46 @@
+/** Checks a program against the stages of an assignment, up to the first failure, and reports the progress. */
+import { assignments, runTrial, shrinkFailure, trialsOf } from '../../../../shared/assignments/index.ts';
+import type { Trial } from '../../../../shared/assignments/types.ts';
+import { type Launch, ProgramError } from '../../../../shared/program/process.ts';
+import type { InputLine } from '../../../../shared/program/protocol.ts';
+import type { CheckRequest, FromProgramWorker, Hang } from './messages.ts';
+
+type Send = (message: FromProgramWorker) => void;
+
+export function checkProgram({ assignment: name, hang }: Omit<CheckRequest, 'program'>, launch: Launch, send: Send): void {
+  const assignment = assignments[name];
+  const stages: readonly (readonly Trial[])[] = hang === undefined ? assignment.stages.map((stage) => trialsOf(assignment, stage)) : [[hang.trial]];
+  for (const trials of stages)
+    for (const [passed, trial] of trials.entries()) {
+      if (hang === undefined) send({ is: 'trial', trial, passed });
+      const { failure } = runTrial(trial, reportSteps(launch, send, hang));
+      if (failure === undefined) continue;
+      if (hang === undefined) send({ is: 'shrinking', failure });
+      send({ is: 'failed', failure: hang === undefined ? shrinkFailure(failure, reportSteps(launch, send)) : failure });
+      return;
+    }
+  send({ is: 'passed' });
+}
+
+/** Announces each step before the program runs it. The step `hang` fails instead. */
+function reportSteps(launch: Launch, send: Send, hang?: Hang): Launch {
+  let ask = 0;
+  return (node) => {
+    const process = launch(node);
+    return {
+      ask(line, timeoutMs) {
+        ask += 1;
+        if (ask === hang?.ask) throw new ProgramError(noAnswer(timeoutMs));
+        const { step, type } = JSON.parse(line) as InputLine;
+        send({ is: 'step', ask, position: { node, step, input: type } });
+        return process.ask(line, timeoutMs);
+      },
+      end() {
+        process.end();
+        send({ is: 'idle' });
+      },
+    };
+  };
+}
+
+const noAnswer = (timeoutMs: number): string => `the program gave no answer within ${timeoutMs / 1_000} s. Look for an endless loop`;

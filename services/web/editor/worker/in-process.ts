@@ -1,0 +1,20 @@
+/** The limits and errors that the two languages share. They match those of a child process. */
+import { ProgramError, type Reply } from '../../../../shared/program/process.ts';
+import { programLimits } from '../../../../shared/program/protocol.ts';
+
+/** Characters of output in an error. */
+const excerptLength = 3_000;
+
+/** The end of `output` has the stack trace. */
+export const crashed = (output: string): ProgramError => new ProgramError('the program ended with an error', output.trimEnd().slice(-excerptLength));
+
+export const neverRan = (output: string): ProgramError =>
+  new ProgramError('the program never called run(). Its last line must give run() your class', output.trimEnd().slice(-excerptLength));
+
+/** `printed` is the output that is not in the answer, such as that of the file's top level. */
+export function toReply(answer: string, printed: string): Reply {
+  const { outputBytesPerStep } = programLimits;
+  if (answer.length + printed.length > outputBytesPerStep)
+    throw new ProgramError(`the program printed more than ${outputBytesPerStep / 1_024} kB in one step. Look for a loop that prints`);
+  return { answer: JSON.parse(answer), printed: printed.split('\n').filter((line) => line.trim() !== '') };
+}

@@ -1,0 +1,76 @@
+"""Runs many nodes in one interpreter. Each start of a node gets its own copy of the program's module and of the library."""
+
+import io
+import linecache
+import sys
+import traceback
+import types
+
+
+class Started(BaseException):
+    """Ends the file's top level in run(), which never returns under `lockstep check` either."""
+
+
+def compile_file(name, text):
+    # Tracebacks read the text of a line from this cache.
+    linecache.cache[name] = (len(text), None, text.splitlines(True), name)
+    return compile(text, name, "exec")
+
+
+class Process:
+    """One start of a node."""
+
+    def __init__(self, load):
+        self.load = load
+        self.modules = {name: types.ModuleType(name) for name in ("lockstep", "__main__")}
+        self.program = None
+
+    def ask(self, line):
+        """Returns the outcome ("answer", "crashed" or "never ran"), the answer, and the other output."""
+        output = io.StringIO()
+        originals = sys.stdin, sys.stdout, sys.stderr
+        sys.stdin, sys.stdout, sys.stderr = io.StringIO(), output, output
+        sys.modules.update(self.modules)
+        try:
+            if self.program is None:
+                self.start()
+            if self.program is None:
+                return "never ran", "", output.getvalue()
+            return "answer", self.program.handle_line(line), output.getvalue()
+        except BaseException as error:
+            return "crashed", "", output.getvalue() + self.describe(error)
+        finally:
+            sys.stdin, sys.stdout, sys.stderr = originals
+
+    def start(self):
+        library, main = self.load()
+        exec(library, vars(self.modules["lockstep"]))
+        self.modules["lockstep"].serve = self.serve
+        # A new process has no seed until its first step, so the top level must not inherit another node's.
+        if "random" in sys.modules:
+            sys.modules["random"].seed()
+        try:
+            exec(main, vars(self.modules["__main__"]))
+        except Started:
+            pass
+
+    def serve(self, program):
+        self.program = program
+        raise Started
+
+    def describe(self, error):
+        while error.__traceback__ and error.__traceback__.tb_frame.f_globals is globals():
+            error.__traceback__ = error.__traceback__.tb_next
+        return self.program.describe(error) if self.program else "".join(traceback.format_exception(error))
+
+
+def launcher(library_name, library_text, main_name, main_text):
+    """Returns a function that starts a node and returns its `ask`."""
+    compiled = []
+
+    def load():
+        if not compiled:
+            compiled.extend([compile_file(library_name, library_text), compile_file(main_name, main_text)])
+        return compiled
+
+    return lambda: Process(load).ask

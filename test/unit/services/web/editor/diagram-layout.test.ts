@@ -1,0 +1,37 @@
+/** The layout of a failing run. */
+import { expect, it } from 'vitest';
+import { layOut } from '../../../../../services/web/editor/diagram-layout.ts';
+
+const ping = { type: 'ping' };
+const send = (at, node, to) => ({ at, node, input: { type: 'elect' }, actions: [{ type: 'send', to, message: ping }] });
+const receive = (at, node, peer, actions = []) => ({ at, node, input: { type: 'message', peer, message: ping }, actions });
+const layoutOf = (at, steps, history = [], more = {}) => layOut({ at, steps, run: { history }, inputs: [], nodes: [], ...more });
+const arrivalsOf = ({ arrows }) => arrows.map(({ arrival }) => arrival);
+
+it('tells equal messages apart by their delay', () => {
+  const history = [{ kind: 'message.received', node: 2, from: 1, trueUs: 300, delayUs: 200 }];
+  expect(arrivalsOf(layoutOf(5e6, [send(100, 1, 2), send(200, 1, 2), receive(300, 2, 1)], history))).toEqual([2, 'lost']);
+});
+
+it('ends at the failure, and tells a message on its way from a lost one', () => {
+  const history = [{ kind: 'message.dropped', node: 1, to: 4, trueUs: 100 }];
+  const layout = layoutOf(200, [send(100, 1, 2), send(100, 1, 3), send(100, 1, 4), receive(300, 2, 1)], history);
+  expect(arrivalsOf(layout)).toEqual(['late', 'late', 'lost']);
+  expect(layout.marks).toHaveLength(3);
+});
+
+it('shows the step in which the program failed', () => {
+  const steps = [send(100, 1, 2)];
+  const inputs = [{ node: 2, start: 1, lines: [JSON.stringify(receive(300, 2, 1).input)] }];
+  const layout = layoutOf(300, steps, [], { inputs, nodes: [2] });
+  expect(layout.marks.at(-1)).toMatchObject({ node: 2, column: 1, effect: 'fails here' });
+  expect(arrivalsOf(layout)).toEqual([1]);
+});
+
+it('ends the leader’s bar at its crash', () => {
+  const steps = [receive(100, 2, 1, [{ type: 'leader', id: 2 }]), { at: 300, node: 2, input: { type: 'init' }, actions: [] }];
+  expect(layoutOf(400, steps, [{ kind: 'node.stopped', node: 2, trueUs: 200 }]).bars).toEqual([
+    { kind: 'leads', node: 2, from: 0, to: 1 },
+    { kind: 'down', node: 2, from: 1, to: 2 },
+  ]);
+});
