@@ -38,8 +38,8 @@ export function parseSpanOption(text: string): Duration {
 
 /** Parses a limit of real time, and returns it in milliseconds. */
 export function parseTimeoutOption(text: string): number {
-  const ms = Math.round(parseDurationOption(text) / 1_000);
-  if (ms < 1 || ms > 86_400_000) throw new InvalidArgumentError('Give a duration from 1ms to 24h.');
+  const ms = Math.round((parseDuration(text) ?? 0) / 1_000);
+  if (ms < 1 || ms > 86_400_000) throw durationError(text, 'a duration above zero, such as 2s, up to 24h');
   return ms;
 }
 

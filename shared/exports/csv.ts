@@ -12,7 +12,7 @@ export function exportCsv(excerpt: Excerpt): ExportResult {
 }
 
 /** A spreadsheet evaluates a field that starts like a formula, even in quotes. An apostrophe in front makes it text. */
-function textField(value: string): string {
+export function textField(value: string): string {
   const text = /^\s*[=+\-@]|^[\t\r]/.test(value) ? `'${value}` : value;
   return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -9,18 +9,18 @@ import { commandFromWords, formatCommand, planSpawn } from '../../services/commo
 import { createProgramLauncher } from '../../services/common/program/launcher.ts';
 import { probeProgram } from '../../services/common/program/probe.ts';
 import { isStartFailure } from '../../services/common/program/start-failure.ts';
+import { isRunning } from './is-running.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-program-'));
 /** Each program runs the lines that it is asked. */
 const script = `answer() { echo '{"step":1,"do":[]}'; }; while read -r line; do eval "$line"; done`;
-const launcher = createProgramLauncher(script, { cwd: folder, spares: 1 });
+const launcher = createProgramLauncher(script, { cwd: folder });
 afterAll(() => {
   launcher.close();
   rmSync(folder, { recursive: true });
 });
 
 const patienceMs = 30_000;
-const isAlive = (pid) => /^\s*[^Z\s]/.test(spawnSync('ps', ['-o', 'stat=', '-p', `${pid}`], { encoding: 'utf8' }).stdout);
 
 function failureOf(line, timeoutMs = patienceMs) {
   const program = launcher.launch(1);
@@ -67,14 +67,15 @@ test.each([
   expect(failureOf(line, 400).reason).toMatch(new RegExp(`^the program gave no answer within 0.4 s\\. .*${cause}`));
 });
 
-const startDescendants = 'echo $$; sleep 600 & echo $!; setsid sleep 600 & echo $!; answer';
+/** Only Linux has `setsid`, and only there can Lockstep find a descendant that has left the process group. */
+const startDescendants = `echo $$; sleep 600 & echo $!; ${process.platform === 'linux' ? 'setsid' : ''} sleep 600 & echo $!; answer`;
 
 test('the end of a program ends its descendants, also in another session', async () => {
   const program = launcher.launch(1);
   const { printed } = program.ask(startDescendants, patienceMs);
-  expect(printed.filter(isAlive)).toHaveLength(3);
+  expect(printed.filter(isRunning)).toHaveLength(3);
   program.end();
-  await expect.poll(() => printed.filter(isAlive)).toEqual([]);
+  await expect.poll(() => printed.filter(isRunning)).toEqual([]);
 });
 
 test('no program outlives a caller that is killed while it waits', async () => {
@@ -85,9 +86,9 @@ test('no program outlives a caller that is killed while it waits', async () => {
     program.ask('sleep 600', ${patienceMs});`;
   const caller = spawn(process.execPath, ['--input-type=module', '-e', source], { stdio: ['ignore', 'pipe', 'inherit'] });
   const pids = `${await once(caller.stdout, 'data')}`.trim().split(' ');
-  expect(pids.filter(isAlive)).toHaveLength(3);
+  expect(pids.filter(isRunning)).toHaveLength(3);
   caller.kill('SIGKILL');
-  await expect.poll(() => pids.filter(isAlive)).toEqual([]);
+  await expect.poll(() => pids.filter(isRunning)).toEqual([]);
 });
 
 test.each([

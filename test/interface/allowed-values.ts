@@ -19,7 +19,7 @@ const forms: readonly (readonly [RegExp, (...groups: string[]) => string[]])[] =
     (least, most, example) => [`${least}:${most}`, example],
   ],
   [/^(.*), or (?:a host|a simulated host|the quorum|one quorum).* (\S+)$/, (words, example) => [...split(words), example]],
-  [new RegExp(`^(?:(.*), or a )?.*?(${number}) to (${number})\\.?$`), (words, least, most) => [...split(words), least, most]],
+  [new RegExp(`^(?:(?:Give )?(.*), or a )?.*?(${number}) to (${number})\\.?$`), (words, least, most) => [...split(words), least, most]],
   [/such as (\S+), up to (\S+)\.$/, (example, most) => [example, most]],
   [/(?:such as|: use|^Give|^one of) (?!.*such as)(.*?)\.?$/, (list) => split(list)],
   [/^(.*(?:,| or) .*?)$/, (list) => split(list.replace(/, with (?:durations of your own|any durations)$/, ''))],

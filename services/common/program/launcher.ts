@@ -13,8 +13,8 @@ export interface LauncherOptions {
   /** The programs' working directory. */
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** How many processes to start before they are needed. This saves time only if a core is idle. */
-  readonly spares?: number;
+  /** Polled while `ask` waits. Once it returns true, every program is ended and `ask` throws. */
+  readonly isCancelled?: () => boolean;
 }
 
 export interface ProgramLauncher {
@@ -29,10 +29,10 @@ const threadTimeoutMs = 30_000;
 
 /** A command that cannot be started fails the first `ask`; see `isStartFailure`. */
 export function createProgramLauncher(command: ProgramCommand, options: LauncherOptions = {}): ProgramLauncher {
-  const { cwd = process.cwd(), env = process.env, spares = 0 } = options;
+  const { cwd = process.cwd(), env = process.env, isCancelled = () => false } = options;
   const replies = new Int32Array(new SharedArrayBuffer(4));
   const { port1: port, port2 } = new MessageChannel();
-  const workerData: ThreadData = { plan: planSpawn(command, cwd, env), spares, port: port2, replies };
+  const workerData: ThreadData = { plan: planSpawn(command, cwd, env), port: port2, replies };
   const file = new URL(`./thread${extname(import.meta.url)}`, import.meta.url);
   const thread = new Worker(file, { workerData, transferList: [port2], execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 2 } });
   thread.unref();
@@ -41,8 +41,8 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
   let isClosed = false;
 
   /** Counts slices and not elapsed time, so that a caller that was paused does not blame the program. */
-  function receive(timeoutMs: number): Outcome | undefined {
-    for (let waitedMs = 0; waitedMs < timeoutMs; ) {
+  function receive(timeoutMs: number, givesUp: () => boolean = isCancelled): Outcome | 'closed' | undefined {
+    for (let waitedMs = 0; waitedMs < timeoutMs && !givesUp(); ) {
       const seen = Atomics.load(replies, 0);
       const received = receiveMessageOnPort(port);
       if (received !== undefined) return received.message;
@@ -61,7 +61,11 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
         let outcome = receive(timeoutMs);
         if (outcome === undefined) send({ type: 'time-out', id, timeoutMs });
         outcome ??= receive(threadTimeoutMs);
-        if (outcome === undefined) throw new Error('the thread that runs the programs does not reply');
+        if (isCancelled()) {
+          close();
+          throw new ProgramError('the program has been ended');
+        }
+        if (typeof outcome !== 'object') throw new Error('the thread that runs the programs does not reply');
         if ('reason' in outcome) throw new ProgramError(outcome.reason, outcome.output);
         return outcome;
       },
@@ -73,7 +77,8 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     if (isClosed) return;
     isClosed = true;
     send({ type: 'close' });
-    receive(threadTimeoutMs);
+    // The reply to a cancelled question may come first.
+    while (typeof receive(threadTimeoutMs, () => false) === 'object');
     void thread.terminate();
   }
 

@@ -1,4 +1,5 @@
 /** The worker thread that owns the child processes and their pipes. `launcher.ts` sends it requests, and sleeps until it replies. */
+import { flushCompileCache } from 'node:module';
 import { type MessagePort, workerData } from 'node:worker_threads';
 import { Child, type Outcome } from './child.ts';
 import type { SpawnPlan } from './command.ts';
@@ -6,7 +7,6 @@ import { startGuard } from './process-group.ts';
 
 export interface ThreadData {
   readonly plan: SpawnPlan;
-  readonly spares: number;
   readonly port: MessagePort;
   /** Counts the replies, so that the caller can wait for a change. */
   readonly replies: Int32Array;
@@ -19,11 +19,10 @@ export type Request =
   | { readonly type: 'time-out'; readonly id: number; readonly timeoutMs: number }
   | { readonly type: 'close' };
 
-const { plan, spares, port, replies } = workerData as ThreadData;
+const { plan, port, replies } = workerData as ThreadData;
 const guard = startGuard();
 const running = new Set<Child>();
 const byId = new Map<number, Child>();
-const startedEarly: Child[] = [];
 
 function reply(outcome: Outcome | 'closed'): void {
   port.postMessage(outcome);
@@ -42,6 +41,8 @@ async function close(): Promise<void> {
   for (const child of running) child.end();
   await Promise.all([...running].map((child) => child.exited));
   await guard.close();
+  // The caller terminates this thread, which would lose the cache.
+  flushCompileCache();
   reply('closed');
 }
 
@@ -50,8 +51,7 @@ port.on('message', (request: Request) => {
   const child = byId.get(request.id);
   switch (request.type) {
     case 'start':
-      byId.set(request.id, startedEarly.shift() ?? startChild());
-      while (startedEarly.length < spares) startedEarly.push(startChild());
+      byId.set(request.id, startChild());
       return;
     case 'ask':
       return child === undefined ? reply({ reason: 'the program has been ended', output: '' }) : void child.ask(request.line).then(reply);

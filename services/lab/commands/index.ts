@@ -40,6 +40,10 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['simulate', async () => (await import('./experiments/simulate.ts')).registerSimulate],
     ['compare', async () => (await import('./experiments/compare.ts')).registerCompare],
   ],
+  'Your own programs': [
+    ['check', async () => (await import('./programs/check.ts')).registerCheck],
+    ['grade', async () => (await import('./programs/grade.ts')).registerGrade],
+  ],
   'Model checking': [['search', async () => (await import('./experiments/search.ts')).registerSearch]],
   'Mutation testing': [['mutants', async () => (await import('./experiments/mutants.ts')).registerMutants]],
   'Recorded histories': [

@@ -10,6 +10,7 @@ import { formatFailoverTable } from '../../bench/summary.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import type { RealRuntime } from '../../runner/runtimes.ts';
+import { registerCheckBench } from './bench-check.ts';
 import { registerClockBench } from './bench-clock.ts';
 import { describeMachine } from './machine.ts';
 
@@ -21,6 +22,7 @@ Examples:
   npx lockstep bench mutex
   npx lockstep bench clock
   npx lockstep bench simulator
+  npx lockstep bench check bully -- python3 bully.py
   npx lockstep bench failover --json
 `;
 
@@ -34,7 +36,7 @@ interface Flags {
 }
 
 export function registerBench(program: Command): void {
-  const bench = program.command('bench').description('benchmark failover, locks, clocks or the simulator').addHelpText('before', examples);
+  const bench = program.command('bench').description('benchmark failover, locks, clocks, the simulator or check').addHelpText('before', examples);
   bench
     .command('failover')
     .description('measure how long five members take to agree on a new leader after the old one is killed or paused; 10 trials take 9 minutes')
@@ -63,6 +65,7 @@ export function registerBench(program: Command): void {
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchMutex);
   registerClockBench(bench);
+  registerCheckBench(bench);
   bench
     .command('simulator')
     .description('measure how many hours of random clusters are simulated and checked per CPU-minute')

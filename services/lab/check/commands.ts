@@ -1,0 +1,26 @@
+/** The commands that a failure suggests, as lines for the shell. */
+import type { Failure } from '../../../shared/assignments/types.ts';
+import { formatCommand, quoteArgument } from '../../common/program/command.ts';
+import { diagramSpan, type FailureFiles } from './failure-files.ts';
+import { formatStep } from './text.ts';
+import type { ProgramSettings } from './trial-thread.ts';
+
+/** Plays only the failing seed. It is shrunk again, with the same result. */
+export function formatReplayCommand(lockstep: readonly string[], { trial }: Failure, { command, answerMs }: ProgramSettings): string {
+  const timeout = answerMs === undefined ? [] : ['--timeout', `${answerMs}ms`];
+  const options = ['--stage', trial.stage, '--seed', `${trial.seed}`, '--seeds', '1', ...timeout];
+  return formatCommand([...lockstep, 'check', trial.assignment, ...options, '--', ...[command].flat()]);
+}
+
+export function formatFileSteps(lockstep: readonly string[], failure: Failure, { command }: ProgramSettings, files: FailureFiles): readonly string[] {
+  const { folder, history, diagram, suspectInput } = files;
+  const { fromUs, untilUs } = diagramSpan(failure);
+  const span = ['--from', `${Math.floor(fromUs / 1_000) / 1_000}s`, '--until', `${Math.ceil(untilUs / 1_000) / 1_000}s`];
+  const open = formatCommand([...lockstep, 'replay', history, '--web', ...span]);
+  const program = typeof command === 'string' ? `(${command})` : formatCommand(command);
+  return [
+    ...formatStep(`See it in the web UI, or open ${diagram}`, open),
+    ...(suspectInput === undefined ? [] : formatStep("Give one node's input to your program", `${program} < ${quoteArgument(suspectInput)}`)),
+    `${folder} also has the scenario and the input of every node.`,
+  ];
+}

@@ -1,0 +1,64 @@
+/** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Failure, ProcessInput } from '../../../shared/assignments/types.ts';
+import { exportSvg } from '../../../shared/exports/svg.ts';
+import { writeHistory } from '../../../shared/formats/history.ts';
+import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
+import { writeScenario } from '../../../shared/scenario/file/writer.ts';
+import { version } from '../../common/package.ts';
+
+/** Paths, relative to the current folder unless the user gave an absolute one. */
+export interface FailureFiles {
+  readonly folder: string;
+  readonly scenario: string;
+  readonly history: string;
+  readonly diagram: string;
+  readonly inputs: readonly string[];
+  /** The input of the process that the failure is about. */
+  readonly suspectInput: string | undefined;
+}
+
+const inputFileName = ({ node, start }: ProcessInput): string => `input-n${node}${start === 1 ? '' : `-start${start}`}.jsonl`;
+const inputFilePattern = /^input-n\d+(?:-start\d+)?\.jsonl$/;
+
+/** Replaces the files of an earlier failure of the same stage, and leaves all other files alone. */
+export function writeFailureFiles(failure: Failure, parent: string): FailureFiles {
+  const { trial, scenario, run, inputs, nodes } = failure;
+  const folder = join(parent, `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`);
+  mkdirSync(folder, { recursive: true });
+  for (const name of readdirSync(folder)) if (inputFilePattern.test(name)) rmSync(join(folder, name));
+  const write = (name: string, text: string): string => {
+    writeFileSync(join(folder, name), text.endsWith('\n') ? text : `${text}\n`);
+    return join(folder, name);
+  };
+  const suspect = inputs.findLast(({ node }) => node === nodes[0]) ?? inputs[0];
+  const record = scenarioRunRecord(run, { expectations: [] }, { release: version, runtime: 'simulator', seed: scenario.seed });
+  return {
+    folder,
+    scenario: write(
+      'scenario.yaml',
+      writeScenario(scenario, ['Run this scenario with your program: lockstep run scenario.yaml --program "COMMAND"']),
+    ),
+    history: write('history.jsonl', writeHistory({ version: 3, run: record }, run.history)),
+    diagram: write('diagram.svg', exportSvg({ events: run.history, nodes: scenario.nodes, ...diagramSpan(failure) }).text),
+    inputs: inputs.map((input) => write(inputFileName(input), input.lines.join('\n'))),
+    suspectInput: suspect && join(folder, inputFileName(suspect)),
+  };
+}
+
+/** A pause of this length separates two bursts of steps. */
+const pauseUs = 1_000_000;
+const maxSteps = 30;
+
+/** The last burst of steps before the violation. On the scale of a whole run, every message would be a vertical line. */
+export function diagramSpan({ steps, at, scenario }: Failure): { readonly fromUs: number; readonly untilUs: number } {
+  const times = steps
+    .filter((step) => step.at <= at)
+    .map((step) => step.at)
+    .slice(-maxSteps);
+  const first = times.findLast((time, index) => time - (times[index - 1] ?? Number.NEGATIVE_INFINITY) >= pauseUs) ?? 0;
+  const last = times.at(-1) ?? at;
+  const margin = Math.max(5_000, Math.round((last - first) / 10));
+  return { fromUs: Math.max(0, first - margin), untilUs: Math.min(last + margin, Math.max(at, scenario.span)) };
+}

@@ -1,0 +1,86 @@
+/** Plays trials on several threads. Each thread has its own child processes. */
+import { getCompileCacheDir } from 'node:module';
+import { dirname, extname } from 'node:path';
+import { Worker } from 'node:worker_threads';
+import type { Failure, Trial } from '../../../shared/assignments/types.ts';
+import { usageFailure } from '../failure.ts';
+import type { ProgramSettings, Task, TaskReply, ThreadData } from './trial-thread.ts';
+
+export interface TrialPlayer {
+  /** The number of trials that are played at the same time. */
+  readonly size: number;
+  /** Rejects with a usage failure if the command cannot be started. */
+  play(trial: Trial): Promise<Failure | undefined>;
+  shrink(failure: Failure): Promise<Failure>;
+}
+
+export interface Pool extends TrialPlayer {
+  /** Resolves when every thread and every program has ended. Open tasks are never answered. */
+  close(): Promise<void>;
+}
+
+interface Job {
+  readonly task: Task;
+  resolve(failure: Failure | undefined): void;
+  reject(error: unknown): void;
+}
+
+/** A thread uses the compile cache only if its environment names the folder. Without the cache it takes twice as long to start. */
+function threadEnvironment(): NodeJS.ProcessEnv {
+  const versionFolder = getCompileCacheDir();
+  return { ...process.env, ...(versionFolder !== undefined && { NODE_COMPILE_CACHE: dirname(versionFolder) }) };
+}
+
+/** Threads start when they are first needed. */
+export function createPool(program: ProgramSettings, size: number): Pool {
+  const closing = new Int32Array(new SharedArrayBuffer(4));
+  const threads = new Map<Worker, { job: Job | undefined; readonly exited: Promise<unknown> }>();
+  const queue: Job[] = [];
+
+  function startThread(): Worker {
+    const workerData: ThreadData = { program, closing };
+    const file = new URL(`./trial-thread${extname(import.meta.url)}`, import.meta.url);
+    const thread = new Worker(file, { workerData, env: threadEnvironment(), execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 12 } });
+    const state = { job: undefined as Job | undefined, exited: new Promise((resolve) => thread.once('exit', resolve)) };
+    threads.set(thread, state);
+    thread.on('message', (reply: TaskReply) => {
+      if ('cannotStart' in reply) state.job?.reject(usageFailure(reply.cannotStart));
+      else state.job?.resolve(reply.failure);
+      state.job = undefined;
+      dispatch();
+    });
+    thread.once('error', (error) => {
+      state.job?.reject(error);
+      threads.delete(thread);
+      dispatch();
+    });
+    return thread;
+  }
+
+  function dispatch(): void {
+    while (queue.length > 0 && closing[0] === 0) {
+      const thread = threads.keys().find((each) => threads.get(each)?.job === undefined) ?? (threads.size < size ? startThread() : undefined);
+      const state = thread && threads.get(thread);
+      if (state === undefined) return;
+      state.job = queue.shift();
+      thread?.postMessage(state.job?.task);
+    }
+  }
+
+  const run = (task: Task): Promise<Failure | undefined> =>
+    new Promise((resolve, reject) => {
+      queue.push({ task, resolve, reject });
+      dispatch();
+    });
+
+  return {
+    size,
+    play: (trial) => run({ play: trial }),
+    shrink: async (failure) => (await run({ shrink: failure })) ?? failure,
+    async close() {
+      Atomics.store(closing, 0, 1);
+      for (const thread of threads.keys()) thread.postMessage('close');
+      await Promise.all(threads.values().map(({ exited }) => exited));
+    },
+  };
+}

@@ -1,0 +1,69 @@
+/** The reports of a check for graders: JUnit XML, Gradescope's `results.json`, and plain text. Each stage is one test, worth one point. */
+import type { Failure } from '../../../shared/assignments/types.ts';
+import { countPassed, type StageResult } from './stages.ts';
+import { formatDetails, formatFinding, formatStep, formatSummary, printable } from './text.ts';
+
+export interface Report {
+  readonly assignment: string;
+  readonly results: readonly StageResult[];
+  /** Why the remaining stages have not been run. */
+  readonly stopReason: string;
+  /** Returns the command that replays a failure. Without it the seeds are secret, and a report shows no seed, trace or output of the program. */
+  readonly replayCommandOf: ((failure: Failure) => string) | undefined;
+}
+
+function describeStage({ stage, seeds, status, failure }: StageResult, { stopReason, replayCommandOf }: Report): string {
+  if (failure === undefined) return `${stage.description}\n${status === 'passed' ? `Seeds passed: ${seeds}.` : `Not run: ${printable(stopReason)}`}`;
+  const details =
+    replayCommandOf === undefined
+      ? ['', 'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.']
+      : [...formatDetails(failure), '', ...formatStep('Replay it', replayCommandOf(failure))];
+  return [stage.description, '', ...formatFinding(failure), ...details].join('\n');
+}
+
+export function formatTextReport(report: Report): string {
+  const stages = report.results.map((result) => `\n== ${result.stage.name}: ${result.status.replace('-', ' ')}\n${describeStage(result, report)}\n`);
+  return `${formatSummary(report.assignment, report.results)}\n${stages.join('')}`;
+}
+
+/** Gradescope adds up the scores of the tests. Standard output shows the seeds, so it stays hidden. */
+export function formatGradescope(report: Report): string {
+  const tests = report.results.map((result) => ({
+    name: result.stage.name,
+    score: result.status === 'passed' ? 1 : 0,
+    max_score: 1,
+    output: describeStage(result, report),
+  }));
+  return `${JSON.stringify({ output: formatSummary(report.assignment, report.results), stdout_visibility: 'hidden', tests }, undefined, 2)}\n`;
+}
+
+const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '\n': '&#10;' };
+const escapeXml = (text: string, special: RegExp): string => printable(text).replaceAll(special, (character) => entities[character] ?? character);
+const xmlText = (text: string): string => escapeXml(text, /[&<>]/g);
+const xmlAttributes = (values: Readonly<Record<string, string | number>>): string =>
+  Object.entries(values)
+    .map(([name, value]) => `${name}="${escapeXml(`${value}`, /[&<>"\n]/g)}"`)
+    .join(' ');
+
+/** A stage that has not been run is an error and not a skipped test, so that a check that was killed does not count as passed. */
+export function formatJunit(report: Report): string {
+  const { assignment, results, stopReason } = report;
+  const failures = results.filter(({ status }) => status === 'failed').length;
+  const counts = { tests: results.length, failures, errors: results.length - failures - countPassed(results) };
+  const cases = results.flatMap((result) => {
+    const { stage, status, failure } = result;
+    const start = `    <testcase ${xmlAttributes({ classname: assignment, name: stage.name })}`;
+    if (status === 'passed') return [`${start}/>`];
+    const element = failure === undefined ? 'error' : 'failure';
+    const attributes = xmlAttributes({ type: failure?.invariant ?? status, message: failure?.message ?? stopReason });
+    return [`${start}>`, `      <${element} ${attributes}>${xmlText(describeStage(result, report))}</${element}>`, '    </testcase>'];
+  });
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    `<testsuites ${xmlAttributes({ name: 'lockstep', ...counts })}>`,
+    `  <testsuite ${xmlAttributes({ name: assignment, ...counts })}>`,
+    ...cases,
+    '  </testsuite>',
+    '</testsuites>\n',
+  ].join('\n');
+}

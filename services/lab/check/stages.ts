@@ -1,0 +1,76 @@
+/** Checks a program against the stages of an assignment, in order. The result does not depend on the number of threads. */
+import { trialsOf } from '../../../shared/assignments/index.ts';
+import type { Assignment, Failure, Stage, Trial } from '../../../shared/assignments/types.ts';
+import type { TrialPlayer } from './pool.ts';
+
+export interface CheckPlan {
+  readonly assignment: Assignment;
+  readonly stages: readonly Stage[];
+  readonly firstSeed: number;
+  /** Default: each stage's own number. */
+  readonly seeds: number | undefined;
+  /** Whether the stages after a failed one are checked too. */
+  readonly keepsGoing: boolean;
+  readonly shrinks: boolean;
+}
+
+export interface StageResult {
+  readonly stage: Stage;
+  readonly seeds: number;
+  readonly status: 'passed' | 'failed' | 'not-run';
+  /** The failure with the lowest seed. */
+  readonly failure?: Failure;
+}
+
+export interface CheckObserver {
+  onProgress?(text: string): void;
+  /** `all` includes the stages that have not been run yet. */
+  onStage?(result: StageResult, all: readonly StageResult[]): void;
+}
+
+export const initialResults = ({ stages, seeds }: CheckPlan): readonly StageResult[] =>
+  stages.map((stage) => ({ stage, seeds: seeds ?? stage.seeds, status: 'not-run' }));
+
+export const countPassed = (results: readonly StageResult[]): number => results.filter(({ status }) => status === 'passed').length;
+
+export async function checkStages(plan: CheckPlan, player: TrialPlayer, observer: CheckObserver = {}): Promise<readonly StageResult[]> {
+  const results = [...initialResults(plan)];
+  for (const [index, { stage, seeds }] of results.entries()) {
+    const trials = trialsOf(plan.assignment, stage, { firstSeed: plan.firstSeed, seeds });
+    let failure = await findFirstFailure(trials, player, (passed) => observer.onProgress?.(`${stage.name}: ${passed} of ${seeds} seeds`));
+    if (failure !== undefined && plan.shrinks) {
+      observer.onProgress?.(`${stage.name}: looking for a smaller run that fails too`);
+      failure = await player.shrink(failure);
+    }
+    const result: StageResult = failure === undefined ? { stage, seeds, status: 'passed' } : { stage, seeds, status: 'failed', failure };
+    results[index] = result;
+    observer.onStage?.(result, [...results]);
+    if (failure !== undefined && !plan.keepsGoing) break;
+  }
+  return results;
+}
+
+/** Trials finish in any order, but their results are read in the order of their seeds. No trial starts after one has failed. */
+async function findFirstFailure(trials: readonly Trial[], player: TrialPlayer, onPassed: (count: number) => void): Promise<Failure | undefined> {
+  const started: Promise<Failure | undefined>[] = [];
+  let hasFailed = false;
+
+  function startNext(): void {
+    const trial = trials[started.length];
+    if (trial === undefined || hasFailed) return;
+    const outcome = player.play(trial);
+    started.push(outcome);
+    const stop = (): void => {
+      hasFailed = true;
+    };
+    outcome.then((failure) => (failure === undefined ? startNext() : stop()), stop);
+  }
+
+  for (let count = 0; count < player.size; count++) startNext();
+  for (const [passed, outcome] of started.entries()) {
+    onPassed(passed);
+    const failure = await outcome;
+    if (failure !== undefined) return failure;
+  }
+  return undefined;
+}

@@ -1,0 +1,54 @@
+/** The results of a check as text, for the terminal and for reports. */
+import { stripVTControlCharacters } from 'node:util';
+import type { Assignment, Failure } from '../../../shared/assignments/types.ts';
+import { formatTable } from '../../../shared/table.ts';
+import { countPassed, type StageResult } from './stages.ts';
+
+/** A program's output must not control the lecturer's terminal, and XML cannot carry control characters. */
+export const printable = (text: string): string =>
+  stripVTControlCharacters(text)
+    .toWellFormed()
+    .replaceAll(/[^\P{Cc}\n\t]|[\uFFFE\uFFFF]/gu, '\uFFFD');
+
+const indent = (lines: readonly string[]): readonly string[] => lines.flatMap((text) => text.split('\n')).map((line) => `  ${line}`.trimEnd());
+const countOf = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+export const formatAssignments = (assignments: readonly Assignment[]): readonly string[] =>
+  formatTable(
+    assignments.map(({ name, description }) => [name, description]),
+    { leftColumns: 2 },
+  );
+
+export const formatStages = ({ stages }: Assignment): readonly string[] =>
+  formatTable(
+    stages.map(({ name, seeds, description }) => [name, countOf(seeds, 'seed'), description]),
+    { leftColumns: 3 },
+  );
+
+export function formatStageLine({ stage, seeds, failure }: StageResult, all: readonly StageResult[]): string {
+  const name = stage.name.padEnd(Math.max(...all.map((result) => result.stage.name.length)));
+  return failure === undefined ? `ok    ${name}  ${countOf(seeds, 'seed')}` : `FAIL  ${name}  seed ${failure.trial.seed}`;
+}
+
+/** The violated invariant and the hint. Unlike the details, they do not show the seed or the scenario. */
+export const formatFinding = ({ invariant, message, hint }: Failure): readonly string[] =>
+  [`${invariant}: ${message}`, ...(hint === undefined ? [] : [hint])].map(printable);
+
+export function formatDetails({ scenario, original, trace, output }: Failure): readonly string[] {
+  const { nodes, timeline } = scenario;
+  const isShrunk = nodes.length < original.nodes || timeline.length < original.timeline;
+  const size = `${countOf(nodes.length, 'node')} and ${countOf(timeline.length, 'scheduled event')}`;
+  const heading = isShrunk ? `The run, shrunk to ${size} (from ${original.nodes} and ${original.timeline}):` : `The run, with ${size}:`;
+  return [
+    ...(trace.length === 0 ? [] : ['', heading, ...indent(trace)]),
+    ...(output === '' ? [] : ['', 'The last output of the program:', ...indent([output])]),
+  ].map(printable);
+}
+
+export const formatStep = (purpose: string, command: string): readonly string[] => [`${purpose}:`, `  ${command}`];
+
+export function formatSummary(assignment: string, results: readonly StageResult[]): string {
+  const notRun = results.filter(({ status }) => status === 'not-run').map(({ stage }) => stage.name);
+  const passed = `${assignment}: ${countPassed(results)} of ${countOf(results.length, 'stage')} passed.`;
+  return notRun.length === 0 ? passed : `${passed} Not run: ${notRun.join(', ')}.`;
+}

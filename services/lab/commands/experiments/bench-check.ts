@@ -1,0 +1,57 @@
+/** `lockstep bench check`: the time and memory of a check that passes, and the time until a check reports a failure in its first stage. */
+import { Argument, type Command } from 'commander';
+import { assignmentNames } from '../../../../shared/assignments/types.ts';
+import { formatTable } from '../../../../shared/table.ts';
+import { type CheckMeasurement, measureCheck } from '../../bench/check.ts';
+import { exitCodes, Failure } from '../../failure.ts';
+import { exitWhenInterrupted } from '../../interrupts.ts';
+import { describeMachine } from './machine.ts';
+
+/** The targets on two quiet cores. */
+const limits = { passingSeconds: 30, passingMegabytes: 500, failingSeconds: 5 } as const;
+
+interface Flags {
+  readonly failing?: string;
+  readonly json?: boolean;
+}
+
+export function registerCheckBench(bench: Command): void {
+  bench
+    .command('check')
+    .description('measure the time and the peak memory of `lockstep check` with a correct program')
+    .usage('<assignment> [options] -- COMMAND...')
+    .addHelpText('before', '\nExamples:\n  npx lockstep bench check bully --failing "python3 skeleton/bully.py" -- python3 bully.py\n')
+    .addArgument(new Argument('<assignment>', 'the task that the program solves').choices(assignmentNames))
+    .argument('<command...>', 'the command of a program that passes')
+    .option('--failing <command>', 'also measure a program that fails the first stage, such as the skeleton')
+    .option('--json', 'print one JSON object, and nothing else')
+    .action(benchCheck);
+}
+
+async function benchCheck(assignment: string, command: readonly string[], { failing: failingCommand, json }: Flags): Promise<void> {
+  exitWhenInterrupted();
+  const failing = failingCommand === undefined ? undefined : await measureCheck(assignment, [failingCommand]);
+  if (failing?.stages[0]?.status === 'passed') throw new Failure('the program of --failing passes the first stage', exitCodes.usage);
+  const passing = await measureCheck(assignment, command);
+  const failed = passing.stages.find(({ status }) => status !== 'passed');
+  if (failed !== undefined) throw new Failure(`the program fails the stage ${failed.name}, and the benchmark needs one that passes`);
+  const machine = describeMachine();
+  const row = (name: string, { seconds, peakMegabytes }: CheckMeasurement, limit: string): readonly string[] => [
+    name,
+    `${seconds.toFixed(1)} s`,
+    peakMegabytes === null ? 'unknown' : `${peakMegabytes} MB`,
+    limit,
+  ];
+  const lines = [
+    `lockstep check ${assignment}: ${passing.stages.length} stages, ${passing.stages.reduce((total, { seeds }) => total + seeds, 0)} seeds`,
+    `${machine.cores} cores, ${machine.memoryGb} GB, ${machine.platform}, node ${machine.node}; memory is the sum over Lockstep and all programs`,
+    '',
+    ...formatTable([
+      ['program', 'time', 'peak memory', 'limit on two cores'],
+      row('passes', passing, `${limits.passingSeconds} s, ${limits.passingMegabytes} MB`),
+      ...(failing === undefined ? [] : [row('fails the first stage', failing, `${limits.failingSeconds} s`)]),
+    ]),
+  ];
+  const figures = { ok: true, date: new Date().toISOString(), machine, assignment, limits, passing, failing: failing ?? null };
+  console.log(json === true ? JSON.stringify(figures) : lines.join('\n'));
+}

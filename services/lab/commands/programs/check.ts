@@ -1,0 +1,155 @@
+/** `lockstep check`: checks a user's program against an assignment, stage by stage, and explains the first failure. */
+import { Argument, type Command } from 'commander';
+import { assignments } from '../../../../shared/assignments/index.ts';
+import { type Assignment, type AssignmentName, assignmentNames, type Failure, type Stage } from '../../../../shared/assignments/types.ts';
+import { didYouMean, matchName } from '../../../../shared/names.ts';
+import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
+import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
+import { findInvocation } from '../../check/invocation.ts';
+import { stageToJson } from '../../check/json.ts';
+import { addSharedOptions, chooseSeed, jobsOf, programSettingsOf, type SharedFlags } from '../../check/options.ts';
+import { createProgressLine } from '../../check/progress.ts';
+import { replaceFile } from '../../check/report-file.ts';
+import { formatGradescope, formatJunit } from '../../check/reports.ts';
+import { runCheck } from '../../check/run-check.ts';
+import { type CheckPlan, countPassed, initialResults, type StageResult } from '../../check/stages.ts';
+import { formatAssignments, formatDetails, formatFinding, formatStageLine, formatStages, formatStep, formatSummary } from '../../check/text.ts';
+import { exitCodes, isSystemError, reasonOf, usageFailure } from '../../failure.ts';
+import { createInterruptSignal } from '../../interrupts.ts';
+
+interface Flags extends SharedFlags {
+  readonly stage?: string;
+  readonly failures: string;
+  readonly junit?: string;
+  readonly gradescope?: string;
+}
+
+const examples = `
+Examples:
+  npx lockstep check                      list the assignments
+  npx lockstep check bully -- python3 bully.py
+  npx lockstep check mutex --seeds 200 -- node lock.mjs
+  npx lockstep check ring --seed random --junit junit.xml -- python3 ring.py
+
+Lockstep is not a sandbox: the program runs with your rights.
+`;
+
+export function registerCheck(program: Command): void {
+  const command = program
+    .command('check')
+    .description('check your own program against an assignment')
+    .usage('[assignment] [options] -- COMMAND...')
+    .addHelpText('before', examples)
+    .addArgument(new Argument('[assignment]', 'the task that the program solves').choices(assignmentNames))
+    .argument('[command...]', 'the command that starts one node of the program')
+    .option('--stage <name>', 'check only this stage')
+    .option('--failures <folder>', 'write the files of a failure to this folder', 'failures')
+    .option('--junit <file>', 'check all stages, and write JUnit XML after each')
+    .option('--gradescope <file>', "check all stages, and write Gradescope's results.json after each");
+  addSharedOptions(command, '1').action(async (name: AssignmentName | undefined, words: readonly string[], flags: Flags) => {
+    if (name === undefined) return listAssignments(flags);
+    const assignment = assignments[name];
+    if (words.length > 0) return check(assignment, words, flags);
+    const example = `npx lockstep check ${name} -- python3 ${name.replaceAll('-', '_')}.py`;
+    throw usageFailure(
+      [`Give the command that starts your program, as in: ${example}`, '', `The stages of ${name}:`, ...formatStages(assignment)].join('\n'),
+    );
+  });
+}
+
+function listAssignments({ json }: Flags): void {
+  const all = assignmentNames.map((name) => assignments[name]);
+  const listed = all.map(({ name, description, workload, stages }) => ({
+    name,
+    description,
+    workload,
+    stages: stages.map((stage) => ({ name: stage.name, description: stage.description, seeds: stage.seeds })),
+  }));
+  const next = ['', 'Start one: npx lockstep new bully', 'Check it:  npx lockstep check bully -- python3 bully.py'];
+  console.log(json === true ? JSON.stringify({ assignments: listed }) : [...formatAssignments(all), ...next].join('\n'));
+}
+
+function selectStages({ name, stages }: Assignment, typed: string | undefined): readonly Stage[] {
+  if (typed === undefined) return stages;
+  const names = stages.map((stage) => stage.name);
+  const found = matchName(typed, names);
+  if (found === undefined) throw usageFailure(`${name} has no stage ${typed}${didYouMean(typed, names)}: use ${names.join(', ')}`);
+  return stages.filter((stage) => stage.name === found);
+}
+
+/** A failure is still printed if its files cannot be written, as in a read-only container. */
+function tryToWriteFiles(failure: Failure, folder: string): FailureFiles | undefined {
+  try {
+    return writeFailureFiles(failure, folder);
+  } catch (error) {
+    if (!isSystemError(error)) throw error;
+    console.error(`The files of the failure cannot be written to ${folder}: ${reasonOf(error)}. Choose another folder with --failures.`);
+    return undefined;
+  }
+}
+
+async function check(assignment: Assignment, words: readonly string[], flags: Flags): Promise<void> {
+  const { junit, gradescope, json = false } = flags;
+  const plan: CheckPlan = {
+    assignment,
+    stages: selectStages(assignment, flags.stage),
+    firstSeed: chooseSeed(flags.seed ?? 1),
+    seeds: flags.seeds,
+    keepsGoing: junit !== undefined || gradescope !== undefined,
+    shrinks: true,
+  };
+  const program = programSettingsOf(words, flags, process.cwd());
+  const lockstep = findInvocation();
+  const showProgress = createProgressLine();
+  const filesByStage = new Map<Stage, FailureFiles | undefined>();
+  let results = initialResults(plan);
+
+  function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
+    // Only the default seeds are public. The student's copy of Lockstep is not where the grader's is.
+    const isPublic = flags.seed === undefined || flags.reveal === true;
+    const replayCommandOf = isPublic ? (failure: Failure) => formatReplayCommand(['npx', 'lockstep'], failure, program) : undefined;
+    const report = { assignment: assignment.name, results, stopReason, replayCommandOf };
+    if (junit !== undefined) replaceFile(junit, formatJunit(report));
+    if (gradescope !== undefined) replaceFile(gradescope, formatGradescope(report));
+  }
+
+  function formatFailure(failure: Failure, { stage }: StageResult): readonly string[] {
+    const files = filesByStage.get(stage);
+    return [
+      ...[stage.description, '', ...formatFinding(failure), ...formatDetails(failure), ''],
+      ...formatStep('Replay it', formatReplayCommand(lockstep, failure, program)),
+      ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files)),
+      '',
+    ];
+  }
+
+  function onStage(result: StageResult, all: readonly StageResult[]): void {
+    const { stage, failure } = result;
+    results = all;
+    writeReports();
+    showProgress('');
+    if (failure !== undefined) filesByStage.set(stage, tryToWriteFiles(failure, flags.failures));
+    if (!json) console.log([formatStageLine(result, all), ...(failure === undefined ? [] : formatFailure(failure, result))].join('\n'));
+  }
+
+  function toJson(result: StageResult): object {
+    const { stage, failure } = result;
+    const { suspectInput: _, ...files } = filesByStage.get(stage) ?? {};
+    return stageToJson(result, failure && { replay: formatReplayCommand(lockstep, failure, program), files });
+  }
+
+  writeReports();
+  const signal = createInterruptSignal();
+  try {
+    await runCheck(plan, program, { jobs: jobsOf(flags), signal, onProgress: showProgress, onStage });
+  } catch (error) {
+    writeReports(reasonOf(error));
+    throw error;
+  } finally {
+    showProgress('');
+  }
+  const ok = countPassed(results) === results.length;
+  if (json) console.log(JSON.stringify({ ok, assignment: assignment.name, firstSeed: plan.firstSeed, stages: results.map(toJson) }));
+  else console.log(formatSummary(assignment.name, results) + (flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : ''));
+  process.exitCode = signal.aborted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
+}

@@ -1,0 +1,87 @@
+/** Reports for graders: their formats, what they keep secret, and text from a program that could break them. */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { replaceFile } from '../../../../../services/lab/check/report-file.ts';
+import { formatGradescope, formatJunit, formatTextReport } from '../../../../../services/lab/check/reports.ts';
+import { formatCsvHeader, formatCsvRow, listSubmissions } from '../../../../../services/lab/check/submissions.ts';
+
+const stages = ['easy', 'hard', 'last'].map((name) => ({ name, description: `The ${name} stage.`, seeds: 5 }));
+const failure = {
+  trial: { assignment: 'bully', stage: 'hard', seed: 987654 },
+  invariant: 'program.protocol',
+  message: 'It sent "<a&b>".\u001b[2J\u0000',
+  hint: undefined,
+  output: 'its own output ]]>',
+  scenario: { nodes: [1, 2], timeline: [] },
+  original: { nodes: 2, timeline: 0 },
+  trace: ['a line of the trace'],
+};
+const results = [
+  { stage: stages[0], seeds: 5, status: 'passed' },
+  { stage: stages[1], seeds: 5, status: 'failed', failure },
+  { stage: stages[2], seeds: 5, status: 'not-run' },
+];
+const secret = { assignment: 'bully', results, stopReason: 'time is up', replayCommandOf: undefined };
+const revealed = { ...secret, replayCommandOf: ({ trial }) => `check --seed ${trial.seed}` };
+
+function temporaryFolder() {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-reports-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+test.each([formatGradescope, formatJunit, formatTextReport])('%o shows the seed, the trace and the output only if they are revealed', (format) => {
+  for (const detail of ['987654', 'a line of the trace', 'its own output']) {
+    expect(format(revealed)).toContain(detail);
+    expect(format(secret)).not.toContain(detail);
+  }
+  expect(format(secret)).toContain('program.protocol');
+});
+
+test('Gradescope gets one point for each stage that has passed', () => {
+  expect(JSON.parse(formatGradescope(secret))).toEqual({
+    output: 'bully: 1 of 3 stages passed. Not run: last.',
+    stdout_visibility: 'hidden',
+    tests: [
+      { name: 'easy', score: 1, max_score: 1, output: 'The easy stage.\nSeeds passed: 5.' },
+      { name: 'hard', score: 0, max_score: 1, output: expect.stringContaining('It sent') },
+      { name: 'last', score: 0, max_score: 1, output: 'The last stage.\nNot run: time is up' },
+    ],
+  });
+});
+
+test('JUnit XML escapes what a program printed, and counts a stage that was not run as an error', () => {
+  const xml = formatJunit(revealed);
+  expect(xml).toContain('<testsuite name="bully" tests="3" failures="1" errors="1">');
+  expect(xml).toContain('<testcase classname="bully" name="easy"/>');
+  expect(xml).toContain('<failure type="program.protocol" message="It sent &quot;&lt;a&amp;b&gt;&quot;.\uFFFD">');
+  expect(xml).toContain('its own output ]]&gt;');
+  expect(xml).toContain('<error type="not-run" message="time is up">');
+  expect(xml.replaceAll('\n', '')).not.toMatch(/\p{Cc}/u);
+});
+
+test('a spreadsheet reads no cell of the scores as a formula', () => {
+  expect(formatCsvHeader(stages)).toBe('submission,score,max_score,easy,hard,last,first_seed,note\n');
+  expect(formatCsvRow({ submission: '=1+1', results, stopReason: '@a, "b"' }, 7)).toBe(`'=1+1,1,3,1,0,,7,"'@a, ""b"""\n`);
+});
+
+test('each visible subfolder is a submission', () => {
+  const folder = temporaryFolder();
+  expect(() => listSubmissions(folder)).toThrow('has no subfolders');
+  for (const name of ['zoe', 'Al Baker', '.git', '__MACOSX']) mkdirSync(join(folder, name));
+  writeFileSync(join(folder, 'late.py'), '');
+  symlinkSync('loop', join(folder, 'loop'));
+  expect(listSubmissions(folder)).toEqual({ submissions: ['Al Baker', 'zoe'], files: ['late.py', 'loop'] });
+});
+
+test('a report replaces the target of a link, leaves no other file, and replaces no folder', () => {
+  const folder = temporaryFolder();
+  replaceFile(join(folder, 'new', 'report'), 'old');
+  symlinkSync('new/report', join(folder, 'link'));
+  replaceFile(join(folder, 'link'), 'new');
+  expect([readlinkSync(join(folder, 'link')), readFileSync(join(folder, 'link'), 'utf8')]).toEqual(['new/report', 'new']);
+  expect(readdirSync(join(folder, 'new'))).toEqual(['report']);
+  expect(() => replaceFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
+});
