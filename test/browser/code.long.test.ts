@@ -88,8 +88,8 @@ describe('with JavaScript', () => {
       }
   });
 
-  it('plays the failing run in the Overview', async () => {
-    await button('Play this run in the Overview').click();
+  it('opens the failing run in the Overview', async () => {
+    await button('Open this run in the Overview').click();
     await page.getByRole('region', { name: 'Space-time diagram', exact: true }).getByText('n1').waitFor();
     await button('Code').click();
     await page.locator('.trace').waitFor();

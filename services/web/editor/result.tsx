@@ -1,12 +1,15 @@
 /** The progress and the result of a check: the stages, one sentence, and the details of a failure. */
 import type { ComponentChildren } from 'preact';
+import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
+import { assignments } from '../../../shared/assignments/index.ts';
 import type { Assignment, Failure } from '../../../shared/assignments/types.ts';
 import { writeHistory } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import type { Position } from '../../../shared/program/process.ts';
 import { release } from '../../../shared/release.ts';
 import { download } from '../input/download.ts';
-import { view } from '../state/model.ts';
+import { fitDiagram } from '../state/diagram-span.ts';
+import { store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { Check } from './checker.ts';
 import { FailureDiagram } from './diagram.tsx';
@@ -146,7 +149,7 @@ function FailureDetails({ failure }: { readonly failure: Failure }) {
           <div class="code-actions">
             <h2>Trace</h2>
             <button type="button" onClick={() => void openRun(failure)}>
-              {isSimulated ? 'Play this run in the Overview' : 'Download this run'}
+              {isSimulated ? 'Open this run in the Overview' : 'Download this run'}
             </button>
           </div>
           <pre tabIndex={0} class="trace">
@@ -159,11 +162,18 @@ function FailureDetails({ failure }: { readonly failure: Failure }) {
 }
 
 /** A page that shows a live cluster cannot play another run, but the Lab view opens the file. */
-async function openRun({ run, trial }: Failure): Promise<void> {
+async function openRun(failure: Failure): Promise<void> {
+  const { run, trial } = failure;
   const record = scenarioRunRecord(run, { expectations: [] }, { release, runtime: 'simulator', seed: run.scenario.seed });
   const text = writeHistory({ version: 3, run: record }, run.history);
   const name = `${trial.assignment}-failure.jsonl`;
   if (!isSimulated) return download(text, name, 'application/jsonl');
-  await (await import('../simulation/source.ts')).openFile(new File([text], name));
+  const { fromUs, untilUs: toUs } = diagramSpan(failure);
+  const { workload } = assignments[trial.assignment];
+  const { openFile } = await import('../simulation/source.ts');
+  await openFile(new File([text], name), () => {
+    store.playback.seek(toUs);
+    fitDiagram({ fromUs, toUs }, [workload === 'mutex' ? 'lock' : workload]);
+  });
   view.value = 'room';
 }
