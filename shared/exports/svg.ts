@@ -7,6 +7,7 @@ import { addStarts } from '../replay/inferred-events.ts';
 import { printable } from '../report/transcript.ts';
 import { type Activity, type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
 import { type Excerpt, type ExportResult, inDisplayOrder, nodeEvents } from './excerpt.ts';
+import { type Attributes, element, escapeXml } from './markup.ts';
 import { lightPalette } from './palette.ts';
 
 export interface Tick {
@@ -176,13 +177,4 @@ function shorten(name: string): string {
   return characters.length > maxLabelLength ? `${characters.slice(0, maxLabelLength - 1).join('')}…` : characters.join('');
 }
 
-type Attributes = Readonly<Record<string, string | number>>;
-
-/** Escapes the attributes. `content` is markup. */
-function element(name: string, attributes: Attributes, content?: string): string {
-  const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}="${typeof value === 'number' ? +value.toFixed(1) : escapeXml(value)}"`);
-  return `<${name}${pairs.join('')}${content === undefined ? '/>' : `>${content}</${name}>`}`;
-}
-
 const title = (text: string): string => element('title', {}, escapeXml(text));
-const escapeXml = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => `&#${character.codePointAt(0)};`);

@@ -26,6 +26,7 @@ const library = [
   ...clockModels,
   ...records,
   ...scenarios,
+  'shared/exercises/',
   'shared/exports/',
   'shared/host/',
   'shared/node.ts',
@@ -233,6 +234,10 @@ export const architecture: Architecture = {
   'shared/scenario/timeline.ts': {
     description: 'The lines of a timeline.',
     imports: [...foundations, 'shared/faults/', 'shared/scenario/scenario.ts', 'shared/scenario/command-parser.ts'],
+  },
+  'shared/exercises/': {
+    description: 'The exercises of the lab sheet: their input, their arithmetic and their report.',
+    imports: [...foundations, ...records, ...scenarios, 'shared/checkers/', 'shared/exports/', 'shared/faults/', 'shared/locks/', 'shared/table.ts'],
   },
   'shared/exports/': {
     description: 'Writers of CSV, Mermaid, SVG, ShiViz and TSViz, for the command line and the web UI.',

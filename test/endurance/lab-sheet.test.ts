@@ -23,8 +23,8 @@ async function runUntilTimely(scenario: Scenario): Promise<readonly [Run, CheckR
 describe.each([
   ['bully-10-crashed', ['Process 5 noticed the crash', 'Message from process 10 to 5 is NIL', 'Process 9 is new coordinator']],
   ['bully-9-crashed', ['Process 9 is crashed', 'Message from process 9 to 5 is NIL', 'Process 10 is new coordinator']],
-  ['ring-8-crashed', ['process 5 noticed the crash', 'Election message is [5, 6, 7]', 'Process 7 is the new coordinator']],
-  ['ring-678-crashed', ['process 6 is crashed', 'Election message is [5, 1, 2, 3, 4]', 'Process 5 is the new coordinator']],
+  ['ring-8-crashed', ['process 5 noticed the crash', 'Election message is  [5, 6, 7]', 'Process 7 is the new coordinator']],
+  ['ring-678-crashed', ['process 6 is crashed', 'Election message is  [5, 1, 2, 3, 4]', 'Process 5 is the new coordinator']],
 ])('%s', (name, lines) => {
   it('holds as processes', { timeout: 180_000 }, async () => {
     const scenario = scenarios.find((s) => s.name === name) ?? expect.fail(`no scenario ${name}`);

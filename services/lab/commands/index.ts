@@ -7,11 +7,12 @@ import type { Command } from 'commander';
 type Register = (program: Command) => void;
 
 /** The help lists these first, under their own heading. That heading comes first because `up` is registered first. */
-const firstCommands: readonly string[] = ['up', 'demo', 'status', 'kill', 'run', 'scenarios'];
+const firstCommands: readonly string[] = ['up', 'exercise', 'demo', 'status', 'kill', 'run', 'scenarios'];
 
 const sources: Readonly<Record<string, readonly (readonly [names: string, register: () => Promise<Register>])[]>> = {
   'Control a running cluster': [
     ['up', async () => (await import('./cluster/up.ts')).registerUp],
+    ['exercise', async () => (await import('./experiments/exercise.ts')).registerExercise],
     ['demo', async () => (await import('./cluster/demo.ts')).registerDemo],
     ['status', async () => (await import('./cluster/status.ts')).registerStatus],
 

@@ -35,7 +35,8 @@ export function formatRingSheet({ history, scenario }: Run): readonly string[] {
     ...initiators.map((id) => `process ${id} noticed the crash`),
     ...crashed.map((id) => `process ${id} is crashed`),
     ...initiators.map((id) => `process ${id} is initiating the election`),
-    ...[...new Set(lists)].map((list) => `Election message is ${list}`),
+    // The sheet has two spaces before the list.
+    ...[...new Set(lists)].map((list) => `Election message is  ${list}`),
     ...lastWinner(history).map((id) => `Process ${id} is the new coordinator`),
   ];
 }

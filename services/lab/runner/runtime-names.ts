@@ -1,0 +1,10 @@
+/** The values of `--on`, and how a sentence names each. */
+
+export const runtimeNames = ['simulator', 'processes', 'docker'] as const;
+export type Runtime = (typeof runtimeNames)[number];
+
+export const runtimePhrases: Readonly<Record<Runtime, string>> = {
+  simulator: 'in the simulator',
+  processes: 'as real processes',
+  docker: 'in containers',
+};

@@ -1,0 +1,186 @@
+/**
+ * Draws the space-time diagram of a report as SVG. It has the width of a printed page, names its messages, and can be read in black and white. Lengths
+ * are in pixels.
+ */
+import { type Attributes, element, escapeXml } from '../exports/markup.ts';
+import { lightPalette } from '../exports/palette.ts';
+import type { NodeId } from '../protocol.ts';
+import { linkDelay } from './cluster.ts';
+import { messageName } from './format.ts';
+import { fontSize, Labels, type Position, textWidth } from './labels.ts';
+import { type Span, type TimeAxis, timeAxisOf } from './time-axis.ts';
+import type { Diagram, Lane, Mark, Message } from './types.ts';
+
+const width = 720;
+const rightMargin = 28;
+const laneHeights = { min: 17, max: 56, total: 400 };
+const minTickDistance = 34;
+const [ink, faint, shade] = ['#1b2330', '#6b7480', '#eceef1'];
+
+/** The line of each kind of message, in the order in which the kinds first appear. */
+const lineStyles: readonly Attributes[] = [
+  ['hue-1', 'none'],
+  ['hue-3', '6 3'],
+  ['hue-4', '10 3 2 3'],
+  ['hue-5', '2 3'],
+  ['hue-2', '14 4'],
+  ['hue-12', '6 3 2 3 2 3'],
+].map(([hue = '', dashes = '']) => ({ stroke: lightPalette[hue] ?? ink, 'stroke-dasharray': dashes, 'stroke-width': 1.3 }));
+const undeliveredStyle: Attributes = { stroke: faint, 'stroke-dasharray': '1 3', 'stroke-width': 1 };
+
+interface Arrow extends Span {
+  readonly message: Message;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly isDelivered: boolean;
+}
+
+/** A message to a crashed node is drawn up to the time at which it would have arrived. */
+const arrowsOf = ({ events }: Diagram): readonly Arrow[] =>
+  events.flatMap((event): readonly Arrow[] => {
+    const { node, trueUs } = event;
+    if (event.kind === 'message.received')
+      return [{ message: event.message, from: event.from, to: node, fromUs: trueUs - event.delayUs, untilUs: trueUs, isDelivered: true }];
+    if (event.kind !== 'message.unanswered') return [];
+    return [{ message: event.message, from: node, to: event.to, fromUs: trueUs, untilUs: trueUs + linkDelay, isDelivered: false }];
+  });
+
+const text = (x: number, y: number, content: string, more: Attributes = {}): string => element('text', { x, y, ...more }, escapeXml(content));
+const cross = (x: number, y: number): string =>
+  element('path', { d: `M${(x - 4).toFixed(1)} ${(y - 4).toFixed(1)}l8 8m0 -8l-8 8`, stroke: ink, 'stroke-width': 1.4 });
+const laneLabel = ({ name, note, isDown }: Lane): string => (isDown === true ? `${name} (crashed)` : note === undefined ? name : `${name} (${note})`);
+
+export function drawDiagram(diagram: Diagram): string {
+  const { lanes, marks, labelOf } = diagram;
+  const arrows = arrowsOf(diagram);
+  const kinds = [...new Set(arrows.filter(({ isDelivered }) => isDelivered).map(({ message }) => message.kind))];
+  const left = Math.max(...lanes.map((lane) => textWidth(laneLabel(lane)))) + 10;
+  const plotLeft = left + 14;
+  const instants = marks.flatMap(({ fromUs, untilUs = fromUs }) => [fromUs, untilUs]).map((us) => ({ fromUs: us, untilUs: us }));
+  const axis = timeAxisOf([...arrows, ...instants], width - plotLeft - rightMargin);
+  const xOf = (atUs: number): number => plotLeft + axis.xOf(atUs);
+  const laneHeight = Math.max(laneHeights.min, Math.min(laneHeights.max, laneHeights.total / lanes.length));
+  const yOf = (id: NodeId): number => 26 + laneHeight * lanes.findIndex((lane) => lane.id === id);
+  const bottom = 26 + laneHeight * (lanes.length - 1) + 24;
+  const labels = new Labels(left, width - 2);
+  const endsOf = ({ from, to, fromUs, untilUs }: Arrow) => ({ x1: xOf(fromUs), y1: yOf(from), x2: xOf(untilUs), y2: yOf(to) });
+
+  function drawLane(lane: Lane): string {
+    const y = yOf(lane.id);
+    const style = lane.isDown === true ? { stroke: faint, 'stroke-dasharray': '2 5' } : { stroke: ink };
+    return element('line', { x1: left, y1: y, x2: width - 4, y2: y, ...style }) + text(left - 8, y + 4, laneLabel(lane), { 'text-anchor': 'end' });
+  }
+
+  function drawArrow(arrow: Arrow): string {
+    const ends = endsOf(arrow);
+    if (!arrow.isDelivered) return element('line', { ...ends, ...undeliveredStyle }) + cross(ends.x2, ends.y2);
+    return element('line', { ...ends, ...styleOf(kinds.indexOf(arrow.message.kind)) });
+  }
+
+  /** Of the messages that have the same label and leave at about the same time, one is labelled. */
+  const labelled = new Set<string>();
+  function labelArrow(arrow: Arrow): string {
+    const { x1, y1, x2, y2 } = endsOf(arrow);
+    const label = labelOf?.(arrow.message, arrow.from) ?? messageName(arrow.message.kind);
+    const key = `${label} ${Math.round(x1 / 150)}`;
+    if (labelled.has(key)) return '';
+    // A label lies between two lanes, near the end that fewer arrows share.
+    const crossed = Math.max(1, Math.round(Math.abs(y2 - y1) / laneHeight));
+    const positions = Array.from({ length: crossed }, (_, i): Position => {
+      const share = (y2 > y1 ? crossed - i - 0.5 : i + 0.5) / crossed;
+      return [x1 + share * (x2 - x1), y1 + share * (y2 - y1)];
+    });
+    const markup = labels.place(label, positions, { fill: styleOf(kinds.indexOf(arrow.message.kind)).stroke ?? ink });
+    if (markup !== '') labelled.add(key);
+    return markup;
+  }
+
+  function drawMark({ node, fromUs, untilUs }: Mark): string {
+    const [x, y] = [xOf(fromUs), yOf(node)];
+    return untilUs === undefined
+      ? element('circle', { cx: x, cy: y, r: 3.5, fill: ink })
+      : element('rect', { x, y: y - 4, width: Math.max(2, xOf(untilUs) - x), height: 8, fill: ink });
+  }
+
+  function labelMark({ node, text: label, fromUs, untilUs = fromUs }: Mark): string {
+    const [x, y] = [(xOf(fromUs) + xOf(untilUs)) / 2, yOf(node)];
+    const [above, below]: readonly Position[] = [
+      [x, y - 13],
+      [x, y + 14],
+    ];
+    const isLast = node === lanes.at(-1)?.id || (node !== lanes[0]?.id && arrowsComeFromAbove(node, fromUs));
+    return labels.place(label, (isLast ? [below, above] : [above, below]) as readonly Position[], { 'font-weight': 600 });
+  }
+
+  const arrowsComeFromAbove = (node: NodeId, atUs: number): boolean =>
+    arrows.some(({ from, to, untilUs }) => to === node && untilUs === atUs && yOf(from) < yOf(to));
+
+  const legend = drawLegend(kinds, arrows, axis, bottom + 54);
+  const content = [
+    element('defs', {}, lineStyles.map(drawArrowhead).join('')),
+    ...axis.gaps.map(({ fromUs, untilUs }) =>
+      element('rect', { x: xOf(fromUs), y: 4, width: xOf(untilUs) - xOf(fromUs), height: bottom - 4, fill: shade }),
+    ),
+    ...drawTicks([...arrows, ...instants], xOf, bottom),
+    text(left - 8, bottom + 18, 'ms', { 'text-anchor': 'end', fill: faint }),
+    ...lanes.map(drawLane),
+    ...arrows.map(drawArrow),
+    ...marks.map(drawMark),
+    ...marks.map(labelMark),
+    ...arrows.filter(({ isDelivered }) => isDelivered).map(labelArrow),
+    ...legend.markup,
+  ];
+  const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `0 0 ${width} ${Math.ceil(legend.bottom)}`, role: 'img' };
+  const style = { fill: ink, 'font-family': 'system-ui, sans-serif', 'font-size': fontSize };
+  return element('svg', { ...root, 'aria-label': 'Space-time diagram of the run', ...style }, `\n${content.filter(Boolean).join('\n')}\n`);
+}
+
+const styleOf = (index: number): Attributes => ({
+  ...lineStyles[index % lineStyles.length],
+  'marker-end': `url(#head-${index % lineStyles.length})`,
+});
+
+function drawArrowhead({ stroke = ink }: Attributes, index: number): string {
+  const marker = { id: `head-${index}`, viewBox: '0 0 6 6', refX: 6, refY: 3, markerWidth: 6, markerHeight: 6, orient: 'auto' };
+  return element('marker', marker, element('path', { d: 'M0 0L6 3L0 6Z', fill: stroke }));
+}
+
+/** Ticks are at the times of events, in milliseconds since the first. */
+function drawTicks(spans: readonly Span[], xOf: (atUs: number) => number, y: number): readonly string[] {
+  const times = [...new Set(spans.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]))].toSorted((a, b) => a - b);
+  const ticks = [element('line', { x1: xOf(times[0] ?? 0), y1: y, x2: width - 4, y2: y, stroke: faint })];
+  let lastX = Number.NEGATIVE_INFINITY;
+  for (const atUs of times) {
+    const x = xOf(atUs);
+    if (x - lastX < minTickDistance) continue;
+    lastX = x;
+    const label = `${Math.round((atUs - (times[0] ?? 0)) / 1_000)}`;
+    ticks.push(element('line', { x1: x, y1: y, x2: x, y2: y + 5, stroke: faint }), text(x, y + 18, label, { 'text-anchor': 'middle', fill: faint }));
+  }
+  return ticks;
+}
+
+function drawLegend(kinds: readonly string[], arrows: readonly Arrow[], { gaps }: TimeAxis, top: number) {
+  const line = (x: number, y: number, style: Attributes): string => element('line', { x1: x, y1: y - 4, x2: x + 34, y2: y - 4, ...style });
+  const undelivered = arrows.filter(({ isDelivered }) => !isDelivered).length;
+  const entries: readonly { readonly label: string; readonly draw: (x: number, y: number) => string }[] = [
+    ...kinds.map((kind, i) => ({
+      label: `${messageName(kind)} (${arrows.filter(({ message, isDelivered }) => isDelivered && message.kind === kind).length})`,
+      draw: (x: number, y: number) => line(x, y, styleOf(i)),
+    })),
+    ...(undelivered === 0
+      ? []
+      : [{ label: `not delivered (${undelivered})`, draw: (x: number, y: number) => line(x, y, undeliveredStyle) + cross(x + 32, y - 4) }]),
+    ...(gaps.length === 0
+      ? []
+      : [{ label: 'time is shortened', draw: (x: number, y: number) => element('rect', { x, y: y - 11, width: 34, height: 14, fill: shade }) }]),
+  ];
+  let [x, y] = [4, top - 10];
+  const markup = entries.map(({ label, draw }) => {
+    const entryWidth = 56 + textWidth(label);
+    if (x + entryWidth > width) [x, y] = [4, y + 20];
+    x += entryWidth;
+    return draw(x - entryWidth, y) + text(x - entryWidth + 41, y, label);
+  });
+  return { markup, bottom: y + 8 };
+}

@@ -1,0 +1,42 @@
+/** Formats numbers as a student would write them in a calculation. Times are in microseconds, and nothing is rounded. */
+import { pluralise } from '../checkers/plural.ts';
+
+export const dayUs = 86_400e6;
+
+/** `25 min`, `1 h 5 min 3.25 s`, `350 ms` or `0`, without a sign. */
+export function formatLength(us: number): string {
+  const total = Math.abs(us);
+  const [hours, minutes, rest] = [Math.floor(total / 3_600e6), Math.floor(total / 60e6) % 60, total % 60e6];
+  const parts = [hours > 0 && `${hours} h`, minutes > 0 && `${minutes} min`, rest > 0 && (rest < 1e6 ? `${rest / 1e3} ms` : `${rest / 1e6} s`)];
+  return parts.filter(Boolean).join(' ') || '0';
+}
+
+/** `+25 min`, `-350 ms` or `0`. */
+export const formatSigned = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${formatLength(us)}`;
+
+/** An operand: in brackets if it is negative or has several units. */
+export function formatOperand(us: number): string {
+  const text = `${us < 0 ? '-' : ''}${formatLength(us)}`;
+  return us < 0 || text.split(' ').length > 2 ? `(${text})` : text;
+}
+
+const pad = (n: number, width = 2): string => String(n).padStart(width, '0');
+
+/** `3:05`, `3:05:20` or `3:05:20.25`. With `isFull`, every digit is shown. `us` counts from any midnight. */
+export function formatClock(us: number, isFull = false): string {
+  const at = ((us % dayUs) + dayUs) % dayUs;
+  const text = `${Math.floor(at / 3_600e6)}:${pad(Math.floor(at / 60e6) % 60)}:${pad(Math.floor(at / 1e6) % 60)}.${pad(at % 1e6, 6)}`;
+  return isFull ? text : text.replace(/(?::00)?\.0+$|0+$/, '');
+}
+
+/** `4 + 3 + 2 = 9`, or the total alone if there is nothing to add. */
+export function formatSum(terms: readonly number[]): string {
+  const total = terms.reduce((a, b) => a + b, 0);
+  return terms.length > 1 ? `${terms.join(' + ')} = ${total}` : `${total}`;
+}
+
+/** `10 + 10 + 8 = 28 messages`. */
+export const formatTotal = (terms: readonly number[]): string => formatSum(terms).replace(/\d+$/, (total) => pluralise(Number(total), 'message'));
+
+/** The textbook name of a kind of message: `bully.ok` is `OK`. */
+export const messageName = (kind: string): string => kind.slice(kind.indexOf('.') + 1).toUpperCase();

@@ -1,0 +1,117 @@
+/** Mutual exclusion, which the lab sheet has only in its title: some processes request the critical section at the same time, and take turns. */
+import { pluralise } from '../checkers/plural.ts';
+import type { EventOf } from '../history.ts';
+import { kindsOf, lockNames, locks, type MutexAlgorithm } from '../locks/index.ts';
+import { didYouMean, listChoices, matchName } from '../names.ts';
+import { type NodeId, nodeId } from '../protocol.ts';
+import { formatMutexSheet } from '../scenario/catalog/mutex/sheet.ts';
+import type { Run } from '../scenario/scenario.ts';
+import { formatTable } from '../table.ts';
+import { milliseconds, seconds, sum } from '../time.ts';
+import { baseScenario, deliveriesOf, eventsOf, messageEventsOf, processName, processNode } from './cluster.ts';
+import { formatTotal, messageName } from './format.ts';
+import { maxNodes, mismatch, parseIds } from './input.ts';
+import type { Answer, Exercise } from './types.ts';
+
+const title = 'Mutual exclusion';
+const minSize = 5;
+const holdTime = milliseconds(100);
+/** By then, a new coordinator or arbiter has ended its grace period. */
+const requestsAt = seconds(2);
+
+/** The textbook's cost of one entry among n processes. */
+const formulas: Readonly<Record<MutexAlgorithm, (n: number) => string>> = {
+  central: (n) => `3 messages, or none for the coordinator, process ${n}`,
+  'central-lease': (n) => `3 messages, or none for the coordinator, process ${n}`,
+  'token-ring': (n) => `up to n = ${n} passes of the token, which also travels when no process wants it`,
+  lamport: (n) => `3(n - 1) = 3 x ${n - 1} = ${3 * (n - 1)} messages`,
+  'ricart-agrawala': (n) => `2(n - 1) = 2 x ${n - 1} = ${2 * (n - 1)} messages`,
+  'roucairol-carvalho': (n) => `2 messages for each permission that the process lacks, so up to 2(n - 1) = ${2 * (n - 1)}`,
+  maekawa: () => '3(k - 1) messages with a quorum of k processes, and up to 5(k - 1) on average if requests compete',
+  'suzuki-kasami': (n) => `(n - 1) + 1 = ${n} messages, or none if the process has the token`,
+  raymond: () => 'up to 2 messages for each edge of the tree between the process and the token',
+};
+
+export const mutex: Exercise = {
+  title,
+  flags: ['algorithm', 'requests'],
+  example: { algorithm: 'lamport', requests: '4,2,5' },
+  difference: 'The sheet has no program for mutual exclusion, so these lines only follow its style.',
+  assignment: 'ricart-agrawala',
+  prepare({ algorithm: typed = 'ricart-agrawala', requests: text = '1,3' }, isRealTime) {
+    const algorithm = matchName(typed, lockNames);
+    if (algorithm === undefined) throw mismatch('algorithm', typed, `${listChoices(lockNames)}${didYouMean(typed, lockNames)}`);
+    const requests = parseIds('requests', text, { min: 1, max: maxNodes });
+    const ids = Array.from({ length: Math.max(minSize, ...requests) }, (_, i) => nodeId(i + 1));
+    return {
+      input: { algorithm, requests: requests.join() },
+      given: [
+        ['Algorithm', `${locks[algorithm].title}: ${locks[algorithm].idea}`],
+        ['Processes', `1 to ${ids.length}`],
+        ['Requests', `${requests.join(', ')}, at the same time; each stays inside for 100 ms`],
+        ['Network', 'a message takes 10 ms'],
+      ],
+      scenario: {
+        ...baseScenario('mutex', title),
+        nodes: ids.map(processNode),
+        election: { begins: 'when-told' },
+        mutex: { algorithm, workload: { think: 'off', shortest: holdTime, longest: holdTime } },
+        timeline: requests.map((id) => ({ at: requestsAt, verb: 'enter', node: processName(id) })),
+        // A token may have to pass every process, and to rest at each.
+        span: sum(requestsAt, milliseconds(250 * requests.length + 40 * ids.length), seconds(isRealTime ? 3 : 0)),
+      },
+      answer: (run) => answerOf(algorithm, ids, requests, run),
+    };
+  },
+};
+
+interface Turn {
+  readonly requested: EventOf<'mutex.requested'>;
+  readonly entered: EventOf<'mutex.entered'>;
+  readonly exited: EventOf<'mutex.exited'>;
+}
+
+/** The completed turns, in the order of entry. */
+const turnsIn = ({ history }: Run): readonly Turn[] =>
+  eventsOf(history, 'mutex.entered').flatMap((entered) => {
+    const own = history.filter(({ node }) => node === entered.node);
+    const [[requested], [exited]] = [eventsOf(own, 'mutex.requested'), eventsOf(own, 'mutex.exited')];
+    return requested === undefined || exited === undefined ? [] : [{ requested, entered, exited }];
+  });
+
+function answerOf(algorithm: MutexAlgorithm, ids: readonly NodeId[], requests: readonly NodeId[], run: Run): Answer | undefined {
+  const turns = turnsIn(run);
+  if (turns.length < requests.length) return undefined;
+  // The ring's token never stops, so only the passes between the first request and the last entry count.
+  const fromUs = Math.min(...turns.map(({ requested }) => requested.trueUs));
+  const untilUs = algorithm === 'token-ring' ? Math.max(...turns.map(({ entered }) => entered.trueUs)) : Number.POSITIVE_INFINITY;
+  const events = messageEventsOf(run.history, algorithm).filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
+  const counts = kindsOf(algorithm)
+    .map((kind) => [kind, deliveriesOf(events, kind).length] as const)
+    .filter(([, count]) => count > 0);
+  const order = turns.map(({ entered }) => entered.node);
+  const hasTimestamps = locks[algorithm].fairness === 'request-order';
+  const stamps = turns.map(({ requested }) => `(${requested.timestamp}, ${requested.node})`).join(' < ');
+  return {
+    lines: formatMutexSheet(run),
+    working: [
+      `Order of entry: ${order.join(', ')}${hasTimestamps && turns.length > 1 ? `, by (Lamport time, id) of the requests: ${stamps}` : ''}`,
+      `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${formulas[algorithm](ids.length)}.`,
+      ...formatTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
+      `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,
+    ],
+    result: { order, messages: Object.fromEntries(counts), total: counts.reduce((total, [, count]) => total + count, 0) },
+    diagram: {
+      lanes: ids.map((id) => ({
+        id,
+        name: `Process ${id}`,
+        note: locks[algorithm].basis === 'coordinator' && id === ids.length ? 'coordinator' : undefined,
+      })),
+      events,
+      marks: turns.flatMap(({ requested, entered, exited }) => [
+        { node: entered.node, text: hasTimestamps ? `requests (${requested.timestamp}, ${requested.node})` : 'requests', fromUs: requested.trueUs },
+        { node: entered.node, text: 'inside', fromUs: entered.trueUs, untilUs: exited.trueUs },
+      ]),
+    },
+  };
+}

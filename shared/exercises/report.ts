@@ -1,0 +1,78 @@
+/** Writes an exercise as one HTML page to print and hand in. The page has no script and loads nothing. */
+import { element, escapeXml } from '../exports/markup.ts';
+import { drawDiagram } from './diagram.ts';
+import type { Answer, Exercise, Task } from './types.ts';
+
+/** How the run was made. */
+export interface ReportSource {
+  readonly command: string;
+  /** For example: `in the simulator`. */
+  readonly runtime: string;
+  readonly release: string;
+}
+
+const style = `
+@page { margin: 14mm 16mm; }
+body { max-width: 720px; margin: 2rem auto; padding: 0 1rem; color: #1b2330; background: white; font: 14px/1.4 system-ui, sans-serif; }
+h1 { margin: 0 0 0.9rem; font-size: 1.6em; }
+h2 { margin: 1.1rem 0 0.4rem; border-bottom: 1px solid #c9ced6; font-size: 1.1em; break-after: avoid; }
+p, pre, figure, dl { margin: 0.4rem 0; }
+pre, code { font: 12px/1.4 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere; }
+pre.short-lines { columns: 2; }
+dl { display: grid; grid-template-columns: max-content 1fr; gap: 0 1.5rem; }
+dt { font-weight: 600; }
+dd { margin: 0; }
+figure, .working { break-inside: avoid; }
+svg { display: block; width: 100%; max-height: 235mm; }
+figcaption, footer, .note { color: #4a5362; font-size: 0.9em; }
+footer { margin-top: 1rem; }
+.blanks { display: flex; gap: 1.5rem; }
+.blanks span { flex: 1; border-bottom: 1px solid #6b7480; }
+.blanks span:first-child { flex: 2; }
+@media print {
+  body { max-width: none; margin: 0; padding: 0; font-size: 10pt; }
+  pre, code { font-size: 8.5pt; }
+}
+`;
+
+const tag = (name: string, text: string, className?: string): string =>
+  element(name, className === undefined ? {} : { class: className }, escapeXml(text));
+
+/** Output with many short lines is set in two columns, to save paper. */
+const outputClass = (lines: readonly string[]): string | undefined =>
+  lines.length > 8 && lines.every(({ length }) => length <= 44) ? 'short-lines' : undefined;
+
+const caption = 'Time runs from left to right. Each horizontal line is a process, and each arrow is a message.';
+
+export function writeReport({ title, difference }: Exercise, { given }: Task, answer: Answer, source: ReportSource): string {
+  const { lines, working, diagram } = answer;
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+${tag('title', title)}
+<style>${style}</style>
+</head>
+<body>
+<main>
+${tag('h1', title)}
+<p class="blanks"><span>Name:</span><span>Number:</span><span>Date:</span></p>
+<h2>Input</h2>
+<dl>${given.map(([label, value]) => tag('dt', label) + tag('dd', value)).join('')}</dl>
+<h2>Output</h2>
+${tag('pre', lines.join('\n'), outputClass(lines))}
+${tag('p', difference, 'note')}
+<h2>Space-time diagram</h2>
+<figure>
+${drawDiagram(diagram)}
+${tag('figcaption', caption)}
+</figure>
+<h2>Arithmetic</h2>
+${tag('pre', working.join('\n'), 'working')}
+</main>
+<footer>Run ${escapeXml(source.runtime)} with Lockstep ${escapeXml(source.release)}: ${tag('code', source.command)}</footer>
+</body>
+</html>
+`;
+}

@@ -1,0 +1,71 @@
+/** An exercise of the lab sheet: it turns the student's numbers into a scenario, and the run of that scenario into an answer. */
+import type { HistoryEvent } from '../history.ts';
+import type { NodeId } from '../protocol.ts';
+import type { Run, Scenario } from '../scenario/scenario.ts';
+
+export type Flag = 'clients' | 'clocks' | 'nodes' | 'down' | 'initiator' | 'order' | 'algorithm' | 'requests';
+/** The values of the flags as the student typed them. An absent flag has the lab sheet's value. */
+export type Input = Readonly<Partial<Record<Flag, string>>>;
+
+export interface Exercise {
+  readonly title: string;
+  /** The flags that the exercise accepts. */
+  readonly flags: readonly Flag[];
+  /** An input with other numbers than the lab sheet's. */
+  readonly example: Input;
+  /** Why the output differs from the lab sheet's, in one sentence. */
+  readonly difference: string;
+  /** The assignment of `lockstep new` in which a student writes the algorithm. */
+  readonly assignment: string;
+  /** `isRealTime`: real nodes need more time than simulated ones, and have narrower limits. Throws an `InputError`. */
+  prepare(input: Input, isRealTime: boolean): Task;
+}
+
+export interface Task {
+  /** The input with every default filled in. */
+  readonly input: Input;
+  /** The input in words: pairs of a label and a value. */
+  readonly given: readonly (readonly [string, string])[];
+  readonly scenario: Scenario;
+  /** Returns `undefined` if the run ended before the algorithm did. */
+  answer(run: Run): Answer | undefined;
+}
+
+/** Every value comes from the history of the run. */
+export interface Answer {
+  /** The output in the lab sheet's wording. */
+  readonly lines: readonly string[];
+  /** The worked arithmetic, for a fixed-width font. */
+  readonly working: readonly string[];
+  /** The figures of `working`, for programs. Times are in microseconds. */
+  readonly result: Readonly<Record<string, unknown>>;
+  readonly diagram: Diagram;
+}
+
+/** What a space-time diagram shows. */
+export interface Diagram {
+  readonly lanes: readonly Lane[];
+  /** The events whose messages are drawn. */
+  readonly events: readonly HistoryEvent[];
+  /** The text on a message's arrow. Default: the name of its kind. */
+  readonly labelOf?: (message: Message, from: NodeId) => string | undefined;
+  readonly marks: readonly Mark[];
+}
+
+export type Message = Extract<HistoryEvent, { kind: 'message.sent' }>['message'];
+
+export interface Lane {
+  readonly id: NodeId;
+  readonly name: string;
+  /** A word on the node's part, such as `initiator`. */
+  readonly note?: string | undefined;
+  readonly isDown?: boolean;
+}
+
+/** A labelled instant or interval on a lane, in true time. */
+export interface Mark {
+  readonly node: NodeId;
+  readonly text: string;
+  readonly fromUs: number;
+  readonly untilUs?: number;
+}
