@@ -75,7 +75,7 @@ export function decode(text: string, isNewer = false): Decoded {
 export const messageKinds = Object.keys(messages) as readonly Node['message']['kind'][];
 
 export { quorumsOf } from './locks/maekawa/quorums.ts';
-export { choices, isVariant, whichIsSafe } from './node/switch-arguments.ts';
+export { choices, isVariant, runnable, whichIsSafe } from './node/switch-arguments.ts';
 export { maxPlausibleNumber, type Roles } from './wire/plausible.ts';
 export { negotiateVersion, type Versions, wireVersions } from './wire/version.ts';
 

@@ -85,15 +85,15 @@ function answerOf(input: Clocks, run: Run): Answer | undefined {
       clocks: rows.map(({ name, measured, by }) => ({ name, offsetUs: measured, adjustmentUs: by })),
     },
     diagram: {
-      lanes: rows.map(({ id, name }, i) => ({ id, name, note: i === 0 ? 'master' : undefined })),
-      events: messageEventsOf(history, 'berkeley'),
+      lanes: rows.map(({ id, name }, i) => ({ id, name, note: i === 0 ? `master, ${reading(0)}` : undefined })),
+      events: messageEventsOf(history, ['berkeley.poll', 'berkeley.report', 'berkeley.adjust']),
       labelOf: (message, from) => {
         if (message.kind === 'berkeley.report') return reading(rows.find(({ id }) => id === from)?.measured ?? 0);
         return message.kind === 'berkeley.adjust' ? formatSigned(message.by) : undefined;
       },
-      marks: rows.map(({ id, measured, by, adjustedUs }) => ({
+      marks: rows.map(({ id, measured, by, adjustedUs }, i) => ({
         node: id,
-        text: `${formatSigned(by)}: ${reading(measured)} becomes ${reading(measured + by)}`,
+        text: i === 0 ? `${formatSigned(by)} gives ${reading(by)}` : reading(measured + by),
         fromUs: adjustedUs,
       })),
     },

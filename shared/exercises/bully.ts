@@ -66,9 +66,5 @@ function workingOf(election: Election, outcome: Outcome): readonly string[] {
     ['OK', formatSum(perProcess(asked)), 'one answer to each ELECTION'],
     ['COORDINATOR', `${counts['bully.coordinator']}`, `from ${winner} to the other running processes`],
   ];
-  return [
-    `Process ${winner} wins, because no higher process answers it.`,
-    ...formatTable(rows, { leftColumns: 3 }),
-    ...formatTotals(election, outcome),
-  ];
+  return [`Process ${winner} wins, because no higher process answers it.`, ...formatTable(rows, { leftColumns: 3 }), ...formatTotals(outcome)];
 }

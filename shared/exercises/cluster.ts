@@ -29,9 +29,9 @@ export const processNode = (id: NodeId): ScenarioNode => ({ id, name: processNam
 export const eventsOf = <K extends HistoryEvent['kind']>(history: readonly HistoryEvent[], kind: K): readonly EventOf<K>[] =>
   history.filter((event): event is EventOf<K> => event.kind === kind);
 
-/** The events about the messages of one algorithm. */
-export const messageEventsOf = (history: readonly HistoryEvent[], algorithm: string): readonly HistoryEvent[] =>
-  history.filter((event) => 'message' in event && typeof event.message === 'object' && event.message.kind.startsWith(`${algorithm}.`));
+/** The events about the messages of these kinds. */
+export const messageEventsOf = (history: readonly HistoryEvent[], kinds: readonly string[]): readonly HistoryEvent[] =>
+  history.filter((event) => 'message' in event && typeof event.message === 'object' && kinds.includes(event.message.kind));
 
 export const deliveriesOf = (history: readonly HistoryEvent[], kind: string): readonly EventOf<'message.received'>[] =>
   eventsOf(history, 'message.received').filter(({ message }) => message.kind === kind);

@@ -86,7 +86,7 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
     },
     diagram: {
       lanes: [{ id: server.id, name: 'SERVER' }, ...clients],
-      events: messageEventsOf(history, 'cristian'),
+      events: messageEventsOf(history, ['cristian.request', 'cristian.reply']),
       labelOf: (message) => (message.kind === 'cristian.reply' ? `Ts = ${formatClock(epoch + message.clock, true)}` : undefined),
       marks: exchanges.flatMap(({ id, sample, read }) => [
         { node: id, text: 'T0', fromUs: sample.trueUs - sample.roundTrip },

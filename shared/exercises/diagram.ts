@@ -5,7 +5,6 @@
 import { type Attributes, element, escapeXml } from '../exports/markup.ts';
 import { lightPalette } from '../exports/palette.ts';
 import type { NodeId } from '../protocol.ts';
-import { linkDelay } from './cluster.ts';
 import { messageName } from './format.ts';
 import { fontSize, Labels, type Position, textWidth } from './labels.ts';
 import { type Span, type TimeAxis, timeAxisOf } from './time-axis.ts';
@@ -13,7 +12,7 @@ import type { Diagram, Lane, Mark, Message } from './types.ts';
 
 const width = 720;
 const rightMargin = 28;
-const laneHeights = { min: 17, max: 56, total: 400 };
+const laneHeights = { min: 17, max: 56, total: 310 };
 const minTickDistance = 34;
 const [ink, faint, shade] = ['#1b2330', '#6b7480', '#eceef1'];
 
@@ -26,7 +25,7 @@ const lineStyles: readonly Attributes[] = [
   ['hue-2', '14 4'],
   ['hue-12', '6 3 2 3 2 3'],
 ].map(([hue = '', dashes = '']) => ({ stroke: lightPalette[hue] ?? ink, 'stroke-dasharray': dashes, 'stroke-width': 1.3 }));
-const undeliveredStyle: Attributes = { stroke: faint, 'stroke-dasharray': '1 3', 'stroke-width': 1 };
+const undeliveredStyle: Attributes = { stroke: faint, 'stroke-dasharray': '1.5 2.5', 'stroke-width': 1.1 };
 
 interface Arrow extends Span {
   readonly message: Message;
@@ -35,14 +34,16 @@ interface Arrow extends Span {
   readonly isDelivered: boolean;
 }
 
-/** A message to a crashed node is drawn up to the time at which it would have arrived. */
+/** A message to a crashed node ends when its sender learns that it cannot be delivered. */
 const arrowsOf = ({ events }: Diagram): readonly Arrow[] =>
-  events.flatMap((event): readonly Arrow[] => {
+  events.flatMap((event, i): readonly Arrow[] => {
     const { node, trueUs } = event;
     if (event.kind === 'message.received')
       return [{ message: event.message, from: event.from, to: node, fromUs: trueUs - event.delayUs, untilUs: trueUs, isDelivered: true }];
     if (event.kind !== 'message.unanswered') return [];
-    return [{ message: event.message, from: node, to: event.to, fromUs: trueUs, untilUs: trueUs + linkDelay, isDelivered: false }];
+    const { to, message } = event;
+    const sent = events.findLast((e, j) => j < i && e.kind === 'message.sent' && e.node === node && e.to === to && e.message.kind === message.kind);
+    return [{ message, from: node, to, fromUs: sent?.trueUs ?? trueUs, untilUs: trueUs, isDelivered: false }];
   });
 
 const text = (x: number, y: number, content: string, more: Attributes = {}): string => element('text', { x, y, ...more }, escapeXml(content));
@@ -54,7 +55,7 @@ export function drawDiagram(diagram: Diagram): string {
   const { lanes, marks, labelOf } = diagram;
   const arrows = arrowsOf(diagram);
   const kinds = [...new Set(arrows.filter(({ isDelivered }) => isDelivered).map(({ message }) => message.kind))];
-  const left = Math.max(...lanes.map((lane) => textWidth(laneLabel(lane)))) + 10;
+  const left = Math.max(...lanes.map((lane) => textWidth(laneLabel(lane)))) + 14;
   const plotLeft = left + 14;
   const instants = marks.flatMap(({ fromUs, untilUs = fromUs }) => [fromUs, untilUs]).map((us) => ({ fromUs: us, untilUs: us }));
   const axis = timeAxisOf([...arrows, ...instants], width - plotLeft - rightMargin);
@@ -77,13 +78,12 @@ export function drawDiagram(diagram: Diagram): string {
     return element('line', { ...ends, ...styleOf(kinds.indexOf(arrow.message.kind)) });
   }
 
-  /** Of the messages that have the same label and leave at about the same time, one is labelled. */
-  const labelled = new Set<string>();
+  /** The position at which each label last appeared. A label is not repeated close by. */
+  const labelled = new Map<string, number>();
   function labelArrow(arrow: Arrow): string {
     const { x1, y1, x2, y2 } = endsOf(arrow);
     const label = labelOf?.(arrow.message, arrow.from) ?? messageName(arrow.message.kind);
-    const key = `${label} ${Math.round(x1 / 150)}`;
-    if (labelled.has(key)) return '';
+    if (x1 - (labelled.get(label) ?? Number.NEGATIVE_INFINITY) < width / 3) return '';
     // A label lies between two lanes, near the end that fewer arrows share.
     const crossed = Math.max(1, Math.round(Math.abs(y2 - y1) / laneHeight));
     const positions = Array.from({ length: crossed }, (_, i): Position => {
@@ -91,7 +91,7 @@ export function drawDiagram(diagram: Diagram): string {
       return [x1 + share * (x2 - x1), y1 + share * (y2 - y1)];
     });
     const markup = labels.place(label, positions, { fill: styleOf(kinds.indexOf(arrow.message.kind)).stroke ?? ink });
-    if (markup !== '') labelled.add(key);
+    if (markup !== '') labelled.set(label, x1);
     return markup;
   }
 
@@ -102,18 +102,17 @@ export function drawDiagram(diagram: Diagram): string {
       : element('rect', { x, y: y - 4, width: Math.max(2, xOf(untilUs) - x), height: 8, fill: ink });
   }
 
+  /** A mark's label goes on the side of its lane with fewer arrows. */
   function labelMark({ node, text: label, fromUs, untilUs = fromUs }: Mark): string {
     const [x, y] = [(xOf(fromUs) + xOf(untilUs)) / 2, yOf(node)];
-    const [above, below]: readonly Position[] = [
-      [x, y - 13],
-      [x, y + 14],
-    ];
-    const isLast = node === lanes.at(-1)?.id || (node !== lanes[0]?.id && arrowsComeFromAbove(node, fromUs));
-    return labels.place(label, (isLast ? [below, above] : [above, below]) as readonly Position[], { 'font-weight': 600 });
+    const otherEnds = arrows.flatMap((arrow) => {
+      if (arrow.from === node && Math.abs(xOf(arrow.fromUs) - x) < minTickDistance) return [arrow.to];
+      return arrow.to === node && Math.abs(xOf(arrow.untilUs) - x) < minTickDistance ? [arrow.from] : [];
+    });
+    const sides = otherEnds.filter((id) => yOf(id) < y).length > otherEnds.length / 2 ? [14, -13] : [-13, 14];
+    const positions = sides.map((distance): Position => [x, y + distance]);
+    return labels.place(label, positions, { 'font-weight': 600 });
   }
-
-  const arrowsComeFromAbove = (node: NodeId, atUs: number): boolean =>
-    arrows.some(({ from, to, untilUs }) => to === node && untilUs === atUs && yOf(from) < yOf(to));
 
   const legend = drawLegend(kinds, arrows, axis, bottom + 54);
   const content = [

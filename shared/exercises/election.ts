@@ -83,8 +83,8 @@ export function outcomeOf(run: Run, kinds: readonly string[]): Outcome | undefin
 }
 
 /** The total of the delivered messages, and of those that went to a crashed process. */
-export function formatTotals({ algorithm }: Election, { history, counts, total }: Outcome): readonly string[] {
-  const undelivered = eventsOf(messageEventsOf(history, algorithm), 'message.unanswered').map(({ message }) => messageName(message.kind));
+export function formatTotals({ history, counts, total }: Outcome): readonly string[] {
+  const undelivered = eventsOf(messageEventsOf(history, Object.keys(counts)), 'message.unanswered').map(({ message }) => messageName(message.kind));
   const parts = [...Map.groupBy(undelivered, (name) => name)].map(([name, { length }]) => `${length} ${name}`);
   const more = `${pluralise(undelivered.length, 'more goes', 'more go')} to a crashed process (${parts.join(', ')})`;
   return [
@@ -97,11 +97,11 @@ export function formatTotals({ algorithm }: Election, { history, counts, total }
 
 export const resultOf = ({ winner, counts, total }: Outcome): Answer['result'] => ({ winner, messages: counts, total });
 
-export function diagramOf({ algorithm, ids, down, initiator }: Election, { history, winner }: Outcome): Diagram {
+export function diagramOf({ ids, down, initiator }: Election, { history, winner, counts }: Outcome): Diagram {
   const won = eventsOf(history, 'election.elected').find(({ node, leader }) => node === winner && leader === winner);
   return {
     lanes: ids.map((id) => ({ id, name: `Process ${id}`, isDown: down.includes(id), note: id === initiator ? 'initiator' : undefined })),
-    events: messageEventsOf(history, algorithm),
+    events: messageEventsOf(history, Object.keys(counts)),
     marks: [
       { node: initiator, text: 'starts', fromUs: history[0]?.trueUs ?? 0 },
       ...(won === undefined ? [] : [{ node: winner, text: 'is coordinator', fromUs: won.trueUs }]),

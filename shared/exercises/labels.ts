@@ -4,7 +4,7 @@ import { type Attributes, element, escapeXml } from '../exports/markup.ts';
 export const fontSize = 12;
 /** An estimate that is high enough for the usual sans-serif fonts. */
 export const textWidth = (text: string): number =>
-  [...text].reduce((width, character) => width + (/[A-Z]/.test(character) ? 8.6 : /[ ,.:[\]()ilt]/.test(character) ? 4.2 : 7.4), 0);
+  [...text].reduce((width, character) => width + (/[A-Z]/.test(character) ? 8.6 : /[ ,.:[\]()ilt]/.test(character) ? 4.4 : 8), 0);
 
 /** The centre of a label. */
 export type Position = readonly [x: number, y: number];
@@ -28,7 +28,9 @@ export class Labels {
       .find(({ x, y }) => this.#placed.every((other) => Math.abs(other.x - x) > (other.width + width) / 2 + 3 || Math.abs(other.y - y) > fontSize));
     if (free === undefined) return '';
     this.#placed.push(free);
-    const halo = { stroke: 'white', 'stroke-width': 5, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
-    return element('text', { x: free.x, y: free.y + 4, 'text-anchor': 'middle', ...halo, ...style }, escapeXml(text));
+    const halo = { stroke: 'white', 'stroke-width': 6.5, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
+    // The width is only an estimate, so a label at the right margin is aligned to that margin.
+    const anchor = free.x + width / 2 >= this.#right - 1 ? { x: this.#right, 'text-anchor': 'end' } : { x: free.x, 'text-anchor': 'middle' };
+    return element('text', { ...anchor, y: free.y + 4, ...halo, ...style }, escapeXml(text));
   }
 }

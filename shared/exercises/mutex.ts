@@ -20,7 +20,7 @@ const holdTime = milliseconds(100);
 const requestsAt = seconds(2);
 
 /** The textbook's cost of one entry among n processes. */
-const formulas: Readonly<Record<MutexAlgorithm, (n: number) => string>> = {
+const formulas: Readonly<Record<Exclude<MutexAlgorithm, 'program'>, (n: number) => string>> = {
   central: (n) => `3 messages, or none for the coordinator, process ${n}`,
   'central-lease': (n) => `3 messages, or none for the coordinator, process ${n}`,
   'token-ring': (n) => `up to n = ${n} passes of the token, which also travels when no process wants it`,
@@ -40,7 +40,8 @@ export const mutex: Exercise = {
   assignment: 'ricart-agrawala',
   prepare({ algorithm: typed = 'ricart-agrawala', requests: text = '1,3' }, isRealTime) {
     const algorithm = matchName(typed, lockNames);
-    if (algorithm === undefined) throw mismatch('algorithm', typed, `${listChoices(lockNames)}${didYouMean(typed, lockNames)}`);
+    if (algorithm === undefined || algorithm === 'program')
+      throw mismatch('algorithm', typed, `${listChoices(lockNames)}${didYouMean(typed, lockNames)}`);
     const requests = parseIds('requests', text, { min: 1, max: maxNodes });
     const ids = Array.from({ length: Math.max(minSize, ...requests) }, (_, i) => nodeId(i + 1));
     return {
@@ -79,13 +80,13 @@ const turnsIn = ({ history }: Run): readonly Turn[] =>
     return requested === undefined || exited === undefined ? [] : [{ requested, entered, exited }];
   });
 
-function answerOf(algorithm: MutexAlgorithm, ids: readonly NodeId[], requests: readonly NodeId[], run: Run): Answer | undefined {
+function answerOf(algorithm: keyof typeof formulas, ids: readonly NodeId[], requests: readonly NodeId[], run: Run): Answer | undefined {
   const turns = turnsIn(run);
   if (turns.length < requests.length) return undefined;
   // The ring's token never stops, so only the passes between the first request and the last entry count.
   const fromUs = Math.min(...turns.map(({ requested }) => requested.trueUs));
   const untilUs = algorithm === 'token-ring' ? Math.max(...turns.map(({ entered }) => entered.trueUs)) : Number.POSITIVE_INFINITY;
-  const events = messageEventsOf(run.history, algorithm).filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
+  const events = messageEventsOf(run.history, kindsOf(algorithm)).filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
   const counts = kindsOf(algorithm)
     .map((kind) => [kind, deliveriesOf(events, kind).length] as const)
     .filter(([, count]) => count > 0);

@@ -19,19 +19,22 @@ h2 { margin: 1.1rem 0 0.4rem; border-bottom: 1px solid #c9ced6; font-size: 1.1em
 p, pre, figure, dl { margin: 0.4rem 0; }
 pre, code { font: 12px/1.4 ui-monospace, Menlo, Consolas, monospace; white-space: pre-wrap; overflow-wrap: anywhere; }
 pre.short-lines { columns: 2; }
-dl { display: grid; grid-template-columns: max-content 1fr; gap: 0 1.5rem; }
-dt { font-weight: 600; }
+dl { display: flex; flex-wrap: wrap; gap: 0 2rem; }
+dl div { display: flex; gap: 0.5em; }
+dt { font-weight: 600; white-space: nowrap; }
 dd { margin: 0; }
 figure, .working { break-inside: avoid; }
 svg { display: block; width: 100%; max-height: 235mm; }
 figcaption, footer, .note { color: #4a5362; font-size: 0.9em; }
-footer { margin-top: 1rem; }
+footer { margin-top: 0.8rem; }
+footer code { display: block; }
 .blanks { display: flex; gap: 1.5rem; }
 .blanks span { flex: 1; border-bottom: 1px solid #6b7480; }
 .blanks span:first-child { flex: 2; }
 @media print {
   body { max-width: none; margin: 0; padding: 0; font-size: 10pt; }
-  pre, code { font-size: 8.5pt; }
+  pre, code { font-size: 8pt; line-height: 1.3; }
+  h2 { margin-top: 0.7rem; }
 }
 `;
 
@@ -59,7 +62,7 @@ ${tag('title', title)}
 ${tag('h1', title)}
 <p class="blanks"><span>Name:</span><span>Number:</span><span>Date:</span></p>
 <h2>Input</h2>
-<dl>${given.map(([label, value]) => tag('dt', label) + tag('dd', value)).join('')}</dl>
+<dl>${given.map(([label, value]) => `<div>${tag('dt', `${label}:`)}${tag('dd', value)}</div>`).join('')}</dl>
 <h2>Output</h2>
 ${tag('pre', lines.join('\n'), outputClass(lines))}
 ${tag('p', difference, 'note')}

@@ -61,6 +61,6 @@ function workingOf(election: Election, outcome: Outcome): readonly string[] {
   return [
     `Process ${winner} wins, because it is the highest in ${formatList(list)}.`,
     ...formatTable(rows, { leftColumns: 3 }),
-    ...formatTotals(election, outcome),
+    ...formatTotals(outcome),
   ];
 }

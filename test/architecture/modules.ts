@@ -210,6 +210,7 @@ export const architecture: Architecture = {
       'shared/node.ts',
       'shared/tuning.ts',
       'shared/scenario/scenario.ts',
+      'shared/program/',
       'shared/wire.ts',
       'shared/scenario/file/fields.ts',
       'shared/scenario/file/',

@@ -15,6 +15,7 @@ import type { LabNode } from '../launcher/cluster.ts';
 import { definedVariables } from '../launcher/environment.ts';
 import { launch } from '../launcher/launcher.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
+import { assignServices } from './compose-services.ts';
 import { nodesEnvironment, sharedEnvironment } from './environment.ts';
 
 export type RealRuntime = 'processes' | 'docker';
@@ -59,19 +60,17 @@ async function startAsProcesses(scenario: Scenario, seed: number, settle: Durati
   };
 }
 
-/** Compose service names are in lower case, but a scenario may write KMC. */
-const serviceOf = (node: string): string => node.toLowerCase();
-
 /** Uses the project's Compose file, with a separate project name and the scenario's settings. */
 async function startAsContainers(scenario: Scenario, seed: number, settle: Duration, program: Environment): Promise<RealCluster> {
+  const serviceOf = assignServices(scenario);
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));
   const override = join(folder, 'override.json');
   const token = randomBytes(16).toString('hex');
   const port = await findFreePort();
   const cluster = scenario.nodes.map(({ id, name, role }) => `${id}=${name}:${role}@${serviceOf(name)}:4100`).join(',');
-  const nodeServices = labNodes(scenario).map(({ name, offsetMs, driftPpm }) => {
+  const nodeServices = labNodes(scenario).map(({ id, name, offsetMs, driftPpm }) => {
     const environment = { CLUSTER: cluster, ...nodesEnvironment(scenario, seed, settle), OFFSET_MS: `${offsetMs}`, DRIFT_PPM: `${driftPpm}` };
-    return [serviceOf(name), { environment }] as const;
+    return [serviceOf(name), { environment: { ...environment, NODE_ID: `${id}`, NODE_NAME: name.toLowerCase() } }] as const;
   });
   const console = { environment: { CLUSTER: cluster, ...sharedEnvironment(scenario), CLOCK: scenario.clock, OPERATOR_TOKEN: token } };
   writeFileSync(override, JSON.stringify({ services: { ...Object.fromEntries(nodeServices), console } }));

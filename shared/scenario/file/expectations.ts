@@ -3,6 +3,7 @@ import { Cluster } from '../../checkers/cluster.ts';
 import { invariants } from '../../checkers/invariants.ts';
 import { formatTimes, pluralise } from '../../checkers/plural.ts';
 import type { VerdictKind } from '../../checkers/verdict.ts';
+import { fullNameOf, parseProgramName } from '../../model/message-names.ts';
 import { didYouMean, listChoices, matchName } from '../../names.ts';
 import { isHousekeeping, partOf } from '../../node/routing.ts';
 import { errorAt, pendingAt } from '../../oracle.ts';
@@ -27,7 +28,7 @@ export function expectationsOf(expected: Expected, nodes: readonly ScenarioNode[
     ...(leader === undefined ? [] : [expectLeader(leader)]),
     ...(entries === undefined ? [] : [expectMinEntries(entries)]),
     ...Object.entries(messages).flatMap(([text, range]) => {
-      const group = matchName(text, messageGroups);
+      const group = parseProgramName(text) === undefined ? matchName(text, messageGroups) : text;
       const allowed = 'a kind of message such as bully.ok, an algorithm such as bully, or one of clock, election and mutex';
       if (group === undefined) report(['expect', 'messages', text], mismatch(text, allowed, didYouMean(text, messageGroups)));
       return group === undefined ? [] : [expectMessages(group, range)];
@@ -95,7 +96,11 @@ const messageGroups = [...new Set(recordedKinds.flatMap(groupsOf))];
 
 function expectMessages(group: string, [min, max]: readonly [number, number]): Expectation {
   const kindsIn = ({ history }: Run): readonly string[] =>
-    history.flatMap((event) => (event.kind === 'message.received' && groupsOf(event.message.kind).includes(group) ? [event.message.kind] : []));
+    history.flatMap((event) => {
+      if (event.kind !== 'message.received') return [];
+      const name = fullNameOf(event.message);
+      return name === group || groupsOf(event.message.kind).includes(group) ? [name] : [];
+    });
   return {
     says: `${min === max ? '' : `${min} to `}${pluralise(max, `${group} message is`, `${group} messages are`)} delivered`,
     met: (run) => {

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { VerdictKind } from '../../checkers/verdict.ts';
 import { didYouMean, listChoices, matchName } from '../../names.ts';
 import { parseElectionStart, type Tuning } from '../../tuning.ts';
-import { choices } from '../../wire.ts';
+import { choices, runnable } from '../../wire.ts';
 import { fileVersion } from '../text.ts';
 import { nodesField } from './nodes.ts';
 import {
@@ -48,7 +48,7 @@ const nodeList = anyForm({
 });
 
 const election = mapping({
-  algorithm: choice(choices.election).prefault('bully'),
+  algorithm: choice(runnable.election).prefault('bully'),
   mode: choice(choices.mode).prefault('classic').describe('safe: a leader needs the votes of a majority. Only for bully.'),
   begins: scalar('auto or manual', { enum: ['auto', 'manual', 'by-itself', 'when-told'] }, parseElectionStart, (text) =>
     didYouMean(text, ['auto', 'manual']),
@@ -78,7 +78,7 @@ const quorums = anyForm<(typeof shapes)[number] | readonly (readonly string[])[]
 });
 
 const mutex = mapping({
-  algorithm: choice(choices.mutex),
+  algorithm: choice(runnable.mutex),
   think: thinkTime.optional().describe('The mean time from leaving to the next request. Default: 2s, or off if the timeline has an `enter`.'),
   hold: durationRange.prefault('50ms:200ms').describe('The time inside the critical section.'),
   lease: signedDuration.optional().describe('How long a grant of central-lease lasts.'),
@@ -145,12 +145,12 @@ const fields = {
   title: scalar('text of up to 256 characters', { type: 'string', maxLength: 256 }, (text) => (text.length <= 256 ? text : undefined)).optional(),
   seed: integer(0, 0xffff_ffff).prefault(1).describe('The same seed gives the same run in the simulator.'),
   nodes: nodesField.prefault(5).describe('A number of members, a list of nodes, or a mapping from names to settings.'),
-  clock: choice(choices.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
+  clock: choice(runnable.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
   tuning: mapping({ ...clockSettingsSchemas(signedDuration, positiveDuration), servers: choice(['leader', 'all']).optional() })
     .optional()
     .describe('Settings of the clock algorithms.'),
-  election: algorithmSection(choices.election, election).optional().describe('Without an election, the highest member leads for the whole run.'),
-  mutex: algorithmSection(choices.mutex, mutex).optional().describe('The mutual exclusion algorithm. Default: off.'),
+  election: algorithmSection(runnable.election, election).optional().describe('Without an election, the highest member leads for the whole run.'),
+  mutex: algorithmSection(runnable.mutex, mutex).optional().describe('The mutual exclusion algorithm. Default: off.'),
   fencing: onOrOff.optional().describe('Whether the ledger rejects writes with a stale fencing token. Default: on.'),
   delay: delay.prefault('uniform:2ms:8ms').describe('The one-way delay of every link.'),
   loss: probability.prefault(0).describe('The fraction of messages that every link loses.'),

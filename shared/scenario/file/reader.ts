@@ -4,8 +4,11 @@
 import { elections } from '../../elections/index.ts';
 import { locksWithTopology } from '../../locks/index.ts';
 import { listChoices, matchName } from '../../names.ts';
+import { workloadsOf } from '../../program/member.ts';
+import type { Workload } from '../../program/protocol.ts';
 import { mutexConfigOf } from '../../tuning.ts';
 import { choices, isVariant, messageKinds, whichIsSafe } from '../../wire.ts';
+import type { CommandContext } from '../command-parser.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
 import { fileVersion } from '../text.ts';
 import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
@@ -39,6 +42,8 @@ export function readScenario(value: unknown): ScenarioReadResult {
   if (nodeMistakes.length > 0) return reject([...mistakes, ...nodeMistakes]);
   const report: ReportMistake = (path, message) => void mistakes.push({ path, message });
   if (version < 2) for (const path of pathsOfVersion2(fields)) report(path, 'this needs format version 2: write "lockstep: 2" in the first line');
+  const [programPart, secondPart] = programPartsOf(fields);
+  if (secondPart !== undefined) report([secondPart], `found program for both ${programPart} and ${secondPart}, expected it for one of them`);
   const links = readLinks(fields, nodes, report);
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
   const election = readElection(fields, nodes, timeline, report);
@@ -78,23 +83,35 @@ function reject(mistakes: readonly Mistake[]): ScenarioReadResult {
 
 type Fields = Partial<ScenarioFile>;
 
+/** The parts that a user's program fills. A file never names the program's command, so running a file cannot start a program by itself. */
+const programPartsOf = ({ clock, election, mutex }: Fields): readonly Workload[] =>
+  workloadsOf({ clock: clock ?? 'berkeley', ...(election && { election }), ...(mutex && { mutex }) });
+
 /** The places where a file uses something that version 2 added. */
-const pathsOfVersion2 = ({ expect }: Fields): readonly Path[] => [
+const pathsOfVersion2 = ({ expect, ...fields }: Fields): readonly Path[] => [
+  ...programPartsOf(fields).map((part) => [part]),
   ...(expect?.messages === undefined ? [] : [['expect', 'messages']]),
   ...(expect?.clocks === undefined ? [] : [['expect', 'clocks']]),
 ];
 
-const readLinks = ({ links = [], seed = 1 }: Fields, nodes: readonly ScenarioNode[], report: ReportMistake): NonNullable<Scenario['links']> =>
-  links.flatMap((line, i) => {
-    const parsed = parseLinkLine(line, { nodes, seed, messages: messageKinds });
+const contextOf = (fields: Fields, nodes: readonly ScenarioNode[]): CommandContext => ({
+  nodes,
+  seed: fields.seed ?? 1,
+  messages: messageKinds,
+  program: programPartsOf(fields)[0],
+});
+
+const readLinks = (fields: Fields, nodes: readonly ScenarioNode[], report: ReportMistake): NonNullable<Scenario['links']> =>
+  (fields.links ?? []).flatMap((line, i) => {
+    const parsed = parseLinkLine(line, contextOf(fields, nodes));
     if (!parsed.ok) report(['links', i], `${quote(line)}: ${parsed.error}`);
     return parsed.ok ? [parsed.fault] : [];
   });
 
 /** `isComplete` is false if some field was rejected. A section may then seem absent although it is there. */
 function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete: boolean, report: ReportMistake): readonly TimelineEntry[] {
-  const { timeline = [], seed = 1, span } = fields;
-  const context = { nodes, seed, messages: messageKinds, ...(span !== undefined && { span }) };
+  const { timeline = [], span } = fields;
+  const context = { ...contextOf(fields, nodes), ...(span !== undefined && { span }) };
   const parsed = timeline.map((line) => parseTimelineLine(line, context));
   const entries = parsed.flatMap((result) => (result.ok ? result.entries : []));
   const lockFrom = entries.reduce((min, entry) => (entry.verb === 'switch' && entry.choice.mutex ? Math.min(min, entry.at) : min), Infinity);
@@ -131,7 +148,7 @@ function readElection(
   const { ring, ...settings } = election;
   const { algorithm, mode } = settings;
   if (!isVariant(algorithm, mode)) report(['election', 'mode'], `found safe with ${algorithm}, expected classic: ${whichIsSafe}`);
-  if (ring !== undefined && !algorithmsOf(algorithm, 'election', timeline).some((name) => ringAlgorithms.includes(name)))
+  if (ring !== undefined && algorithm !== 'program' && !algorithmsOf(algorithm, 'election', timeline).some((name) => ringAlgorithms.includes(name)))
     report(['election', 'ring'], `found a ring with the algorithm ${algorithm}, which uses none: set algorithm to ${listChoices(ringAlgorithms)}`);
   return { ...settings, ...(ring && { ring: resolveRing(ring, nodes, report) }) } as Scenario['election'];
 }

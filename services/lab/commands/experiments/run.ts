@@ -13,12 +13,13 @@ import { exitWhenInterrupted } from '../../interrupts.ts';
 import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
 import { type Output, openOutput, refuseToOverwrite } from '../../output.ts';
 import { runInRealTime } from '../../runner/real-time.ts';
+import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 import { simulateWithinLimits } from '../../runner/simulated.ts';
 import { applyProgramFlags, type ProgramFlags } from '../../runner/with-program.ts';
 
 interface Flags extends ProgramFlags {
-  readonly on: 'simulator' | 'processes' | 'docker';
+  readonly on: Runtime;
   readonly seed?: number;
   readonly transcript?: boolean;
   readonly stamps?: boolean;
@@ -42,7 +43,7 @@ export function registerRun(program: Command): void {
     .description('run a built-in scenario or a scenario file, and check its invariants')
     .addHelpText('before', examples)
     .addArgument(new Argument('<scenario>', 'a name from `lockstep scenarios`, or a YAML or JSON file').argParser(parseScenarioArgument))
-    .addOption(new Option('--on <runtime>', 'where the nodes run').choices(['simulator', 'processes', 'docker']).default('simulator'))
+    .addOption(new Option('--on <runtime>', 'where the nodes run').choices(runtimeNames).default('simulator'))
     .option('--seed <n>', "random seed; in the simulator, the same seed gives identical output (default: the scenario's seed)", parseSeedOption)
     .option('--transcript', 'print everything that happened, not only the findings')
     .option('--stamps', 'print the transcript with the logical timestamps of each line: Lamport, vector, hybrid')
@@ -98,12 +99,6 @@ async function play(scenario: Scenario, seed: number, { on, program, timeout }: 
   const { run, error } = played;
   return { run, printed: formatPrinted(played), programError: error && `${error.message}\n${error.output}`.trimEnd() };
 }
-
-const runtimePhrases: Readonly<Record<Flags['on'], string>> = {
-  simulator: 'in the simulator',
-  processes: 'as real processes',
-  docker: 'in containers',
-};
 
 /** npm treats `--on` as an abbreviation of its own `--only`, and removes it, so this program cannot detect it. */
 const formatNpmHint = (name: string): string => `(If you wrote --on, npm took it as its own option. Use: npx lockstep run ${name} --on processes)`;

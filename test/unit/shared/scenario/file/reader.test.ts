@@ -67,6 +67,8 @@ describe('a scenario file', () => {
 
   it.each([
     [{ lockstep: 3 }, /version 3, but this Lockstep reads versions 1 to 2/],
+    [{ lockstep: 2, name: 'x', clock: 'program', mutex: 'program' }, /found program for both clock and mutex/],
+    [{ lockstep: 2, name: 'x', mutex: { algorithm: 'program', command: 'python3 main.py' } }, /found the key "command"/],
     [{}, /this is not a scenario/],
     [null, /this is not a scenario/],
     [{ lockstep: 1, name: 'x', nodes: { a: { id: 1 }, b: { id: 1 } } }, /1 is the id of another node too/],

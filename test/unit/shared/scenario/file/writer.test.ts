@@ -57,6 +57,16 @@ describe('the writer of scenario files', () => {
     expect(readText(text).mutex).toMatchObject({ algorithm: 'central-lease' });
   });
 
+  it.each([
+    'clock: program',
+    'election: { algorithm: program, ring: [5, 4, 3, 2, 1] }\ntimeline: [1s drop OK]',
+    'mutex: program\nlinks: [drop request]',
+  ])('writes %j again, which version 1 does not allow', (text) => {
+    const scenario = readText(`lockstep: 2\nname: mine\n${text}`);
+    expect(inputsOf(writeAndRead(scenario))).toEqual(inputsOf(scenario));
+    expect(() => readText(`lockstep: 1\nname: mine\n${text}`)).toThrow(/line 3: \w+: this needs format version 2/);
+  });
+
   it('turns any name and title into valid ones', () => {
     expect(writeAndRead({ ...bully10Crashed, name: '(stage 2) of: bully', title: 'x: #'.repeat(99) }).name).toBe('stage-2-of-bully');
   });
