@@ -445,7 +445,7 @@ export const architecture: Architecture = {
   'services/web/pyodide-files.ts': { description: 'Copies Pyodide into the build.', imports: [], packages: 'any' },
   'services/lab/': {
     description: 'The `lockstep` command.',
-    imports: [...library, 'services/common/', 'services/console/', 'services/lab/mutants/', ...webProtocol, ...monitor],
+    imports: [...library, 'services/common/', 'services/console/', 'services/lab/mutants/', 'services/starter/', ...webProtocol, ...monitor],
     packages: 'any',
     mayImportAnyType: true,
   },
@@ -469,6 +469,7 @@ export const architecture: Architecture = {
   'services/starter/javascript/': { description: 'The library and skeletons for JavaScript.' },
   'services/starter/python/': { description: 'The library and skeletons for Python.' },
   'services/starter/tasks/': { description: 'The text of each assignment.' },
+  'services/starter/tasks/parts/': { description: 'The sections that several tasks share.' },
   'services/starter/typescript/': { description: 'The library’s types, and the skeletons for TypeScript.' },
 
   'grafana/': { description: 'Monitoring.' },
@@ -492,6 +493,7 @@ export const architecture: Architecture = {
   'test/endurance/': { description: 'Long tests on real processes.' },
   'test/fuzz/': { description: 'The fuzzer for a running cluster.' },
   'test/golden/': { description: 'Output that is compared byte by byte.' },
+  'test/golden/program-protocol/': { description: 'Recorded conversations of each version of the line protocol.' },
   'test/golden/transcripts/': { description: 'The transcripts of the built-in scenarios.' },
   'test/golden/wire/': { description: 'The schemas of each wire version.' },
   'test/integration/': { description: 'Real processes and sockets on loopback.' },

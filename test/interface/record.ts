@@ -11,6 +11,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { inTemporaryFolder, packageJson, quickCommandLines, run, runStandalone, slowCommandLines } from './cli.ts';
 import { injectFaults, tourCluster } from './cluster-tour.ts';
+import { describeProtocol, playConversations } from './program-protocol.ts';
 import { recordsOf, root } from './records.ts';
 import { loadProgram, metrics, nodeVariables, readConsoleConfig } from './source.ts';
 import { baseEnvironments, composeVariables } from './variables.ts';
@@ -67,6 +68,7 @@ export async function recordStaticSections() {
     },
     metrics: Object.fromEntries(Object.entries(metrics).map(([name, { kind, labels, on, buckets }]) => [name, { kind, labels, on, buckets }])),
     npmScripts: Object.keys(packageJson.scripts),
+    programProtocol: describeProtocol(playConversations()),
   };
 }
 

@@ -8,6 +8,7 @@ import { allowedValues } from '../interface/allowed-values.ts';
 import { packageJson, quickCommandLines, slowCommandLines } from '../interface/cli.ts';
 import { accepts, findCommand, findOption, missingCommands } from '../interface/commands.ts';
 import { keyPaths } from '../interface/key-paths.ts';
+import { missingFromProtocol } from '../interface/program-protocol.ts';
 import { recordStaticSections } from '../interface/record.ts';
 import { assertNothingMissing, missingFrom, recordedCommandLines, records, recordsOf, root } from '../interface/records.ts';
 import { loadProgram, metrics, readConsoleConfig, readNodeConfig } from '../interface/source.ts';
@@ -46,9 +47,10 @@ const checks = {
   scenarios: (names) => names.filter((name) => !accepts(findCommand(program, 'run').registeredArguments[0], name)),
   metrics: missingMetrics,
   npmScripts: (names) => missingFrom(Object.keys(packageJson.scripts), names, 'npm run '),
+  programProtocol: missingFromProtocol,
 };
 
-describe.each(Object.keys(checks))('%s', (section) => {
+describe.each(Object.keys(checks).filter((section) => recordsOf(section).length > 0))('%s', (section) => {
   it.each(recordsOf(section))('has everything in $file', ({ file, recorded }) => assertNothingMissing(file, checks[section](recorded)));
 });
 
