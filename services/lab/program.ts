@@ -18,6 +18,7 @@ Examples:
   npx lockstep up                start a cluster of local processes, like npm start
   npx lockstep status            show its clocks, leader and verdicts
   npx lockstep kill master       kill the leader, which triggers an election
+  npx lockstep new bully         write your own Bully, and have it checked
 `;
 
 const terms = `

@@ -60,6 +60,14 @@ it.each(cases)('from the %s source, on Node %i, runs the demo and prints a Compo
     expect(existsSync(join(context, file)), file).toBe(true);
 });
 
+it.each(cases)('from the %s source, on Node %i, writes a skeleton and checks it', async (source, major) => {
+  const { run } = await install(source, major);
+  const { stdout } = await run('npx', '--no', 'lockstep', 'new', 'bully', 'mine', '--language', 'javascript');
+  expect(stdout).toContain('npx lockstep check bully -- node mine/bully.mjs');
+  const failure = await run('npx', '--no', '--', 'lockstep', 'check', 'bully', '--', 'node', 'mine/bully.mjs').catch((error) => error);
+  expect(failure).toMatchObject({ code: 1, stdout: expect.stringContaining('election.agreement') });
+});
+
 it.runIf(isAll)('runs the cluster in containers, built by the classic builder, and its commands find it', { timeout: 900_000 }, async (test) => {
   const { folder, run } = await install('tarball', 24);
   const version = `installed-${process.pid}`;

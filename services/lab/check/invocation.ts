@@ -1,4 +1,4 @@
-/** Finds the words that start this copy of Lockstep from the current folder, so that a printed command can be pasted. */
+/** Finds the words that start this copy of Lockstep from a folder, so that a printed command can be pasted. */
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { packageFolder } from '../../common/package.ts';
@@ -13,9 +13,9 @@ function isFoundByNpx(folder: string): boolean {
   return !existsSync(join(folder, 'package.json')) && dirname(folder) !== folder && isFoundByNpx(dirname(folder));
 }
 
-export function findInvocation(): readonly string[] {
-  if (isFoundByNpx(process.cwd())) return ['npx', 'lockstep'];
+export function findInvocation(folder: string = process.cwd()): readonly string[] {
+  if (isFoundByNpx(folder)) return ['npx', 'lockstep'];
   // npx adds a folder of its own to the PATH, which the user's shell does not have.
-  const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => !folder.includes('node_modules'));
-  return folders.some((folder) => isThisCopy(join(folder, 'lockstep'))) ? ['lockstep'] : ['node', script];
+  const folders = (process.env.PATH ?? '').split(delimiter).filter((each) => !each.includes('node_modules'));
+  return folders.some((each) => isThisCopy(join(each, 'lockstep'))) ? ['lockstep'] : ['node', script];
 }

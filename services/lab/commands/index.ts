@@ -42,6 +42,7 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['compare', async () => (await import('./experiments/compare.ts')).registerCompare],
   ],
   'Your own programs': [
+    ['new', async () => (await import('./programs/new.ts')).registerNew],
     ['check', async () => (await import('./programs/check.ts')).registerCheck],
     ['grade', async () => (await import('./programs/grade.ts')).registerGrade],
   ],
