@@ -36,7 +36,7 @@ describe('a correct program', () => {
     expect(last.verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     const rules = last.verdicts.map(({ rule }) => rule);
     expect(rules).toEqual(expect.arrayContaining(['election.agreement', 'mutex.exclusion', 'clock.bound']));
-    const internal = { election: ['election.counts'], clock: ['berkeley.average'], mutex: ['mutex.counts', 'mutex.order'] }[part];
+    const internal = { election: ['election.counts'], clock: ['berkeley.average'], mutex: ['mutex.order'] }[part];
     expect(rules.filter((rule) => internal.includes(rule))).toEqual([]);
 
     const refused = await cluster.lockstep('switch', `--${part}`, { election: 'ring', clock: 'cristian', mutex: 'central' }[part]);

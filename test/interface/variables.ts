@@ -10,14 +10,14 @@ import { parse } from 'yaml';
 import { allowedValues } from './allowed-values.ts';
 
 /**
- * Valid environments in which nothing is random. The clock settings leave room for the limits of each other. There are two, because the
- * recorded example of quorums needs three members and `plane` needs seven.
+ * Valid environments in which nothing is random. The clock settings leave room for the limits of each other. There are several, because the
+ * recorded example of quorums needs three members, `plane` needs seven, and a user's program needs both a command and a part.
  */
 export function baseEnvironments(folder) {
   const KEY_FILE = join(folder, 'cluster.key');
   writeFileSync(KEY_FILE, randomBytes(32), { mode: 0o600 });
   const names = ['kmc', 'mit', 'master', 'p4', 'p5', 'p6', 'p7'];
-  return [3, 7].map((size) => ({
+  const plain = [3, 7].map((size) => ({
     CLUSTER: names
       .slice(0, size)
       .map((name, index) => `${index + 1}=${name}@127.0.0.1:${4101 + index}`)
@@ -30,6 +30,8 @@ export function baseEnvironments(folder) {
     CLOCK_PERIOD_MS: '3600000',
     BERKELEY_GATHER_MS: '10',
   }));
+  const withCommand = { ...plain[0], PROGRAM_COMMAND: 'true' };
+  return [...plain, withCommand, { ...withCommand, ELECTION: 'program' }];
 }
 
 /** A record holds the parsed default. This is the text that parses to it. */
@@ -47,7 +49,7 @@ export function missingVariables(readConfig, environments, recorded) {
   if (!readConfig(base).ok) throw new Error(`The base environment is refused: ${readConfig(base).errors.join('; ')}`);
   return Object.entries(recorded).flatMap(([name, old]) => {
     // A variable that is read either refuses this value or puts it into the configuration.
-    if (isDeepStrictEqual(read(name, 'no such value'), readConfig(base))) return [name];
+    if (environments.every((env) => isDeepStrictEqual(readConfig({ ...env, [name]: 'no such value' }), readConfig(env)))) return [name];
     const values = old.allowed === undefined ? [] : allowedValues(old.allowed);
     const refused = values.filter((value) => !environments.some((env) => readConfig({ ...env, [name]: value }).ok));
     const lostDefault = old.default !== undefined && !isDeepStrictEqual(read(name, undefined), read(name, defaultAsText(old.default)));

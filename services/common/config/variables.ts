@@ -138,7 +138,7 @@ export const variables = {
   MUTEX_TREE: { type: choice(['star', 'binary', 'line']).optional(), allowed: 'star, binary or line' },
   FENCING: { type: onOrOff.prefault('on'), allowed: 'on or off' },
   PROGRAM_COMMAND: { type: text.optional(), allowed: 'the shell command that starts your own program, such as python3 bully.py' },
-  PROGRAM_FOLDER: { type: text.optional(), allowed: 'the folder in which PROGRAM_COMMAND runs' },
+  PROGRAM_FOLDER: { type: text.optional(), allowed: 'the path of a folder' },
   PROGRAM_TIMEOUT_MS: { type: integer(10, 600_000).optional(), allowed: 'milliseconds, 10 to 600000' },
   PING_MS: { type: integer(10, 60_000).prefault('500'), allowed: 'milliseconds, 10 to 60000' },
   LINK_DELAY: {

@@ -8,8 +8,10 @@ import { type NodeRecord, sumMessageCounts } from './node-record.ts';
 export function toElectionView(election: FinishedElection, nodes: readonly NodeRecord[], verdict: VerdictView): ElectionView {
   const nameOf = (id: NodeId): string => nodes.find((node) => node.id === id)?.name ?? `${id}`;
   const expectedByKind = new Map(Object.entries(election.expected));
+  const isProgram = election.algorithm === 'program';
+  const withoutFormula = isProgram ? anyCount : noneExpected;
   const messages = Object.entries(election.messages).map(([kind, counted]) => {
-    const { attempted, delivered: arrived } = expectedByKind.get(kind) ?? { attempted: noneExpected, delivered: noneExpected };
+    const { attempted, delivered: arrived } = expectedByKind.get(kind) ?? { attempted: withoutFormula, delivered: withoutFormula };
     return [kind, { ...counted, expected: { attempted: toLimitsView(attempted), delivered: toLimitsView(arrived) } }] as const;
   });
   return {
@@ -23,11 +25,12 @@ export function toElectionView(election: FinishedElection, nodes: readonly NodeR
     durationUs: election.lasted,
     messages: Object.fromEntries(messages),
     delivered: Object.values(sumMessageCounts([election.messages])).reduce((n, { delivered: arrived }) => n + arrived, 0),
-    expected: toLimitsView(totalDelivered(election.expected)),
+    expected: toLimitsView(isProgram ? anyCount : totalDelivered(election.expected)),
     verdict,
   };
 }
 
 /** The limits for a message kind without a formula. An election without faults sends no such message. */
 const noneExpected: Limits = { least: 0, most: 0 };
+const anyCount: Limits = { least: 0, most: Number.POSITIVE_INFINITY };
 const toLimitsView = ({ least, most }: Limits): LimitsView => ({ least, most: Number.isFinite(most) ? most : null });

@@ -56,6 +56,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'clock.status': (e) => toSentence(e.why),
   'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
   'transaction.committed': fixed('Commit wait: the node waited until its timestamp was certainly in the past on every clock.'),
+  'program.adjusted': fixed('Your program asked to adjust the clock, which is applied in one step.'),
   'message.sent': null,
   'message.received': null,
   'message.dropped': (e) => (e.why === 'cut' ? 'The link is cut.' : 'The link loses a fraction of its messages.'),

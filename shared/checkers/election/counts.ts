@@ -31,6 +31,12 @@ export function totalDelivered(expected: ExpectedCounts): Limits {
   return { least: total(all.map(({ least }) => least)), most: total(all.map(({ most }) => most)) };
 }
 
+/** A user's program has no formula, so any count holds. */
+export function reportCounts(measured: Readonly<Record<string, MessageCount>>): Verdict {
+  const sum = total(Object.values(measured).map(({ delivered }) => delivered));
+  return { rule: 'election.counts', verdict: 'holds', detail: `${pluralise(sum, 'message was', 'messages were')} delivered` };
+}
+
 /** Compares measured and expected counts over `runs` runs. `why` explains why the formulas do not apply, and `broken` names the broken assumption. */
 export function checkElectionCounts(
   expected: ExpectedCounts,

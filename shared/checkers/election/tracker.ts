@@ -12,12 +12,13 @@ import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts'
 import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
 import type { EventOf, MessageCount } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
+import { countedNameOf, fullNameOf } from '../../model/message-names.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
-import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from './counts.ts';
+import { checkElectionCounts, type ExpectedCounts, expectedCountsOf, reportCounts } from './counts.ts';
 
 export interface FinishedElection {
   readonly algorithm: Algorithm;
@@ -140,8 +141,9 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
       running.last = trueUs;
       if (outcome === 'attempted') running.present.add(node);
       if (outcome === 'delivered' && isJoinKind(kind)) invitedAt.set(node, trueUs);
-      const before = running.messages.get(kind) ?? zeroCounts;
-      running.messages.set(kind, { ...before, [outcome]: before[outcome] + 1 });
+      const name = countedNameOf(fullNameOf(event.message), running.messages.keys());
+      const before = running.messages.get(name) ?? zeroCounts;
+      running.messages.set(name, { ...before, [outcome]: before[outcome] + 1 });
     };
 
   /** Why the formulas do not apply, if they do not, and the broken assumption, if that is the reason. */
@@ -178,7 +180,8 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
     const crashed = members.filter((id) => election.down.includes(id) && !present.has(id));
     const initiating = starts.some(({ hasJoined }) => !hasJoined) ? starts.filter(({ hasJoined }) => !hasJoined) : starts;
     const initiators = members.filter((id) => initiating.some(({ node }) => node === id));
-    const messages = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, election.messages.get(kind) ?? zeroCounts]));
+    const kinds = algorithm === 'program' ? [...election.messages.keys()] : electionKinds(algorithm, mode);
+    const messages = Object.fromEntries(kinds.map((kind) => [kind, election.messages.get(kind) ?? zeroCounts]));
     const followedBy = [...present].flatMap((id) => cluster.follows.get(id) ?? []);
     const terms = followedBy.flatMap(({ leader, term }) => (leaders.includes(leader) ? [term] : []));
     const expected = expectedCountsOf({
@@ -193,7 +196,7 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
       together: initiators.length === 1,
       confirmed: !election.hasNewTerm,
     });
-    const verdict = checkElectionCounts(expected, messages, 1, ...findExemption(election));
+    const verdict = algorithm === 'program' ? reportCounts(messages) : checkElectionCounts(expected, messages, 1, ...findExemption(election));
     const term = terms.toSorted(compareTerms).at(-1) ?? null;
     return { algorithm, mode, members, crashed, initiators, term, began, lasted: elapsed(began, followed), messages, expected, verdict };
   }

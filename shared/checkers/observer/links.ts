@@ -1,7 +1,9 @@
 /** Detects broken link assumptions: messages that are lost, duplicated, reordered, too slow or too fast. */
+
 import { isElectionKind } from '../../elections/index.ts';
 import type { EventOf } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
+import { displayNameOf, fullNameOf } from '../../model/message-names.ts';
 import type { NodeId } from '../../protocol.ts';
 import { none } from '../../time.ts';
 import { forever, formatMs } from '../broken-assumptions.ts';
@@ -35,7 +37,7 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
     // The dropped frame is the one that was sent last.
     if (event.kind === 'message.dropped') inTransit.get(link)?.delete([...(inTransit.get(link) ?? [])].reduce((a, b) => Math.max(a, b), 0));
     const isCut = event.kind === 'message.dropped' && event.why === 'cut';
-    const description = `${message.kind} from ${cluster.name(node)} ${outcome}`;
+    const description = `${displayNameOf(fullNameOf(message))} from ${cluster.name(node)} ${outcome}`;
     if (isFairLoss?.(message.kind)) tracker.beginBroken(event, 'no-loss', [node, to], description);
     else if (isCut || isElectionKind(message.kind) || losses >= deadLinkLosses) tracker.recordBroken(event, 'no-loss', [node, to], description);
     else tracker.recordDisturbance(event);
@@ -59,7 +61,12 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
 
   function recordBroken(event: EventOf<'message.received'>, assumption: Assumption, how: string): void {
     const { node, from, message } = event;
-    tracker.recordBroken(event, assumption, [from, node], `${message.kind} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`);
+    tracker.recordBroken(
+      event,
+      assumption,
+      [from, node],
+      `${displayNameOf(fullNameOf(message))} from ${cluster.name(from)} to ${cluster.name(node)} ${how}`,
+    );
   }
 
   return {

@@ -18,12 +18,9 @@ export function ProgramFailures() {
           Fix the program, then restart {others.length > 0 ? 'these nodes' : shown.name}.
         </p>
         {shown.output !== '' && (
-          <details open>
-            <summary>Its last output</summary>
-            <section tabIndex={0} aria-label="Last output of the program">
-              <pre>{shown.output}</pre>
-            </section>
-          </details>
+          <section tabIndex={0} aria-label="Last output of the program">
+            <pre>{shown.output}</pre>
+          </section>
         )}
       </div>
     </div>

@@ -1,4 +1,5 @@
 /** The Elections view: the leaders over time, the last ten elections, and the messages of the last election compared with theory. */
+import { parseProgramName } from '../../../../shared/model/message-names.ts';
 import { replaySlowly } from '../../input/actions.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
@@ -104,7 +105,7 @@ function MessagesBySender() {
             <th scope="col">role</th>
             {kinds.map((kind) => (
               <th key={kind} scope="col">
-                {kind.split('.')[1]}
+                {parseProgramName(kind)?.type ?? kind.split('.')[1]}
               </th>
             ))}
           </tr>

@@ -1,5 +1,5 @@
 /** Message counts by kind and outcome. For the last election, the table also shows the counts that theory predicts. */
-import { displayNameOf } from '../../../../shared/model/message-names.ts';
+import { displayNameOf, parseProgramName } from '../../../../shared/model/message-names.ts';
 import type { ElectionView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { store } from '../../state/model.ts';
 import { formatCount, formatLimits, formatTermNumber } from '../../text/format.ts';
@@ -7,9 +7,12 @@ import { verdictStyles } from './verdicts.tsx';
 
 export function Messages() {
   const last = store.shown.value?.elections.last ?? null;
-  /** Sorts the message kinds of the last election first. */
-  const sortKey = (kind: string): string => `${last?.messages[kind] === undefined ? 1 : 0} ${kind}`;
-  const kinds = Object.entries(store.shown.value?.messages ?? {}).sort(([a], [b]) => (sortKey(a) < sortKey(b) ? -1 : 1));
+  /** The kinds of the last election, and the types of a user's program, are listed first. */
+  const isPrimary = (kind: string): boolean => last?.messages[kind] !== undefined || parseProgramName(kind) !== undefined;
+  const sortKey = (kind: string): string => `${isPrimary(kind) ? 0 : 1} ${kind}`;
+  const kinds = Object.entries(store.shown.value?.messages ?? {})
+    .filter(([kind, { attempted }]) => attempted > 0 || parseProgramName(kind) === undefined)
+    .sort(([a], [b]) => (sortKey(a) < sortKey(b) ? -1 : 1));
   return (
     <section class="panel messages" aria-labelledby="messages-title">
       <div class="panel-head">
@@ -21,7 +24,8 @@ export function Messages() {
         <p class="sum">
           Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {formatTermNumber(last.term)}.{' '}
           <strong>
-            {formatCount(last.delivered)} messages delivered, in theory {formatLimits(last.expected)}: {verdictStyles[last.verdict.verdict].text}
+            {formatCount(last.delivered)} messages delivered
+            {last.algorithm !== 'program' && `, in theory ${formatLimits(last.expected)}: ${verdictStyles[last.verdict.verdict].text}`}
           </strong>{' '}
           {last.verdict.verdict !== 'holds' && <span class="soft">{reasonOf(last.verdict)}</span>}
         </p>
@@ -41,7 +45,7 @@ export function Messages() {
           </thead>
           <tbody>
             {kinds.map(([kind, counts]) => (
-              <tr key={kind} class={last?.messages[kind] === undefined ? 'soft' : ''}>
+              <tr key={kind} class={isPrimary(kind) ? '' : 'soft'}>
                 <th scope="row" title={kind}>
                   {displayNameOf(kind)}
                 </th>
@@ -71,5 +75,5 @@ const formatDelivered = (last: ElectionView | null, kind: string): string => {
 
 const formatExpected = (last: ElectionView | null, kind: string): string => {
   const counted = last?.messages[kind];
-  return counted === undefined ? '' : formatLimits(counted.expected.delivered);
+  return counted === undefined || last?.algorithm === 'program' ? '' : formatLimits(counted.expected.delivered);
 };

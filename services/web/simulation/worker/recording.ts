@@ -3,6 +3,7 @@
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
+import { countedNameOf, fullNameOf } from '../../../../shared/model/message-names.ts';
 import { settingsOf } from '../../../../shared/node/setup.ts';
 import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { type CheckResult, configOf, type Run } from '../../../../shared/scenario/scenario.ts';
@@ -103,7 +104,7 @@ export class Recording implements RunSource {
   #count(event: HistoryEvent): void {
     const outcome = outcomes[event.kind as keyof typeof outcomes];
     if (outcome === undefined || !('message' in event) || typeof event.message !== 'object') return;
-    const { kind } = event.message;
+    const kind = countedNameOf(fullNameOf(event.message), this.#counts.keys());
     const counted = this.#counts.get(kind) ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
     counted[outcome] += 1;
     this.#counts.set(kind, counted);
