@@ -59,7 +59,7 @@ export default defineConfig(({ mode }) => ({
     assetsInlineLimit: 0,
     cssCodeSplit: false,
     modulePreload: { polyfill: false },
-    // One chunk for the rest of the start-up code, because one file compresses better than two. Likewise one for the stories and one for the other
+    // One chunk for the rest of the start-up code, because one file compresses better than two. Likewise one for the lessons and one for the other
     // views.
     rolldownOptions: {
       output:

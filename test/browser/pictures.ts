@@ -84,7 +84,7 @@ async function calm(lab: Lab): Promise<void> {
   await page.locator('.now .sentence.good').waitFor();
   await waitForMessage(/ledger\.\w+ from/);
   await screenshot('overview', [...phones, ...screens]);
-  for (const [name, key] of Object.entries({ predict: 'q', lecturer: 'l' })) {
+  for (const [name, key] of Object.entries({ lecturer: 'l' })) {
     await press(key);
     await screenshot(name);
     await press(key);

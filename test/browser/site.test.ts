@@ -181,20 +181,6 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('ends a guided run if another run is opened', async () => {
-    const page = await open('#view=lab');
-    await page.getByRole('button', { name: 'Split brain' }).click();
-    await page.getByRole('button', { name: 'two', exact: true }).click();
-    await page.getByText('The network is partitioned.', { exact: true }).waitFor();
-    // After a step, playback resumes at normal speed.
-    await page.getByRole('button', { name: 'Resume' }).waitFor();
-    await expect.poll(() => page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed'), { timeout: 30_000 }).toBe('true');
-    const run = await encodeSharedRun({ scenario: 'split-safe', edits: [] });
-    await page.evaluate(`location.hash = 'run=${run}&view=lab'`);
-    await page.getByRole('region', { name: 'Set-up' }).waitFor();
-    await page.close();
-  });
-
   it('writes a change to the URL before the simulation has finished', async () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
@@ -219,17 +205,8 @@ describe('the site', () => {
     const page = await open('#view=lab');
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     const expectFocusOn = (text: string) => expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe(text);
-    const press = async (name: string): Promise<void> => {
-      await page.getByRole('button', { name, exact: true }).focus();
-      await page.keyboard.press('Enter');
-    };
-    await press('Split brain');
-    await expectFocusOn('none');
-    await page.keyboard.press('Enter');
-    await expectFocusOn('Next');
-    await press('Close');
     const expectFocusOnSelect = () => expect.poll(() => page.evaluate(`document.activeElement.tagName`), { timeout: 30_000 }).toBe('SELECT');
-    await expectFocusOnSelect();
+    await page.getByLabel('Compare with').focus();
     await page.keyboard.press('a');
     await expectFocusOn('Back to one run');
     // Leaving removes the frame of the second run, which would abort its request if it were still loading.
@@ -296,15 +273,6 @@ describe('the site', () => {
       }
     };
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-    await checkBothSchemes();
-    await page.getByRole('button', { name: 'Split brain' }).click();
-    const instant = () => page.locator('.instant time').textContent();
-    const before = await instant();
-    await page.getByRole('button', { name: 'two', exact: true }).click();
-    await page.getByText('The network is partitioned.', { exact: true }).waitFor();
-    await expect.poll(instant, { timeout: 30_000 }).not.toBe(before);
-    await page.getByRole('button', { name: 'Next', exact: true }).click();
-    await page.getByText('The larger side suspects that the leader has crashed.', { exact: true }).waitFor();
     await checkBothSchemes();
     await page.close();
   });

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef } from 'preact/hooks';
 import { listenToKeys } from '../input/keys.ts';
-import { clocks, isLecture, store, view } from '../state/model.ts';
+import { clocks, isLecture, lessonName, store, view } from '../state/model.ts';
 import { Header } from './header.tsx';
 import { Help } from './help.tsx';
 import { Operate } from './operate/operate.tsx';
@@ -10,13 +10,14 @@ import { FooterNotices } from './panels/aside-notes.tsx';
 import { Caveats } from './panels/caveats.tsx';
 import { LabErrors } from './panels/lab-errors.tsx';
 import { PlaybackControls } from './panels/playback-controls.tsx';
-import { Predict } from './panels/predict.tsx';
+
 import { ProgramFailures } from './panels/program-failures.tsx';
+
 import { SpaceTimeDiagram } from './panels/space-time-diagram.tsx';
-import { Story, viewDefinitions, waitingText } from './views.tsx';
+import { LessonPanel, viewDefinitions, waitingText } from './views.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
-const StoryChoice = lazy(async () => (await import('./prefetched.tsx')).StoryChoice, true);
+const LessonDialog = lazy(async () => (await import('./prefetched.tsx')).LessonDialog, true);
 
 export function App() {
   const help = useRef<HTMLDialogElement>(null);
@@ -37,21 +38,22 @@ export function App() {
           <Content />
         </main>
         <Help dialog={help} />
-        <StoryChoice />
+        <LessonDialog />
       </div>
     );
   return (
-    <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
+    <div
+      class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''} ${lessonName.value === undefined ? '' : 'in-lesson'}`}
+    >
       <Header openHelp={openHelp} />
       <LabErrors />
       <ProgramFailures />
       <Operate />
-      {view.value !== 'room' && <Story />}
+      {view.value !== 'room' && <LessonPanel />}
       <Caveats />
       <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
       <footer>
         <FooterNotices />
-        <Predict />
         <PlaybackControls />
       </footer>
       {(view.value === 'room' || view.value === 'lab') && clocks.value.length > 0 && <SpaceTimeDiagram />}
@@ -59,7 +61,7 @@ export function App() {
         {store.announcement}
       </p>
       <Help dialog={help} />
-      <StoryChoice />
+      <LessonDialog />
     </div>
   );
 }

@@ -14,9 +14,9 @@ const shortcuts = [
   ['1 … 9', 'select a node'],
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],
-  ['PgDn PgUp', 'next or previous step of a story'],
+  ['PgDn PgUp', 'next or previous step of a lesson'],
   ['w', 'run the current algorithm’s worst case'],
-  ['q', 'predict, then watch'],
+  ['q', 'choose a lesson'],
   ['l', 'lecture mode (larger text)'],
   ['? Esc', 'this help; close'],
 ] as const;

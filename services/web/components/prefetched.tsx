@@ -1,3 +1,4 @@
 /** The components that are loaded as one chunk, right after the first render. */
 export { Legend } from './legend.tsx';
-export { Story, StoryChoice } from './panels/story.tsx';
+export { LessonPanel } from './panels/lesson.tsx';
+export { LessonDialog } from './panels/lesson-list.tsx';

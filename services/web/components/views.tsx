@@ -1,24 +1,23 @@
 /** The table of views. Every view shows the cluster at the time of the playhead. */
 import type { ComponentType } from 'preact';
-import { store } from '../state/model.ts';
+import { lessonName, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { View } from '../state/url-state.ts';
-import { storyProgress } from '../stories/progress.ts';
 import { AsideNotes } from './panels/aside-notes.tsx';
 import { Inspector } from './panels/inspector.tsx';
 import { StatusPanel } from './panels/status-panel.tsx';
 import { Topology } from './topology/topology.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
-export const Story = lazy(async () => (await import('./prefetched.tsx')).Story, true);
+export const LessonPanel = lazy(async () => (await import('./prefetched.tsx')).LessonPanel, true);
 
 const Overview = () => (
   <div class="with-stage">
     <Topology />
     <aside>
       <AsideNotes />
-      <Story />
-      {storyProgress.value === undefined && <StatusPanel />}
+      <LessonPanel />
+      {lessonName.value === undefined && <StatusPanel />}
       <Inspector />
     </aside>
   </div>

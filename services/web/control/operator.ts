@@ -39,13 +39,13 @@ export function requestCommand(command: OperatorCommand): void {
   else pendingConfirmation.value = { command, reason };
 }
 
-export async function sendCommand({ verb, args, summary, guarded, undo }: OperatorCommand): Promise<void> {
+export async function sendCommand({ verb, args, summary, guarded, undo }: OperatorCommand, { reportsSuccess = true } = {}): Promise<void> {
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const { ok, error, fault } = await post({ id: newId(), verb, args, ...when });
   if (!ok) return showNotice({ ok, text: `${verb} ${args.join(' ')}: ${error}`, shellCommand: /run: (.*)$/.exec(error ?? '')?.[1] });
   const undoFault: OperatorCommand['undo'] = { label: 'Undo', command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' } };
-  showNotice({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
+  if (reportsSuccess) showNotice({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
 }
 
 async function post(command: Pick<OperatorCommand, 'verb' | 'args'> & { readonly id: string }): Promise<CommandResponse> {

@@ -1,9 +1,9 @@
 /** Keyboard shortcuts. Every shortcut also has a button. Shortcuts are off while the user types or a dialog is open. */
 
+import { isLessonListOpen } from '../lessons/progress.ts';
 import { speeds } from '../playback/playback.ts';
-import { clocks, isLecture, isPredicting, showsExplanations, store, story, view } from '../state/model.ts';
+import { clocks, isLecture, lessonName, showsExplanations, store, view } from '../state/model.ts';
 import { views } from '../state/url-state.ts';
-import { storyProgress } from '../stories/progress.ts';
 import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from './actions.ts';
 import { selectMessage } from './message-selection.ts';
 
@@ -21,11 +21,11 @@ const neighbourOf = <T>(list: readonly T[], current: T, by: number): T =>
 const { playback } = store;
 const now = (): number => performance.now();
 
-const loadStoryPlayer = () => import('../stories/player.ts');
-/** Page Up and Page Down scroll as usual if no story is running and the view is taller than the window. */
-const shouldScroll = (): boolean => storyProgress.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
+const loadLessonPlayer = () => import('../lessons/player.ts');
+/** Page Up and Page Down scroll as usual if no lesson is running and the view is taller than the window. */
+const shouldScroll = (): boolean => lessonName.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
 const startWorstCase = (): void => {
-  story.value = view.peek() === 'lock' ? 'crowd' : 'worst';
+  lessonName.value = view.peek() === 'lock' ? 'crowd' : 'worst';
 };
 
 /** A handler returns `false` to leave the key to the browser. */
@@ -43,10 +43,10 @@ const handlers: Readonly<Record<string, () => unknown>> = {
   z: zoomToLastElection,
   Escape: () => void selectMessage(undefined),
   l: () => (isLecture.value = !isLecture.peek()),
-  q: () => (isPredicting.value = !isPredicting.peek()),
+  q: () => (isLessonListOpen.value = true),
   w: startWorstCase,
-  PageDown: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.advanceStory())),
-  PageUp: () => (shouldScroll() ? false : void loadStoryPlayer().then((player) => player.rewindStory())),
+  PageDown: () => (shouldScroll() ? false : void loadLessonPlayer().then((player) => player.nextStep())),
+  PageUp: () => (shouldScroll() ? false : void loadLessonPlayer().then((player) => player.previousStep())),
   y: () => (showsExplanations.value = !showsExplanations.peek()),
   End: () => playback.toLive(),
   Home: () => playback.seek(store.snapshots.sinceUs),

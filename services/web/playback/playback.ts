@@ -106,8 +106,10 @@ export function createPlayback(time: TrueTimeEstimator): Playback {
     settle(nowMs) {
       if (motion.peek() !== 'playing') return;
       const hasCaughtUp = speed.peek() >= 1 && at(nowMs) >= live(nowMs);
-      if (at(nowMs) >= endUs && afterwards === 'still') setMode('still', endUs, nowMs);
-      else if (hasCaughtUp || at(nowMs) >= endUs) toLive();
+      if (at(nowMs) >= endUs && afterwards === 'still') {
+        speed.value = 1;
+        setMode('still', endUs, nowMs);
+      } else if (hasCaughtUp || at(nowMs) >= endUs) toLive();
     },
   };
 }

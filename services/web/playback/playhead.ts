@@ -20,17 +20,21 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
   let fromUs = 0;
   let sinceMs = performance.now();
   let endUs = Number.POSITIVE_INFINITY;
+  /** Whether playback pauses at `endUs`. It may then go beyond what the viewer has seen. */
+  let pausesAtEnd = false;
 
   function at(nowMs: number): number {
     const atUs = motion.peek() === 'still' ? fromUs : Math.min(fromUs + (nowMs - sinceMs) * 1_000 * speed.peek(), Math.max(fromUs, progress.uptoUs));
-    if (motion.peek() !== 'playing') progress.seenUs = Math.max(progress.seenUs, Math.min(atUs, progress.uptoUs));
-    return atUs;
+    const shownUs = pausesAtEnd ? Math.min(atUs, endUs) : atUs;
+    if (motion.peek() !== 'playing' || pausesAtEnd) progress.seenUs = Math.max(progress.seenUs, Math.min(shownUs, progress.uptoUs));
+    return shownUs;
   }
 
   function setMode(next: PlaybackMode, from: number, nowMs: number): void {
     fromUs = Math.round(from);
     sinceMs = nowMs;
     endUs = Number.POSITIVE_INFINITY;
+    pausesAtEnd = false;
     motion.value = next;
     moved.value += 1;
   }
@@ -60,17 +64,18 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
     seek(atUs) {
       setMode('still', atUs, 0);
     },
-    play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY) {
+    play(from, value, nowMs, untilUs = Number.POSITIVE_INFINITY, then = 'live') {
       speed.value = value;
       setMode('playing', from, nowMs);
       endUs = untilUs;
+      pausesAtEnd = then === 'still';
     },
     settle(nowMs) {
       if (motion.peek() === 'still') return;
       const atUs = at(nowMs);
       if (atUs >= endUs) {
         speed.value = 1;
-        setMode('playing', atUs, nowMs);
+        setMode(pausesAtEnd ? 'still' : 'playing', atUs, nowMs);
       }
       // Wait for the part that is not computed yet, or pause at the end of the run.
       if (atUs >= progress.uptoUs) {
@@ -79,7 +84,7 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
           fromUs = atUs;
           sinceMs = nowMs;
         }
-      } else if (motion.peek() === 'playing' && atUs >= progress.seenUs) setMode('live', atUs, nowMs);
+      } else if (motion.peek() === 'playing' && !pausesAtEnd && atUs >= progress.seenUs) setMode('live', atUs, nowMs);
     },
   };
 }

@@ -242,8 +242,9 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     unreadableRun = run;
   };
   const openFragment = async (openAtStart: (shared: SharedRun) => void, fragment: string): Promise<void> => {
-    const { run: text, atUs } = parseUrlState(fragment);
-    if (text !== undefined && text === runText.peek() && run > 0) return;
+    const { run: text, atUs, lesson } = parseUrlState(fragment);
+    // A lesson opens its own run.
+    if (run > 0 && (lesson !== undefined || (text !== undefined && text === runText.peek()))) return;
     // The URL is rewritten while the run is still being computed, and must not lose the run.
     runText.value = text;
     const read = text === undefined ? undefined : await decodeSharedRun(text);

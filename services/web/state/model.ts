@@ -31,8 +31,8 @@ export const prefersReducedMotion = (): boolean => reducedMotion.matches;
 export const view = signal<View>('room');
 /** Lecture mode shows less content at a larger size, for a projector. */
 export const isLecture = signal(false);
-/** The name of the current story. It is part of the URL, so a copied URL opens the same story. */
-export const story = signal<string | undefined>(undefined);
+/** The name of the current lesson. It is part of the URL, so a copied URL opens the same lesson. */
+export const lessonName = signal<string | undefined>(undefined);
 /** The assignment in the Code view, as the URL names it. */
 export const assignment = signal<string | undefined>(undefined);
 
@@ -44,7 +44,7 @@ export function currentUrlState(run = runText.value): UrlState {
   const { motion, speed, moved } = store.playback;
   moved.value;
   const atUs = motion.value === 'still' ? store.playback.at(performance.now()) : undefined;
-  return { view: view.value, node: store.chosen.value, speed: speed.value, run, story: story.value, assignment: assignment.value, atUs };
+  return { view: view.value, node: store.chosen.value, speed: speed.value, run, lesson: lessonName.value, assignment: assignment.value, atUs };
 }
 
 /** The URL is updated this long after the last change. Otherwise dragging the playhead would rewrite it hundreds of times. */
@@ -55,7 +55,7 @@ export function syncWithUrl(): void {
   const applyFragment = (fragment: string): void => {
     const urlState = parseUrlState(fragment);
     view.value = urlState.view;
-    story.value = urlState.story;
+    lessonName.value = urlState.lesson;
     if (urlState.assignment !== undefined) assignment.value = urlState.assignment;
     if (urlState.node !== undefined) store.chosen.value = urlState.node;
     if (urlState.atUs !== undefined) store.playback.seek(urlState.atUs);
@@ -87,5 +87,3 @@ export function labelOf(idOrName: unknown): string {
 }
 
 export const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;
-
-export const isPredicting = signal(false);

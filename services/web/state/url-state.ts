@@ -13,8 +13,8 @@ export interface UrlState {
   readonly speed?: number | undefined;
   /** The encoded run that is simulated in the browser. */
   readonly run?: string | undefined;
-  /** The name of the current story. */
-  readonly story?: string | undefined;
+  /** The name of the current lesson. */
+  readonly lesson?: string | undefined;
   /** The assignment in the Code view. */
   readonly assignment?: string | undefined;
 }
@@ -33,17 +33,18 @@ export function parseUrlState(fragment: string): UrlState {
     speed: number('speed'),
     // A shared URL starts with `#run=`. If it is cut off inside that word, it holds an empty run, which is reported as damaged.
     run: params.get('run') ?? (/^#?ru?$/.test(fragment) ? '' : undefined),
-    story: params.get('story') ?? undefined,
+    // `story` is the old name of this parameter.
+    lesson: params.get('lesson') ?? params.get('story') ?? undefined,
     assignment: params.get('assignment') ?? undefined,
   };
 }
 
-export function formatUrlState({ view, node, atUs, speed, run, story, assignment }: UrlState): string {
+export function formatUrlState({ view, node, atUs, speed, run, lesson, assignment }: UrlState): string {
   const params = new URLSearchParams({ ...(run === undefined ? {} : { run }), view: view === 'room' ? 'overview' : view });
   if (node !== undefined) params.set('node', node);
   if (atUs !== undefined) params.set('at', `${Math.round(atUs)}`);
   if (speed !== undefined && speed !== 1) params.set('speed', `${speed}`);
-  if (story !== undefined) params.set('story', story);
+  if (lesson !== undefined) params.set('lesson', lesson);
   if (assignment !== undefined && view === 'code') params.set('assignment', assignment);
   return `#${params}`;
 }

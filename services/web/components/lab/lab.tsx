@@ -7,7 +7,6 @@ import { StatusPanel } from '../panels/status-panel.tsx';
 import { Topology } from '../topology/topology.tsx';
 import { ComparisonTable, SideBySide } from './compare.tsx';
 import { EditList } from './edit-list.tsx';
-import { GuideList, GuidePanel, guideProgress } from './guide.tsx';
 import { ModelCheckPanel } from './model-check.tsx';
 import { RunResultPanel } from './run-result.tsx';
 import { SetUp } from './set-up.tsx';
@@ -27,17 +26,12 @@ export function Lab() {
       <aside>
         <AsideNotes />
         <StatusPanel />
-        {guideProgress.value !== undefined && <GuidePanel {...guideProgress.value} />}
-        {guideProgress.value === undefined && !isLecture.value && (
+        {!isLecture.value && (
           <div class="panel bench">
             <SetUp />
             <EditList />
             <RunResultPanel />
             <ModelCheckPanel />
-            <details open>
-              <summary>Guided runs</summary>
-              <GuideList />
-            </details>
           </div>
         )}
       </aside>

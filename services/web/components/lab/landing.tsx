@@ -5,8 +5,10 @@ import { addEdit } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
 import { StatusPanel } from '../panels/status-panel.tsx';
 import { Topology } from '../topology/topology.tsx';
-import { GuideList } from './guide.tsx';
+import { lazy } from '../widgets/lazy.tsx';
 import './landing.css';
+
+const LessonList = lazy(async () => (await import('../panels/lesson-list.tsx')).LessonList, true);
 
 export const startSlowPlayback = (): void => store.playback.play(landingStartUs, landingSpeed, performance.now());
 
@@ -47,9 +49,9 @@ export function Landing({ leave }: { readonly leave: () => void }) {
           </button>
         )}
       </div>
-      <nav aria-label="Guided runs">
-        <h2>Or start with a question</h2>
-        <GuideList onStart={leave} />
+      <nav aria-label="Lessons">
+        <h2>Or take a lesson</h2>
+        <LessonList />
       </nav>
       <p class="soft">
         The same code also runs in real processes and containers. No data leaves your browser.{' '}

@@ -2,10 +2,10 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { stepToEvent } from '../../input/actions.ts';
+import { isLessonListOpen } from '../../lessons/progress.ts';
 import { speeds } from '../../playback/playback.ts';
 import { everyFrame } from '../../state/animation.ts';
-import { isLecture, isPredicting, store, utcOffsetMinutes } from '../../state/model.ts';
-import { isStoryListOpen, storyProgress } from '../../stories/progress.ts';
+import { isLecture, lessonName, store, utcOffsetMinutes } from '../../state/model.ts';
 import { dashboardUrl } from '../../text/dashboards.ts';
 import * as format from '../../text/format.ts';
 import { Choice } from '../widgets/choice.tsx';
@@ -29,17 +29,8 @@ export function PlaybackControls() {
         ›
       </button>
       <Choice label="Speed" options={options} chosen={playback.speed.value} choose={(speed) => playback.setSpeed(speed, performance.now())} />
-      <button type="button" aria-pressed={storyProgress.value !== undefined} onClick={() => (isStoryListOpen.value = true)} title="Page down">
-        Stories
-      </button>
-      <button
-        type="button"
-        class="predict-switch"
-        aria-pressed={isPredicting.value}
-        onClick={() => (isPredicting.value = !isPredicting.peek())}
-        title="q"
-      >
-        Predict
+      <button type="button" aria-pressed={lessonName.value !== undefined} onClick={() => (isLessonListOpen.value = true)} title="q">
+        Lessons
       </button>
       <button type="button" class="lecture-switch" aria-pressed={isLecture.value} onClick={() => (isLecture.value = !isLecture.peek())} title="l">
         Lecture

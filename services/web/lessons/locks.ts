@@ -1,0 +1,218 @@
+/** Lessons on mutual exclusion: all nodes request the lock at once, a lock without a coordinator, and a holder that outlasts its lease. */
+import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
+import { describeLockCost } from '../analysis/lock-cost.ts';
+import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
+import { formatShortToken, formatTimeSpan } from '../text/format.ts';
+import { lockCluster } from './clusters.ts';
+import { deliveredOf, findEvent, findState, type Lesson, labelsOf, resultAt, type StepContext } from './lesson.ts';
+
+const lockLesson = {
+  minutes: 4,
+  topic: 'lock',
+  assignment: 'mutex',
+  experiment: lockCluster,
+  // A new coordinator grants nothing until every earlier lease must have expired.
+  startUs: 4_000_000,
+  needs: ({ mutex }: StateView) => (mutex === null ? 'a lock' : undefined),
+} as const;
+
+const entriesIn = ({ events }: StepContext): readonly ConsoleEvent[] => events.filter(({ kind }) => kind === 'mutex.entered');
+const lockStateOf = ({ nodes }: StateView, name: string) => nodes.find((node) => node.name === name)?.mutex;
+
+export const contentionLesson: Lesson = {
+  ...lockLesson,
+  name: 'crowd',
+  title: 'One at a time',
+  minutes: 2,
+  keeps: 'mutex',
+  steps: [
+    {
+      ask: ({ members, setup }) => ({
+        text: `All members request the lock (${setup.mutex}) at once. Which one enters the critical section first?`,
+        options: members.map(({ label }) => label),
+      }),
+    },
+    {
+      preview: () => 'All members request the lock at once.',
+      commands: ({ members }) => members.map(({ name }) => enterCommand(name)),
+      findResult: (context) =>
+        resultAt(entriesIn(context)[0], (e) => ({
+          text: `${context.node(e.node).label} enters the critical section after ${formatTimeSpan(Number(e.waited))}. The others wait.`,
+          answer: context.node(e.node).label,
+        })),
+    },
+    {
+      preview: () => 'The next node enters.',
+      findResult(context) {
+        const [first, next] = entriesIn(context);
+        return resultAt(next, (e) => `${context.node(first?.node).label} has left, and ${context.node(e.node).label} enters.`);
+      },
+    },
+    {
+      preview: () => 'Every request is served.',
+      findResult(context) {
+        const order = [...new Set(entriesIn(context).map(({ node }) => node))];
+        if (order.length < context.members.length) return undefined;
+        const exitUs = findEvent(context, 'mutex.exited', context.node(order.at(-1)))?.trueUs ?? Number.POSITIVE_INFINITY;
+        // The message counts of a snapshot are up to a second old.
+        return resultAt(
+          findState(context, (_, atUs) => atUs > exitUs + 1e6),
+          ({ state }) => ({
+            text: `The order was ${labelsOf(order.map(context.node))}. No two were inside at once. ${describeLockCost(state) ?? ''}`,
+            fromUs: findEvent(context, 'mutex.requested')?.trueUs,
+          }),
+        );
+      },
+    },
+  ],
+};
+
+export const permissionLesson: Lesson = {
+  ...lockLesson,
+  name: 'permission',
+  title: 'Permission from every node',
+  assignment: 'ricart-agrawala',
+  steps: [
+    {
+      preview: () => 'The lock switches to the algorithm of Ricart and Agrawala.',
+      commands: (roles) => [switchCommand({ mutex: 'ricart-agrawala' }, roles)],
+      findResult: (context) =>
+        resultAt(
+          findState(context, ({ setup }) => setup?.mutex === 'ricart-agrawala'),
+          () => 'The lock is ricart-agrawala. It has no coordinator: to enter the critical section, a node needs the permission of all others.',
+        ),
+    },
+    {
+      ask: ({ lowest, members: { length: n } }) => ({
+        text: `There are ${n} members. How many messages does one entry of ${lowest.label} take?`,
+        options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
+      }),
+    },
+    {
+      preview: ({ lowest }) => `${lowest.label} requests the lock.`,
+      commands: ({ lowest }) => [enterCommand(lowest.name)],
+      findResult(context) {
+        const { lowest } = context;
+        const fromUs = findEvent(context, 'mutex.requested', lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
+        return resultAt(
+          findEvent(context, 'mutex.entered', lowest, ({ trueUs }) => trueUs >= fromUs),
+          ({ trueUs }) => {
+            const during = (purpose: 'request' | 'reply') =>
+              deliveredOf(context, 'ricart-agrawala', purpose).filter(({ sentUs }) => sentUs >= fromUs && sentUs < trueUs);
+            const requests = during('request').filter(({ from }) => from === lowest.id).length;
+            const replies = during('reply').filter(({ to }) => to === lowest.id).length;
+            const text = `${lowest.label} sends ${requests} requests, gets ${replies} replies and enters: ${requests + replies} messages.`;
+            return { text, fromUs, answer: `${requests + replies}` };
+          },
+        );
+      },
+    },
+    {
+      preview: ({ lowest, second }) => `${labelsOf([lowest, second])} request the lock at once.`,
+      commands: ({ lowest, second }) => [enterCommand(lowest.name), enterCommand(second.name)],
+      findResult: (context) =>
+        resultAt(entriesIn(context)[0], (e) => ({
+          text: `${labelsOf([context.lowest, context.second])} ask at once. ${context.node(e.node).label} has the earliest request, so it gets all replies and enters. It defers its own replies.`,
+          fromUs: findEvent(context, 'mutex.requested')?.trueUs,
+        })),
+    },
+    {
+      preview: () => 'The next node enters.',
+      findResult(context) {
+        const [first, next] = entriesIn(context);
+        const holder = context.node(first?.node);
+        return resultAt(next, (e) => ({
+          text: `${holder.label} leaves and sends the deferred replies. ${context.node(e.node).label} enters.`,
+          fromUs: findEvent(context, 'mutex.exited', holder)?.trueUs,
+        }));
+      },
+    },
+    {
+      preview: ({ lowest, second }) => `${lowest.label} is killed, and ${second.label} requests the lock.`,
+      commands: ({ lowest, second }) => [killCommand(lowest.name), enterCommand(second.name)],
+      findResult: (context) =>
+        resultAt(
+          findEvent(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.includes(context.lowest.id)),
+          (e) =>
+            `${context.lowest.label} has crashed. ${context.node(e.node).label} cannot enter without its permission, and no other node can give it. One crash blocks all nodes.`,
+        ),
+    },
+    {
+      preview: ({ lowest }) => `${lowest.label} is restarted.`,
+      commands: ({ lowest }) => [restartCommand(lowest.name)],
+      findResult(context) {
+        const fromUs = findEvent(context, 'node.started', context.lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
+        return resultAt(
+          entriesIn(context).find(({ trueUs }) => trueUs > fromUs),
+          (e) => ({ text: `${context.lowest.label} is back and replies. ${context.node(e.node).label} enters.`, fromUs }),
+        );
+      },
+    },
+    {
+      preview: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
+      commands: (roles) => [switchCommand({ mutex: roles.setup.mutex ?? 'off' }, roles)],
+      findResult: (context) =>
+        resultAt(
+          findState(context, ({ setup }) => setup?.mutex === context.setup.mutex),
+          () => `The lock is ${context.setup.mutex} again. Ricart and Agrawala need no coordinator and no token, but every member must be up.`,
+        ),
+    },
+  ],
+};
+
+/** Finds the first snapshot in which the node is inside, and describes it with the node's fencing token. */
+const resultInside = (context: StepContext, name: string, describe: (label: string, token: string) => string) =>
+  resultAt(
+    findState(context, (state) => lockStateOf(state, name)?.state === 'held'),
+    ({ state }) => describe(context.node(name).label, formatShortToken(lockStateOf(state, name)?.token ?? null)),
+  );
+
+export const leaseLesson: Lesson = {
+  ...lockLesson,
+  name: 'lease',
+  title: 'A write after the lease',
+  experiment: { scenario: 'holder-paused', edits: [] },
+  startUs: 2_900_000,
+  needs: () => 'a pause in the middle of a critical section',
+  steps: [
+    {
+      preview: () => 'A node requests the lock.',
+      findResult: (context) =>
+        resultInside(
+          context,
+          'kmc',
+          (kmc, token) => `${kmc} enters the critical section, with a lease of two seconds and the fencing token ${token}.`,
+        ),
+    },
+    {
+      ask: ({ node }) => ({
+        text: `${node('kmc').label} is paused for five seconds. Then it resumes and writes to the ledger. What happens to the write?`,
+        options: ['it is accepted', 'it is rejected'],
+      }),
+    },
+    {
+      preview: () => 'The holder is paused.',
+      findResult: (context) =>
+        resultAt(
+          findEvent(context, 'heartbeat.suspected'),
+          () => `${context.node('kmc').label} is paused, which looks like a crash. ${context.node('mit').label} wants the lock and must wait.`,
+        ),
+    },
+    {
+      preview: () => 'The lease expires.',
+      findResult: (context) => resultInside(context, 'mit', (mit, token) => `The lease expires, and ${mit} enters with the higher token ${token}.`),
+    },
+    {
+      preview: () => 'The holder resumes and writes.',
+      findResult: (context) =>
+        resultAt(
+          findState(context, ({ ledger }) => ledger !== null && ledger.refused + ledger.stale > 0),
+          ({ state }) => ({
+            text: `${context.node('kmc').label} resumes, believes that it holds the lock, and writes. The ledger has seen a higher token. Without that check, an update would be lost.`,
+            fromUs: findEvent(context, 'heartbeat.stalled')?.trueUs,
+            answer: state.ledger?.stale === 0 ? 'it is rejected' : 'it is accepted',
+          }),
+        ),
+    },
+  ],
+};

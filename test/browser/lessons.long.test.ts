@@ -1,0 +1,101 @@
+/**
+ * Opens every step of every lesson on a 1280 by 720 projector: in a browser tab, and on a live cluster of processes. Whatever a step's text mentions
+ * must be visible without scrolling. If SCREENSHOTS names a folder, a picture of each step is saved there.
+ */
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { lessons } from '../../services/web/lessons/index.ts';
+import { seriousViolationsOn } from './accessibility.ts';
+import { openPage, startChromium } from './chromium.ts';
+import { type Lab, startLab } from './lab.ts';
+import { walkLesson } from './lesson-walk.ts';
+import { type Site, serveSite } from './site.ts';
+
+let browser: Browser;
+beforeAll(async () => {
+  browser = await startChromium();
+});
+afterAll(() => browser?.close());
+
+/** The elements that a text refers to. A lesson on clocks opens the Clocks view, and the others open the Overview. */
+function selectorsFor(text: string, isAboutClocks: boolean): readonly string[] {
+  const names = [...new Set(text.match(/\b(kmc|mit|tapmi|sols|master|mobile|ledger|p\d+)\b/g))];
+  const node = (name) => `${isAboutClocks ? '.card' : '.node'}:has(${isAboutClocks ? 'h2' : '.name'}:has-text("${name}")) >> nth=0`;
+  return [
+    '.lesson .said',
+    '.lesson .ways',
+    ...(isAboutClocks ? ['.top .spread', '.course .chart >> nth=0', '.course .chart >> nth=1'] : ['.top .leader', '.diagram']),
+    ...names.map(node),
+  ];
+}
+
+/** Returns why an element cannot be seen whole, or nothing. It runs in the page. */
+function whyHidden(element) {
+  const { left, top, right, bottom, width } = element.getBoundingClientRect();
+  const footer = document.querySelector('footer').getBoundingClientRect();
+  if (width === 0) return 'is not displayed';
+  if (left < 0 || top < 0 || right > innerWidth || bottom > innerHeight) return 'is outside the window';
+  if (left < footer.right && top < footer.bottom && bottom > footer.top + 1) return 'is under the playback controls';
+  if (element.matches('.said') && element.scrollHeight > element.clientHeight + 1) return 'needs scrolling';
+  return undefined;
+}
+
+async function checkLesson(page: Page, lesson, place: string): Promise<void> {
+  let count = 0;
+  await walkLesson(page, async ({ number, text }) => {
+    count = number;
+    const step = `${place}-${lesson.name}-${number}`;
+    // The pointer would open a tooltip.
+    await page.mouse.move(0, 0);
+    expect.soft(await seriousViolationsOn(page), step).toEqual([]);
+    if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${step}.png`) });
+    for (const selector of selectorsFor(text, lesson.topic === 'clock'))
+      expect.soft(await page.locator(selector).evaluate(whyHidden), `${step}: ${selector}`).toBeUndefined();
+    expect.soft(await page.locator('.top .spread').isVisible(), `${step}: the spread`).toBe(lesson.topic === 'clock');
+  });
+  expect(count).toBe(lesson.steps.length + 1);
+}
+
+async function open(url: string) {
+  // With reduced motion, a step is not replayed.
+  const observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
+  observed.page.setDefaultTimeout(60_000);
+  await observed.page.goto(url);
+  return observed;
+}
+
+describe('in a browser tab', () => {
+  let site: Site;
+  beforeAll(async () => {
+    site = await serveSite();
+  });
+  afterAll(() => site?.stop());
+
+  it.each(lessons)('$name', async (lesson) => {
+    const { page, errors } = await open(`${site.url}#lesson=${lesson.name}`);
+    await checkLesson(page, lesson, 'tab');
+    expect(errors).toEqual([]);
+    await page.close();
+  });
+});
+
+describe('on a live cluster', () => {
+  let lab: Lab;
+  beforeAll(async () => {
+    lab = await startLab();
+    await expect.poll(async () => (await lab.state()).spreadUs ?? Number.POSITIVE_INFINITY).toBeLessThan(10_000);
+  });
+  afterAll(() => lab?.stop());
+
+  // The other lessons need another cluster, and open a simulation.
+  it.each(lessons.filter(({ name }) => !['holdover', 'asymmetry', 'bully', 'ring', 'lease'].includes(name)).toReversed())('$name', async (lesson) => {
+    const { page, errors } = await open(lab.url);
+    await page.getByRole('switch', { name: 'Operate' }).click();
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('link', { name: lesson.title }).click();
+    await checkLesson(page, lesson, 'live');
+    expect(errors).toEqual([]);
+    await page.close();
+  });
+});

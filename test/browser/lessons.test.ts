@@ -1,0 +1,84 @@
+/** The lesson player, on a live cluster and in a browser tab. lessons.long.test.ts opens every step of every lesson. */
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
+import { seriousViolationsOn } from './accessibility.ts';
+import { openPage, startChromium } from './chromium.ts';
+import { startSimulated } from './simulated.ts';
+
+let lab;
+let browser;
+let page;
+let errors;
+beforeAll(async () => {
+  [lab, browser] = await Promise.all([startSimulated({}, 5), startChromium()]);
+  // With reduced motion, a step is not replayed.
+  ({ page, errors } = await openPage(browser, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' }));
+  page.setDefaultTimeout(60_000);
+});
+afterAll(async () => {
+  await browser?.close();
+  await lab?.stop();
+});
+
+const said = (text) => page.locator('.lesson .said', { hasText: text }).waitFor();
+const button = (name) => page.getByRole('button', { name, exact: true });
+const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
+
+it('opens the URL of a story, and lets a viewer without the token wait for the operator', async () => {
+  await page.goto(`${lab.url.replace(/#.*/, '')}#view=room&story=worst`);
+  await button('13 to 24').click();
+  await said('Wait for the cluster’s operator');
+  await expect.poll(() => page.url()).toContain('lesson=worst');
+});
+
+it('says if a lesson is unknown, or needs another cluster', async () => {
+  await goTo('lesson=cellar');
+  await said('There is no lesson with the name “cellar”');
+  await goTo('lesson=bully');
+  await said('This lesson needs ten nodes');
+  expect(await page.locator('.lesson a').getAttribute('href')).toBe('?simulated#lesson=bully');
+});
+
+it('runs on the live cluster with the keys of a presentation remote, and shows the answer only after the prediction', async () => {
+  await page.goto('about:blank');
+  await page.goto(lab.url);
+  await page.locator('.node.leading').waitFor();
+  await page.keyboard.press('PageDown');
+  await page.getByRole('link', { name: 'Split brain' }).waitFor();
+  expect(await seriousViolationsOn(page)).toEqual([]);
+  await page.getByRole('link', { name: 'Split brain' }).click();
+  await said('How many leaders');
+  expect(lab.monitor.snapshot.state.faults).toEqual([]);
+  await button('one').click();
+  await button('Turn on Operate and run this step').click();
+  await said(/cannot reach the other nodes.*You predicted: one\.$/);
+  await page.keyboard.press('PageDown');
+  await said(/elects tapmi.*Answer: two\. You predicted: one\./);
+  await page.keyboard.press('PageUp');
+  await said('cannot reach');
+  await button('Close').click();
+  await page.locator('.line.live').waitFor();
+});
+
+it('keeps the algorithm of a run in the URL of a story, moves the focus, and ends with the assignment', async () => {
+  const run = await encodeSharedRun({ scenario: { nodes: 3, spanS: 2 }, instead: { election: 'chang-roberts' }, edits: [] });
+  await page.goto('about:blank');
+  await page.goto(`${lab.url.replace(/#.*/, '')}#run=${run}&view=room&story=worst`);
+  await said('the worst case of chang-roberts');
+  await button('13 to 24').focus();
+  await page.keyboard.press('Enter');
+  await said('wins');
+  await expect.poll(() => page.evaluate('document.activeElement.textContent')).toBe('Next');
+  await page.keyboard.press('Enter');
+  await said(/^14 messages.*You were right/);
+  await page.keyboard.press('Enter');
+  await said('npx lockstep new election');
+  expect(await page.locator('.lesson a').getAttribute('href')).toBe('#view=code&assignment=election');
+});
+
+it('ends if another run is opened', async () => {
+  await goTo(`run=${await encodeSharedRun({ scenario: { nodes: 2, spanS: 2 }, edits: [] })}`);
+  await page.locator('.lesson').waitFor({ state: 'detached' });
+});
+
+it('logs no errors', () => expect(errors).toEqual([]));
