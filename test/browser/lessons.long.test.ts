@@ -7,7 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { lessons } from '../../services/web/lessons/index.ts';
 import { seriousViolationsOn } from './accessibility.ts';
-import { openPage, startChromium } from './chromium.ts';
+import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
 import { walkLesson } from './lesson-walk.ts';
 import { type Site, serveSite } from './site.ts';
@@ -48,7 +48,8 @@ async function checkLesson(page: Page, lesson, place: string): Promise<void> {
     const step = `${place}-${lesson.name}-${number}`;
     // The pointer would open a tooltip.
     await page.mouse.move(0, 0);
-    expect.soft(await seriousViolationsOn(page), step).toEqual([]);
+    // A live cluster has the same panels, and axe would slow its nodes down.
+    if (place === 'tab') expect.soft(await seriousViolationsOn(page), step).toEqual([]);
     if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${step}.png`) });
     for (const selector of selectorsFor(text, lesson.topic === 'clock'))
       expect.soft(await page.locator(selector).evaluate(whyHidden), `${step}: ${selector}`).toBeUndefined();
@@ -67,35 +68,40 @@ async function open(url: string) {
 
 describe('in a browser tab', () => {
   let site: Site;
+  let observed: ObservedPage;
   beforeAll(async () => {
     site = await serveSite();
+    observed = await open(site.url);
   });
-  afterAll(() => site?.stop());
+  afterAll(async () => {
+    await observed?.page.close();
+    await site?.stop();
+  });
 
   it.each(lessons)('$name', async (lesson) => {
-    const { page, errors } = await open(`${site.url}#lesson=${lesson.name}`);
-    await checkLesson(page, lesson, 'tab');
-    expect(errors).toEqual([]);
-    await page.close();
+    await observed.page.goto(`${site.url}#lesson=${lesson.name}`);
+    await checkLesson(observed.page, lesson, 'tab');
+    expect(observed.errors).toEqual([]);
   });
 });
 
 describe('on a live cluster', () => {
   let lab: Lab;
+  let observed: ObservedPage;
   beforeAll(async () => {
     lab = await startLab();
     await expect.poll(async () => (await lab.state()).spreadUs ?? Number.POSITIVE_INFINITY).toBeLessThan(10_000);
+    observed = await open(lab.url);
+    await observed.page.getByRole('switch', { name: 'Operate' }).click();
   });
   afterAll(() => lab?.stop());
 
   // The other lessons need another cluster, and open a simulation.
   it.each(lessons.filter(({ name }) => !['holdover', 'asymmetry', 'bully', 'ring', 'lease'].includes(name)).toReversed())('$name', async (lesson) => {
-    const { page, errors } = await open(lab.url);
-    await page.getByRole('switch', { name: 'Operate' }).click();
+    const { page, errors } = observed;
     await page.getByRole('button', { name: 'Lessons' }).click();
     await page.getByRole('link', { name: lesson.title }).click();
     await checkLesson(page, lesson, 'live');
     expect(errors).toEqual([]);
-    await page.close();
   });
 });

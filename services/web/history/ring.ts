@@ -62,13 +62,15 @@ export function newestTimeUpTo(buffer: Ring, atUs: number): number {
 }
 
 /** Returns the times and the requested columns of the samples from `since` on, oldest first. */
-export function samplesSince(buffer: Ring, since: number, columns: readonly number[]): { times: number[]; curves: (number | null)[][] } {
+export function samplesSince(buffer: Ring, since: number, columns: readonly number[], until = Number.POSITIVE_INFINITY): { times: number[]; curves: (number | null)[][] } {
   const times: number[] = [];
   const curves = columns.map((): (number | null)[] => []);
   for (let i = Math.max(0, buffer.taken - buffer.size); i < buffer.taken; i += 1) {
     const slot = i % buffer.size;
     const at = buffer.times[slot] as number;
     if (at < since) continue;
+    // One sample after `until` lets a curve reach that time.
+    if ((times.at(-1) ?? Number.NEGATIVE_INFINITY) >= until) break;
     times.push(at);
     columns.forEach((column, k) => {
       const value = buffer.columns[column]?.[slot] as number;

@@ -5,11 +5,13 @@ import { landingExperiment } from '../simulation/experiment/landing.ts';
 import { addEdit, experiment, openRun, runResult } from '../simulation/source.ts';
 import { lessonName, store } from '../state/model.ts';
 import { commandDelayUs } from './clusters.ts';
+import { lessons } from './index.ts';
 import type { Lesson, LessonCluster } from './lesson.ts';
 
 export function simulateLesson({ experiment: wanted, keeps, startUs }: Lesson): LessonCluster {
   const { scenario, instead } = experiment.peek();
-  const chosen = keeps !== undefined && scenario !== landingExperiment.scenario && instead?.[keeps];
+  const isUsersRun = [landingExperiment, ...lessons.map((lesson) => lesson.experiment)].every((other) => other.scenario !== scenario);
+  const chosen = keeps !== undefined && isUsersRun && instead?.[keeps];
   openRun({ ...wanted, instead: { ...wanted.instead, ...(chosen && { [keeps]: chosen }) } });
   store.playback.seek(startUs);
   return {

@@ -77,7 +77,7 @@ function describeBound(node: NodeView): string {
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[]): void {
   const { ring, markers } = store.history();
-  const { times, curves } = samplesSince(ring, nowUs - windowS * 1.02e6, columns);
+  const { times, curves } = samplesSince(ring, nowUs - windowS * 1.02e6, columns, nowUs);
   const [bounds = [], deviations = []] = curves;
   const lower = bounds.map((b) => (b === null ? null : -b));
   chart.show({ times: times.map((t) => t / 1e6), curves: [lower, bounds, deviations], now: nowUs / 1e6, span: windowS, fit: 10, markers });

@@ -126,7 +126,7 @@ function describeChart(ranges: ErrorRanges | undefined): string {
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[], span: number, fit: number): void {
   const { ring, markers } = store.history();
-  const { times, curves } = samplesSince(ring, nowUs - span * 1.02e6, columns);
+  const { times, curves } = samplesSince(ring, nowUs - span * 1.02e6, columns, nowUs);
   const chosen = clocks.peek().findIndex(({ name }) => name === store.selected.peek());
   chart.show({ times: times.map((t) => t / 1e6), curves, now: nowUs / 1e6, span, fit: Math.min(fit, span), markers, chosen });
 }
