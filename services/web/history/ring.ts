@@ -62,7 +62,12 @@ export function newestTimeUpTo(buffer: Ring, atUs: number): number {
 }
 
 /** Returns the times and the requested columns of the samples from `since` on, oldest first. */
-export function samplesSince(buffer: Ring, since: number, columns: readonly number[], until = Number.POSITIVE_INFINITY): { times: number[]; curves: (number | null)[][] } {
+export function samplesSince(
+  buffer: Ring,
+  since: number,
+  columns: readonly number[],
+  until = Number.POSITIVE_INFINITY,
+): { times: number[]; curves: (number | null)[][] } {
   const times: number[] = [];
   const curves = columns.map((): (number | null)[] => []);
   for (let i = Math.max(0, buffer.taken - buffer.size); i < buffer.taken; i += 1) {

@@ -7,6 +7,8 @@ const deviceClock = ({ nodes }: StateView): ClockView | undefined => nodes.find(
 const describeClock = (state: StateView): string =>
   `Its error is ${formatSigned(deviceClock(state)?.errorUs)}, and its bound is ${formatErrorBound(deviceClock(state)?.boundUs)}`;
 const findStatus = (context: StepContext, status: string) => findState(context, (state) => deviceClock(state)?.status === status);
+const findAfterCut = (context: StepContext, us: number) =>
+  findState(context, (_, atUs) => atUs >= (findEvent(context, 'link.shaped')?.trueUs ?? 0) + us);
 
 export const holdoverLesson: Lesson = {
   name: 'holdover',
@@ -33,7 +35,7 @@ export const holdoverLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findEvent(context, 'link.shaped', context.node('mobile')),
-          () => `The network is cut. The clock of ${context.node('mobile').label} keeps running, but its drift makes it slightly too fast.`,
+          () => `The network is cut. The clock of ${context.node('mobile').label} keeps running, but its drift makes it run slightly too fast.`,
         ),
     },
     {
@@ -45,18 +47,21 @@ export const holdoverLesson: Lesson = {
         ),
     },
     {
-      preview: () => 'Seventy seconds pass.',
-      findResult(context) {
-        const cutUs = findEvent(context, 'link.shaped')?.trueUs ?? 0;
-        const bounds = context.states.map(({ state }) => deviceClock(state)?.boundUs ?? 0);
-        return resultAt(
-          findState(context, (_, atUs) => atUs >= cutUs + 70e6),
-          ({ state }) => ({
-            text: `The bound grew to ${formatErrorBound(Math.max(...bounds))}, and the true error stayed inside it. Then the last reading was too old, so ${context.node('mobile').label} withdrew the bound.`,
-            answer: deviceClock(state)?.status === 'unknown' ? 'no bound' : 'a wider bound',
-          }),
-        );
-      },
+      preview: () => 'A minute passes.',
+      findResult: (context) =>
+        resultAt(
+          findAfterCut(context, 60e6),
+          ({ state }) =>
+            `${context.node('mobile').label} cannot know how far it has drifted, so it assumes the worst. Its bound has grown to ${formatErrorBound(deviceClock(state)?.boundUs)}, far more than its true error.`,
+        ),
+    },
+    {
+      preview: () => 'Ten more seconds pass.',
+      findResult: (context) =>
+        resultAt(findAfterCut(context, 70e6), ({ state }) => ({
+          text: `After 70 seconds the last reading is too old to be useful, so ${context.node('mobile').label} has withdrawn its bound.`,
+          answer: deviceClock(state)?.status === 'unknown' ? 'no bound' : 'a wider bound',
+        })),
     },
   ],
 };

@@ -24,6 +24,9 @@ export const electionLesson = { minutes: 4, topic: 'election', experiment: elect
 /** Whether an elected node stays the leader even if a node with a higher id is up. In all other algorithms the highest node takes over. */
 export const allowsAnyLeader = ({ setup }: Roles): boolean => findAlgorithm(setup.election)?.anyLeads === true;
 
+/** With the default delays, the announcement of a winner arrives within this time. */
+const announcementUs = 15_000;
+
 const runningMembers = ({ nodes }: StateView) => nodes.filter(({ role, up }) => role === 'member' && up);
 const leadersIn = (state: StateView) => runningMembers(state).filter(({ name, leader }) => name === leader);
 const allFollowOneLeader = (state: StateView, { members }: Roles): boolean =>
@@ -46,11 +49,15 @@ const successorStep: EventStep = {
   findResult(context) {
     const { leader, node } = context;
     const silentUs = findEvent(context, 'node.silent', leader)?.trueUs;
-    return resultAt(findWin(context, leader), (e) => ({
-      text: `${node(e.node).label} leads in term ${termNumber(e)}${silentUs === undefined ? '' : `, ${formatTimeSpan(e.trueUs - silentUs)} after ${leader.label} went silent`}. ${allowsAnyLeader(context) ? 'It was the first candidate' : 'It has the highest id of the nodes that answer'}.`,
-      fromUs: findEvent(context, 'election.started')?.trueUs,
-      answer: node(e.node).label,
-    }));
+    return resultAt(
+      findWin(context, leader),
+      (e) => ({
+        text: `${node(e.node).label} leads in term ${termNumber(e)}${silentUs === undefined ? '' : `, ${formatTimeSpan(e.trueUs - silentUs)} after ${leader.label} went silent`}. ${allowsAnyLeader(context) ? 'It was the first candidate' : 'It has the highest id of the nodes that answer'}.`,
+        fromUs: findEvent(context, 'election.started')?.trueUs,
+        answer: node(e.node).label,
+      }),
+      announcementUs,
+    );
   },
 };
 
@@ -61,7 +68,7 @@ const leaderReturnsStep: EventStep = {
       findState(context, (state) => allFollowOneLeader(state, context) && (allowsAnyLeader(context) || state.leader === context.leader.name)),
       ({ state }) =>
         state.leader === context.leader.name
-          ? `${context.leader.label} has the highest id, so it takes over again in term ${formatTermNumber(state.term)}.`
+          ? `${context.leader.label} has the highest id, so it takes over again, and all members follow it.`
           : `${context.leader.label} follows ${context.node(state.leader).label}, which stays the leader regardless of ids.`,
     ),
 };
@@ -176,6 +183,7 @@ const largerSideStep = (explain: (roles: Roles) => string): EventStep => ({
         text: `The larger side suspects ${context.leader.label} and elects ${context.node(leadersIn(state).find(isOnLargerSide)?.id).label}. ${explain(context)}`,
         answer: leaderCounts[leadersIn(state).length] ?? 'more',
       }),
+      announcementUs,
     );
   },
 });

@@ -147,21 +147,25 @@ export const deliveredOf = ({ messages }: StepContext, algorithm: string, purpos
 
 type Description = string | Omit<StepResult, 'atUs'>;
 
-/** The result at the time of an event or a snapshot, or `undefined` if it was not found. */
+/**
+ * The result of an event or a snapshot, or `undefined` if it was not found. Playback pauses `lingerUs` later, so that the diagram shows the event's
+ * mark whole.
+ */
 export function resultAt<Found extends ConsoleEvent | TimedState>(
   found: Found | undefined,
   describe: (found: Found) => Description,
+  lingerUs = 2_000,
 ): StepResult | undefined {
   if (found === undefined) return undefined;
   const description = describe(found);
-  const atUs = 'trueUs' in found ? found.trueUs : found.atUs;
+  const atUs = ('trueUs' in found ? found.trueUs : found.atUs) + lingerUs;
   return typeof description === 'string' ? { atUs, text: description } : { atUs, ...description };
 }
 
 /** Creates a step that describes the current state and waits for nothing. */
 export const introduction = (describe: (roles: Roles, state: StateView) => string): EventStep => ({
   preview: () => 'The lesson is starting.',
-  findResult: (context) => resultAt(context.states[0], ({ state }) => describe(context, state)),
+  findResult: (context) => resultAt(context.states[0], ({ state }) => describe(context, state), 0),
 });
 
 export const labelsOf = (nodes: readonly LessonNode[]): string => new Intl.ListFormat('en-GB').format(nodes.map(({ label }) => label));

@@ -2,7 +2,7 @@
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
 import { describeLockCost } from '../analysis/lock-cost.ts';
 import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
-import { formatShortToken, formatTimeSpan } from '../text/format.ts';
+import { formatShortToken } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';
 import { deliveredOf, findEvent, findState, type Lesson, labelsOf, resultAt, type StepContext } from './lesson.ts';
 
@@ -15,6 +15,9 @@ const lockLesson = {
   startUs: 4_000_000,
   needs: ({ mutex }: StateView) => (mutex === null ? 'a lock' : undefined),
 } as const;
+
+/** The default critical section lasts longer than this. */
+const insideUs = 20_000;
 
 const entriesIn = ({ events }: StepContext): readonly ConsoleEvent[] => events.filter(({ kind }) => kind === 'mutex.entered');
 const lockStateOf = ({ nodes }: StateView, name: string) => nodes.find((node) => node.name === name)?.mutex;
@@ -36,16 +39,20 @@ export const contentionLesson: Lesson = {
       preview: () => 'All members request the lock at once.',
       commands: ({ members }) => members.map(({ name }) => enterCommand(name)),
       findResult: (context) =>
-        resultAt(entriesIn(context)[0], (e) => ({
-          text: `${context.node(e.node).label} enters the critical section after ${formatTimeSpan(Number(e.waited))}. The others wait.`,
-          answer: context.node(e.node).label,
-        })),
+        resultAt(
+          entriesIn(context)[0],
+          (e) => ({
+            text: `${context.node(e.node).label} enters the critical section first. The others wait.`,
+            answer: context.node(e.node).label,
+          }),
+          insideUs,
+        ),
     },
     {
       preview: () => 'The next node enters.',
       findResult(context) {
         const [first, next] = entriesIn(context);
-        return resultAt(next, (e) => `${context.node(first?.node).label} has left, and ${context.node(e.node).label} enters.`);
+        return resultAt(next, (e) => `${context.node(first?.node).label} has left, and ${context.node(e.node).label} enters.`, insideUs);
       },
     },
     {
@@ -165,6 +172,8 @@ const resultInside = (context: StepContext, name: string, describe: (label: stri
   resultAt(
     findState(context, (state) => lockStateOf(state, name)?.state === 'held'),
     ({ state }) => describe(context.node(name).label, formatShortToken(lockStateOf(state, name)?.token ?? null)),
+    // The bar of the critical section must be long enough for its token.
+    150_000,
   );
 
 export const leaseLesson: Lesson = {
@@ -208,7 +217,7 @@ export const leaseLesson: Lesson = {
         resultAt(
           findState(context, ({ ledger }) => ledger !== null && ledger.refused + ledger.stale > 0),
           ({ state }) => ({
-            text: `${context.node('kmc').label} resumes, believes that it holds the lock, and writes. The ledger has seen a higher token. Without that check, an update would be lost.`,
+            text: `${context.node('kmc').label} resumes, believes that it holds the lock, and writes. The ledger has seen a higher token, so it rejects the write. Without that check, an update would be lost.`,
             fromUs: findEvent(context, 'heartbeat.stalled')?.trueUs,
             answer: state.ledger?.stale === 0 ? 'it is rejected' : 'it is accepted',
           }),

@@ -81,7 +81,6 @@ export async function play(lesson, { store, startUs, send, wait }) {
     const find = () => step.findResult(contextOf(store, roles, sinceUs, afterUs, store.snapshots.last.atUs));
     while (find() === undefined && wait());
     const result = find() ?? expect.fail(`“${step.preview(roles)}” did not happen after: ${texts.join(' ')}`);
-    if (process.env.PRINT_LESSONS) console.info(lesson.name, result.fromUs, result.atUs, result.text, result.answer);
     afterUs = result.atUs;
     texts.push(step.preview(roles), result.text);
     if (result.answer === undefined) continue;
