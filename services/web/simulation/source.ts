@@ -26,6 +26,7 @@ import {
   readSavedRun,
   type SharedRun,
 } from './experiment/shared-run.ts';
+import { openScenarioFile, withParsedFile } from './scenario-file.ts';
 import { firstWorker } from './workers.ts';
 
 export const experiment = signal<Experiment>({ scenario: 'split-classic', edits: [] });
@@ -158,12 +159,15 @@ function loadRun(shared: SharedRun): void {
   runExperiment(next);
 }
 
-/** Opens a saved run or a history. Any other file gives an error and changes nothing. */
+/** Opens a saved run, a scenario file or a history. Any other file gives an error and changes nothing. */
 export async function openFile(file: File, seek = seekToStart): Promise<void> {
   if (file.size > maxHistoryBytes) return showError(fileTooLarge(file.name));
   try {
-    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-    const read = readSavedRun(text, file.name) ?? (await loadHistoryReader()).readHistory(text, file.name, { isForLabView: true });
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const text = decodeText(bytes);
+    const saved = readSavedRun(text, file.name);
+    const opened = saved === undefined ? await openScenarioFile(bytes, text, file.name) : await withParsedFile(saved);
+    const read = opened ?? (await loadHistoryReader()).readHistory(text, file.name, { isForLabView: true });
     if (!read.ok) {
       showError(read.error);
       return;
@@ -177,7 +181,7 @@ export async function openFile(file: File, seek = seekToStart): Promise<void> {
 }
 
 function showError(error: string): void {
-  labErrors.value = [error];
+  labErrors.value = error.split('\n');
 }
 
 /** The reader imports every event schema, so it is loaded on demand. */
@@ -247,7 +251,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     if (run > 0 && (lesson !== undefined || (text !== undefined && text === runText.peek()))) return;
     // The URL is rewritten while the run is still being computed, and must not lose the run.
     runText.value = text;
-    const read = text === undefined ? undefined : await decodeSharedRun(text);
+    const read = text === undefined ? undefined : await withParsedFile(await decodeSharedRun(text));
     batch(() => {
       (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
       if (read?.ok !== false) return;

@@ -9,17 +9,19 @@ import type { Workload } from '../../program/protocol.ts';
 import { mutexConfigOf } from '../../tuning.ts';
 import { choices, isVariant, messageKinds, whichIsSafe } from '../../wire.ts';
 import type { CommandContext } from '../command-parser.ts';
+import { type Expected, expectationsOf } from '../expectations.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../scenario.ts';
 import { fileVersion } from '../text.ts';
 import { parseLinkLine, parseTimelineLine } from '../timeline.ts';
-import { expectationsOf, resolveVerdicts } from './expectations.ts';
+import { resolveExpected, resolveVerdicts } from './expectations.ts';
 import { type ScenarioFile, scenarioFileSchema, validFields } from './fields.ts';
 import { resolveNodes } from './nodes.ts';
 import { type ReportMistake, resolveQuorums, resolveRing } from './references.ts';
 import { isMapping, type Mistake, mistakesOf, type Path, quote } from './values.ts';
 
 export type ScenarioReadResult =
-  | { readonly ok: true; readonly scenario: Scenario }
+  /** `expected` is the data from which the scenario's expectations were built. */
+  | { readonly ok: true; readonly scenario: Scenario; readonly expected: Expected }
   /** `paths[i]` leads to the value that `errors[i]` is about. */
   | { readonly ok: false; readonly errors: readonly string[]; readonly paths: readonly Path[] };
 
@@ -48,9 +50,9 @@ export function readScenario(value: unknown): ScenarioReadResult {
   const timeline = readTimeline(fields, nodes, data !== undefined, report);
   const election = readElection(fields, nodes, timeline, report);
   const mutex = readMutex(fields, nodes, timeline, report);
-  const expectations = fields.expect === undefined ? [] : expectationsOf(fields.expect, nodes, report);
+  const expected = fields.expect && resolveExpected(fields.expect, nodes, report);
   const lessons = resolveVerdicts(fields.expect?.verdicts ?? {}, report);
-  if (data === undefined || mistakes.length > 0) return reject(mistakes);
+  if (data === undefined || expected === undefined || mistakes.length > 0) return reject(mistakes);
   const { name, title, seed, clock, tuning, fencing, delay, loss, span } = data;
   const scenario: Scenario = {
     name,
@@ -67,10 +69,10 @@ export function readScenario(value: unknown): ScenarioReadResult {
     ...(links.length > 0 && { links }),
     span,
     timeline,
-    expectations,
+    expectations: expectationsOf(expected),
     lessons,
   };
-  return { ok: true, scenario };
+  return { ok: true, scenario, expected };
 }
 
 function reject(mistakes: readonly Mistake[]): ScenarioReadResult {

@@ -14,8 +14,7 @@ import {
   type YAMLMap,
 } from 'yaml';
 import { decodeText } from '../../formats/text.ts';
-import type { Scenario } from '../scenario.ts';
-import { readScenario } from './reader.ts';
+import { readScenario, type ScenarioReadResult } from './reader.ts';
 import { foldKey, type Path, quote } from './values.ts';
 
 const maxMebibytes = 4;
@@ -28,8 +27,10 @@ interface LocatedMistake {
   readonly message: string;
 }
 
-/** `error` lists the mistakes, one on each line. */
-export type ScenarioSourceResult = { readonly ok: true; readonly scenario: Scenario } | { readonly ok: false; readonly error: string };
+/** `text` is the decoded file. `error` lists the mistakes, one on each line. */
+export type ScenarioSourceResult =
+  | (Extract<ScenarioReadResult, { ok: true }> & { readonly text: string })
+  | { readonly ok: false; readonly error: string };
 
 /** `path` names the file in messages. */
 export function readScenarioSource(bytes: Uint8Array, path: string): ScenarioSourceResult {
@@ -62,7 +63,7 @@ export function readScenarioSource(bytes: Uint8Array, path: string): ScenarioSou
     return failure([{ offset: 0, message: `this is not valid YAML: ${(error as Error).message}` }]);
   }
   const read = readScenario(value);
-  if (read.ok) return read;
+  if (read.ok) return { ...read, text };
   const offsetOf = createLocator(document);
   return failure(
     read.errors.map((message, i) => ({ offset: offsetOf(read.paths[i] ?? []), message: message + commaHint(document, text, read.paths[i]) })),

@@ -17,10 +17,10 @@ export function RunResultPanel() {
     <section aria-label="Result">
       <h3>Result</h3>
       <ul class="findings">
-        {result.expectations.map(({ says, met }) => (
+        {result.expectations.map(({ says, met, instead }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
             {met ? <statusIcons.good /> : <statusIcons.bad />}
-            {says}
+            {instead === undefined ? says : `${says}; instead, ${instead}`}
           </li>
         ))}
         {problems.map(({ rule, verdict, detail }) => (

@@ -4,12 +4,14 @@ import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { recording } from '../../playback/run-progress.ts';
 import type { CustomCluster } from '../../simulation/experiment/custom-cluster.ts';
 import type { Experiment } from '../../simulation/experiment/experiment.ts';
+import { isFileScenario } from '../../simulation/experiment/file-scenario.ts';
 import { faultLevels, fiveMembers } from '../../simulation/experiment/presets.ts';
 import { builtInScenarios, experiment, openFile, openRun } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
 import { Field } from '../widgets/form-dialog.tsx';
 
 const customOption = '';
+const fileOption = '.';
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;
 type Setting = keyof typeof settingLabels;
 
@@ -37,16 +39,17 @@ export function SetUp() {
         <Field label="From a file">
           <input
             type="file"
-            accept=".jsonl,.json"
-            title="A recorded history or a saved run. You can also drop the file anywhere on the page."
+            accept=".jsonl,.json,.yaml,.yml"
+            title="A scenario file, a recorded history or a saved run. You can also drop the file anywhere on the page."
             onChange={({ currentTarget: { files } }) => files?.[0] && void openFile(files[0])}
           />
         </Field>
         <Field label="Scenario">
           <select
-            value={typeof scenario === 'string' ? scenario : customOption}
+            value={typeof scenario === 'string' ? scenario : isFileScenario(scenario) ? fileOption : customOption}
             onChange={({ currentTarget: { value } }) => openRun({ scenario: value === customOption ? fiveMembers : value, edits: [] })}
           >
+            {isFileScenario(scenario) && <option value={fileOption}>scenario file</option>}
             <option value={customOption}>custom cluster</option>
             {builtInScenarios.value.map(({ name, title }) => (
               <option key={name} value={name} title={title}>
@@ -55,7 +58,9 @@ export function SetUp() {
             ))}
           </select>
         </Field>
-        {typeof scenario === 'object' && <CustomClusterFields setup={scenario} change={(next) => change({ scenario: next })} />}
+        {typeof scenario === 'object' && !isFileScenario(scenario) && (
+          <CustomClusterFields setup={scenario} change={(next) => change({ scenario: next })} />
+        )}
         {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
           <Field key={setting} label={text}>
             <select
@@ -83,7 +88,8 @@ export function SetUp() {
 
 /** Returns the name of the run and its algorithms, in one line. */
 function formatSummary(scenario: Experiment['scenario'], running: StateView['setup'] | undefined): string {
-  const name = recording.value ?? (typeof scenario === 'string' ? scenario : 'Custom cluster');
+  const name =
+    recording.value ?? (typeof scenario === 'string' ? scenario : isFileScenario(scenario) ? scenario.parsed?.scenario.name : 'Custom cluster');
   return [name, running?.election, running?.mutex ?? undefined].filter((setting) => setting !== undefined).join(', ');
 }
 

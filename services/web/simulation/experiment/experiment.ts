@@ -11,10 +11,11 @@ import type { Scenario, TimelineEntry } from '../../../../shared/scenario/scenar
 import { parseTimelineLine } from '../../../../shared/scenario/timeline.ts';
 import { type Duration, later, parseDuration, type TrueTime } from '../../../../shared/time.ts';
 import { type CustomCluster, scenarioOf } from './custom-cluster.ts';
+import { type FileScenario, isFileScenario, scenarioOfFile } from './file-scenario.ts';
 
 export interface Experiment {
-  /** The name of a built-in scenario, or a custom cluster. */
-  readonly scenario: string | CustomCluster;
+  /** The name of a built-in scenario, a custom cluster, or a scenario file. */
+  readonly scenario: string | CustomCluster | FileScenario;
   readonly seed?: number | undefined;
   /** Settings that override the scenario's from the start of the run. */
   readonly instead?: Partial<Choice> & { readonly fencing?: boolean };
@@ -43,7 +44,11 @@ export function prepareExperiment(
   scenarios: readonly Scenario[],
 ): PreparedExperiment | Invalid {
   const found =
-    typeof requested === 'string' ? (scenarios.find(({ name }) => name === requested) ?? `unknown scenario: ${requested}`) : scenarioOf(requested);
+    typeof requested === 'string'
+      ? (scenarios.find(({ name }) => name === requested) ?? `unknown scenario: ${requested}`)
+      : isFileScenario(requested)
+        ? scenarioOfFile(requested)
+        : scenarioOf(requested);
   if (typeof found === 'string') return invalid(found);
   const scenario = applyOverrides(found, instead, seed);
   const parsedEdits = edits.map((line) => parseEdit(line, scenario));

@@ -7,6 +7,7 @@ import { groupDigits, isNestedTooDeeply, maxNesting, maxRunEdits, maxRunLength, 
 import { savedRunFormat, versionError } from '../../../../shared/formats/version.ts';
 import { release } from '../../../../shared/release.ts';
 import type { Experiment } from './experiment.ts';
+import { withoutParsedFile } from './file-scenario.ts';
 
 /** The version that ran the experiment when it was shared, and the digest of its history. */
 export interface Provenance {
@@ -35,7 +36,7 @@ const rejectUrl = (error: string): SharedRunResult => ({ ok: false, error: `Cann
 
 /** Returns the value of `run=` in a URL. */
 export async function encodeSharedRun(shared: SharedRun): Promise<string> {
-  const compressed = new Blob([JSON.stringify(shared)]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+  const compressed = new Blob([JSON.stringify(withoutParsedFile(shared))]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   const bytes = new Uint8Array(await new Response(compressed).arrayBuffer());
   const text = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   return `${savedRunFormat.version}.${text.replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')}`;
@@ -73,13 +74,14 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string | undefin
 
 function limitError(shared: SharedRun): string | undefined {
   const { scenario, edits } = shared;
-  const nodes = typeof scenario === 'object' && Array.isArray(scenario.nodes) ? scenario.nodes.length : 0;
+  const nodes = typeof scenario === 'object' && 'nodes' in scenario && Array.isArray(scenario.nodes) ? scenario.nodes.length : 0;
   if (nodes > maxRunNodes) return `this run has ${groupDigits(nodes)} nodes, and the limit is ${maxRunNodes}.`;
   if (edits.length > maxRunEdits) return `this run has ${groupDigits(edits.length)} edits, and the limit is ${groupDigits(maxRunEdits)}.`;
   return isNestedTooDeeply(shared) ? `this run is nested more than ${maxNesting} levels deep.` : undefined;
 }
 
-export const writeSavedRun = (shared: SharedRun): string => JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...shared });
+export const writeSavedRun = (shared: SharedRun): string =>
+  JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...withoutParsedFile(shared) });
 
 /** Distinguishes a saved run that is too long to parse from a history. */
 const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;

@@ -25,6 +25,9 @@ import type { RunSource } from '../experiment/run-source.ts';
 import { simulatedCommands } from '../experiment/supported-commands.ts';
 import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 
+/** A scenario file can describe a run in which time stops. A tick of 100 nodes has fewer steps than this. */
+const maxStepsPerTick = 200_000;
+
 export class SimulatedCluster implements RunSource {
   readonly history: HistoryEvent[] = [];
   readonly #scenario: Scenario;
@@ -100,9 +103,15 @@ export class SimulatedCluster implements RunSource {
   tick(): readonly ServerFrame[] {
     const sim = this.#sim;
     this.#needsSnapshot = false;
-    sim.run(elapsed(sim.now(), nextTickTime(sim.now())), () => this.#needsSnapshot);
+    let steps = 0;
+    const countStep = (): false => {
+      steps += 1;
+      if (steps > maxStepsPerTick) throw new Error(`time stops at ${sim.now() / 1e6} s; use a delay, a hold time and timeouts above zero`);
+      return false;
+    };
+    sim.run(elapsed(sim.now(), nextTickTime(sim.now())), () => countStep() || this.#needsSnapshot);
     // Finish the remaining events of this instant.
-    sim.run(none);
+    sim.run(none, countStep);
     for (; this.#deliveredCount < this.history.length; this.#deliveredCount += 1) {
       const event = this.history[this.#deliveredCount] as HistoryEvent;
       this.#feed.deliver(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);

@@ -18,7 +18,7 @@ export function formatBullySheet({ history, scenario }: Run): readonly string[] 
       .map((to) => `Message from process ${to} to ${from} is ${hasAnswered(to, from) ? 'OK' : 'NIL'}`),
   );
   return [
-    ...initiators.map((id) => `Process ${id} noticed the crash`),
+    ...(crashed.length === 0 ? [] : initiators).map((id) => `Process ${id} noticed the crash`),
     ...crashed.map((id) => `Process ${id} is crashed`),
     ...initiators.map((id) => `Process ${id} is initiating the election`),
     ...lines,
@@ -32,7 +32,7 @@ export function formatRingSheet({ history, scenario }: Run): readonly string[] {
   const { crashed, initiators } = election;
   const lists = history.flatMap((e) => (e.kind === 'message.sent' && e.message.kind === 'ring.election' ? [`[${e.message.list.join(', ')}]`] : []));
   return [
-    ...initiators.map((id) => `process ${id} noticed the crash`),
+    ...(crashed.length === 0 ? [] : initiators).map((id) => `process ${id} noticed the crash`),
     ...crashed.map((id) => `process ${id} is crashed`),
     ...initiators.map((id) => `process ${id} is initiating the election`),
     // The sheet has two spaces before the list.

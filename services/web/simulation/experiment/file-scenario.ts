@@ -1,0 +1,23 @@
+/**
+ * A scenario file in an experiment. A URL and a saved run store the text of the file. The worker cannot load the reader, so the main thread reads the
+ * text and adds the result as plain data.
+ */
+import { type Expected, expectationsOf } from '../../../../shared/scenario/expectations.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
+
+export interface FileScenario {
+  /** The text of the file. */
+  readonly file: string;
+  readonly parsed?: { readonly scenario: Scenario; readonly expected: Expected };
+}
+
+export const isFileScenario = (scenario: unknown): scenario is FileScenario =>
+  typeof scenario === 'object' && scenario !== null && 'file' in scenario;
+
+/** Returns the scenario, or an error message. */
+export const scenarioOfFile = ({ parsed }: FileScenario): Scenario | string =>
+  parsed === undefined ? 'the scenario file of this run has not been read' : { ...parsed.scenario, expectations: expectationsOf(parsed.expected) };
+
+/** The form in which a run is stored. */
+export const withoutParsedFile = <R extends { readonly scenario: unknown }>(run: R): R =>
+  isFileScenario(run.scenario) ? { ...run, scenario: { file: run.scenario.file } } : run;

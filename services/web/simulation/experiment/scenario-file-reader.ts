@@ -1,0 +1,39 @@
+/** Reads a scenario file for the Lab view, and refuses one that a browser tab cannot run. This module loads zod and yaml, so import it on demand. */
+import { groupDigits, maxHistoryLines, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
+import { workloadOf } from '../../../../shared/program/member.ts';
+import { estimateRunSize } from '../../../../shared/scenario/file/size.ts';
+import { readScenarioSource } from '../../../../shared/scenario/file/source.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
+import { seconds } from '../../../../shared/time.ts';
+import type { SharedRunResult } from './shared-run.ts';
+
+/** The Lab view computes and retains the state of every node for every 100 ms. */
+const maxSpan = seconds(600);
+const maxHeartbeats = 5_000_000;
+/** In characters. The rest of a saved run is left for its edits. */
+const maxTextLength = maxRunLength / 4;
+
+function findObstacle(scenario: Scenario, text: string): string | undefined {
+  const { nodes, span } = scenario;
+  const { events, heartbeats } = estimateRunSize(scenario);
+  if (text.length > maxTextLength) return `it is longer than ${groupDigits(maxTextLength)} characters`;
+  if (nodes.length > maxRunNodes) return `it has ${groupDigits(nodes.length)} nodes, and the limit is ${maxRunNodes}`;
+  if (span > maxSpan) return `its span is ${span / 1e6} s, and the limit is ${maxSpan / 1e6} s`;
+  if (events > maxHistoryLines) return `its run has more than ${groupDigits(maxHistoryLines)} events`;
+  return heartbeats > maxHeartbeats ? `its run has more than ${groupDigits(maxHeartbeats)} heartbeats` : undefined;
+}
+
+/** `source` names the file in messages. An error has one line for each mistake. */
+export function readScenarioRun(bytes: Uint8Array, source: string): SharedRunResult {
+  const read = readScenarioSource(bytes, source);
+  if (!read.ok) return read;
+  const { scenario, expected, text } = read;
+  if (workloadOf(scenario) !== undefined)
+    return { ok: false, error: `${source} needs your own program. Run it with: npx lockstep run FILE --program "COMMAND"` };
+  const obstacle = findObstacle(scenario, text);
+  if (obstacle !== undefined)
+    return { ok: false, error: `${source} is too large for a browser tab: ${obstacle}. Run it with: npx lockstep run FILE` };
+  // Functions cannot be sent to the worker, which builds the expectations again.
+  const parsed = { scenario: { ...scenario, expectations: [] }, expected };
+  return { ok: true, shared: { scenario: { file: text, parsed }, seed: scenario.seed, edits: [] } };
+}

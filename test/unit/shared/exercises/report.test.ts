@@ -1,0 +1,54 @@
+/** The report of an exercise: one page with the input, the output, a labelled diagram and the arithmetic. */
+import { expect, it } from 'vitest';
+import { exerciseNames, exercises } from '../../../../shared/exercises/index.ts';
+import { writeReport } from '../../../../shared/exercises/report.ts';
+import { timeAxisOf } from '../../../../shared/exercises/time-axis.ts';
+import { lockNames } from '../../../../shared/locks/index.ts';
+import { solve } from './solve.ts';
+
+function reportOf(name, input) {
+  const answer = solve(name, input);
+  const html = writeReport(exercises[name], answer.task, answer, { command: 'a <command>', runtime: 'in the simulator', release: '0.2.0' });
+  return { ...answer, html, arrows: html.match(/marker-end/g)?.length ?? 0 };
+}
+
+const textOf = (html) => html.replaceAll(/<[^>]*>/g, '\n').replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code));
+
+it.each(exerciseNames)('the report of %s has the whole answer, and loads nothing', (name) => {
+  const { html, lines, working, task } = reportOf(name, exercises[name].example);
+  for (const text of [lines.join('\n'), working.join('\n'), ...task.given.flat(), 'a <command>']) expect(textOf(html)).toContain(text);
+  expect(html).not.toMatch(/<script|<link|<img|src=|href=|@import|NaN|undefined|Infinity/);
+});
+
+it("labels Bully's diagram, and draws each message", () => {
+  const { html, arrows } = reportOf('bully');
+  const labels = textOf(html.slice(html.indexOf('<svg'), html.indexOf('</svg>'))).split('\n');
+  expect(labels).toEqual(expect.arrayContaining(['Process 5 (initiator)', 'Process 10 (crashed)', 'is coordinator', 'OK (10)', 'not delivered (6)']));
+  // The legend has an arrow for each of the three kinds.
+  expect(arrows).toBe(28 + 3);
+});
+
+it.each(lockNames)('with %s, each process enters once, and the diagram has each message', (algorithm) => {
+  const { result, arrows } = reportOf('mutex', { algorithm, requests: '4,2,5' });
+  expect(result.order.toSorted()).toEqual([2, 4, 5]);
+  expect(arrows).toBe(result.total + Object.keys(result.messages).length);
+});
+
+it.each([
+  ['bully', { nodes: '2' }],
+  ['ring', { order: '1,2' }],
+  ['mutex', { algorithm: 'central', requests: '5' }],
+])('draws %s with %j, in which no message is delivered', (name, input) => {
+  const { html, arrows } = reportOf(name, input);
+  expect(arrows).toBe(0);
+  expect(html).not.toMatch(/NaN|undefined|Infinity/);
+});
+
+it('shortens a period without messages to the length of a message', () => {
+  const { xOf, gaps } = timeAxisOf(
+    [0, 1_000].map((fromUs) => ({ fromUs, untilUs: fromUs + 10 })),
+    300,
+  );
+  expect(gaps).toEqual([{ fromUs: 10, untilUs: 1_000 }]);
+  expect([0, 5, 10, 1_000, 1_010].map(xOf)).toEqual([0, 50, 100, 200, 300]);
+});

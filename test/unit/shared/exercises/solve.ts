@@ -1,0 +1,11 @@
+/** Runs an exercise in the simulator, for tests. */
+import { exercises } from '../../../../shared/exercises/index.ts';
+import { runScenario } from '../../../../shared/sim/run-scenario.ts';
+
+export function solve(name, input = {}) {
+  const task = exercises[name].prepare(input, false);
+  const run = runScenario(task.scenario);
+  const answer = task.answer(run);
+  if (answer === undefined) throw new Error(`${name} did not finish with ${JSON.stringify(input)}`);
+  return { ...answer, task, run };
+}
