@@ -40,8 +40,7 @@ export const mutex: Exercise = {
   assignment: 'ricart-agrawala',
   prepare({ algorithm: typed = 'ricart-agrawala', requests: text = '1,3' }, isRealTime) {
     const algorithm = matchName(typed, lockNames);
-    if (algorithm === undefined)
-      throw mismatch('algorithm', typed, `${listChoices(lockNames)}${didYouMean(typed, lockNames)}`);
+    if (algorithm === undefined) throw mismatch('algorithm', typed, `${listChoices(lockNames)}${didYouMean(typed, lockNames)}`);
     const requests = parseIds('requests', text, { min: 1, max: maxNodes });
     const ids = Array.from({ length: Math.max(minSize, ...requests) }, (_, i) => nodeId(i + 1));
     return {

@@ -1,0 +1,55 @@
+/** `lockstep exercise` and `lockstep scenarios NAME` on the command line, and the commands that their page shows. */
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { lockstep, temporaryFolder } from '../../../../../run-command.ts';
+
+const page = readFileSync(new URL('../../../../../../docs/exercises.md', import.meta.url), 'utf8');
+const documented = [...page.matchAll(/`npx lockstep (exercise [^`]+)`/g)].map(([, command]) => command);
+
+it.each(documented)('%s prints the lines, the arithmetic and the difference from the sheet', async (command) => {
+  const text = await lockstep(...command.split(' '));
+  const { lines, working, difference } = JSON.parse((await lockstep(...command.split(' '), '--json')).out);
+  expect(text).toEqual({ code: 0, err: '', out: `${[...lines, '', ...working, '', difference].join('\n')}\n` });
+});
+
+it('prints what its page shows', async () => {
+  expect(documented.length).toBeGreaterThan(8);
+  const [, command, output] = /```\n\$ npx lockstep (.*)\n([^`]*)```/.exec(page);
+  expect((await lockstep(...command.split(' '))).out).toBe(output);
+});
+
+it('lists the exercises', async () => {
+  const { exercises } = JSON.parse((await lockstep('exercise', '--json')).out);
+  expect(exercises.map(({ name }) => name)).toEqual(['cristian', 'berkeley', 'bully', 'ring', 'mutex']);
+  const { out } = await lockstep('exercise');
+  for (const { example } of exercises) expect(out).toContain(example);
+});
+
+it('writes a report with the command that repeats it', async () => {
+  const path = join(temporaryFolder(), 'ring.html');
+  expect(await lockstep('exercise', 'Ring', '--down', '7', '--report', path)).toMatchObject({ code: 0, err: '' });
+  expect(readFileSync(path, 'utf8')).toContain('npx lockstep exercise ring --order 1,2,3,4,5,6,7,8 --down 7 --initiator 5');
+});
+
+it.each([
+  ['bully --initiator 10', /^--initiator: process 10 is down/],
+  ['ring --nodes 5', /^--nodes is for bully: ring takes --order, --down, --initiator/],
+  ['buly', /Did you mean bully/],
+  ['--nodes 5', /needs an exercise/],
+])('refuses %s, and writes no report', async (text, error) => {
+  const path = join(temporaryFolder(), 'report.html');
+  expect(await lockstep('exercise', ...text.split(' '), '--report', path)).toEqual({ code: 2, out: '', err: expect.stringMatching(error) });
+  expect(existsSync(path)).toBe(false);
+});
+
+it('prints a scenario to edit, whose run then says what has changed', async () => {
+  const path = join(temporaryFolder(), 'mine.yaml');
+  writeFileSync(path, (await lockstep('scenarios', 'ring-8-crashed')).out.replace('kill p8', 'kill p7'));
+  const { code, out } = await lockstep('run', path, '--json');
+  expect(code).toBe(1);
+  expect(JSON.parse(out).expectations).toEqual([
+    { says: 'all members follow p7 at the end', met: false, instead: 'all running members follow p8' },
+    { says: '14 election messages are delivered', met: true },
+  ]);
+});
