@@ -99,7 +99,7 @@ it('n and e act on the selected node, and a line across the topology opens the p
   await toast('kmc starts an election').waitFor();
   const topology = await page.locator('.stage').boundingBox();
   if (topology === null) throw new Error('the topology is not visible');
-  await page.mouse.move(topology.x + topology.width * 0.3, topology.y + 30);
+  await page.mouse.move(topology.x + topology.width * 0.36, topology.y + 8);
   await page.mouse.down();
   await page.mouse.move(topology.x + topology.width * 0.62, topology.y + topology.height * 0.8, { steps: 4 });
   await page.mouse.up();

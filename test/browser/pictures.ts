@@ -127,7 +127,7 @@ async function election(lab: Lab): Promise<void> {
 async function split(lab: Lab): Promise<void> {
   await page.getByRole('switch', { name: 'Operate' }).click();
   await screenshot('dividing-line', screens, async (take) => {
-    await movePointer('.stage', 0.38, 0.09);
+    await movePointer('.stage', 0.38, 0.03);
     await page.mouse.down();
     await movePointer('.stage', 0.56, 0.7);
     await take();
