@@ -27,6 +27,9 @@ beforeAll(async () => {
   await page.goto(lab.url);
   await page.locator('.line.live').waitFor();
   await page.locator('.node.leading', { hasText: 'master' }).waitFor();
+  await page.getByRole('button', { name: 'clock messages', pressed: false }).click();
+  // The space bar must pause the playback, not press this button.
+  await page.evaluate('document.activeElement.blur()');
 });
 afterAll(async () => {
   await browser?.close();

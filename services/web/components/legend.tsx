@@ -2,6 +2,7 @@
 
 import { operatorCapabilities } from '../control/operator.ts';
 import { Crown, statusIcons } from './widgets/icons.tsx';
+import { NodeId } from './widgets/node-id.tsx';
 
 const shortcuts = [
   ['Space', 'pause or resume'],
@@ -50,8 +51,9 @@ export const Legend = () => (
     <h3>Messages</h3>
     <p>
       Each flashing line is a message; its thick end is the receiver. In slow motion, a message is a moving dot. Clock messages are blue, election
-      messages amber, lock messages green and ledger messages violet. In the space-time diagram below, true time runs to the right, each node has a
-      lane, and each message is an arrow. Click an arrow to see its causal past and future. The small ticks mark seconds on each node’s own clock.
+      messages amber, lock messages green and ledger messages violet. Click an entry of the legend to show or hide its messages. In the space-time
+      diagram below, true time runs to the right, each node has a lane, and each message is an arrow. Click an arrow to see its causal past and
+      future. The small ticks mark seconds on each node’s own clock.
     </p>
     <h3>Symbols</h3>
     <ul class="signs">
@@ -74,6 +76,10 @@ export const Legend = () => (
       <li class="gone">
         <statusIcons.gone />
         down
+      </li>
+      <li>
+        <NodeId id={5} />
+        the id of a member
       </li>
       <li class="crowned">
         <Crown />

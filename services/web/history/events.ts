@@ -19,7 +19,7 @@ export class Events {
   }
 
   /** Returns the nearest times before and after `atUs` at which an event happened, or a message was sent or received. */
-  around(atUs: number, messages: Messages): readonly [before: number | undefined, after: number | undefined] {
+  around(atUs: number, messages: Pick<Messages, 'between'>): readonly [before: number | undefined, after: number | undefined] {
     const index = this.all.countUpTo(atUs);
     const near = messages.between(atUs - searchUs, atUs + searchUs);
     const instants = [...this.all.slice(index - 50, index + 50).map(timeOf), ...near.flatMap(({ sentUs, delayUs }) => [sentUs, sentUs + delayUs])];

@@ -4,17 +4,20 @@ import { lastElectionSpan } from '../analysis/election-span.ts';
 import { showNotice } from '../control/notices.ts';
 import { replayOf } from '../playback/replay.ts';
 import { xOf, zoomViewport } from '../playback/viewport.ts';
+import { shownBetween } from '../spacetime/scene.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { fitDiagram, releaseScale } from '../state/diagram-span.ts';
+import { shownFamilies } from '../state/display.ts';
 import { diagram, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 
 const { playback } = store;
 const now = (): number => performance.now();
 
-/** Moves the playhead to the previous or next event. */
+/** Moves the playhead to the previous or next event. It skips the messages that the filter hides. */
 export function stepToEvent(to: 'before' | 'after'): void {
-  const [before, after] = store.events.around(playback.at(now()), store.messages);
+  const source = { messages: store.messages, families: shownFamilies.peek() };
+  const [before, after] = store.events.around(playback.at(now()), { between: (fromUs, toUs) => shownBetween(source, fromUs, toUs) });
   const instant = to === 'before' ? before : after;
   if (instant !== undefined && instant <= playback.live(now())) playback.seek(instant);
 }

@@ -4,7 +4,6 @@ import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
-import { nameWithId } from '../text/nodes.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
 import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
@@ -79,11 +78,5 @@ export function syncWithUrl(): void {
 
 /** Whether events are shown with their explanations. */
 export const showsExplanations = signal(true);
-
-/** Returns a node's name with its id. */
-export function labelOf(idOrName: unknown): string {
-  const node = store.hello.peek()?.cluster.find(({ id, name }) => id === idOrName || name === idOrName);
-  return node === undefined ? String(idOrName) : nameWithId(node);
-}
 
 export const nameOf = (id: unknown): string => store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;
