@@ -73,7 +73,8 @@ function answerOf(input: Clocks, run: Run): Answer | undefined {
   });
   if (started === undefined || finished === undefined || rows.length < clocks.length) return undefined;
   // The master's clock shows the given time when the round starts.
-  const origin = isTimeOfDay ? run.epoch - (run.epoch % dayUs) : run.epoch + started.trueUs;
+  const startedAt = run.epoch + started.trueUs;
+  const origin = isTimeOfDay ? startedAt - (startedAt % dayUs) : startedAt;
   const epoch = origin + masterUs - started.clockUs;
   const reading = (offset: number): string => (isTimeOfDay ? formatClock(masterUs + offset) : formatSigned(masterUs + offset));
   return {
@@ -100,6 +101,8 @@ function answerOf(input: Clocks, run: Run): Answer | undefined {
   };
 }
 
+const measurementNote = 'The master reads each clock over the network, so its readings differ a little from the input.';
+
 function workingOf(rows: readonly Row[], average: number, reading: (offset: number) => string): readonly string[] {
   const table = rows.map(({ name, measured, by }, i) => [
     i === 0 ? `${name} (master)` : name,
@@ -114,6 +117,7 @@ function workingOf(rows: readonly Row[], average: number, reading: (offset: numb
     ...rows.flatMap(({ name, text, offset, crossesMidnight }) =>
       crossesMidnight ? [`${name}'s ${text} is ${offset > 0 ? 'after' : 'before'} midnight, so its offset is ${formatSigned(offset)}.`] : [],
     ),
+    ...(rows.some(({ offset, measured }) => offset !== measured) ? [measurementNote] : []),
     ...formatTable([['Clock', 'Reads', 'Offset from master', 'Adjustment = average - offset', 'Ends at'], ...table], { leftColumns: 5 }),
     '',
     `Average offset: (${terms}) / ${rows.length} = ${formatOperand(total)} / ${rows.length} = ${formatSigned(average)}`,

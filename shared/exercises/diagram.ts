@@ -86,8 +86,10 @@ export function drawDiagram(diagram: Diagram): string {
     if (x1 - (labelled.get(label) ?? Number.NEGATIVE_INFINITY) < width / 3) return '';
     // A label lies between two lanes, near the end that fewer arrows share.
     const crossed = Math.max(1, Math.round(Math.abs(y2 - y1) / laneHeight));
+    const leaving = arrows.filter(({ from, fromUs }) => from === arrow.from && Math.abs(xOf(fromUs) - x1) < 4).length;
+    const arriving = arrows.filter(({ to, untilUs }) => to === arrow.to && Math.abs(xOf(untilUs) - x2) < 4).length;
     const positions = Array.from({ length: crossed }, (_, i): Position => {
-      const share = (y2 > y1 ? crossed - i - 0.5 : i + 0.5) / crossed;
+      const share = (leaving > arriving || (leaving === arriving && y2 > y1) ? crossed - i - 0.5 : i + 0.5) / crossed;
       return [x1 + share * (x2 - x1), y1 + share * (y2 - y1)];
     });
     const markup = labels.place(label, positions, { fill: styleOf(kinds.indexOf(arrow.message.kind)).stroke ?? ink });
@@ -109,7 +111,7 @@ export function drawDiagram(diagram: Diagram): string {
       if (arrow.from === node && Math.abs(xOf(arrow.fromUs) - x) < minTickDistance) return [arrow.to];
       return arrow.to === node && Math.abs(xOf(arrow.untilUs) - x) < minTickDistance ? [arrow.from] : [];
     });
-    const sides = otherEnds.filter((id) => yOf(id) < y).length > otherEnds.length / 2 ? [14, -13] : [-13, 14];
+    const sides = otherEnds.filter((id) => yOf(id) < y).length > otherEnds.length / 2 ? [13, -13] : [-13, 13];
     const positions = sides.map((distance): Position => [x, y + distance]);
     return labels.place(label, positions, { 'font-weight': 600 });
   }

@@ -31,6 +31,8 @@ export class Labels {
     const halo = { stroke: 'white', 'stroke-width': 6.5, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
     // The width is only an estimate, so a label at the right margin is aligned to that margin.
     const anchor = free.x + width / 2 >= this.#right - 1 ? { x: this.#right, 'text-anchor': 'end' } : { x: free.x, 'text-anchor': 'middle' };
-    return element('text', { ...anchor, y: free.y + 4, ...halo, ...style }, escapeXml(text));
+    // The halo leaves gaps between words, where a line would look like punctuation.
+    const backing = element('rect', { x: free.x - 0.35 * width, y: free.y - 6, width: 0.7 * width, height: 13, fill: 'white' });
+    return backing + element('text', { ...anchor, y: free.y + 4, ...halo, ...style }, escapeXml(text));
   }
 }

@@ -32,6 +32,8 @@ const startTimeoutMs = 60_000;
 const slowUs = 50_000;
 const stableUs = 1_000_000;
 const stableWithinMs = 20_000;
+/** The time allowed for an event to reach the console. */
+const reportLagUs = 250_000;
 /** How long the first clock correction waits for all nodes to start. If a wait was too short, the run is repeated with the next one. */
 const startUpWaits: Readonly<Record<RealRuntime, readonly Duration[]>> = {
   processes: [seconds(4), seconds(12), seconds(30)],
@@ -134,7 +136,8 @@ async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint
     for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') latestByPair.set(`${e.node} ${e.peer}`, e);
     const lastSlowUs = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
     const lastUnstableUs = Math.max(lastSlowUs, ...[...latestByPair.values()].map(({ trueUs }) => trueUs));
-    readyAt = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), 0) as TrueTime;
+    // A cluster without clock synchronisation records no events while it is idle.
+    readyAt = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), trueNow() - reportLagUs) as TrueTime;
     const allTrusted = [...latestByPair.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
     return allTrusted && (readyAt - lastUnstableUs > stableUs || performance.now() > deadline);
   });
