@@ -27,6 +27,8 @@ export function shrinkFailure(failure: Failure, launch: Launch, options: TrialOp
   // These failures may take a time-out to repeat, or may not repeat at all.
   if (invariant === 'program.protocol' || invariant === 'program.determinism') return failure;
   let budget = catalogue[trial.assignment].stages[0]?.name === trial.stage ? budgets.firstStage : budgets.laterStage;
+  // A run with a storm of messages is too expensive to repeat.
+  if (failure.steps.length > budget / 2) return failure;
   let best = failure;
 
   /** Keeps the scenario if it fails in the same way. */

@@ -30,8 +30,9 @@ export function runTrial(trial: Trial, launch: Launch, options: TrialOptions = {
   let played = runs.find(({ error }) => error !== undefined) ?? play(setup);
   let violation = findViolation(trial, played);
   if ((violation !== undefined || trial.repeat === true) && played.steps.length > 0) {
-    // The second run stops before a step that failed, so that a program that hangs costs one time-out and not two.
-    const second = play(played.run.scenario, played.error === undefined ? launch : stopAfter(played.steps.length, launch));
+    // The second run stops at the violation. So it skips a step that got no answer, and a program that hangs costs one time-out and not two.
+    const end = violation?.at;
+    const second = play(played.run.scenario, end === undefined ? launch : stopAfter(played.steps.filter(({ at }) => at <= end).length, launch));
     violation = compareRuns(played.steps, second.steps) ?? violation;
     if (violation === undefined && second.error !== undefined) [played, violation] = [second, findViolation(trial, second)];
   }

@@ -219,11 +219,14 @@ describe('shrinking', () => {
     for (const { lines } of inputs) expect(lines.map((line) => JSON.parse(line).step)).toEqual(lines.map((_, i) => i + 1));
   });
 
-  it('stops after three runs if each takes thousands of steps, and cuts the trace', () => {
-    const spins = () => () => [timer('spin', 0.004)];
+  it.each([
+    [3, 0.0065],
+    [0, 0.004],
+  ])('plays %d runs if a timer fires every %d s, and cuts the trace', (runs, period) => {
+    const spins = () => () => [timer('spin', period)];
     const launch = launcher(spins);
     const failure = shrinkFailure(failureOf('mutex', 'alone', spins, 2), launch);
-    expect(launch.processes).toHaveLength(3 * 2);
+    expect(launch.processes).toHaveLength(runs * 2);
     expect(failure.trace.length).toBeLessThan(30);
   });
 });
