@@ -58,6 +58,8 @@ export default defineConfig(({ mode }) => ({
     emptyOutDir: true,
     assetsInlineLimit: 0,
     cssCodeSplit: false,
+    // The Code view's chunk has CodeMirror, and is loaded on demand.
+    chunkSizeWarningLimit: 800,
     modulePreload: { polyfill: false },
     // One chunk for the rest of the start-up code, because one file compresses better than two. Likewise one for the lessons and one for the other
     // views.

@@ -19,7 +19,7 @@ const selfSource = ["'self'"];
 const noSource = ["'none'"];
 
 /** Helmet's defaults would redirect plain HTTP to HTTPS, and allow inline styles. */
-export const securityHeaders = helmet({
+const strictHeaders = helmet({
   contentSecurityPolicy: {
     useDefaults: false,
     directives: {
@@ -41,8 +41,14 @@ export const securityHeaders = helmet({
  * The worker of the Code view runs the user's program, so it must evaluate text and compile WebAssembly. A worker takes its policy from its own
  * response, so the page's policy stays strict.
  */
-const programWorker = /^\/assets\/program-worker-[\w-]+\.js$/;
+const programWorker = /\/assets\/program-worker-[\w-]+\.js$/;
 const programWorkerPolicy = "default-src 'none';script-src 'self' 'unsafe-eval';connect-src 'self'";
+
+export const securityHeaders: RequestHandler = (request, response, next) =>
+  strictHeaders(request, response, (error) => {
+    if (programWorker.test(request.path)) response.set('content-security-policy', programWorkerPolicy);
+    next(error);
+  });
 
 const seconds = 1_000;
 /**
@@ -123,10 +129,6 @@ export function createApp(access: Access, monitor: Monitor, commands: CommandRou
     },
   );
 
-  app.get(programWorker, (_, response, next) => {
-    response.set('content-security-policy', programWorkerPolicy);
-    next();
-  });
   app.use(express.static(staticFolder, { index: 'index.html', redirect: false }));
   app.get('/', (_, response) => {
     response.type('html').send(notBuiltHtml);

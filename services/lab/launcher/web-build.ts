@@ -11,7 +11,7 @@ import { dirname, join } from 'node:path';
 import { packageFolder as root } from '../../common/package.ts';
 
 const builtIndex = 'dist/page/index.html';
-const sources = ['services/web/**/*', 'services/console/protocol/live-frames.ts', 'shared/**/*.ts', 'package-lock.json'];
+const sources = ['services/{web,starter}/**/*', 'services/console/protocol/live-frames.ts', 'shared/**/*.ts', 'package-lock.json'];
 
 export type WebBuildState = 'current' | 'missing' | 'stale';
 
