@@ -21,7 +21,7 @@ type Place = readonly [x: number, y: number];
 /** Arrows cross in the middle, and those of a broadcast share their start. So a label is near the receiver if it can be. */
 const labelFractions = [0.72, 0.28, 0.5];
 /** Labels that are this far apart do not touch. */
-const labelDistance = 45;
+const labelDistance = 30;
 
 /** Returns the fraction of an arrow at which its label is furthest from the places that are taken, and takes that place. */
 function placeLabel([x1, y1]: Place, [x2, y2]: Place, taken: Place[]): number {
@@ -116,7 +116,7 @@ export function FailureDiagram({ failure }: { readonly failure: Failure }) {
       </section>
       <figcaption>
         {first > 0 && `The last ${maxColumns} columns. `}
-        Time runs to the right, not to scale.
+        Time runs to the right, not to scale.{columnWidth === columnWidths.min && ' Scroll left for earlier steps.'}
         <span class="key violation">the failure</span>
         {shownArrows.some(({ arrival }) => arrival === 'lost') && <span class="key lost">not delivered</span>}
         {shownArrows.some(({ arrival }) => arrival === 'late') && <span class="key late">on its way</span>}

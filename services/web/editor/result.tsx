@@ -88,7 +88,7 @@ function summarise({ name, stages }: Assignment, check: Check | undefined): read
       return [
         'plain',
         <>
-          Loading Python, which has 14 MB. This happens only for the first check. <span aria-hidden="true">{Math.floor(status.bytes / 1e6)} MB…</span>
+          Loading Python (14 MB). The next check starts faster. <span aria-hidden="true">{Math.floor(status.bytes / 1e6)} MB…</span>
         </>,
       ];
     case 'running':

@@ -102,6 +102,8 @@ const theme = EditorView.theme({
   '&': { height: '100%', color: 'var(--text)', fontSize: '0.93em' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { fontFamily: 'var(--code-font)', lineHeight: '1.5' },
+  // The rest of a wrapped line is indented, so that it does not look like the end of a Python block.
+  '.cm-line': { paddingLeft: 'calc(12ch + 6px)', textIndent: '-12ch' },
   '.cm-cursor, .cm-dropCursor': { borderLeftColor: 'var(--text)' },
   '.cm-gutters': { color: 'var(--soft)', background: 'var(--panel)', borderColor: 'var(--edge)' },
   '.cm-activeLine, .cm-activeLineGutter': { background: tint('soft', 7) },
