@@ -1,9 +1,10 @@
 /** Users' own programs in a cluster of processes. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
-import { isAlive, type TestCluster, up } from '../integration/lab/command-line.ts';
+import { isAlive, runLockstep, type TestCluster, up } from '../integration/lab/command-line.ts';
+import { temporaryFolder } from '../run-command.ts';
 
 const env = { SETTLE_MS: '200', PYTHONDONTWRITEBYTECODE: '1' };
 const start = (part: string, file: string) => up(['--nodes', '3', `--${part}`, 'program', '--program', `python3 test/programs/${file}`], env);
@@ -105,5 +106,23 @@ describe('a program', () => {
     expect(await cluster.lockstep('drop', 'REPLY', 'kmc:mit')).toMatchObject({ code: 0 });
     const { messages } = await cluster.until((state) => (state.messages['program.mutex.reply']?.dropped ?? 0) > 0);
     expect(messages['program.mutex.request'].dropped).toBe(0);
+  });
+});
+
+describe('`run --on processes`', () => {
+  function run(file: string, lines: string) {
+    const scenario = join(temporaryFolder(), 'own.yaml');
+    writeFileSync(scenario, `lockstep: 2\nname: own\nnodes: [kmc, mit]\nspan: 4s\n${lines}\n`);
+    return runLockstep(['run', scenario, '--on', 'processes', '--transcript', '--program', `python3 test/programs/${file}`], env);
+  }
+
+  it('prints the messages of ricart_agrawala.py under their own types', async () => {
+    const result = await run('prototype/ricart_agrawala.py', 'mutex: program\ntimeline: [1s enter kmc]');
+    expect(result).toMatchObject({ code: 0, out: expect.stringMatching(/-> mit request \{"time":1\}.*<- mit reply after.*mutex\.entered/s) });
+  });
+
+  it('ends with the cause if the program fails', async () => {
+    const result = await run('live/counter.py', 'election: program\ntimeline: [1s elect kmc]');
+    expect(result).toMatchObject({ code: 1, err: expect.stringMatching(/kmc: step \d+ \(elect\).*KeyError/s) });
   });
 });

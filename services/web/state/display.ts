@@ -6,7 +6,7 @@
 import { computed, signal } from '@preact/signals';
 import { type Family, families } from '../styles/message-style.ts';
 import { fittedFamilies } from './diagram-span.ts';
-import { view } from './model.ts';
+import { store, view } from './model.ts';
 import type { View } from './url-state.ts';
 
 export interface LessonDisplay {
@@ -15,12 +15,16 @@ export interface LessonDisplay {
   readonly clocks: boolean;
 }
 
-/** The Overview starts without clock messages, because they are so many that they would hide an election. Other views start with all families. */
+/** A view without an entry has the default filter. */
 const viewFamilies = signal<Readonly<Partial<Record<View, readonly Family[]>>>>({
-  room: ['election', 'lock', 'ledger'],
   elections: ['election'],
   lock: ['lock', 'ledger'],
 });
+const hasClockProgram = computed(() => store.shown.value?.setup?.clock === 'program');
+/** The Overview starts without clock messages, which are so many that they would hide an election, unless a user's own program sends them. */
+const defaultFamilies = computed((): readonly Family[] =>
+  view.value === 'room' && !hasClockProgram.value ? ['election', 'lock', 'ledger'] : families,
+);
 const lessonDisplay = signal<LessonDisplay | undefined>(undefined);
 
 /** Pass `undefined` when the lesson closes. */
@@ -30,7 +34,9 @@ export function setLessonDisplay(display: LessonDisplay | undefined): void {
 
 export const isLessonOpen = computed(() => lessonDisplay.value !== undefined);
 export const showsClocks = computed(() => lessonDisplay.value?.clocks ?? true);
-export const shownFamilies = computed(() => fittedFamilies.value ?? lessonDisplay.value?.families ?? viewFamilies.value[view.value] ?? families);
+export const shownFamilies = computed(
+  () => fittedFamilies.value ?? lessonDisplay.value?.families ?? viewFamilies.value[view.value] ?? defaultFamilies.value,
+);
 
 /** Shows or hides a family in the filter that currently applies. */
 export function toggleFamily(family: Family): void {
