@@ -103,6 +103,10 @@ test.each([
   expect(isStartFailure(reason)).toBe(true);
 });
 
+test('a missing folder is not reported as a missing command', () => {
+  expect(probeProgram(['sh'], 'clock', { cwd: join(folder, 'missing') }).reason).toContain('missing does not exist');
+});
+
 test('a formatted command has the same arguments in a shell', () => {
   const words = ['a b', "it's", '$HOME', '', '*', 'x=1'];
   expect(spawnSync(formatCommand(['printf', '%s\\n', ...words]), { shell: true, encoding: 'utf8' }).stdout).toBe(`${words.join('\n')}\n`);

@@ -1,5 +1,5 @@
 /** Tells a command that cannot be started, which is a usage error, from a program that starts and then fails. */
-import { existsSync } from 'node:fs';
+import { accessSync, constants, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { findMissingSource, type SpawnPlan } from './command.ts';
 
@@ -8,7 +8,18 @@ const prefix = 'the program cannot be started: ';
 /** Whether the `reason` of a `ProgramError` says that the command is wrong. */
 export const isStartFailure = (reason: string): boolean => reason.startsWith(prefix);
 
+function canEnter(folder: string): boolean {
+  try {
+    accessSync(folder, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
 export function explainSpawnError({ file, cwd }: SpawnPlan, { code, message }: NodeJS.ErrnoException): string {
+  // The system gives the same error codes for the folder and for the command.
+  if (!canEnter(cwd)) return `${prefix}the folder ${cwd} does not exist, or this user may not open it`;
   const exists = file !== '' && existsSync(resolve(cwd, file));
   const hint = 'Name its interpreter too, as in: python3 bully.py';
   if (file === '') return `${prefix}the command is empty`;

@@ -1,7 +1,8 @@
 /** The commands that a failure suggests, as lines for the shell. */
+import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
 import type { Failure } from '../../../shared/assignments/types.ts';
 import { formatCommand, quoteArgument } from '../../common/program/command.ts';
-import { diagramSpan, type FailureFiles } from './failure-files.ts';
+import type { FailureFiles } from './failure-files.ts';
 import { formatStep } from './text.ts';
 import type { ProgramSettings } from './trial-thread.ts';
 

@@ -1,6 +1,7 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
 import type { Failure, ProcessInput } from '../../../shared/assignments/types.ts';
 import { exportSvg } from '../../../shared/exports/svg.ts';
 import { writeHistory } from '../../../shared/formats/history.ts';
@@ -45,20 +46,4 @@ export function writeFailureFiles(failure: Failure, parent: string): FailureFile
     inputs: inputs.map((input) => write(inputFileName(input), input.lines.join('\n'))),
     suspectInput: suspect && join(folder, inputFileName(suspect)),
   };
-}
-
-/** A pause of this length separates two bursts of steps. */
-const pauseUs = 1_000_000;
-const maxSteps = 30;
-
-/** The last burst of steps before the violation. On the scale of a whole run, every message would be a vertical line. */
-export function diagramSpan({ steps, at, scenario }: Failure): { readonly fromUs: number; readonly untilUs: number } {
-  const times = steps
-    .filter((step) => step.at <= at)
-    .map((step) => step.at)
-    .slice(-maxSteps);
-  const first = times.findLast((time, index) => time - (times[index - 1] ?? Number.NEGATIVE_INFINITY) >= pauseUs) ?? 0;
-  const last = times.at(-1) ?? at;
-  const margin = Math.max(5_000, Math.round((last - first) / 10));
-  return { fromUs: Math.max(0, first - margin), untilUs: Math.min(last + margin, Math.max(at, scenario.span)) };
 }

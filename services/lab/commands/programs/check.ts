@@ -3,6 +3,7 @@ import { Argument, type Command } from 'commander';
 import { assignments } from '../../../../shared/assignments/index.ts';
 import { type Assignment, type AssignmentName, assignmentNames, type Failure, type Stage } from '../../../../shared/assignments/types.ts';
 import { didYouMean, matchName } from '../../../../shared/names.ts';
+import { formatCommand } from '../../../common/program/command.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
 import { findInvocation } from '../../check/invocation.ts';
@@ -50,7 +51,7 @@ export function registerCheck(program: Command): void {
     if (name === undefined) return listAssignments(flags);
     const assignment = assignments[name];
     if (words.length > 0) return check(assignment, words, flags);
-    const example = `npx lockstep check ${name} -- python3 ${name.replaceAll('-', '_')}.py`;
+    const example = `${formatCommand(findInvocation())} check ${name} -- python3 ${name.replaceAll('-', '_')}.py`;
     throw usageFailure(
       [`Give the command that starts your program, as in: ${example}`, '', `The stages of ${name}:`, ...formatStages(assignment)].join('\n'),
     );
@@ -65,7 +66,8 @@ function listAssignments({ json }: Flags): void {
     workload,
     stages: stages.map((stage) => ({ name: stage.name, description: stage.description, seeds: stage.seeds })),
   }));
-  const next = ['', 'Start one: npx lockstep new bully', 'Check it:  npx lockstep check bully -- python3 bully.py'];
+  const lockstep = formatCommand(findInvocation());
+  const next = ['', `Start one: ${lockstep} new bully`, `Check it:  ${lockstep} check bully -- python3 bully.py`];
   console.log(json === true ? JSON.stringify({ assignments: listed }) : [...formatAssignments(all), ...next].join('\n'));
 }
 
@@ -107,7 +109,7 @@ async function check(assignment: Assignment, words: readonly string[], flags: Fl
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
     // Only the default seeds are public. The student's copy of Lockstep is not where the grader's is.
     const isPublic = flags.seed === undefined || flags.reveal === true;
-    const replayCommandOf = isPublic ? (failure: Failure) => formatReplayCommand(['npx', 'lockstep'], failure, program) : undefined;
+    const replayCommandOf = isPublic ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program) : undefined;
     const report = { assignment: assignment.name, results, stopReason, replayCommandOf };
     if (junit !== undefined) replaceFile(junit, formatJunit(report));
     if (gradescope !== undefined) replaceFile(gradescope, formatGradescope(report));

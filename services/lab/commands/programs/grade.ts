@@ -76,14 +76,19 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
       },
     }).then(
       (finished) => (finished === undefined && timedOut.aborted ? `the check reached its time limit of ${timeLimit / 1_000} s` : undefined),
-      reasonOf,
+      (error: unknown) => {
+        if (isStartFailure(reasonOf(error))) return reasonOf(error);
+        console.error(printable(`The check of ${submission} broke off, so its score is not valid: ${reasonOf(error)}`));
+        process.exitCode = exitCodes.failed;
+        return `Lockstep failed: ${reasonOf(error)}`;
+      },
     );
     showProgress('');
     return { submission, results, stopReason };
   }
 
   function writeReport(reportFolder: string, { submission, results, stopReason = '' }: Grade): void {
-    const replayCommandOf = reveal ? (failure: Failure) => formatReplayCommand(['npx', 'lockstep'], failure, programOf(submission)) : undefined;
+    const replayCommandOf = reveal ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, programOf(submission)) : undefined;
     try {
       replaceFile(join(reportFolder, `${submission}.txt`), formatTextReport({ assignment: name, results, stopReason, replayCommandOf }));
     } catch (error) {
