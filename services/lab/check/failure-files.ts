@@ -1,5 +1,5 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
 import type { Failure, ProcessInput } from '../../../shared/assignments/types.ts';
@@ -8,6 +8,7 @@ import { writeHistory } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { writeScenario } from '../../../shared/scenario/file/writer.ts';
 import { version } from '../../common/package.ts';
+import { createFolder } from './folders.ts';
 
 /** Paths, relative to the current folder unless the user gave an absolute one. */
 export interface FailureFiles {
@@ -27,7 +28,7 @@ const inputFilePattern = /^input-n\d+(?:-start\d+)?\.jsonl$/;
 export function writeFailureFiles(failure: Failure, parent: string): FailureFiles {
   const { trial, scenario, run, inputs, nodes } = failure;
   const folder = join(parent, `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`);
-  mkdirSync(folder, { recursive: true });
+  createFolder(folder);
   for (const name of readdirSync(folder)) if (inputFilePattern.test(name)) rmSync(join(folder, name));
   const write = (name: string, text: string): string => {
     writeFileSync(join(folder, name), text.endsWith('\n') ? text : `${text}\n`);

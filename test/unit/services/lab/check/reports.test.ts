@@ -76,6 +76,10 @@ test('each visible subfolder is a submission', () => {
   expect(listSubmissions(folder)).toEqual({ submissions: ['Al Baker', 'zoe'], files: ['late.py', 'loop'] });
 });
 
+test.runIf(process.platform === 'linux')('a folder that cannot be created is an error', () => {
+  expect(() => replaceFile('/proc/missing/report', '')).toThrow('cannot be written');
+});
+
 test('a report replaces the target of a link, leaves no other file, and replaces no folder', () => {
   const folder = temporaryFolder();
   replaceFile(join(folder, 'new', 'report'), 'old');

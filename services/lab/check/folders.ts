@@ -1,0 +1,15 @@
+/** Creates the folders of output files. */
+import { existsSync, mkdirSync } from 'node:fs';
+import { dirname } from 'node:path';
+
+/** Also creates missing parents. Node's own `recursive` option never returns on a file system such as /proc, which refuses with ENOENT. */
+export function createFolder(path: string): void {
+  if (existsSync(path)) return;
+  if (dirname(path) !== path) createFolder(dirname(path));
+  try {
+    mkdirSync(path);
+  } catch (error) {
+    // Another check may have created it in the meantime.
+    if (!existsSync(path)) throw error;
+  }
+}
