@@ -65,7 +65,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
     'The server read its clock between the request and the reply. Half the round-trip time is the best estimate of the delay.',
   ),
   'cristian.read': (e) =>
-    `The node combined ${pluralise(e.samples, 'reply', 'replies')} into one reading that fits them all. Its error is at most ${formatTimeSpan(toNumber(e.error))}.`,
+    `The node combined ${pluralise(Number(e.samples), 'reply', 'replies')} into one reading that fits them all. Its error is at most ${formatTimeSpan(toNumber(e.error))}.`,
   'cristian.compared': fixed('For comparison, the node estimates the offset from one reply, from the fastest reply, and from all replies.'),
   'cristian.failed': (e) => `The node could not read the remote clock: ${withoutHyphens(e.reason)}.`,
   'cristian.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give a wrong time.`,
