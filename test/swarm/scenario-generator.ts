@@ -143,7 +143,7 @@ export function randomScenarioFile(seed: number) {
     ...(members.length > 1 ? [() => `partition kmc / ${members.slice(1).join(', ')}`] : []),
   ];
   const file = {
-    lockstep: value([1], ['1'], [2]),
+    lockstep: value([1, 2], ['1'], [3]),
     name: value(['random'], ['X', 7, 'a'.repeat(64)], ['a'.repeat(65)]),
     nodes,
     span: value(['6s', '8 s'], [0, '1us', '1000h', '1000000h', '20s'], ['-1s']),
