@@ -41,6 +41,8 @@ export function SetUp() {
             type="file"
             accept=".jsonl,.json,.yaml,.yml"
             title="A scenario file, a recorded history or a saved run. You can also drop the file anywhere on the page."
+            // Choosing the same file again, after an edit, must count as a change.
+            onClick={({ currentTarget }) => (currentTarget.value = '')}
             onChange={({ currentTarget: { files } }) => files?.[0] && void openFile(files[0])}
           />
         </Field>
