@@ -54,9 +54,7 @@ export function playConversations() {
   return conversations;
 }
 
-export const formatConversations = (conversations) =>
-  conversations.map((steps) => steps.map(({ input, answer }) => `> ${input}\n< ${answer}\n`).join('')).join('\n');
-
+/** In a record, `>` starts an input and `<` its answer. An empty line separates two processes. */
 export const parseConversations = (text) =>
   text.split('\n\n').map((block) => [...block.matchAll(/^> (.*)\n< (.*)$/gm)].map(([, input, answer]) => ({ input, answer })));
 
