@@ -16,7 +16,9 @@ import type { Cluster } from './cluster.ts';
 
 const samplesNeeded = 5;
 const pollMs = 500;
-/** Longer than service discovery can take once the console is up: 2 s to refresh, 5 s to pass the targets on, 1 s to the next scrape. */
+/**
+ * Longer than Prometheus needs to find the nodes. It takes up to 2 s to fetch their list from the console, 5 s to apply it and 1 s to scrape them.
+ */
 const defaultProgressTimeoutMs = 15_000;
 /** The wait never lasts longer, so the invariant `clock.progress` can allow for it. */
 export const maxPrometheusWait = seconds(60);
@@ -59,7 +61,7 @@ export class FirstSamples {
 
   /**
    * Ends the wait if this peer's clock has been corrected. Under Cristian's algorithm a leader is `synchronized` without any correction,
-   * and a former leader is `free-running`, so neither counts. A device never leads.
+   * and a former leader is `free-running`, so neither counts. A device never leads, so a `free-running` device has been corrected.
    */
   observePeer(id: NodeId, { status, leader }: Pick<ClockSegment, 'status' | 'leader'>): void {
     if (!this.isWaiting || status === 'unknown') return;

@@ -4,6 +4,8 @@
  * After the handshake, the console sends the number of the last event that it received from the node's current incarnation. So no event is missed
  * while a connection is down, and none is counted twice. The maximum backoff is short: there is only one console, and it should see a restarted node
  * at once.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
  */
 import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';

@@ -28,6 +28,7 @@ Terms:
               mutual exclusion
   device      a node that only reads the time from the members
   ledger      the node that stores the value that critical sections write
+  console     the process that monitors the nodes and serves the web UI
   raw clock   a node's simulated hardware clock, before any correction
   verdict     the result of checking one invariant, such as mutual exclusion
   <node>      a name or an id. The default members are kmc, mit, tapmi, sols

@@ -1,6 +1,7 @@
 /**
- * Kills, restarts, pauses and resumes a node's process. A command goes to the launcher if there is one, otherwise to the agent on the Docker host,
- * otherwise to the node itself if the node can execute it. If none of them can, the error contains the shell command for the user to run.
+ * Kills, restarts, pauses and resumes a node's process. A command goes to the launcher (the `lockstep up` process) if there is one, otherwise to the
+ * agent on the Docker host, otherwise to the node itself if the node can execute it. If none of them can, the error contains the shell command for
+ * the user to run.
  */
 
 import { overlapOf } from '../../../shared/faults/overlap.ts';
@@ -115,7 +116,7 @@ export function recordProcessFault({ activeFaults }: Monitor, verb: ProcessComma
 const resumeHint = (node: string): string => `run: docker compose exec ${node} sh -c 'kill $(cat /tmp/paused)'`;
 
 function manualCommandError({ runtime, activeFaults }: Monitor, verb: ProcessCommandName, node: string): Result {
-  if (runtime !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by a launcher` };
+  if (runtime !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by \`lockstep up\`` };
   const error = verb === 'resume' && activeFaults.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
   return { ok: false, error };
 }

@@ -2,7 +2,7 @@
 import type { Overlap } from '../../../shared/faults/overlap.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
 
-/** In microseconds. A paused node has resumed if its watermark is this far past the start of the pause. */
+/** In microseconds. A paused node has resumed if it has reported a time this far past the start of the pause. */
 const pauseGraceUs = 1_000_000;
 
 export class ActiveFaults {

@@ -2,6 +2,8 @@
  * The console's state: a record of each node, the cluster's history, the newest snapshot and the verdicts.
  *
  * The monitor has no sockets and no clock. The collector passes it the nodes' frames and the current time, so it can be tested without a cluster.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
  */
 import type { BrokenAssumption } from '../../../shared/checkers/broken-assumptions.ts';
 import type { ClockAssumptions } from '../../../shared/checkers/clock.ts';

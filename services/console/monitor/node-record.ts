@@ -3,6 +3,8 @@
  *
  * A node regularly sends a watermark: the time up to which it has sent all its events. Before the watermark, the segments describe the node's clock
  * exactly. After it, the clock's rate may already have changed. So a snapshot is never taken later than the watermark of a node that is up.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
  */
 
 import type { HistoryEvent } from '../../../shared/history.ts';

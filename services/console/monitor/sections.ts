@@ -23,7 +23,7 @@ export const sectionLogAfterRestart = ({ changes }: SectionLog): SectionLog => (
   changes: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
 });
 
-/** A snapshot never lags behind by this many changes. The list is normally pruned when a watermark arrives, but a node may fail to send one. */
+/** A snapshot never lags behind by this many changes. The list is normally pruned when a node reports its time, but a node may fail to do so. */
 const maxChanges = 2_000;
 
 export function recordSectionEvent({ changes }: SectionLog, { kind, trueUs, token, number, generation }: ConsoleEvent): void {

@@ -4,6 +4,8 @@
  * All values in a snapshot belong to the same instant of true time. Clocks that are read one after another cannot be compared, because their spread
  * would mostly be the time between the readings. The instant is the smallest watermark of the nodes that are up, so no segment is extrapolated beyond
  * what its node has reported.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
  */
 import { clockAt } from '../../../shared/oracle.ts';
 import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';

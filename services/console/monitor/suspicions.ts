@@ -1,7 +1,7 @@
 /**
  * Measures the failure detector: the detection time of correct suspicions, and the number of false ones.
  *
- * A node cannot do this, because a slow process looks like a crashed one. The console can, because every node sends it a watermark ten times a
+ * A node cannot do this, because a slow process looks like a crashed one. The console can, because every node reports its time to it ten times a
  * second. A node was running while these signs of life are close together, and was paused or crashed during a gap. So each suspicion is classified a
  * moment later, when the signs of life from that time have arrived.
  */

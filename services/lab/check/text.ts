@@ -1,6 +1,8 @@
 /** The results of a check as text, for the terminal and for reports. */
+
 import { stripVTControlCharacters } from 'node:util';
 import type { Assignment, Failure } from '../../../shared/assignments/types.ts';
+import { pluralise } from '../../../shared/checkers/plural.ts';
 import { formatTable } from '../../../shared/table.ts';
 import { countPassed, type StageResult } from './stages.ts';
 
@@ -11,7 +13,6 @@ export const printable = (text: string): string =>
     .replaceAll(/[^\P{Cc}\n\t]|[\uFFFE\uFFFF]/gu, '\uFFFD');
 
 const indent = (lines: readonly string[]): readonly string[] => lines.flatMap((text) => text.split('\n')).map((line) => `  ${line}`.trimEnd());
-const countOf = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export const formatAssignments = (assignments: readonly Assignment[]): readonly string[] =>
   formatTable(
@@ -21,13 +22,13 @@ export const formatAssignments = (assignments: readonly Assignment[]): readonly 
 
 export const formatStages = ({ stages }: Assignment): readonly string[] =>
   formatTable(
-    stages.map(({ name, seeds, description }) => [name, countOf(seeds, 'seed'), description]),
+    stages.map(({ name, seeds, description }) => [name, pluralise(seeds, 'seed'), description]),
     { leftColumns: 3 },
   );
 
 export function formatStageLine({ stage, seeds, failure }: StageResult, all: readonly StageResult[]): string {
   const name = stage.name.padEnd(Math.max(...all.map((result) => result.stage.name.length)));
-  return failure === undefined ? `ok    ${name}  ${countOf(seeds, 'seed')}` : `FAIL  ${name}  seed ${failure.trial.seed}`;
+  return failure === undefined ? `ok    ${name}  ${pluralise(seeds, 'seed')}` : `FAIL  ${name}  seed ${failure.trial.seed}`;
 }
 
 /** The violated invariant and the hint. Unlike the details, they do not show the seed or the scenario. */
@@ -37,8 +38,7 @@ export const formatFinding = ({ invariant, message, hint }: Failure): readonly s
 export function formatDetails({ scenario, original, trace, output }: Failure): readonly string[] {
   const { nodes, timeline } = scenario;
   const isShrunk = nodes.length < original.nodes || timeline.length < original.timeline;
-  const size = `${countOf(nodes.length, 'node')} and ${countOf(timeline.length, 'scheduled event')}`;
-  const heading = isShrunk ? `The run, shrunk to ${size} (from ${original.nodes} and ${original.timeline}):` : `The run, with ${size}:`;
+  const heading = `${isShrunk ? 'The smallest failing run that was found' : 'The failing run'}, with ${pluralise(nodes.length, 'node')}:`;
   return [
     ...(trace.length === 0 ? [] : ['', heading, ...indent(trace)]),
     ...(output === '' ? [] : ['', 'The last output of the program:', ...indent([output])]),
@@ -49,6 +49,6 @@ export const formatStep = (purpose: string, command: string): readonly string[] 
 
 export function formatSummary(assignment: string, results: readonly StageResult[]): string {
   const notRun = results.filter(({ status }) => status === 'not-run').map(({ stage }) => stage.name);
-  const passed = `${assignment}: ${countPassed(results)} of ${countOf(results.length, 'stage')} passed.`;
+  const passed = `${assignment}: ${countPassed(results)} of ${pluralise(results.length, 'stage')} passed.`;
   return notRun.length === 0 ? passed : `${passed} Not run: ${notRun.join(', ')}.`;
 }

@@ -28,7 +28,7 @@ export function createLauncherClient(run: Pick<RunFile, 'line' | 'token'>): Omit
 async function send({ line: controlUrl, token }: Pick<RunFile, 'line' | 'token'>, request: LauncherRequest): Promise<ExpiryResult> {
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
   const answer = await sendRequest(controlUrl, { method: 'POST', headers, body: JSON.stringify(request), timeoutMs }).catch(() => {
-    throw new Failure(`the launcher of the cluster does not answer at ${controlUrl}`);
+    throw new Failure(`the \`lockstep up\` process of the cluster does not answer at ${controlUrl}`);
   });
-  return (parseJson(answer.body) ?? { ok: false, error: `the launcher answered with status ${answer.status}` }) as ExpiryResult;
+  return (parseJson(answer.body) ?? { ok: false, error: `the \`lockstep up\` process answered with status ${answer.status}` }) as ExpiryResult;
 }

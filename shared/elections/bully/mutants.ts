@@ -26,7 +26,7 @@ export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
   },
   {
     name: 'bully/flag-instead-of-number',
-    says: 'only a flag marks a running election: COORDINATOR overtakes an ELECTION message, which restarts the election',
+    says: 'a node ignores the number of an election, so an old ELECTION that arrives after COORDINATOR starts a new election',
     rule: 'election.counts',
     plant: (algorithm) => ({
       ...algorithm,

@@ -31,7 +31,7 @@ it('the console passes commands to the agent while the agent is connected', asyn
   expect((await postCommand('a')).text).toBe('{"ok":false,"error":"resume kmc: asked"}');
   agent.close();
   await once(agent, 'close');
-  await expect.poll(async () => (await postCommand(`b${performance.now()}`)).text).toContain('were not started by a launcher');
+  await expect.poll(async () => (await postCommand(`b${performance.now()}`)).text).toContain('were not started by `lockstep up`');
 });
 
 it.each([

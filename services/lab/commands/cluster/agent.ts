@@ -35,7 +35,7 @@ export function registerAgent(program: Command): void {
 
 async function runAgent(project: string | undefined): Promise<void> {
   const cluster = findCluster(project);
-  if (cluster.runtime !== 'docker') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: its launcher does this job`);
+  if (cluster.runtime !== 'docker') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: \`lockstep up\` does this job`);
   const { control, undoTimedFaults } = cluster;
   const stopSignal = createInterruptSignal();
   for (let failures = 0; !stopSignal.aborted; ) {

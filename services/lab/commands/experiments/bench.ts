@@ -36,7 +36,10 @@ interface Flags {
 }
 
 export function registerBench(program: Command): void {
-  const bench = program.command('bench').description('benchmark failover, locks, clocks, the simulator or check').addHelpText('before', examples);
+  const bench = program
+    .command('bench')
+    .description('benchmark failover, locks, clocks, the simulator or the `check` command')
+    .addHelpText('before', examples);
   bench
     .command('failover')
     .description('measure how long five members take to agree on a new leader after the old one is killed or paused; 10 trials take 9 minutes')

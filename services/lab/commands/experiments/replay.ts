@@ -30,7 +30,7 @@ const scenarioOption = (): Option =>
 export function registerReplay(program: Command): void {
   program
     .command('replay <history>')
-    .description('check a history that run --history or export --jsonl recorded')
+    .description('check the history file of an earlier run')
     .addHelpText(
       'before',
       '\nExamples:\n  npx lockstep run split-classic --history run.jsonl\n  npx lockstep replay run.jsonl\n  npx lockstep replay run.jsonl --of split-classic --transcript\n  npx lockstep replay run.jsonl --web --from 2s --until 4s\n',

@@ -1,4 +1,8 @@
-/** Feeds a history into a monitor, as real nodes would, and builds the same frames that the live console sends to the web UI. */
+/**
+ * Feeds a history into a monitor, as real nodes would, and builds the same frames that the live console sends to the web UI.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
+ */
 import type { ElectionConfig } from '../../../../shared/elections/config.ts';
 import { scenarioConfigOf } from '../../../../shared/formats/run-record.ts';
 import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../shared/history.ts';
