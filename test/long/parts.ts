@@ -1,4 +1,6 @@
-/** The parts of `npm run test:long`. A new file in `test/endurance/` or `test/e2e/` joins the part `endurance` or `containers` by itself. */
+/**
+ * The parts of `npm run test:long`. A new file in `test/endurance/` or `test/e2e/`, or a `*.long.test.ts` in `test/browser/`, joins a part by itself.
+ */
 import { join } from 'node:path';
 import { filesUnder } from '../architecture/sources.ts';
 
@@ -18,6 +20,7 @@ const mainContainerTests = ['test/e2e/containers.test.ts'];
 const matrix = 'test/e2e/matrix.test.ts';
 const releasedHistories = 'test/endurance/released-histories.test.ts';
 const installed = 'test/endurance/installed.test.ts';
+const assignments = ['assignment-solutions', 'assignment-bugs', 'skeletons'].map((name) => `test/endurance/${name}.test.ts`);
 const upgrade = 'test/e2e/upgrade.test.ts';
 
 const testsIn = (folder: string, except: readonly string[]): readonly string[] =>
@@ -40,7 +43,17 @@ export const parts: readonly Part[] = [
   {
     name: 'endurance',
     description: 'long tests on real processes',
-    commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories, installed])]],
+    commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories, installed, ...assignments])]],
+  },
+  {
+    name: 'assignments',
+    description: 'every solution, typical bug and skeleton, against its assignment',
+    commands: [['test:endurance', ...assignments]],
+  },
+  {
+    name: 'pages',
+    description: 'the long browser tests: every lesson, the editor and the Overview',
+    commands: [['test:browser', ...testsIn('test/browser', []).filter((path) => path.endsWith('.long.test.ts'))]],
   },
   {
     name: 'package',

@@ -14,12 +14,13 @@ const { scripts } = JSON.parse(read('package.json'));
 const testFiles = filesUnder(root).filter((path) => /\.(?:test|spec)\.[cm]?[jt]sx?$/.test(path));
 
 /** The lines `suite MINUTES SCRIPT ARGUMENTS...` of `.ci/run`. */
-const ciCommands = Array.from(read('.ci/run').matchAll(/^ *suite \d+ (.+)$/gm), ([, command]) => command.split(' '));
+const ciCommands = Array.from(read('.ci/run').matchAll(/^ *suite \d+ (.+)$/gm), ([, command]) => command.replaceAll("'", '').split(' '));
 const longCommands = parts.flatMap(({ commands }) => commands);
 
 /** The script `test:NAME` runs the vitest project NAME. Paths among the arguments narrow it to these files, or follow `--exclude`. */
 function filesRunBy([script, ...args]) {
   if (script === 'test:matrix') return ['test/e2e/matrix.test.ts'];
+  if (script === 'test:package') return ['test/endurance/installed.test.ts'];
   const names = script === 'test' ? scripts.test.match(/(?<=--project )\S+/g) : [script.replace('test:', '')];
   const globs = config.test.projects.flatMap(({ test }) => (names.includes(test.name) ? test.include : []));
   const excluded = args.filter((_, i) => args[i - 1] === '--exclude');
@@ -39,7 +40,9 @@ it('every script that they name exists', () => {
 });
 
 it('every test file that they name exists', () => {
-  expect([...ciCommands, ...longCommands].flat().filter((arg) => arg.startsWith('test/') && !testFiles.includes(arg))).toEqual([]);
+  expect(
+    [...ciCommands, ...longCommands].flat().filter((arg) => arg.startsWith('test/') && !testFiles.some((path) => matchesGlob(path, arg))),
+  ).toEqual([]);
 });
 
 describe('test:long', () => {
