@@ -101,8 +101,10 @@ export const permissionLesson: Lesson = {
       findResult(context) {
         const { lowest } = context;
         const fromUs = findEvent(context, 'mutex.requested', lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
+        // A live console may report the messages a little later than the entry.
+        const reportedUs = (context.states.at(-1)?.atUs ?? 0) - 500_000;
         return resultAt(
-          findEvent(context, 'mutex.entered', lowest, ({ trueUs }) => trueUs >= fromUs),
+          findEvent(context, 'mutex.entered', lowest, ({ trueUs }) => trueUs >= fromUs && trueUs < reportedUs),
           ({ trueUs }) => {
             const during = (purpose: 'request' | 'reply') =>
               deliveredOf(context, 'ricart-agrawala', purpose).filter(({ sentUs }) => sentUs >= fromUs && sentUs < trueUs);
