@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { lessons } from '../../services/web/lessons/index.ts';
 import { seriousViolationsOn } from './accessibility.ts';
 import { type ObservedPage, openPage, startChromium } from './chromium.ts';
@@ -72,6 +72,8 @@ describe('in a browser tab', () => {
   beforeAll(async () => {
     site = await serveSite();
     observed = await open(site.url);
+    await observed.page.getByRole('navigation', { name: 'Lessons' }).getByRole('link').first().waitFor();
+    if (process.env.SCREENSHOTS) await observed.page.screenshot({ path: join(process.env.SCREENSHOTS, 'landing.png'), fullPage: true });
   });
   afterAll(async () => {
     await observed?.page.close();
@@ -81,7 +83,7 @@ describe('in a browser tab', () => {
   it.each(lessons)('$name', async (lesson) => {
     await observed.page.goto(`${site.url}#lesson=${lesson.name}`);
     await checkLesson(observed.page, lesson, 'tab');
-    expect(observed.errors).toEqual([]);
+    expect(observed.errors.splice(0).join('\n')).toBe('');
   });
 });
 
@@ -90,7 +92,7 @@ describe('on a live cluster', () => {
   let observed: ObservedPage;
   beforeAll(async () => {
     lab = await startLab();
-    await expect.poll(async () => (await lab.state()).spreadUs ?? Number.POSITIVE_INFINITY).toBeLessThan(10_000);
+    await vi.waitUntil(async () => ((await lab.state()).spreadUs ?? Number.POSITIVE_INFINITY) < 10_000, { timeout: 60_000, interval: 500 });
     observed = await open(lab.url);
     await observed.page.getByRole('switch', { name: 'Operate' }).click();
   });
@@ -102,6 +104,6 @@ describe('on a live cluster', () => {
     await page.getByRole('button', { name: 'Lessons' }).click();
     await page.getByRole('link', { name: lesson.title }).click();
     await checkLesson(page, lesson, 'live');
-    expect(errors).toEqual([]);
+    expect(errors.splice(0).join('\n')).toBe('');
   });
 });

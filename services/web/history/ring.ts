@@ -78,7 +78,8 @@ export function samplesSince(
     if ((times.at(-1) ?? Number.NEGATIVE_INFINITY) >= until) break;
     times.push(at);
     columns.forEach((column, k) => {
-      const value = buffer.columns[column]?.[slot] as number;
+      // The selected node has no column if it belongs to an earlier run.
+      const value = buffer.columns[column]?.[slot] ?? Number.NaN;
       curves[k]?.push(Number.isNaN(value) ? null : value);
     });
   }

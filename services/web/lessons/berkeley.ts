@@ -59,7 +59,7 @@ export const jumpLesson: Lesson = {
           () => ({
             text: isFar(round.average)
               ? `${context.leader.label} takes the plain mean of all clocks, so the others move too.`
-              : `${context.leader.label} averages only the ${round.agreeing} of ${round.heard} clocks that agree, so they stay where they are. Only ${context.lowest.label} needs a large correction.`,
+              : `${context.leader.label} averages only the ${round.agreeing} of ${round.heard} clocks that agree, so they stay where they are. ${context.lowest.label} withdraws its bound and needs a large correction.`,
             answer: isFar(round.average) ? 'part of the way' : 'not at all',
           }),
         );
@@ -130,7 +130,8 @@ export const frozenClockLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findEvent(context, 'berkeley.readmitted', undefined, (e) => e.of === context.lowest.id),
-          (e) => `The clock of ${context.lowest.label} runs again and is corrected. ${context.node(e.node).label} includes it in the average again.`,
+          (e) =>
+            `The clock of ${context.lowest.label} runs again, and slews until it has caught up. ${context.node(e.node).label} includes it in the average again.`,
         ),
     },
   ],

@@ -33,8 +33,12 @@ const allFollowOneLeader = (state: StateView, { members }: Roles): boolean =>
   state.leader !== null &&
   runningMembers(state).filter(({ leader, term }) => leader === state.leader && term === state.term).length >= members.length;
 
+const isSettled = (state: StateView, roles: Roles): boolean =>
+  allFollowOneLeader(state, roles) && (allowsAnyLeader(roles) || state.leader === roles.leader.name);
+
 const leaderStep = introduction(
-  ({ leader, members }) => `${leader.label} is the leader. The ${members.length - 1} other members know that it is alive only from its heartbeats.`,
+  ({ leader, members }) =>
+    `${leader.label} is the leader. The ${members.length - 1} other members know that it is alive only from its heartbeats, which the diagram leaves out.`,
 );
 
 const successorQuestion = (fault: string): QuestionStep => ({
@@ -52,7 +56,7 @@ const successorStep: EventStep = {
     return resultAt(
       findWin(context, leader),
       (e) => ({
-        text: `${node(e.node).label} leads in term ${termNumber(e)}${silentUs === undefined ? '' : `, ${formatTimeSpan(e.trueUs - silentUs)} after ${leader.label} went silent`}. ${allowsAnyLeader(context) ? 'It was the first candidate' : 'It has the highest id of the nodes that answer'}.`,
+        text: `${node(e.node).label} leads in term ${termNumber(e)}${silentUs === undefined ? '' : `. It won ${formatTimeSpan(e.trueUs - silentUs)} after ${leader.label} went silent`}. ${allowsAnyLeader(context) ? 'It was the first candidate' : 'It has the highest id of the nodes that answer'}.`,
         fromUs: findEvent(context, 'election.started')?.trueUs,
         answer: node(e.node).label,
       }),
@@ -65,7 +69,7 @@ const leaderReturnsStep: EventStep = {
   preview: () => 'All members agree on one leader.',
   findResult: (context) =>
     resultAt(
-      findState(context, (state) => allFollowOneLeader(state, context) && (allowsAnyLeader(context) || state.leader === context.leader.name)),
+      findState(context, (state) => isSettled(state, context)),
       ({ state }) =>
         state.leader === context.leader.name
           ? `${context.leader.label} has the highest id, so it takes over again, and all members follow it.`
@@ -137,11 +141,10 @@ export const leaderPauseLesson: Lesson = {
     {
       preview: ({ leader }) => `${leader.label} resumes.`,
       findResult: (context) =>
-        resultAt(
-          findEvent(context, 'heartbeat.stalled', context.leader),
-          (e) =>
-            `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. It believes that it is the leader until it reads the messages that have arrived meanwhile.`,
-        ),
+        resultAt(findEvent(context, 'heartbeat.stalled', context.leader), (e) => ({
+          text: `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. It believes that it is the leader until it reads the messages that have arrived meanwhile.`,
+          fromUs: e.trueUs,
+        })),
     },
     leaderReturnsStep,
   ],
@@ -181,6 +184,7 @@ const largerSideStep = (explain: (roles: Roles) => string): EventStep => ({
       findState(context, (state) => leadersIn(state).some(isOnLargerSide)),
       ({ state }) => ({
         text: `The larger side suspects ${context.leader.label} and elects ${context.node(leadersIn(state).find(isOnLargerSide)?.id).label}. ${explain(context)}`,
+        fromUs: findEvent(context, 'election.started')?.trueUs,
         answer: leaderCounts[leadersIn(state).length] ?? 'more',
       }),
       announcementUs,
@@ -188,12 +192,15 @@ const largerSideStep = (explain: (roles: Roles) => string): EventStep => ({
   },
 });
 
+/** The topology marks a lost message for less than this time. The marks would look like cut links. */
+const lostMarkUs = 1_200_000;
+
 const healStep: EventStep = {
   preview: () => 'The partition heals.',
   commands: () => [{ verb: 'heal', args: [], summary: 'The partition was healed' }],
   findResult: (context) =>
     resultAt(
-      findState(context, (state) => allFollowOneLeader(state, context) && (allowsAnyLeader(context) || state.leader === context.leader.name)),
+      findState(context, (state, atUs) => isSettled(state, context) && atUs > (context.states[0]?.atUs ?? 0) + lostMarkUs),
       ({ state }) =>
         `The partition has healed, and all members follow ${context.node(state.leader).label} in term ${formatTermNumber(state.term)}. A leader steps down as soon as it sees a higher term.`,
     ),

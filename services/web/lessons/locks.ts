@@ -174,8 +174,7 @@ const resultInside = (context: StepContext, name: string, describe: (label: stri
   resultAt(
     findState(context, (state) => lockStateOf(state, name)?.state === 'held'),
     ({ state }) => describe(context.node(name).label, formatShortToken(lockStateOf(state, name)?.token ?? null)),
-    // The bar of the critical section must be long enough for its token.
-    150_000,
+    insideUs,
   );
 
 export const leaseLesson: Lesson = {

@@ -17,7 +17,7 @@ const { playback, snapshots } = store;
 const now = (): number => performance.now();
 const replayDurationUs = 3_000_000;
 /** The diagram shows at least this span. In a shorter one, the arrows are too flat to be told apart. */
-const minSpanUs = 30_000;
+const minSpanUs = 40_000;
 const pollIntervalMs = 150;
 /** A step cannot be skipped during this time, so that a double key press does not skip it by accident. */
 const minWaitMs = 4_000;

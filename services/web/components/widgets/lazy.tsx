@@ -9,7 +9,8 @@ export function lazy(load: () => Promise<ComponentType>, isHidden = false): Comp
   return function Lazy() {
     const content = useSignal({ part: loaded });
     useEffect(() => {
-      if (loaded !== undefined) return;
+      // Test this instance's own state: another instance may have finished loading since the first render.
+      if (content.peek().part !== undefined) return;
       void load().then((part) => {
         loaded = part;
         content.value = { part };

@@ -75,6 +75,16 @@ describe('merging a backlog into a ring', () => {
     expect(samplesSince(r, 0, [0]).curves).toEqual([[null, null, 3]]);
   });
 
+  it('has gaps for an unknown column, and stops at the first sample after a limit', () => {
+    expect(samplesSince(filled(1, 3, 5), 0, [0, -1], 2)).toEqual({
+      times: [1, 3],
+      curves: [
+        [1, 3],
+        [null, null],
+      ],
+    });
+  });
+
   it('lets live samples follow', () => {
     const r = mergeBacklog(filled(1), [2, 3], [[2, 3]]);
     expect(pushSample(r, 3, [33])).toBe(false);
