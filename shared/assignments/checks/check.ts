@@ -1,7 +1,7 @@
 /**
  * The interface of an assignment's checks.
  *
- * The checkers in `shared/checkers/` excuse a violation if an assumption was broken. These checks excuse nothing: a stage stays within the
+ * The checkers in `shared/checkers/` accept a violation if an assumption was broken. These checks accept none, because a stage stays within the
  * assumptions of its algorithm, and so does every scenario that shrinking makes of it.
  */
 import type { Run } from '../../scenario/scenario.ts';
