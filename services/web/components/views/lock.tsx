@@ -12,6 +12,8 @@ import { BarTimeline } from '../widgets/bar-timeline.tsx';
 import { Term } from '../widgets/term.tsx';
 
 const maxHolders = 12;
+/** Must match `.queue` in services/web/styles/views.css. */
+const queueColumns = 3;
 const lookBackUs = 60_000_000;
 
 export const Lock = () => (
@@ -41,6 +43,7 @@ export const Lock = () => (
 /** Lists the waiting members, longest wait first. */
 function Queue() {
   const atUs = store.shownUs();
+  const members = store.hello.value?.cluster.filter(({ role }) => role === 'member') ?? [];
   const waiting = waitingNodes(store.shown.value?.nodes ?? [])
     .map(({ id, name }) => ({ name, sinceUs: store.lanes.at(id, 'wanted', atUs)?.fromUs ?? atUs }))
     .sort((a, b) => a.sinceUs - b.sinceUs);
@@ -51,7 +54,7 @@ function Queue() {
           Waiting <span class="soft">longest wait first</span>
         </h2>
       </div>
-      <ol class="moments">
+      <ol class="moments queue" style={{ '--rows': Math.ceil(members.length / queueColumns) }}>
         {waiting.map(({ name, sinceUs }) => (
           <li key={name}>
             <span class="text">{name}</span>
