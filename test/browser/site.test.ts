@@ -292,6 +292,7 @@ describe('the site', () => {
     await page.getByText(/^run\.jsonl, bully/).waitFor();
     await page.getByText('This is a recording').waitFor();
     expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
+    expect(await page.locator('.instant').textContent()).not.toContain('live');
     await page
       .getByText(/each believe that they are the leader/)
       .first()

@@ -273,6 +273,8 @@ export interface HelloFrame {
   readonly ring?: readonly number[] | undefined;
   /** Set in a simulated run that holds no election. */
   readonly hasFixedLeader?: boolean;
+  /** Set in a recording whose nodes do not synchronise their clocks. */
+  readonly hasIdleClocks?: boolean;
 }
 
 /** The chart values of the last minute, sent after `hello`. All numbers are whole microseconds. */

@@ -1,6 +1,6 @@
 /**
- * The status line: one sentence about the cluster. It reports the most serious condition: a violated invariant, a missing leader, an active fault, a
- * long wait for the lock, or that all is well.
+ * The status line: one sentence about the cluster. It reports the most serious condition: a violated invariant, several holders of the lock, a missing
+ * leader, an active fault, a long wait for the lock, or that all is well.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
@@ -24,42 +24,45 @@ const longWaitUs = 10_000_000;
 
 /** Describes the cluster at `atUs`. `sinceUs` returns the time at which a node began to wait for the lock. */
 export function statusLineOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number, showsClocks = true): StatusLine {
-  const { nodes, leader, verdicts, spreadUs, faults } = state;
-  const bug = verdicts.find(({ verdict }) => verdict === 'bug');
+  const bug = state.verdicts.find(({ verdict }) => verdict === 'bug');
   if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.detail}.`, tone: 'bad' };
+  const problem = problemOf(state, sinceUs, atUs);
+  // Verdicts arrive only once a second, and an overlap that a fault explains is no bug. A problem of the cluster is often its cause.
+  const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
+  if (holders.length > 1) return { text: `${formatNames(holders)} hold the lock at the same time. ${problem ?? ''}`.trimEnd(), tone: 'bad' };
+  if (problem !== undefined) return { text: problem, tone: 'warn' };
+  const { leader, spreadUs } = state;
+  if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
+  if (convergenceOf(state) === 'calm')
+    return { text: `All is well: ${leader} is the leader, and the clocks agree within ${formatTimeSpan(spreadUs)}.`, tone: 'good' };
+  return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
+}
+
+/** The most serious condition that violates no invariant by itself. `undefined` implies that there is exactly one leader. */
+function problemOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number): string | undefined {
+  const { nodes, leader, faults } = state;
   const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
   const clause = (names: readonly string[], singular: string, plural: string): readonly string[] =>
     names.length === 0 ? [] : [`${formatNames(names)} ${names.length === 1 ? singular : plural}`];
   const paused = down.filter((name) => isPaused(state, name));
   const crashed = down.filter((name) => !paused.includes(name));
   const unavailable = [...clause(crashed, 'is down', 'are down'), ...clause(paused, 'is paused', 'are paused')].join(', ');
-  if (leader === null) return { text: unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`, tone: 'warn' };
+  if (leader === null) return unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`;
   const others = [...new Set(nodes.flatMap((n) => (isLeading(n) && n.name !== leader ? [n.name] : [])))];
-  if (others.length > 0) return { text: `${formatNames([leader, ...others])} each believe that they are the leader.`, tone: 'warn' };
-  if (unavailable !== '') return { text: `${unavailable}. ${leader} is the leader.`, tone: 'warn' };
+  if (others.length > 0) return `${formatNames([leader, ...others])} each believe that they are the leader.`;
+  if (unavailable !== '') return `${unavailable}. ${leader} is the leader.`;
   // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still up.
   const fault = faults.findLast(({ verb }) => verb !== 'kill' && verb !== 'pause');
   if (fault !== undefined)
-    return {
-      text: `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`,
-      tone: 'warn',
-    };
+    return `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`;
   const blocked = nodes.find(({ mutex }) => mutex?.state === 'wanted' && mutex.waitingFor.some((name) => down.includes(name)));
   if (blocked !== undefined)
-    return {
-      text: `${blocked.name} cannot enter the critical section: it is waiting for ${formatNames(blocked.mutex?.waitingFor ?? [])}.`,
-      tone: 'warn',
-    };
+    return `${blocked.name} cannot enter the critical section: it is waiting for ${formatNames(blocked.mutex?.waitingFor ?? [])}.`;
   const deadlocked = [...deadlockedNodes(nodes, sinceUs, atUs)];
-  if (deadlocked.length > 0) return { text: `Deadlock: ${formatNames(deadlocked)} are waiting for each other, so none can enter.`, tone: 'warn' };
+  if (deadlocked.length > 0) return `Deadlock: ${formatNames(deadlocked)} are waiting for each other, so none can enter.`;
   const starving = nodes.find(({ id }) => atUs - (sinceUs(id) ?? atUs) > longWaitUs);
-  if (starving !== undefined)
-    return { text: `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`, tone: 'warn' };
-  if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
-  const convergence = convergenceOf(state);
-  if (convergence === 'calm')
-    return { text: `All is well: ${leader} is the leader, and the clocks agree within ${formatTimeSpan(spreadUs)}.`, tone: 'good' };
-  return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
+  if (starving !== undefined) return `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`;
+  return undefined;
 }
 
 /**

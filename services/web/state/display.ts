@@ -33,7 +33,7 @@ export function setLessonDisplay(display: LessonDisplay | undefined): void {
 }
 
 export const isLessonOpen = computed(() => lessonDisplay.value !== undefined);
-export const showsClocks = computed(() => lessonDisplay.value?.clocks ?? true);
+export const showsClocks = computed(() => lessonDisplay.value?.clocks ?? !store.hello.value?.hasIdleClocks);
 export const shownFamilies = computed(
   () => fittedFamilies.value ?? lessonDisplay.value?.families ?? viewFamilies.value[view.value] ?? defaultFamilies.value,
 );

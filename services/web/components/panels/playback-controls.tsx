@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { stepToEvent } from '../../input/actions.ts';
 import { isLessonListOpen } from '../../lessons/progress.ts';
 import { speeds } from '../../playback/playback.ts';
+import { recording } from '../../playback/run-progress.ts';
 import { everyFrame } from '../../state/animation.ts';
 import { isLecture, lessonName, store, utcOffsetMinutes } from '../../state/model.ts';
 import { dashboardUrl } from '../../text/dashboards.ts';
@@ -67,7 +68,7 @@ const refreshMs = 100;
 /** A lag below this counts as live. */
 const minLagUs = 50_000;
 
-/** Shows the playhead's time of day, and a button that returns to live. */
+/** Shows the playhead's time of day, and a button that returns to live. In a recording, it returns to the latest instant that was shown. */
 function PlayheadTime() {
   const { playback, hello } = store;
   const shown = useSignal({ atUs: -1, behindUs: 0 });
@@ -87,16 +88,18 @@ function PlayheadTime() {
     });
   }, []);
   const { atUs, behindUs } = shown.value;
+  const isRecording = recording.value !== undefined;
+  const lag = format.formatRoughDuration(behindUs);
   return (
     <p class="instant">
       <time>{atUs < 0 ? '–' : format.formatTimeOfDay((hello.value?.wallUs ?? 0) + atUs, utcOffsetMinutes())}</time>
       {store.connection.value.is === 'reconnecting' ? (
         <LastUpdate />
       ) : playback.motion.value === 'live' || behindUs < minLagUs ? (
-        <span class="soft">{playback.motion.value === 'still' ? 'paused' : 'live'}</span>
+        <span class="soft">{playback.motion.value === 'still' ? 'paused' : isRecording ? 'playing' : 'live'}</span>
       ) : (
         <button type="button" class="to-live" onClick={() => playback.toLive()} title="End">
-          {format.formatRoughDuration(behindUs)} behind · go live
+          {isRecording ? `skip ${lag} ahead` : `${lag} behind · go live`}
         </button>
       )}
     </p>

@@ -107,7 +107,7 @@ export class MonitorFeed {
     this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
   }
 
-  hello(epoch: number, eastMinutes: number, can: HelloFrame['can']): ServerFrame {
+  hello(epoch: number, eastMinutes: number, can: HelloFrame['can'], hasIdleClocks = false): ServerFrame {
     const cluster = this.#scenario.nodes.map(({ id, name, role }) => ({ id, name, role }));
     const wallUs = midnight - eastMinutes * 60_000_000;
     const structure = structureOf(
@@ -127,6 +127,7 @@ export class MonitorFeed {
       structure,
       ring: this.monitor.ring,
       hasFixedLeader: this.#scenario.election === undefined,
+      hasIdleClocks,
     } as const;
     return this.#frame({ type: 'hello', ...fields });
   }

@@ -4,6 +4,7 @@ import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
 import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
 import { countedNameOf, fullNameOf } from '../../../../shared/model/message-names.ts';
+import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { settingsOf } from '../../../../shared/node/setup.ts';
 import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { type CheckResult, configOf, type Run } from '../../../../shared/scenario/scenario.ts';
@@ -73,7 +74,7 @@ export class Recording implements RunSource {
 
   /** A recording accepts no commands. */
   hello(epoch: number, eastMinutes: number): ServerFrame {
-    return this.#feed.hello(epoch, eastMinutes, null);
+    return this.#feed.hello(epoch, eastMinutes, null, hasIdleClocks(this.run));
   }
 
   between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
@@ -109,6 +110,13 @@ export class Recording implements RunSource {
     counted[outcome] += 1;
     this.#counts.set(kind, counted);
   }
+}
+
+/** Whether the history has messages, but none of a clock algorithm. A clock program that sends nothing is still the subject of its run. */
+function hasIdleClocks({ scenario, history }: Run): boolean {
+  const clockKinds = new Set(Object.values(catalogue).flatMap(({ family, purposes }) => (family === 'clock' ? Object.keys(purposes) : [])));
+  const sent = history.filter((event) => event.kind === 'message.sent');
+  return scenario.clock !== 'program' && sent.length > 0 && !sent.some(({ message }) => clockKinds.has(message.kind));
 }
 
 const outcomes = {

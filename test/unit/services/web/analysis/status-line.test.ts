@@ -44,3 +44,11 @@ it('distinguishes paused nodes from crashed ones', () => {
 
 it('reports the side without the leader as cut off', () =>
   expect(textOf({ faults: [{ ...cut, args: ['mit/kmc'] }] })).toBe('mit is the leader. Nodes cut off: kmc.'));
+
+it('reports several holders of the lock before any other problem', () => {
+  const holds = { mutex: { state: 'held', entries: 1, waitingFor: [], token: null } };
+  const nodes = [nodeView('kmc', { boundUs: null }, holds), nodeView('mit', {}, holds)];
+  expect(statusLineOf(stateView({ nodes }), () => undefined, 0)).toEqual({ text: 'kmc and mit hold the lock at the same time.', tone: 'bad' });
+  expect(textOf({ nodes, leader: null })).toBe('kmc and mit hold the lock at the same time. There is no leader.');
+  expect(textOf({ nodes: [nodeView('kmc'), nodes[1]] })).toMatch(/^All is well/);
+});

@@ -141,6 +141,15 @@ describe('a recorded history', () => {
     expect(recording.run.history.map(plain)).toEqual(cluster.history.map(plain));
   });
 
+  it('tells the web UI if its nodes exchange messages, but none about their clocks', () => {
+    const { history } = simulate(calm);
+    const hasIdleClocks = (keeps) =>
+      new Recording({ version: 2, events: history.filter((event) => !event.message || keeps(event.message.kind)) }).hello(1, 0).hasIdleClocks;
+    expect(hasIdleClocks(() => true)).toBe(false);
+    expect(hasIdleClocks(() => false)).toBe(false);
+    expect(hasIdleClocks((kind) => !/^(?:berkeley|cristian)\./.test(kind))).toBe(true);
+  });
+
   it('opens without start events, and then names the nodes after their ids', () => {
     const { history } = simulate(calm);
     const recording = new Recording({ version: 2, events: history.filter(({ trueUs }) => trueUs > 3e6) });
