@@ -99,7 +99,9 @@ describe('on a live cluster', () => {
   afterAll(() => lab?.stop());
 
   // The other lessons need another cluster, and open a simulation.
-  it.each(lessons.filter(({ name }) => !['holdover', 'asymmetry', 'bully', 'ring', 'lease'].includes(name)).toReversed())('$name', async (lesson) => {
+  const liveLessons = lessons.filter(({ name }) => !['holdover', 'asymmetry', 'bully', 'ring', 'lease'].includes(name));
+  // The lessons on clocks come last. They need settled clocks, and a frozen clock takes minutes to catch up.
+  it.each(liveLessons.toSorted((a, b) => Number(a.topic === 'clock') - Number(b.topic === 'clock')))('$name', async (lesson) => {
     const { page, errors } = observed;
     await page.getByRole('button', { name: 'Lessons' }).click();
     await page.getByRole('link', { name: lesson.title }).click();

@@ -14,7 +14,8 @@ const berkeleyLesson = {
   assignment: 'berkeley',
   // By this time every clock has had its first three corrections, which may step it back.
   startUs: 10_000_000,
-  needs: ({ setup }: StateView) => (setup?.clock === 'berkeley' ? undefined : 'Berkeley’s algorithm'),
+  needs: ({ setup, spreadUs }: StateView) =>
+    setup?.clock !== 'berkeley' ? 'Berkeley’s algorithm' : spreadUs === null || spreadUs > maxSpreadUs ? 'synchronised clocks' : undefined,
 } as const;
 
 const synchronisedStep = introduction(

@@ -43,7 +43,7 @@ export const holdoverLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findStatus(context, 'free-running'),
-          ({ state }) => `Three readings in a row have failed, so ${context.node('mobile').label} is free-running. ${describeClock(state)}.`,
+          ({ state }) => `${context.node('mobile').label} has not been corrected for three periods, so it is free-running. ${describeClock(state)}.`,
         ),
     },
     {

@@ -16,6 +16,7 @@ import {
   type QuestionStep,
   type Roles,
   resultAt,
+  type StepContext,
   termNumber,
 } from './lesson.ts';
 
@@ -35,6 +36,8 @@ const allFollowOneLeader = (state: StateView, { members }: Roles): boolean =>
 
 const isSettled = (state: StateView, roles: Roles): boolean =>
   allFollowOneLeader(state, roles) && (allowsAnyLeader(roles) || state.leader === roles.leader.name);
+
+const findLeaderDown = (context: StepContext) => findState(context, (state) => runningMembers(state).every(({ id }) => id !== context.leader.id));
 
 const leaderStep = introduction(
   ({ leader, members }) =>
@@ -89,10 +92,7 @@ export const leaderCrashLesson: Lesson = {
       preview: ({ leader }) => `${leader.label} is killed.`,
       commands: ({ leader }) => [killCommand(leader.name)],
       findResult: (context) =>
-        resultAt(
-          findEvent(context, 'node.silent', context.leader),
-          () => `${context.leader.label} has crashed. It sends no warning: its messages just stop.`,
-        ),
+        resultAt(findLeaderDown(context), () => `${context.leader.label} has crashed. It sends no warning: its messages just stop.`),
     },
     {
       preview: () => 'A node detects the failure.',
@@ -132,10 +132,7 @@ export const leaderPauseLesson: Lesson = {
       preview: ({ leader }) => `${leader.label} is paused for five seconds.`,
       commands: ({ leader }) => [pauseCommand(leader.name, '5s', true)],
       findResult: (context) =>
-        resultAt(
-          findState(context, (state) => runningMembers(state).every(({ id }) => id !== context.leader.id)),
-          () => `${context.leader.label} is paused but alive. To the other nodes, this looks like a crash.`,
-        ),
+        resultAt(findLeaderDown(context), () => `${context.leader.label} is paused but alive. To the other nodes, this looks like a crash.`),
     },
     successorStep,
     {

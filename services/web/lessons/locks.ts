@@ -20,6 +20,17 @@ const lockLesson = {
 const insideUs = 20_000;
 
 const entriesIn = ({ events }: StepContext): readonly ConsoleEvent[] => events.filter(({ kind }) => kind === 'mutex.entered');
+
+/** Returns the entries from the first one for which `count` other nodes wait. The members of a live cluster also enter by themselves before that. */
+function contendedEntries(context: StepContext, count: number): readonly ConsoleEvent[] {
+  const isWaiting = (id: number, atUs: number): boolean =>
+    context.events.findLast(({ kind, node, trueUs }) => node === id && trueUs <= atUs && ['mutex.requested', 'mutex.entered'].includes(kind))
+      ?.kind === 'mutex.requested';
+  const entries = entriesIn(context);
+  const first = entries.findIndex(({ trueUs }) => context.members.filter(({ id }) => isWaiting(id, trueUs + insideUs)).length >= count);
+  return first === -1 ? [] : entries.slice(first);
+}
+
 const lockStateOf = ({ nodes }: StateView, name: string) => nodes.find((node) => node.name === name)?.mutex;
 
 export const contentionLesson: Lesson = {
@@ -40,7 +51,7 @@ export const contentionLesson: Lesson = {
       commands: ({ members }) => members.map(({ name }) => enterCommand(name)),
       findResult: (context) =>
         resultAt(
-          entriesIn(context)[0],
+          contendedEntries(context, 2)[0],
           (e) => ({
             text: `${context.node(e.node).label} enters the critical section first. The others wait.`,
             answer: context.node(e.node).label,
@@ -51,15 +62,15 @@ export const contentionLesson: Lesson = {
     {
       preview: () => 'The next node enters.',
       findResult(context) {
-        const [first, next] = entriesIn(context);
+        const [first, next] = contendedEntries(context, 2);
         return resultAt(next, (e) => `${context.node(first?.node).label} has left, and ${context.node(e.node).label} enters.`, insideUs);
       },
     },
     {
       preview: () => 'Every request is served.',
       findResult(context) {
-        const order = [...new Set(entriesIn(context).map(({ node }) => node))];
-        if (order.length < context.members.length) return undefined;
+        const order = [...new Set(contendedEntries(context, 2).map(({ node }) => node))];
+        if (new Set(entriesIn(context).map(({ node }) => node)).size < context.members.length) return undefined;
         const exitUs = findEvent(context, 'mutex.exited', context.node(order.at(-1)))?.trueUs ?? Number.POSITIVE_INFINITY;
         // The message counts of a snapshot are up to a second old.
         return resultAt(
@@ -120,19 +131,19 @@ export const permissionLesson: Lesson = {
       preview: ({ lowest, second }) => `${labelsOf([lowest, second])} request the lock at once.`,
       commands: ({ lowest, second }) => [enterCommand(lowest.name), enterCommand(second.name)],
       findResult: (context) =>
-        resultAt(entriesIn(context)[0], (e) => ({
-          text: `${labelsOf([context.lowest, context.second])} ask at once. ${context.node(e.node).label} has the earliest request, so it gets all replies and enters. It defers its own replies.`,
-          fromUs: findEvent(context, 'mutex.requested')?.trueUs,
+        resultAt(contendedEntries(context, 1)[0], (e) => ({
+          text: `More than one node wants the lock. ${context.node(e.node).label} has the earliest request, so it gets all replies and enters. It defers its own replies.`,
+          fromUs: e.trueUs - Number(e.waited),
         })),
     },
     {
       preview: () => 'The next node enters.',
       findResult(context) {
-        const [first, next] = entriesIn(context);
+        const [first, next] = contendedEntries(context, 1);
         const holder = context.node(first?.node);
         return resultAt(next, (e) => ({
           text: `${holder.label} leaves and sends the deferred replies. ${context.node(e.node).label} enters.`,
-          fromUs: findEvent(context, 'mutex.exited', holder)?.trueUs,
+          fromUs: findEvent(context, 'mutex.exited', holder, ({ trueUs }) => trueUs > Number(first?.trueUs))?.trueUs,
         }));
       },
     },
