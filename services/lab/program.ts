@@ -34,6 +34,7 @@ Terms:
   <node>      a name or an id. The default members are kmc, mit, tapmi, sols
               and master (ids 1 to 5); the devices are mobile and laptop.
               "master" is only a name: any member can become the leader
+  [for]       how long a fault lasts, such as 5s
   <link>      kmc/mit (both directions), kmc:mit (from kmc to mit), kmc (every
               link of that node) or all`;
 

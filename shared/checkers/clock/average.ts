@@ -101,7 +101,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
   }
 
   function fallbackNote(): string {
-    const reason = configured === 'gamma' ? 'no majority of the clocks was within gamma' : 'too few clocks had a vote';
+    const reason = configured === 'gamma' ? 'no majority of the clocks agreed with each other' : 'too few clocks had a vote';
     return fallbacks === 0 ? '' : `; ${pluralise(fallbacks, 'round')} used the median, because ${reason}`;
   }
 

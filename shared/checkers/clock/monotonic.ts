@@ -7,7 +7,7 @@ import { formatMs } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { pluralise } from '../plural.ts';
+import { formatTimes } from '../plural.ts';
 import type { SegmentsByNode } from './bound.ts';
 
 const rounding = 3;
@@ -41,7 +41,7 @@ export function monotonicChecker(segments: SegmentsByNode, observer: Observer): 
       findings.verdicts(
         at,
         segmentCount,
-        `${pluralise(segmentCount, 'clock segment was', 'clock segments were')} checked${findings.ifNoViolation(', and no clock went backwards')}`,
+        `the clocks were checked ${formatTimes(segmentCount)}${findings.ifNoViolation(', and no clock went backwards')}`,
       ),
   };
 }

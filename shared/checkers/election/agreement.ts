@@ -97,7 +97,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
       ...storms.verdicts(
         at,
         count,
-        `nodes started an election ${formatTimes(count)}${storms.ifNoViolation(`, and no node started more than ${maxElectionsPerMinute} in a minute`)}`,
+        `nodes started an election ${formatTimes(count)}${storms.ifNoViolation(`, and no node exceeded the limit of ${maxElectionsPerMinute} in a minute`)}`,
       ),
     ],
   };

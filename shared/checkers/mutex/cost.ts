@@ -39,11 +39,15 @@ export function checkMessageCost(run: LockRun, tokens: TokenTracker | undefined)
       const limits = formatRange(least, most);
       const isOutside = !each && (mean < least || mean > most * requestsPerEntry);
       const description = `the mean message cost is ${round(mean)}, expected ${limits}`;
-      const range = Number.isFinite(most) ? `expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}` : 'no upper limit';
+      const describeExpected = (): string =>
+        descriptor.basis === 'coordinator' && exactly?.[0] === 0
+          ? `expected ${exactly.at(-1)}, or 0 if the coordinator itself enters`
+          : `expected ${exactly?.join(' or ') ?? limits} ${each ? 'each' : 'on average'}`;
+      const range = Number.isFinite(most) ? describeExpected() : 'no upper limit';
       const expected = `${descriptor.topology === 'tree' ? `${tree} tree, ` : ''}${range}`;
       const skippedNote =
-        skipped === 0 ? '' : `; ${pluralise(skipped, 'entry was', 'entries were')} not checked because of a disturbance or missing events`;
-      const summary = `${mean.toFixed(2)} messages per entry were delivered for ${pluralise(entries, 'entry', 'entries')} (${expected})${skippedNote}`;
+        skipped === 0 ? '' : `; ${pluralise(skipped, 'entry was', 'entries were')} not checked, because of a fault, an election or missing events`;
+      const summary = `${mean.toFixed(2)} messages per entry on average, in ${pluralise(entries, 'entry', 'entries')} (${expected})${skippedNote}`;
       return [findings.verdict(at, summary, isOutside ? { at, since: at, description, proof: [] } : undefined)];
     },
     sum,

@@ -105,7 +105,7 @@ export function checkFencing(observer: Observer): InvariantChecker {
         : [
             findings.verdict(
               at,
-              `the ledger accepted ${pluralise(accepted, 'opening or closing write')} with a fencing token, and refused ${refused} as stale`,
+              `the ledger accepted ${pluralise(accepted, 'write')} with a fencing token (a critical section writes at its start and at its end), and refused ${refused} as stale`,
             ),
           ],
   };

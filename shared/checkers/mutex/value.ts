@@ -100,7 +100,7 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
         : [
             findings.verdict(
               at,
-              `${lost} lost: the ledger's value is ${value} after ${pluralise(closed, 'closing write')} (${acknowledged} acknowledged)`,
+              `${lost} lost: the ledger's value is ${value} after ${pluralise(closed, 'addition')} (${acknowledged} acknowledged)`,
               first,
             ),
           ];

@@ -23,7 +23,7 @@ it('3:00, 3:25 and 2:50 meet at 3:05 if they are within gamma', () => {
 it('they meet at the median if no majority is within gamma, and the verdict says so', () => {
   const { clocks, average } = run(textbook);
   expect(clocks.map(({ errorUs }) => errorUs)).toEqual([0, 0, 0]);
-  expect(average.detail).toContain('1 round used the median, because no majority of the clocks was within gamma');
+  expect(average.detail).toContain('1 round used the median, because no majority of the clocks agreed with each other');
 });
 
 it('the checker takes gamma from the settings', () => {

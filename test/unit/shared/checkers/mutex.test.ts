@@ -24,7 +24,7 @@ describe('mutex.fencing and ledger.value', () => {
     history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request: 1, part: 'close', token: token(1), highest: token(2) });
     expect(history.verdict('mutex.fencing')).toMatchObject({
       verdict: 'holds',
-      detail: 'the ledger accepted 3 opening or closing writes with a fencing token, and refused 1 as stale',
+      detail: 'the ledger accepted 3 writes with a fencing token (a critical section writes at its start and at its end), and refused 1 as stale',
     });
     expect(verdictOf(history, 'ledger.value')).toBe('holds');
   });
@@ -391,7 +391,7 @@ describe('mutex.counts', () => {
     history.delivers(1, 3, { kind: 'central-lease.release', ...ticket });
     expect(history.verdict('mutex.counts')).toMatchObject({
       verdict: 'holds',
-      detail: '1.50 messages per entry were delivered for 2 entries (expected 0 or 3 each)',
+      detail: '1.50 messages per entry on average, in 2 entries (expected 3, or 0 if the coordinator itself enters)',
     });
   });
 
@@ -443,7 +443,7 @@ describe('mutex.counts', () => {
       .receives(1, 3, leaseMessage('grant'));
     expect(history.verdict('mutex.counts')).toMatchObject({
       verdict: 'holds',
-      detail: '3.00 messages per entry were delivered for 1 entry (expected 0 or 3 each)',
+      detail: '3.00 messages per entry on average, in 1 entry (expected 3, or 0 if the coordinator itself enters)',
     });
   });
 });
@@ -613,7 +613,7 @@ it('a duplicated token message is counted once', () => {
   history.after(1).receives(1, 3, tokenMessage, sent).enters(1, 1, token(1)).after(1).receives(1, 3, tokenMessage, sent).leaves(1);
   expect(history.verdict('mutex.counts')).toMatchObject({
     verdict: 'holds',
-    detail: expect.stringContaining('3.00 messages per entry were delivered for 1 entry ('),
+    detail: expect.stringContaining('3.00 messages per entry on average, in 1 entry ('),
   });
 });
 
@@ -628,7 +628,7 @@ it('a token of a past epoch, sent by a node that missed the regeneration, is not
   history.enters(1, 1, token(1, 2)).delivers(2, 1, tokenMessage(1)).after(1).leaves(1);
   expect(history.verdict('mutex.counts')).toMatchObject({
     verdict: 'holds',
-    detail: expect.stringContaining('3.00 messages per entry were delivered for 1 entry ('),
+    detail: expect.stringContaining('3.00 messages per entry on average, in 1 entry ('),
   });
 });
 

@@ -4,7 +4,7 @@ import { lockNames } from '../../../../../shared/locks/index.ts';
 import { MonitoredCluster } from '../monitored-cluster.ts';
 
 const checkedEntries = (cluster: MonitoredCluster): number =>
-  Number(/per entry were delivered for (\d+) entr/.exec(cluster.verdict('mutex.counts')?.detail ?? '')?.[1] ?? 0);
+  Number(/per entry on average, in (\d+) entr/.exec(cluster.verdict('mutex.counts')?.detail ?? '')?.[1] ?? 0);
 
 describe('after a switch', () => {
   it.each(lockNames)('to %s, entries are counted and no verdict is a bug', (algorithm) => {

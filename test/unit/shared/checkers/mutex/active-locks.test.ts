@@ -31,7 +31,7 @@ describe('the checker of a new lock', () => {
     const history = entersWithMessages(switched(under('roucairol-carvalho').runsSection(1), 'ricart-agrawala'), 1, 1, 1);
     expect(history.verdict('mutex.counts')).toMatchObject({
       verdict: 'holds',
-      detail: expect.stringContaining('4.00 messages per entry were delivered for 1 entry ('),
+      detail: expect.stringContaining('4.00 messages per entry on average, in 1 entry ('),
     });
   });
   it('skips an entry that did not ask a node which still runs the old lock', () => {
