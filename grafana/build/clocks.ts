@@ -1,8 +1,9 @@
 /**
  * The clocks dashboard: are the clocks synchronised, and is each node's error bound correct?
  *
- * No query subtracts the clocks of two targets: scrapes are up to a second apart, and a clock that is slewed at 5% moves 50 ms in that time. A node
- * exports its estimated offset, true offset and error bound together, and the console computes the spread for one instant.
+ * No query subtracts the clocks of two nodes, because their scrapes are up to a second apart. A clock that is being corrected by running 5% faster
+ * gains 50 ms in that time. Instead, a node exports its estimated offset, true offset and error bound together. The console computes the spread (the
+ * largest difference between two clocks) for one instant.
  */
 import { colour } from './colours.ts';
 import { dashboard } from './dashboard.ts';
@@ -110,7 +111,7 @@ const errors = timeSeries({
     { expr: 'lockstep_true_time_error_seconds > 0', legend: 'uncertainty of true time' },
   ],
   unit: 's',
-  // The clocks agree on a time that can be far from zero.
+  // The axis need not include zero, because the clocks can agree with each other and still be far from true time.
   axis: 'fitted',
   overrides: [colour('/^uncertainty/', 'red')],
 });

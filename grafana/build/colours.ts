@@ -6,7 +6,7 @@ import type { Override } from './schema.ts';
 
 const styleSheet = readFileSync(new URL('../../services/web/styles/tokens.css', import.meta.url), 'utf8');
 
-/** The first definition of a property belongs to the dark theme, which is also Grafana's default. */
+/** Reads a colour from the style sheet. The first definition of a property belongs to the dark theme, and Grafana's default theme is dark too. */
 function cssColour(property: string): string {
   const value = new RegExp(`--${property}: (#[0-9a-f]{6});`).exec(styleSheet)?.[1];
   if (value === undefined) throw new Error(`tokens.css does not define the colour --${property}`);
@@ -34,7 +34,7 @@ export const nodeOverrides: readonly Override[] = [
 const kindColours = ['blue', 'green', 'orange', 'purple', 'yellow', 'red', 'text', 'gray'];
 const kindsByAlgorithm = electionNames.map((name) => [...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')])]);
 
-/** Gives the measured and the expected count of a message kind one colour, which no other kind of that algorithm has. */
+/** Gives each message kind one colour, for both its measured and its expected count. No other kind of the same algorithm has that colour. */
 export const electionKindOverrides: readonly Override[] = kindColours.map((fixedColor, i) => {
   const kinds = kindsByAlgorithm.flatMap((each) => each[i]?.replace('.', '[.]') ?? []);
   return colour(`/^(${kinds.join('|')})( |$)/`, fixedColor);

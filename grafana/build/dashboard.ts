@@ -26,16 +26,20 @@ interface DashboardSpec {
 const NODES = 'label_values(up{job="lockstep",role=~"member|device"}, node)';
 /** The URL of the web UI, as the console reports it. */
 const CONSOLE = 'label_values(lockstep_console_info, url)';
-/** The default until Grafana has run that query. */
+/** The URL of the web UI until Grafana has run the query `CONSOLE`. */
 const LOCAL = 'http://localhost:8080';
 
 /**
- * The regular expression that "All" stands for. Without one, Grafana uses the values that it last fetched, which omit an algorithm that was
- * just switched on. Elections and locks are listed by name because they also select message kinds, and `.+` would match every kind.
+ * The regular expression that "All" stands for in each selector. Without such an expression, Grafana uses the values that it last fetched, and these
+ * omit an algorithm that has just started. Elections and locks are listed by name, because their selectors also filter message kinds, and `.+` would
+ * match every kind.
  */
 const allValues = { node: '.+', clock: '.+', election: `(${electionNames.join('|')}|program)`, mutex: `(${lockNames.join('|')}|program)` };
 
-/** A graph step can be longer than the scrape interval. This range covers the whole step, so that no event is missed. */
+/**
+ * A graph step (the time between two points of a graph) can be longer than the scrape interval. This range covers the whole step, so that no event is
+ * missed.
+ */
 const stepRange = '[$__rate_interval]';
 
 /** Grafana draws an annotation only for values above zero. */
@@ -53,7 +57,7 @@ const annotations: readonly Annotation[] = [
     iconColor: 'blue',
     titleFormat: 'Election: {{algorithm}}',
   },
-  // A clock step is instantaneous, so no scrape sees it as an active fault.
+  // A clock step (a jump of the clock) has no duration, so no scrape sees it as an active fault. The query reads a counter for it.
   {
     name: 'Faults',
     expr: `sum by (kind) (max_over_time(lockstep_faults_active${stepRange})) > 0 or sum by (kind) (increase(lockstep_clock_faults_total{kind="step"}${stepRange})) > 0`,

@@ -7,7 +7,10 @@ export interface Row {
   readonly panels: readonly Panel[];
 }
 
-/** Rows under a heading that is collapsed when the dashboard opens. Grafana calls this a row, and runs its queries only once it is expanded. */
+/**
+ * Rows under a heading that is collapsed when the dashboard opens. Grafana's own name for a section is "row". Grafana runs a section's queries only
+ * after the user expands the section.
+ */
 export interface Section {
   readonly title: string;
   readonly rows: readonly Row[];

@@ -171,7 +171,8 @@ const lag = timeSeries({
 });
 
 /**
- * The same query as the alert. A paused node misses scrapes and reports the stall afterwards, so the counter is compared with its last known value.
+ * The same query as in the Prometheus alert for stalls. A paused node misses scrapes and reports the stall afterwards, so the counter is compared
+ * with its last known value.
  */
 const stalled =
   'max_over_time(sum by (node) (clamp_min(lockstep_stalls_total - last_over_time(lockstep_stalls_total[10m] offset 10s), 0))[$__interval:1s])';

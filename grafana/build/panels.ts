@@ -1,9 +1,9 @@
 /**
- * Builders for Grafana panels. They make a dashboard a short TypeScript file of titles and queries, in place of thousands of lines of JSON in which a
- * wrong metric is hard to see.
+ * Builders for Grafana panels. With them, a dashboard is a short TypeScript file of titles and queries. Without them, it would be thousands of lines
+ * of JSON, in which a wrong metric is hard to see.
  *
- * They produce the classic dashboard model, which file provisioning requires. The output is deterministic, and a test compares it with the committed
- * files.
+ * The builders produce Grafana's classic dashboard model, which Grafana requires for dashboards that it loads from files. The output is
+ * deterministic, and a test compares it with the committed files.
  */
 import { nodeOverrides } from './colours.ts';
 import type { Defaults, Kind, Options, Override, Panel, Step, Target } from './schema.ts';
@@ -71,7 +71,7 @@ interface TimeSeriesSpec extends PanelSpec {
 /** Lines over time, with a gap while a node is down. */
 export function timeSeries({ overrides = [], thresholds, decimals, min, axis = 'from-zero', noValue, ...spec }: TimeSeriesSpec): Panel {
   const defaults: Defaults<'timeseries'> = {
-    // `palette-classic-by-name` hashes the series name, and can give two series of one panel the same colour.
+    // The mode `palette-classic-by-name` is not used: it hashes the series name, and can give two series of one panel the same colour.
     color: { mode: 'palette-classic' },
     ...(decimals === undefined ? {} : { decimals }),
     ...(min === undefined ? {} : { min }),

@@ -40,7 +40,10 @@ export class Alarms {
     this.#timer = setTimeout(() => this.#fire(), Math.min(Math.max(remaining, 0), maxTimeoutMs));
   }
 
-  /** Runs the due callbacks. One that becomes due meanwhile waits for the next timer, so that the event loop can read the sockets. */
+  /**
+   * Runs the callbacks that are due. A callback that becomes due during this call waits for the next timer, so that the event loop can read the
+   * sockets.
+   */
   #fire(): void {
     const now = trueNow();
     while (!this.#stopped && (this.#queue.next ?? Number.POSITIVE_INFINITY) <= now) this.#queue.take()?.run();

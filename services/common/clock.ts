@@ -1,8 +1,9 @@
 /**
  * The source of true time for a real node: the host's monotonic clock, which all containers on the host share.
  *
- * Only runtimes, the oracle and the checkers may read it. It counts from the host's boot, so two readings are comparable only if their boot ids are
- * equal. A cluster on several hosts uses their wall clocks instead (`services/common/host-clock.ts`).
+ * Algorithms must not read true time. Only the runtimes, the checkers and the oracle (the code that computes each clock's true error) may. The
+ * monotonic clock counts from the host's boot, so two readings are comparable only if their boot ids are equal. A cluster on several hosts uses the
+ * hosts' wall clocks instead (`services/common/host-clock.ts`).
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -26,7 +27,7 @@ export const wallNow = (): number => Date.now() * 1_000;
 
 /**
  * Identifies one boot of one host. If the kernel provides no boot id, the host name is used, which is enough on a desktop. Without either, the id is
- * random, so the process shares its true time with no other.
+ * random, so this process's true time is not comparable with that of any other process.
  */
 export function bootId(): string {
   host ??= readBootId();

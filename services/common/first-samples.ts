@@ -20,7 +20,7 @@ const pollMs = 500;
  * Longer than Prometheus needs to find the nodes. It takes up to 2 s to fetch their list from the console, 5 s to apply it and 1 s to scrape them.
  */
 const defaultProgressTimeoutMs = 15_000;
-/** The wait never lasts longer, so the invariant `clock.progress` can allow for it. */
+/** The maximum duration of the wait. The invariant `clock.progress` relies on this limit when it gives the clocks extra time to start. */
 export const maxPrometheusWait = seconds(60);
 const heldTimers: ReadonlySet<Node['timer']> = new Set(['berkeley.round', 'cristian.reading', 'marzullo.survey'] as const);
 const retryAfter = milliseconds(50);
@@ -60,8 +60,9 @@ export class FirstSamples {
   }
 
   /**
-   * Ends the wait if this peer's clock has been corrected. Under Cristian's algorithm a leader is `synchronized` without any correction,
-   * and a former leader is `free-running`, so neither counts. A device never leads, so a `free-running` device has been corrected.
+   * Ends the wait if this peer's clock has been corrected. Under Cristian's algorithm, a leader has the status `synchronized` without any correction,
+   * and a former leader has the status `free-running`. So these two cases do not prove a correction. A device is never the leader, so a
+   * `free-running` device has been corrected.
    */
   observePeer(id: NodeId, { status, leader }: Pick<ClockSegment, 'status' | 'leader'>): void {
     if (!this.isWaiting || status === 'unknown') return;
@@ -104,7 +105,7 @@ export class FirstSamples {
 }
 
 const answerWithinMs = 3_000;
-/** The global agent would use HTTP_PROXY if NODE_USE_ENV_PROXY is set. */
+/** An HTTP agent that uses no proxy. Node's global agent would use HTTP_PROXY if NODE_USE_ENV_PROXY is set. */
 const direct = new Agent();
 
 /** Returns the number of samples of each node's clock error in the last `windowMs`. Rejects if Prometheus gives no valid answer. */

@@ -1,8 +1,8 @@
 /**
  * True time for a cluster on several hosts: each host's wall clock, with the error bound that its NTP daemon reports.
  *
- * The wall clock is read once and the monotonic counter continues from there, so true time never jumps. If the host's clock is set later, the
- * difference is added to the error. Programs on one host agree to within a few microseconds.
+ * The wall clock is read once, and from then on true time advances with the monotonic counter, so it never jumps. If the host's wall clock is changed
+ * later, the size of the change is added to the error bound. Programs on one host agree to within a few microseconds.
  */
 import { execFile } from 'node:child_process';
 import { bootId, setTrueTimeOrigin } from './clock.ts';
@@ -44,7 +44,7 @@ export function initTrueTime(source: TrueTimeSource): () => HostClock {
   };
 }
 
-/** Prefers chronyd to the kernel, whose bound assumes the worst possible drift. Inside a container only the kernel is available. */
+/** Asks chronyd first, because the kernel's error bound assumes the worst possible drift. Inside a container, only the kernel can be asked. */
 async function readHostClock(): Promise<HostClock> {
   return (
     parseChronyTracking(await runProgram('chronyc', ['-c', '-n', 'tracking'])) ?? parseAdjtimex(await runProgram('perl', ['-e', adjtimex])) ?? unknown
@@ -58,7 +58,7 @@ const adjtimex = `$t = pack("x256"); $state = syscall(${syscallNumbers[process.a
 /** Parses the output of the `adjtimex` script: clock state, maximum error and estimated error. */
 export function parseAdjtimex(text: string): HostClock | undefined {
   const [state = Number.NaN, maximumUs = Number.NaN, estimatedUs = Number.NaN] = text.split(',').map(Number);
-  // State 5 means unsynchronised. An estimate of zero comes from a client that makes no estimate, such as systemd-timesyncd.
+  // State 5 means unsynchronised. An estimated error of zero comes from an NTP client that makes no estimate, such as systemd-timesyncd.
   if (!(state >= 0 && state < 5 && maximumUs >= 0 && estimatedUs > 0)) return undefined;
   return { source: 'kernel', estimatedUs, maximumUs };
 }

@@ -19,7 +19,7 @@ const withoutControls = (text: string): string => text.replace(/[\p{Cc}\p{Cf}]/g
 /** Makes untrusted text safe to log: removes characters that act on a terminal, and limits the length. */
 export const sanitise = (text: string): string => withoutControls(text).slice(0, 256);
 
-/** Turns one JSON log line into `12:00:01.250 INFO  kmc: message`. Most other keys are left out, so each message must stand alone. */
+/** Turns one JSON log line into `12:00:01.250 INFO  kmc: message`. Most other keys are left out, so each message must be clear without them. */
 export function formatLogLine(json: string): string {
   const { time, level, node, msg, times, event, output, err } = JSON.parse(json) as Entry;
   const parts = [

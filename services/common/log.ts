@@ -1,4 +1,4 @@
-/** The logger that the node, the console and the key program share, so that their lines have the same shape. */
+/** The logger that the node, the console and the key generator (`services/node/key.ts`) share, so that their lines have the same shape. */
 import pino, { type Logger } from 'pino';
 import { formatLogLine } from './log-text.ts';
 import { Printer } from './printer.ts';

@@ -1,9 +1,9 @@
 /**
  * Registers the metrics of `shared/metrics.ts` with the Prometheus client.
  *
- * Every series starts at zero, because Prometheus sees no increase in a series that first appears at one. Label values come from closed lists, so a
- * frame cannot create a series. A switch of algorithm adds the new algorithm's series and removes the old one's. If the old algorithm returns, its
- * counters continue from their previous values.
+ * Every series starts at zero, because Prometheus sees no increase in a series whose first value is 1. Label values come from fixed lists, so a
+ * message from a peer cannot create a series. When the cluster switches to another algorithm, the new algorithm's series are added and the old
+ * algorithm's series are removed. If the cluster switches back, the old counters continue from their previous values.
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import type { RunningLabels } from '../../shared/metrics/kinds.ts';
@@ -12,7 +12,7 @@ import { type Exporter, type LabelValues, type Metric, type MetricName, metrics 
 
 type Labels = Readonly<Record<string, string>>;
 
-/** The label values that depend on this program. Its version is not listed here: it is passed to `set`. */
+/** The label values that depend on this program. The program's version is not listed here: it is passed to `Meters.set` as a label. */
 export type OwnLabels = RunningLabels & Readonly<Record<'peers' | 'members' | 'rules', readonly string[]>>;
 
 export interface Meters {
@@ -54,7 +54,7 @@ export function createMeters(exporter: Exporter, own: OwnLabels): Meters {
 /** One metric and the series that it exports. */
 interface Meter {
   setSeries(series: readonly Labels[]): void;
-  /** Records a value. Prometheus does not see it while the series is not exported. */
+  /** Records a value. Prometheus sees the value only while its series is exported. */
   record(labels: Labels, value: number): void;
 }
 

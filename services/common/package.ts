@@ -1,4 +1,4 @@
-/** The package that this program is part of: a checkout, an installed package, or the folder of the image. */
+/** The package that this program is part of: a Git checkout, an installed package, or the folder in the Docker image. */
 import { readFileSync } from 'node:fs';
 import { findPackageJSON } from 'node:module';
 import { dirname, join } from 'node:path';

@@ -7,10 +7,10 @@ export interface ProgramFailure {
   readonly output: string;
 }
 
-/** In characters, for the summary and for the output. */
+/** The maximum number of characters in the summary, and also in the output. */
 export const maxFailureLength = 4_000;
 
-/** The text is safe to print. If the output is too long, its end remains, because Python names the error in the last line. */
+/** The returned text is safe to print. If the output is too long, its start is removed, because Python names the error in the last line. */
 export function toProgramFailure({ reason, output, position }: ProgramError): ProgramFailure {
   const summary = position === undefined ? reason : `step ${position.step} (${position.input}): ${reason}`;
   const lines = output.trimEnd().replaceAll('\t', '    ').split(/\r?\n/);

@@ -1,18 +1,18 @@
 /**
- * Finds the wall-clock time at which true time was zero (the anchor) to within a few microseconds, although the wall clock is read in whole
- * milliseconds.
+ * Finds the anchor: the wall-clock time at which true time was zero. The result is accurate to a few microseconds, although the wall clock is read in
+ * whole milliseconds.
  *
- * One reading limits the anchor to an interval of 1 ms. The intersection of many readings is much narrower, especially if one is taken just after the
- * wall clock ticks. A reading that contradicts the anchor shows that the host's clock was set.
+ * One reading limits the anchor to an interval of 1 ms. The intersection of many such intervals is much narrower, especially if one reading is taken
+ * just after the wall clock ticks. A reading that contradicts the anchor shows that somebody changed the host's clock.
  */
 import { elapsed, later, milliseconds } from '../../shared/time.ts';
 import { trueNow, wallNow } from './clock.ts';
 
-/** A wall-clock reading is discarded if the counter readings before and after it are further apart than this. */
+/** A wall-clock reading is discarded if the readings of true time before and after it are further apart than this. */
 const maxReadGapUs = 50;
 const tickUs = 1_000;
 
-/** Moves `anchor` into the interval that a reading allows: it starts at `earliest` and is one tick long. */
+/** Moves `anchor` into the interval that a reading allows. That interval starts at `earliest` and is one tick long. */
 export const clampAnchor = (anchor: number, earliest: number): number => Math.min(Math.max(anchor, earliest), earliest + tickUs - 1);
 
 export class WallAnchor {
@@ -24,7 +24,7 @@ export class WallAnchor {
     while (trueNow() < end || this.#anchor === Number.NEGATIVE_INFINITY) this.#read();
   }
 
-  /** The wall clock minus the counter, in microseconds. */
+  /** Returns the anchor (the wall clock minus true time), in microseconds. */
   now(): number {
     this.#read();
     return this.#anchor;

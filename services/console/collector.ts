@@ -51,8 +51,8 @@ const maxLoggedKinds = 200;
 /** Error codes that mean that the process or its machine is gone. A paused process still accepts the connection, but sends nothing. */
 const unreachableCodes: ReadonlySet<string> = new Set(['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH', 'ETIMEDOUT']);
 /**
- * The maximum backlog of all nodes together, in characters. The backlog is the events from before the console connected. They are buffered as
- * objects, which take about four times as much memory, until every node has sent its backlog.
+ * The maximum backlog of all nodes together, in characters. A node's backlog is its events from before the console connected. These events are
+ * buffered until every node has sent its backlog. They are buffered as objects, which take about four times as much memory as their text.
  */
 const maxBacklogChars = 8 * 1024 * 1024;
 /** The maximum number of characters between two watermarks, excluding the backlog. A correct node sends far less, even on a slow connection. */
@@ -64,8 +64,8 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
   const roles = rolesOf(cluster);
   const backlogPerNode = Math.floor(maxBacklogChars / cluster.length);
   /**
-   * The characters of events that each node has sent since its last watermark. These events are buffered until the next watermark, so the amount must
-   * be limited in case it never comes. The count survives a reconnect.
+   * The number of characters of events that each node has sent since its last watermark. These events are buffered until the next watermark. That
+   * watermark may never come, so the amount must be limited. A reconnect does not reset the count.
    */
   const charsSinceWatermark = new Map<NodeRecord, number>();
   /** The unreadable event kinds that were already logged, per node. Each is logged once, so that one node cannot fill the log. */

@@ -40,11 +40,11 @@ export interface Config {
   /** The assumptions under which clocks are checked. */
   readonly clocks: ClockAssumptions;
   readonly election: ElectionConfig;
-  /** The configured losses and delays that can keep heartbeats from arriving. */
+  /** The configured message losses and link delays that can stop heartbeats from arriving in time. */
   readonly heartbeatFaults: readonly BrokenAssumption[];
   /** The mutual exclusion settings; `undefined` if the cluster runs no lock. */
   readonly mutex: (MutexConfig & { readonly fencing: boolean }) | undefined;
-  /** The configuration that saved histories record. */
+  /** The configuration that is written into saved histories. */
   readonly recorded: ClusterConfig;
   readonly access: Access;
   /** The URL at which users reach the published port. */

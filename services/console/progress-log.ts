@@ -1,16 +1,16 @@
 /**
- * Logs what only the console can know: the leader and the clock spread at intervals, nodes that go down or return, and the result
- * of each election.
+ * Logs what only the console can know. At intervals, it logs the leader and the spread (the largest difference between two clocks). It also logs
+ * nodes that go down or return, and the result of each election.
  */
 import type { Logger } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import type { ElectionView, StateView } from './protocol/live-frames.ts';
 
 const statusEveryMs = 10_000;
-/** Often enough that the URL is always on the last screen of a quiet cluster's log. */
+/** The URL of the web UI is logged this often, so that it is always on the last screen of a quiet cluster's log. */
 const urlEveryMs = 60_000;
 
-/** Returns the function to call with each state. `url` is the URL of the web UI, or `undefined` if a launcher prints it instead. */
+/** Returns the function to call with each state. `url` is the URL of the web UI, or `undefined` if `lockstep up` prints it instead. */
 export function progressLogger(log: Logger, url: string | undefined, nowMs: () => number = () => performance.now()): (state: StateView) => void {
   const wasUp = new Map<string, boolean>();
   let statusDueMs = nowMs() + statusEveryMs;
@@ -34,7 +34,8 @@ export function progressLogger(log: Logger, url: string | undefined, nowMs: () =
     const election = state.elections.last;
     if (election !== null && election.beganUs !== electionBeganUs) {
       logElection(log, election);
-      // The log lines of an election push the URL off the screen, so log it again. After the first election, the start report prints it anyway.
+      // The log lines of an election push the URL off the screen, so log it again. The first election is an exception, because `start-report.ts`
+      // prints the URL after it.
       if (electionBeganUs !== undefined) urlDueMs = now;
       electionBeganUs = election.beganUs;
     }

@@ -1,9 +1,9 @@
 /**
- * Prints the start report of a cluster in containers, where only the console sees all nodes start. The report is printed once, when all nodes are up
- * and every clock is synchronised. The ledger's clock is never synchronised and does not count.
+ * Prints the start report (the URLs and a first command to try) of a cluster in containers, where only the console sees all nodes start. The report
+ * is printed once, when all nodes are up and every clock is synchronised. The ledger's clock is never synchronised and does not count.
  *
- * If that takes long, the URLs are printed earlier. A console that restarts while a node is down has a new token, and the CLI reads the token from
- * this output.
+ * If that takes long, the URLs are printed before the report. This matters when the console restarts while a node is down: the console then has a new
+ * token, and the CLI reads the token from the printed URL.
  */
 import type { Config } from './config.ts';
 import type { StateView } from './protocol/live-frames.ts';

@@ -11,8 +11,8 @@ type ElectionValues = Pick<VariableValues, 'ELECTION' | 'ELECTION_BEGINS' | 'ELE
 
 /**
  * Scales the default timeouts in proportion to HEARTBEAT_MS and ELECTION_OK_MS. A starting node listens for a leader for two heartbeat intervals. A
- * lease lasts four intervals, which is longer than it takes to suspect its holder. Without ELECTION_OK_MS, the answer timeout follows from the link
- * delays.
+ * leader's lease lasts four intervals, which is longer than the other nodes need to suspect a silent leader. Without ELECTION_OK_MS, the timeout for
+ * an answer is computed from the link delays.
  */
 export function electionConfig(values: ElectionValues): ElectionConfig {
   const { ELECTION: algorithm = 'bully', ELECTION_BEGINS: begins = 'by-itself', MODE: mode = 'classic' } = values;
@@ -32,6 +32,9 @@ export function electionConfig(values: ElectionValues): ElectionConfig {
   };
 }
 
-/** Returns an error if the election algorithm does not support the mode: ring algorithms have no safe variant. */
+/**
+ * Returns an error if the election algorithm does not support MODE. For example, ring algorithms have no safe mode (in which a leader needs a
+ * majority).
+ */
 export const validateElection = ({ ELECTION = 'bully', MODE = 'classic' }: ElectionValues): readonly string[] =>
   isVariant(ELECTION, MODE) ? [] : [`MODE=safe cannot be used with ELECTION=${ELECTION}: ${whichIsSafe}`];

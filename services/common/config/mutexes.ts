@@ -35,7 +35,7 @@ export function mutexConfig(values: MutexValues, cluster: Cluster): MutexConfig 
   };
 }
 
-/** The supported sizes of a projective plane, in points (one point for each member). */
+/** The numbers of members for which Maekawa's quorums can be built from a projective plane. Each member is one point of the plane. */
 const planeSizes: readonly number[] = [7, 13];
 
 /** Returns an error if MUTEX_QUORUMS does not fit the members of the cluster. */

@@ -24,7 +24,7 @@ function parseLinks(text: string, names: NameResolver): readonly ParsedFault<Lin
   });
 }
 
-/** Node names are not checked here, and malformed entries are skipped: `readConfig` reports both. */
+/** Returns the link delays. Node names are not checked here, and malformed entries are skipped: `readConfig` reports both kinds of error. */
 export function networkOf({ LINK_DELAY, LINKS = '' }: NetworkValues): Network {
   const links = parseLinks(LINKS, { node: (name) => name }).flatMap((entry) => (entry.ok && entry.fault.verb === 'delay' ? [entry.fault] : []));
   return { delay: LINK_DELAY ?? undefined, links };

@@ -37,7 +37,7 @@ export interface Config {
   /** The UDP port for NTP clients; `null` disables NTP. */
   readonly ntpPort: number | null;
   readonly trueTime: TrueTimeSource;
-  /** The URL of the Prometheus that the first clock correction waits for; `null` for no wait. */
+  /** The URL of Prometheus. The first clock correction waits until Prometheus has recorded the initial offsets. With `null`, it does not wait. */
   readonly waitForPrometheus: string | null;
   readonly logLevel: string;
   readonly logFormat: LogFormat;

@@ -1,4 +1,4 @@
-/** Reads the settings of a user's own program from the environment. A command comes from nowhere else. */
+/** Reads the settings of a user's own program from the environment. A node takes the program's command from no other source. */
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { listChoices } from '../../../shared/names.ts';
@@ -15,7 +15,7 @@ export interface ProgramConfig {
 
 type PartValues = Readonly<Partial<Record<Uppercase<Workload>, string | undefined>>>;
 
-/** The parts whose algorithm is `program`. */
+/** The parts (clock, election or mutex) whose algorithm is set to `program`. */
 export const programParts = (values: PartValues): readonly Workload[] =>
   workloads.filter((part) => values[part.toUpperCase() as Uppercase<Workload>] === 'program');
 
@@ -43,7 +43,7 @@ export function validateProgramPart(values: PartValues, names: SettingNames = as
   return parts.length > 1 ? [`${parts.map(names.part).join(' and ')} cannot be combined: a program fills one part at a time`] : [];
 }
 
-/** Returns an error unless a member has both a part and a command, or neither. Other nodes run no program. */
+/** Returns an error unless a member has both a part that is set to `program` and a command, or neither. Only members run a program. */
 export function validateProgramCommand(values: VariableValues, names: SettingNames = asVariables): readonly string[] {
   const [part] = programParts(values);
   const program = programConfig(values);

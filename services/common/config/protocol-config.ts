@@ -1,4 +1,7 @@
-/** The algorithms and their settings, from the environment. The nodes run them; the console checks against them and records them. */
+/**
+ * Reads the algorithms and their settings from the environment. The nodes run these algorithms. The console uses the same settings for its checks,
+ * and records them in saved histories.
+ */
 import type { NodeConfig, Role } from '../../../shared/node.ts';
 import { delaysOf, nodeConfig, tuneForDelays } from '../../../shared/tuning.ts';
 import type { Cluster } from '../cluster.ts';

@@ -12,7 +12,7 @@ import { membersOf, parseCluster } from '../cluster.ts';
 import type { TrueTimeSource } from '../host-clock.ts';
 import { tuning } from './tuning.ts';
 
-/** Zod would otherwise probe for `eval`, which the image's options may forbid. */
+/** Without this setting, Zod tests whether it can use `eval`, which the Node options of the Docker image may forbid. */
 z.config({ jitless: true });
 
 /** A schema for one of these names. It ignores letter case and accepts `_` for `-`. */
@@ -53,7 +53,9 @@ const durationRange = z
 /** The NTP port; `null` disables NTP. */
 const port = z.union([choice(['off']).transform(() => null), integer(1, 65_535)]);
 
-/** The offset and error of a simulated host are limited, so that the console can still monitor nodes of several hosts together. */
+/**
+ * A simulated host's clock offset and error bound must be below one second, so that the console can still monitor nodes of several hosts together.
+ */
 const trueTime = z.union([
   choice(['counter', 'hosts']),
   z

@@ -1,7 +1,8 @@
 /**
  * Parses the commands that an operator sends to a node: protocol commands, and faults that the node injects into itself.
  *
- * Faults act on the oscillator, the process, or the messages between the driver and the link. The algorithms are not notified of them.
+ * Faults act on the raw clock, on the process, or on messages after they leave the algorithms and before they reach the network. The algorithms are
+ * not notified of a fault.
  */
 import { randomInt } from 'node:crypto';
 import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
@@ -26,7 +27,7 @@ type Arguments = readonly (string | number)[];
 /** The nodes that a command can refer to. */
 type NodeNames = readonly { readonly id: number; readonly name: string }[];
 
-/** A fault that a node injects into its own process, for runtimes in which no other program can, such as containers. */
+/** A fault that a node injects into its own process. This is needed where no other program can inject the fault, as in containers. */
 export interface LocalProcessFault {
   readonly action: 'kill' | 'pause' | 'restart';
   /** The time until the node resumes or restarts. */
@@ -97,7 +98,7 @@ function resolveLinkFault(commandName: LinkCommandName, args: readonly string[],
   return parsed.ok ? { ok: true, fault: mapFaultNodes(parsed.fault, (name) => findNodeId(cluster, name) as NodeId) } : parsed;
 }
 
-/** Parses a link fault. A fault without a duration gets the maximum one, so that every link fault on a live node expires. */
+/** Parses a link fault. A fault without a duration gets the maximum duration, so that every link fault in a real cluster expires. */
 function parseLinkCommand(commandName: LinkCommandName, args: readonly string[], cluster: NodeNames): ParsedNodeCommand {
   const parsed = resolveLinkFault(commandName, args, cluster);
   if (!parsed.ok) return parsed;

@@ -21,7 +21,7 @@ export interface LocalFaultTarget {
   at(due: TrueTime, run: () => void): void;
 }
 
-/** The time that the response to a command needs to leave the process. */
+/** The time that the response to a command needs to leave the process. A fault that stops the process is delayed by this long. */
 export const responseDelayMs = 20;
 const periodMs = 100;
 const waitCell = new Int32Array(new SharedArrayBuffer(4));

@@ -19,7 +19,7 @@ export type ConnectionRole = 'peer' | 'console';
 /** The credentials of one program. */
 export interface Identity {
   readonly key: Uint8Array;
-  /** The fingerprint of CLUSTER. Programs of different clusters reject each other. */
+  /** A hash of the nodes in CLUSTER (see `fingerprint`). Programs of different clusters reject each other. */
   readonly cluster: string;
   readonly id: number;
   readonly incarnation: number;
@@ -74,7 +74,7 @@ const hello = z.object({
   incarnation: count,
   nonce: bytes32,
 });
-/** `newest` is the acceptor's highest version, sent only if it is higher than the chosen one. */
+/** `newest` is the acceptor's highest wire version. It is sent only if it is higher than the chosen `version`. */
 const accept = z.object({
   type: z.literal('accept'),
   version: count,

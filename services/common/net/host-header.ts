@@ -1,8 +1,8 @@
 /**
  * Checks the `Host` header of a request, as a defence against DNS rebinding.
  *
- * A malicious web page can point its own domain at a private address and then read the responses. It cannot do that with an IP address or with a name
- * of the cluster, so only those are accepted.
+ * A malicious web page can point its own domain at a private address and then read the responses. The `Host` header of such a request contains the
+ * attacker's domain. So only IP addresses and the names of the cluster are accepted.
  */
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';

@@ -44,7 +44,10 @@ export type SocketPath = '/peer' | '/history';
 /** Called with each new WebSocket. The handler must call `admit` once the other end has authenticated. */
 export type SocketHandler = (path: SocketPath, socket: WebSocket, admit: () => void) => void;
 
-/** Peers, consoles and Prometheus are few and send their requests at once, so a low limit is enough. */
+/**
+ * The limit on connections that have not authenticated. Peers, consoles and Prometheus are few and send their requests without delay, so a low limit
+ * is enough.
+ */
 const maxUnauthenticated = 64;
 
 export function serve(cluster: Cluster, sources: RouteSources, paths: readonly SocketPath[], onSocket: SocketHandler): Port {

@@ -3,14 +3,15 @@
  *
  * TCP reports that a process has exited, but not that a machine, cable or address has failed: a sender then waits about 15 minutes, and a receiver
  * forever. So both ends of a long-lived WebSocket send pings when they receive nothing (RFC 6455, section 5.5.2), and close a connection that stays
- * silent. The timeout counts timer ticks, not seconds, so a process that was paused reads its pending data before it gives up.
+ * silent. The timeout counts timer ticks, not seconds. So when a paused process resumes, it first reads the data that has arrived, and does not close
+ * a working connection.
  */
 import type { WebSocket } from 'ws';
 
 export interface KeepAlivePolicy {
   /** The interval between ticks, in milliseconds. */
   readonly everyMs: number;
-  /** The number of consecutive silent ticks after which the other end counts as gone. Pings start after the first. */
+  /** The number of consecutive silent ticks after which the other end counts as gone. Pings start after the first silent tick. */
   readonly misses: number;
 }
 

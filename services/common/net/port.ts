@@ -1,9 +1,10 @@
 /**
  * An HTTP server that idle or slow clients cannot block.
  *
- * With a limit on all connections, one client could take them all and lock the others out. So every new connection is accepted, and only
- * unauthenticated ones are limited. Above the limit, the server closes the oldest connection of the address that has the most. Clients at other
- * addresses are unaffected, and a client at that address keeps its connection until it is the oldest.
+ * If the total number of connections were limited, one client could open them all and keep the other clients out. So every new connection is
+ * accepted, and only unauthenticated connections are limited. Above the limit, the server finds the address with the most such connections and closes
+ * the oldest of them. Clients at other addresses are unaffected. An innocent client at that address keeps its connection until that connection is the
+ * oldest.
  *
  * A client could also pipeline a thousand requests and read no response, which would keep the responses in memory. So the number of unanswered
  * requests on a connection is limited too.
@@ -34,10 +35,14 @@ const idleTimeoutMs = 30_000;
 /** Browsers and scrapers wait for each response; some other clients pipeline a few requests. */
 const maxPipelined = 4;
 
-/** A socket event, so that the code that authenticates a client need not know which server accepted it. */
+/**
+ * Authentication is announced as an event on the socket, so the code that authenticates a client need not know which server accepted the connection.
+ */
 const authenticatedEvent = 'proven';
 
-/** Marks a connection whose client has shown a key or a token. It no longer counts towards the limit of unauthenticated connections. */
+/**
+ * Marks a connection whose client has shown a key or a token. A marked connection does not count towards the limit of unauthenticated connections.
+ */
 export const markAuthenticated = (socket: Duplex): void => void socket.emit(authenticatedEvent);
 
 export function openPort(handle: RequestListener, maxUnauthenticated: number): Port {

@@ -19,8 +19,8 @@ export const socketLimits = {
 };
 
 /**
- * The connect timeout: 3 s by default, and longer if PING_MS is. TCP waits about a second before it resends a lost packet, so this allows for two
- * losses.
+ * The connect timeout: six ping intervals (PING_MS), which is 3 s by default. TCP waits about a second before it resends a lost packet, so the
+ * default allows for two losses.
  */
 export const connectTimeoutMs = (pingMs: number): number => 6 * pingMs;
 

@@ -1,4 +1,7 @@
-/** One child process that runs a user's program: asks it, limits its output, explains why it gives no answer, and ends it. */
+/**
+ * One child process that runs a user's program. This class sends the program its input lines, limits its output, explains a missing answer, and ends
+ * the process.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
 import type { Reply } from '../../../shared/program/process.ts';
@@ -8,7 +11,7 @@ import { ProgramOutput } from './output.ts';
 import { type Guard, killTree, ownGroup, sendSignal } from './process-group.ts';
 import { explainEarlyExit, explainSpawnError } from './start-failure.ts';
 
-/** The fields of a `ProgramError`, which cannot cross threads. */
+/** The fields of a `ProgramError`. The error object itself cannot be sent to another thread. */
 export interface ChildFailure {
   readonly reason: string;
   readonly output: string;
@@ -52,7 +55,7 @@ export class Child {
     });
   }
 
-  /** Fails the open question, if there is one. */
+  /** Makes the pending call of `ask` fail, if there is one. */
   timeOut(timeoutMs: number): void {
     this.#reply(async () => {
       const failure = await this.#explainSilence();
@@ -92,7 +95,7 @@ export class Child {
       sendSignal(-pid, 'SIGKILL');
       guard.remove(pid);
       this.#exit.resolve();
-      // A descendant that has left the group may hold the pipes open.
+      // A process that the program started may have left the program's process group, and may keep the pipes open.
       await this.#closesInTime();
       this.#failure ??= this.#explainExit(code, signal);
       this.#settle();
@@ -114,7 +117,8 @@ export class Child {
     } else if (answer !== undefined) {
       this.#hasAnswered = true;
       this.#reply(async () => {
-        // Text that was written to standard error before the answer is in its pipe. The second turn follows a complete poll, which reads it.
+        // Text that the program wrote to standard error before its answer may still be in the pipe. After two turns of the event loop, Node has
+        // polled all pipes once and has read that text.
         await nextTurn();
         await nextTurn();
         return this.#output.takeReply(answer);
@@ -142,7 +146,10 @@ export class Child {
     return { reason: `the program exited with code ${code}${code === 0 ? '. It must read and answer lines until its input ends' : ''}`, output };
   }
 
-  /** Closes the program's input. A program that waits for input then ends and flushes its output, and a program that is stuck does not. */
+  /**
+   * Finds out why the program gave no answer, by closing its input. A program that waits for input then ends and flushes its output. A program that
+   * is stuck does not end.
+   */
   async #explainSilence(): Promise<ChildFailure> {
     const explain = (reason: string): ChildFailure => ({ reason, output: this.#output.excerpt('end') });
     if (this.#output.hasUnterminatedAnswer) return explain('Its answer does not end with a newline');

@@ -29,13 +29,13 @@ export function commandFromWords(words: readonly string[]): ProgramCommand {
   return words.length === 1 && /\s/.test(first) && !existsSync(first) ? first : words;
 }
 
-/** A fixed hash seed makes the order of Python's sets repeat. Colours would put escape codes into reports. */
+/** A fixed hash seed gives Python's sets the same order in every run. Colours are off, because they would put escape codes into reports. */
 const fixedVariables = { PYTHONHASHSEED: '0', PYTHONUTF8: '1', NO_COLOR: '1', FORCE_COLOR: undefined };
 
 export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJS.ProcessEnv): SpawnPlan {
   const env = { ...variables, ...fixedVariables };
   const words = typeof command === 'string' ? command.trim().split(/ +/) : command;
-  // A line of plain words means the same without a shell, which saves one process for each node.
+  // A line without special characters is run without a shell. The result is the same, and it saves one process for each node.
   if (typeof command === 'string' && (words[0] === 'exec' || !words.every((word) => plainWord.test(word))))
     return { file: command, args: [], shell: true, cwd, env };
   const [file = '', ...args] = words;
@@ -43,8 +43,8 @@ export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJ
 }
 
 /**
- * Returns the interpreter behind a shim of pyenv, asdf or a similar version manager. Such a shim takes longer to start than the interpreter, and a
- * check starts hundreds of processes.
+ * Returns the real interpreter behind a shim (a wrapper script) of pyenv, asdf or a similar version manager. A shim takes longer to start than the
+ * interpreter, and `lockstep check` starts hundreds of processes.
  */
 function resolveShim(file: string, cwd: string, env: NodeJS.ProcessEnv): string | undefined {
   const query = /^python[\d.]*$/.test(file) ? ['-I', '-c', 'import sys; print(sys.executable)'] : file === 'node' ? ['-p', 'process.execPath'] : [];
@@ -60,7 +60,7 @@ function resolveShim(file: string, cwd: string, env: NodeJS.ProcessEnv): string 
 
 const sourceFile = /[^\s'"=;&|<>]+\.(?:py|[cm]?[jt]s|rb|pl|php|lua|sh|go|java|jar|exs)(?=$|[\s'";&|<>])/g;
 
-/** Returns the source file that the command names, that does not exist, and that the interpreter's `output` complains about. */
+/** Looks for a source file in the command that does not exist. Returns its name only if the interpreter's `output` complains about that file. */
 export function findMissingSource({ file, args, shell, cwd }: SpawnPlan, output: string): string | undefined {
   if (!/no such file|cannot find|can't open|cannot open|could not open|not found|unable to access/i.test(output)) return undefined;
   const names = shell ? (file.match(sourceFile) ?? []) : args.filter((word) => word.match(sourceFile) !== null);

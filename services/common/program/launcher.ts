@@ -19,15 +19,18 @@ export interface LauncherOptions {
 
 export interface ProgramLauncher {
   readonly launch: Launch;
-  /** Ends all programs, and returns when they have ended. If this process ends without the call, a guard ends them a moment later. */
+  /**
+   * Ends all programs, and returns when they have ended. If this process exits without calling `close`, a helper process (the guard of
+   * `process-group.ts`) ends the programs a moment later.
+   */
   close(): void;
 }
 
 const sliceMs = 50;
-/** The thread needs about a second to explain a time-out or to close. */
+/** How long to wait for the worker thread, which needs about a second to explain a time-out or to close. */
 const threadTimeoutMs = 30_000;
 
-/** A command that cannot be started fails the first `ask`; see `isStartFailure`. */
+/** If the command cannot be started, the first `ask` throws; see `isStartFailure`. */
 export function createProgramLauncher(command: ProgramCommand, options: LauncherOptions = {}): ProgramLauncher {
   const { cwd = process.cwd(), env = process.env, isCancelled = () => false } = options;
   const replies = new Int32Array(new SharedArrayBuffer(4));
@@ -40,7 +43,10 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
   let lastId = 0;
   let isClosed = false;
 
-  /** Counts slices and not elapsed time, so that a caller that was paused does not blame the program. */
+  /**
+   * Waits for the thread's reply. The timeout counts short waits of `sliceMs`, not elapsed time. So if this process is paused, the pause does not
+   * count against the user's program.
+   */
   function receive(timeoutMs: number, givesUp: () => boolean = isCancelled): Outcome | 'closed' | undefined {
     for (let waitedMs = 0; waitedMs < timeoutMs && !givesUp(); ) {
       const seen = Atomics.load(replies, 0);
@@ -77,7 +83,7 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     if (isClosed) return;
     isClosed = true;
     send({ type: 'close' });
-    // The reply to a cancelled question may come first.
+    // The reply to a cancelled `ask` may arrive before the reply to `close`.
     while (typeof receive(threadTimeoutMs, () => false) === 'object');
     void thread.terminate();
   }

@@ -1,9 +1,9 @@
 /** Separates a program's answers from the other text that it prints. */
 import type { Reply } from '../../../shared/program/process.ts';
 
-/** Characters of output in an error message. */
+/** The maximum number of characters of output in an error message. */
 const excerptLength = 2_000;
-/** Bounds the time that a long line of nested JSON can cost. */
+/** The maximum number of positions in one line at which an answer is searched for. It limits the time spent on a long line of nested JSON. */
 const maxAnswerCandidates = 16;
 
 function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
@@ -18,7 +18,7 @@ function parseObject(text: string): Readonly<Record<string, unknown>> | undefine
 function findAnswer(line: string): { readonly answer: unknown; readonly start: number } | undefined {
   if (!line.trimEnd().endsWith('}')) return undefined;
   const whole = line.trimStart().startsWith('{') ? parseObject(line.trim()) : undefined;
-  // An input line has a `step` too, and programs print their input when they are debugged.
+  // A program may print its input line for debugging. That line has a `step` too, but it has `now` and no `do`.
   if (whole !== undefined) return 'step' in whole && ('do' in whole || !('now' in whole)) ? { answer: whole, start: 0 } : undefined;
   for (const { index } of line.matchAll(/\{\s*"(?:step|do)"\s*:/g).take(maxAnswerCandidates)) {
     const answer = parseObject(line.slice(index));
@@ -29,13 +29,16 @@ function findAnswer(line: string): { readonly answer: unknown; readonly start: n
 
 const splitLines = (text: string): readonly string[] => (text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/));
 
-/** The output of one process. Text that follows an answer belongs to the next step, however the pipe divides it. */
+/** The output of one process. Text that follows an answer belongs to the next step, even if it arrives in the same chunk as the answer. */
 export class ProgramOutput {
   #unread = '';
   #errors = '';
   #printed: string[] = [];
   #printedBytes = 0;
-  /** An answer that followed other text may have been a debug copy. The real answer then comes next, and is no answer to the next step. */
+  /**
+   * The last answer, if other text preceded it on its line. It may have been a copy that was printed for debugging. In that case the same answer
+   * follows on a line of its own, and must not be taken as the answer to the next step.
+   */
   #possibleCopy: string | undefined;
 
   addOutput(text: string): void {
@@ -71,7 +74,7 @@ export class ProgramOutput {
     return undefined;
   }
 
-  /** Ends the step. Standard error follows standard output, because two pipes have no common order. */
+  /** Ends the step. The lines of standard error are listed after those of standard output, because the order between two pipes is unknown. */
   takeReply(answer: unknown): Reply {
     const printed = [...this.#printed, ...splitLines(this.#errors)];
     this.#printed = [];

@@ -28,13 +28,16 @@ export function listDescendants(pid: number): readonly number[] {
   }
 }
 
-/** Kills the group of a running process, and those of its descendants that have left the group. */
+/** Kills the process group of a running process. Also kills the descendants of the process that have left the group. */
 export function killTree(pid: number): void {
   if (isWindows) spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore' });
   else for (const target of [-pid, ...listDescendants(pid)]) sendSignal(target, 'SIGKILL');
 }
 
-/** Each input line lists the groups that are alive. The end of the input means that Lockstep has ended. */
+/**
+ * The script of the guard (see `startGuard`). Each input line lists the process groups that are alive. The end of the input means that Lockstep has
+ * ended.
+ */
 const guardScript = `
 end() { for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -s KILL -- "$1"; }
 while read -r line; do groups=$line; done
@@ -47,7 +50,9 @@ export interface Guard {
   close(): Promise<void>;
 }
 
-/** Starts a shell that kills the listed groups when this thread ends. Unlike an exit handler, it also works after SIGKILL. */
+/**
+ * Starts the guard: a shell that kills the listed process groups when this thread ends. Unlike an exit handler, the guard also works after SIGKILL.
+ */
 export function startGuard(): Guard {
   const groups = new Set<number>();
   const shell = spawn('/bin/sh', ['-c', guardScript], { ...ownGroup, cwd: '/', stdio: ['pipe', 'ignore', 'ignore'] });

@@ -1,4 +1,4 @@
-/** Tells a command that cannot be started, which is a usage error, from a program that starts and then fails. */
+/** Distinguishes two failures: a command that cannot be started, which is a usage error, and a program that starts and then fails. */
 import { accessSync, constants, existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { findMissingSource, type SpawnPlan } from './command.ts';

@@ -41,7 +41,7 @@ async function close(): Promise<void> {
   for (const child of running) child.end();
   await Promise.all([...running].map((child) => child.exited));
   await guard.close();
-  // The caller terminates this thread, which would lose the cache.
+  // The caller terminates this thread after the reply, so Node's compile cache must be saved first.
   flushCompileCache();
   reply('closed');
 }

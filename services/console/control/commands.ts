@@ -2,7 +2,8 @@
  * Validates an operator's commands and routes each to the part that executes it.
  *
  * A command acts on a node's process (`services/console/control/process-control.ts`), on a node's algorithms or clock, or on the links of the whole
- * cluster. A command that arrives twice with the same id is executed once. A command that was meant for another term is not executed.
+ * cluster. A command that arrives twice with the same id is executed once. A command can name the term of the leader that the operator saw, and is
+ * not executed if the term has changed.
  */
 
 import { randomInt } from 'node:crypto';
@@ -94,7 +95,7 @@ export function createCommandRouter(
     if (isTimelineCommand(verb)) return { ...(await timelines.execute(verb, args)), understood: true };
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: monitor.nodes, seed: randomInt(2 ** 32) });
     if (!parsed.ok) return invalidCommand(parsed.error);
-    // Link faults and fault plans are handled above.
+    // Link faults and timelines of faults are handled above.
     const action = parsed.command as NodeAction;
     if (action.verb === 'scramble')
       return { ...(await scramble(monitor.snapshot.state, (...step) => execute({ id: '', verb: 'step', args: step }))), understood: true };
@@ -137,7 +138,7 @@ export function createCommandRouter(
   };
 }
 
-/** Returns the reason if the choice conflicts with what the cluster runs. */
+/** Returns an error message if the cluster cannot switch to the algorithms in `choice`. */
 function switchConflict({ snapshot }: Monitor, choice: Partial<Choice>): string | undefined {
   const part = programPartOf(snapshot.state.setup);
   if (part !== undefined && (choice[part] !== undefined || (part === 'election' && choice.mode === 'safe')))

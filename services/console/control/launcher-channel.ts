@@ -1,6 +1,6 @@
 /**
- * The IPC channel to the launcher that started this process, if there is one. The launcher kills and restarts the nodes, which has to be done from
- * outside their processes.
+ * The IPC channel to the launcher (the `lockstep up` process), if the launcher started this process. The launcher kills and restarts the nodes, which
+ * has to be done from outside their processes.
  *
  * If the launcher dies, the channel closes and this process exits too, so that no orphan processes remain.
  */

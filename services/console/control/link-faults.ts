@@ -19,7 +19,10 @@ import type { SendCommand } from './process-control.ts';
 
 type TimedLinkFault = Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>;
 const isTimed = (linkFault: LinkFault<string>): linkFault is TimedLinkFault => linkFault.verb !== 'heal' && linkFault.verb !== 'break';
-/** An `--nth` fault is sent to a node only once. If it were sent again, the node would restart its count and apply the fault to a second message. */
+/**
+ * An `--nth` fault affects only the nth matching message, and is sent to a node only once. If it were sent again, the node would restart its count
+ * and apply the fault to a second message.
+ */
 const isNth = ({ args }: FaultView): boolean => args.some((arg) => `${arg}`.startsWith('nth='));
 
 /** Whether the node rejected the command. A node that is down or silent has not rejected it: it receives the fault when it is back. */
@@ -45,7 +48,7 @@ export class LinkFaults {
     if (verb === 'heal' && args.length === 1) {
       if (!this.#activeLinkFaults().some(({ id }) => `${id}` === `${number}`))
         return { ok: false, error: `there is no active fault with the number ${number}`, understood: false };
-      // The nodes heal everything and get the remaining faults again.
+      // The nodes heal all their links, and then receive the remaining faults again.
       activeFaults.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
       return this.#broadcast(verb, args, (node) => this.#resetNode(node));
     }
@@ -87,7 +90,10 @@ export class LinkFaults {
     return { ...result, understood: true };
   }
 
-  /** Heals the node's links and resends the active faults. Both are sent without waiting, so that they arrive together. */
+  /**
+   * Heals the node's links and resends the active faults. The faults are sent without waiting for the reply to `heal`, so that all these commands
+   * arrive together.
+   */
   async #resetNode(node: NodeRecord): ReturnType<SendCommand> {
     const replies = [this.#sendCommand(node, 'heal', []), this.#resendFaults(node)] as const;
     const [healed, resent] = await Promise.all(replies);

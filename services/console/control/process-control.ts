@@ -1,7 +1,7 @@
 /**
- * Kills, restarts, pauses and resumes a node's process. A command goes to the launcher (the `lockstep up` process) if there is one, otherwise to the
- * agent on the Docker host, otherwise to the node itself if the node can execute it. If none of them can, the error contains the shell command for
- * the user to run.
+ * Kills, restarts, pauses and resumes a node's process. A command goes to the launcher (the `lockstep up` process) if there is one. Otherwise it goes
+ * to the agent (`lockstep agent`, on the Docker host), or else to the node itself if the node can execute it. If none of the three can execute the
+ * command, the error contains a shell command for the user to run.
  */
 
 import { overlapOf } from '../../../shared/faults/overlap.ts';
@@ -23,7 +23,7 @@ export interface Result {
 export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
 export type ProcessCommandName = (typeof processCommands)[number];
 
-/** The command that undoes each command that can have a duration. */
+/** For each command that can have a duration, the command that undoes it. */
 export const undoCommands: Readonly<Partial<Record<ProcessCommandName, ProcessCommandName>>> = { kill: 'restart', wipe: 'restart', pause: 'resume' };
 
 /** Executes a process command, and undoes it after the duration `lasts`. */
@@ -84,7 +84,7 @@ export function createProcessControl(
       await new Promise((resolve) => setTimeout(resolve, restartRetryMs));
       result = await send();
     }
-    // The container is not running, so it cannot restart the node.
+    // A node restarts itself from inside its container. If that failed, the container is not running, and the user must start it.
     return verb === 'restart' && !result.ok ? manualCommandError(monitor, verb, node.name) : result;
   }
 
@@ -105,7 +105,7 @@ export function createProcessControl(
 /** Records a process command in the active faults. The fault stays active until it is undone or expires. */
 export function recordProcessFault({ activeFaults }: Monitor, verb: ProcessCommandName, node: string, untilUs: number | null): void {
   const inverse = undoCommands[verb];
-  // When a process ends, its pause and its clock faults end too. Only a restart ends a kill.
+  // When a process ends, its pause and its clock faults end too. A `kill` fault ends only when the node is restarted.
   const isEnded = (undo: string): boolean => (verb === 'resume' ? undo === verb : verb !== 'pause' && (undo !== 'restart' || verb === 'restart'));
   activeFaults.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb));
   if (inverse !== undefined)

@@ -1,4 +1,4 @@
-/** The command `scramble`: one `step` for each node that `scrambleSteps` chooses. */
+/** The command `scramble`, which sets the clocks apart again. It makes the clock jump (`step`) on each node that `scrambleSteps` chooses. */
 import { scrambleSteps } from '../../../shared/faults/scramble.ts';
 import type { StateView } from '../protocol/live-frames.ts';
 import type { Result } from './process-control.ts';

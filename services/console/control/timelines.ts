@@ -1,6 +1,7 @@
 /**
- * Runs a timeline of faults on the live cluster: random faults from a seed, a fault profile, or the faults of a built-in scenario. Each entry is
- * executed as an operator's command. Only one timeline runs at a time. When it ends, or on the command `calm`, all active faults are undone.
+ * Runs a timeline of faults on the live cluster. The faults come from a random generator (`nemesis`), a named pattern of faults for one node
+ * (`profile`), or a built-in scenario. Each entry is executed as an operator's command. Only one timeline runs at a time. When it ends, or on the
+ * command `calm`, all active faults are undone.
  */
 
 import { nemesisKinds } from '../../../shared/faults/nemesis.ts';
@@ -76,7 +77,7 @@ export class Timelines {
     const plan = parsed.command as FaultPlan;
     const span = plan.lasts ?? defaultPlanDuration;
     if (plan.verb === 'profile') return { name: `${plan.profile} ${plan.node}`, span, timeline: planFaults(plan, nodes) };
-    // The fault `amnesia` is not a default here, because a node cannot wipe its own disk.
+    // The fault `amnesia` (a restart with an empty disk) is not a default here, because a node cannot wipe its own disk.
     const kinds = plan.kinds ?? nemesisKinds.filter((kind) => kind !== 'amnesia');
     return { name: `${plan.seed}`, span, timeline: planFaults({ ...plan, kinds }, nodes) };
   }

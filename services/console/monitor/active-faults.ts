@@ -20,8 +20,8 @@ export class ActiveFaults {
   }
 
   /**
-   * Adds a fault and returns its number. With `overlap`, the fault replaces the faults with the same key that end no later. Without it, the fault
-   * replaces those with the same command and target.
+   * Adds a fault and returns its number. With `overlap`, the new fault replaces each active fault that has the same `overlap.key` and ends no later
+   * than the new fault. Without `overlap`, it replaces each active fault with the same command and target.
    */
   begin(fault: Omit<FaultView, 'id' | 'sinceUs' | 'undo'> & Partial<Pick<FaultView, 'undo'>>, overlap?: Overlap): number {
     this.#lastId += 1;
@@ -44,7 +44,7 @@ export class ActiveFaults {
   isPaused = (node: string): boolean => this.#has('pause', node);
   isKilled = (node: string): boolean => this.#has('kill', node);
 
-  /** Ends the pause of a node whose watermark shows that it runs again. */
+  /** Ends a node's pause if its watermark (the time up to which it has sent all its events) shows that the node runs again. */
   handleWatermark(node: string, uptoUs: number): void {
     if (this.#faults.length === 0) return;
     this.#faults = this.#faults.filter(({ verb, args, sinceUs }) => verb !== 'pause' || args[0] !== node || uptoUs < sinceUs + pauseGraceUs);
@@ -54,7 +54,7 @@ export class ActiveFaults {
     return this.at(this.#nowUs).some(({ verb, args }) => verb === command && args[0] === node);
   }
 
-  /** A node has restarted, so it is no longer down and the faults of its old process have ended. */
+  /** Call this when a node has restarted. The restart ends the node's `kill` fault and the faults inside its old process. */
   handleRestart(node: string): void {
     this.end(({ undo, args }) => undo.verb !== 'heal' && args[0] === node);
   }

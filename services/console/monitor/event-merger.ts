@@ -1,13 +1,17 @@
 /**
- * Merges the events of all nodes into the order of true time, which the checkers require.
+ * Merges the events of all nodes into the order of true time, and delivers them to the checkers, which require that order.
  *
- * Events are buffered until the snapshot's time has passed them. Nothing is delivered until every node has sent its backlog (its events from before
- * the console connected) or a timeout expires, because the backlogs arrive one after another. They also begin at different times. Events from before
- * the latest of these times are delivered as a summary (`services/console/monitor/history-summary.ts`). While a node is silent, delivery lags a
- * little, so that the events of a late or restarted node can still be put in order.
+ * An event is buffered until the snapshot (the console's view of the whole cluster at one instant) has reached the event's time. While a node is
+ * silent, delivery lags a little, so that the events of a late or restarted node can still be put in order.
  *
- * A killed node cannot report its own crash. The console detects that it is gone, and inserts a crash event after its last event. If a node's events
- * arrive too late or are lost, the history is incomplete.
+ * At the start, each node sends its backlog: its events from before the console connected. The backlogs arrive one after another, so nothing is
+ * delivered until all have arrived or a timeout expires. Nodes drop their oldest events, so the backlogs begin at different times. The period for
+ * which some node's events are missing is delivered only as a summary (`services/console/monitor/history-summary.ts`).
+ *
+ * A killed node cannot report its own crash. The console detects that the node is gone, and inserts a crash event after the node's last event. If a
+ * node's events arrive too late or are lost, the history is incomplete.
+ *
+ * A clock segment describes a node's clock for a period in which the clock's rate is constant. It also names the node's leader.
  */
 
 import { type EventBody, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
@@ -79,8 +83,8 @@ export class EventMerger {
   }
 
   /**
-   * Delivers the events that are due at the snapshot time `at`. `living` holds the nodes in `up`, and the silent nodes that are not known to have
-   * crashed.
+   * Delivers the events that are due at the snapshot time `at`. `up` holds the nodes that are reporting. `living` holds these nodes too, and also the
+   * silent nodes that are not known to have crashed.
    */
   advanceTo(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId> = up): void {
     const members = nodes.filter(({ role }) => role !== 'device');
@@ -101,7 +105,7 @@ export class EventMerger {
     this.#deliverUpTo(nodes, allUp ? at : (Math.max(this.#at, at - lagUs) as TrueTime));
   }
 
-  /** A node's leader is unknown until the node has reported its start or a clock segment. */
+  /** Whether the console knows which leader the node follows. It knows this once the node has reported its start or a clock segment. */
   #isKnown({ id, incarnation, segments }: NodeRecord, at: TrueTime): boolean {
     return incarnation !== undefined && (this.#starts.get(id) === incarnation || segments.some(({ trueUs }) => trueUs <= at));
   }
@@ -137,20 +141,21 @@ export class EventMerger {
     this.#at = to;
   }
 
-  /** Clock events are never late: a clock segment is valid whenever it arrives. */
+  /** Whether delivery has already passed the event's time. Clock events never count as late, because a clock segment is valid whenever it arrives. */
   #isLate({ trueUs, kind }: HistoryEvent): boolean {
     return trueUs < this.#at && !isClockEvent(kind);
   }
 
   /**
-   * Handles late events. A member counts as restarted, and its late events are replaced by a summary. The late events of a device or the ledger are
-   * delivered with the time `#at`, before the events that are on time.
+   * Handles late events. For a member, the checkers are told that it restarted, and they get a summary in place of its late events. The late events
+   * of a device or the ledger are delivered with the time `#at`, before the events that are on time.
    */
   #handleLateEvents(nodes: readonly NodeRecord[], late: readonly HistoryEvent[]): void {
     const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
     // Delivery begins without waiting for devices. So their earlier events are late, but no checker needs them.
     const relevant = late.filter(({ node, kind, trueUs }) => !(isDevice(node) && (isStartOrMessage(kind) || trueUs <= this.#beganAt)));
-    // One report for each node, because a report explains a violation only if all its nodes are involved in that violation.
+    // Each node gets its own report, because a checker accepts a report as the cause of a violation only if the violation involves every node of the
+    // report.
     for (const { id, name } of nodes) {
       const own = relevant.filter(({ node }) => node === id);
       const [first, latest] = [own[0], own.at(-1)];
@@ -176,7 +181,10 @@ export class EventMerger {
     }
   }
 
-  /** After lost events a node's state is unknown. The node counts as restarted, with the leader that its clock segment names. */
+  /**
+   * After lost events, a node's state is unknown. So the checkers are told that the node restarted and follows the leader that its clock segment
+   * names.
+   */
   #handleGap(nodes: readonly NodeRecord[], { node: id, incarnation, since, before, missing }: Gap): void {
     const node = nodes.find((one) => one.id === id);
     if (node === undefined) return;
@@ -207,9 +215,12 @@ export class EventMerger {
     this.#buffer = last === undefined ? [end, ...this.#buffer] : [...this.#buffer, end];
   }
 
-  /** Inserts a start event if the node reported none, because it was only silent for a while or started long ago. */
+  /**
+   * Inserts a start event for a node that is up but has reported no start. That happens if the node was only silent for a while, or started long ago.
+   */
   #insertStart(node: NodeRecord, incarnation: number, at: TrueTime): void {
-    // If the node's crash is still buffered, withdraw it. A start before that crash would leave the node down for ever.
+    // If the inserted crash event of this node is still in the buffer, remove it. Otherwise the start could be sorted before the crash, and the
+    // checkers would consider the node down for ever.
     const isEnd = (e: HistoryEvent): boolean => e.kind === 'node.stopped' && e.seq === 0 && e.node === node.id && e.incarnation === incarnation;
     if (this.#buffer.some(isEnd)) {
       this.#buffer = this.#buffer.filter((e) => !isEnd(e));
@@ -227,7 +238,10 @@ export class EventMerger {
     this.#buffer = this.#buffer.toSpliced(index, 0, start, ...this.#leaderEvents(node, incarnation, since, segmentAtOrFirst(node, at), own));
   }
 
-  /** Returns an election event for the node's first leader, taken from its clock segment, unless the node reported one itself. */
+  /**
+   * Returns an `election.elected` event for the node's first leader, which is taken from its clock segment. Returns nothing if the node reported such
+   * an event itself.
+   */
   #leaderEvents(
     node: NodeRecord,
     incarnation: number,

@@ -42,7 +42,10 @@ export class HistoryRing implements HistoryStore {
     this.#lines.push(JSON.stringify({ ...event, seq: this.newest + 1 }));
   }
 
-  /** Returns the first retained events after number `seq`: at most `limit`, fewer if they are large, but at least one if there is any. */
+  /**
+   * Returns the first retained events after number `seq`. A page has at most `limit` events, and fewer if they are large. It is empty only if there
+   * is no later event.
+   */
   after(seq: number, limit: number): HistoryPage {
     return pageOf(this.#lines.after(seq, maxPageChars, limit));
   }

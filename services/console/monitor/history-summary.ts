@@ -1,5 +1,5 @@
 /**
- * Summarises a part of the history that cannot be checked, because it is incomplete or belongs to another lock.
+ * Summarises a part of the history that cannot be checked, because events are missing or because a different lock algorithm ran at that time.
  *
  * A checker that starts in the middle of a run needs only the resulting state: which nodes are up, which leader each follows, which peers each
  * suspects, and which algorithms run.
@@ -7,7 +7,7 @@
 import type { HistoryEvent } from '../../../shared/history.ts';
 
 class HistorySummary {
-  /** The newest event of each topic, in order of true time. */
+  /** The newest event of each topic, in order of true time. A topic is one fact about one node, such as the leader that it follows. */
   readonly #newest = new Map<string, HistoryEvent>();
 
   observe(event: HistoryEvent): void {

@@ -30,7 +30,7 @@ export function toElectionView(election: FinishedElection, nodes: readonly NodeR
   };
 }
 
-/** The limits for a message kind without a formula. An election without faults sends no such message. */
+/** The limits for a message kind that has no formula for its expected count. An election without faults sends no message of such a kind. */
 const noneExpected: Limits = { least: 0, most: 0 };
 const anyCount: Limits = { least: 0, most: Number.POSITIVE_INFINITY };
 const toLimitsView = ({ least, most }: Limits): LimitsView => ({ least, most: Number.isFinite(most) ? most : null });

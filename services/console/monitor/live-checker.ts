@@ -2,8 +2,10 @@
  * Checks the running cluster with the same checkers that check recorded runs. They get the events of all nodes in order of true time
  * (`services/console/monitor/event-merger.ts`).
  *
- * The limits of the console's own observation are reported to the checkers as broken assumptions: lost events, hosts with separate clocks, and a
- * stall of the console itself.
+ * The console cannot always observe the cluster exactly: events may be lost, hosts may have separate clocks, and the console itself may stall. Each
+ * such problem is reported to the checkers as a broken assumption.
+ *
+ * A snapshot is the state of the whole cluster at one instant. A clock segment describes a node's clock for a period in which its rate is constant.
  */
 
 import type { BrokenAssumption } from '../../../shared/checkers/broken-assumptions.ts';
@@ -51,7 +53,7 @@ export class LiveChecker {
     heartbeatFaults?: readonly BrokenAssumption[],
   ) {
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
-    // The console does not wait for devices to start, so their first clock segments arrive late.
+    // Devices count as silent at first. The console does not wait for them to start, so their first clock segments arrive late.
     this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
     this.#clocks = new ClockChecker(clocks);
     this.#elections = new ElectionChecker(election, { equalDelays: false, members }, heartbeatFaults);
@@ -123,7 +125,7 @@ export class LiveChecker {
   }
 
   #observe(event: HistoryEvent): void {
-    // Skip the late clock segments of a silent node. One synthetic segment replaces them when the node is back.
+    // Skip the late clock segments of a silent node. When the node reports again, `checkUpTo` inserts one segment (with `seq` 0) in their place.
     if (event.kind === 'clock.line' && this.#silent.has(event.node)) {
       if (event.seq !== 0) return;
       this.#silent.delete(event.node);
@@ -145,7 +147,7 @@ export class LiveChecker {
   #trackSilence(nodes: readonly NodeRecord[], at: TrueTime, up: ReadonlySet<NodeId>, living: ReadonlySet<NodeId>): void {
     for (const { id, name, role, watermark } of nodes) {
       const isSilent = role !== 'device' && watermark !== undefined && living.has(id) && !up.has(id);
-      // Wait briefly, because a crash is detected a moment after the node falls silent.
+      // Wait briefly before assuming a pause. The node may have crashed, and the console detects a crash only a moment after the node falls silent.
       const isPaused = isSilent && (this.#presumedPaused.has(id) || elapsed(watermark, at) > crashDetectionUs);
       if (isPaused === this.#presumedPaused.has(id)) continue;
       if (isPaused) {

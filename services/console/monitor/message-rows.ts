@@ -1,9 +1,9 @@
 /**
  * Encodes individual messages compactly for the web UI: seven integers each, about a tenth of the size of the history event.
  *
- * A message is reported once its outcome is known: the receiver records its arrival, or the sender records that it was lost, cut or unanswered. A
- * message without an outcome after a short time is reported as in flight, and again when it has one. If there are too many messages to draw, rare
- * kinds have priority, and the omitted messages are counted per link.
+ * A message is reported once its outcome is known. Either the receiver records its arrival, or the sender records that it was lost, blocked by a cut
+ * link, or unanswered. A message that has no outcome after a short time is reported as in flight, and is reported again when its outcome is known. If
+ * there are too many messages to draw, rare kinds have priority, and the omitted messages are counted per link.
  */
 
 import { fullNameOf } from '../../../shared/model/message-names.ts';
@@ -32,11 +32,12 @@ interface Batch {
 /** A message without an outcome for this long is reported as in flight. */
 const inFlightAfterUs = 200_000;
 /**
- * The rate and capacity of a token bucket, in messages. The capacity is enough for all messages of an election, even if they are sent in one tick.
+ * The maximum number of messages that are reported per second. It is both the rate and the capacity of a token bucket. The capacity is enough for all
+ * messages of an election, even if they are sent in one tick.
  */
 const maxPerSecond = 400;
 const retentionUs = 60_000_000;
-/** A new viewer receives the backlog in several frames of about this many messages. */
+/** A new viewer (a browser with the web UI) receives the earlier messages in several frames, each with about this many messages. */
 const maxPerFrame = 4_000;
 
 export class MessageRows {
@@ -70,7 +71,7 @@ export class MessageRows {
       this.#lastSent.set(node, key);
       if (!this.#earlyArrivals.delete(key)) this.#inFlight.set(key, { id, kind, from: node, to, sentUs: trueUs });
     } else if (eventKind === 'message.dropped') {
-      // A link drops a message in the same step in which it is sent, so this is the node's last message.
+      // A link drops a message in the same step in which it is sent, so the dropped message is the last one that the node sent.
       this.#inFlight.delete(this.#lastSent.get(node) ?? '');
       this.#reported.push({ id, kind, from: node, to, sentUs: trueUs, delayUs: 0, outcome: event.why === 'cut' ? 'cut' : 'lost' });
     } else if (eventKind === 'message.unanswered') {

@@ -1,7 +1,8 @@
 /**
- * The console's state: a record of each node, the cluster's history, the newest snapshot and the verdicts.
+ * The console's state: a record of each node, the cluster's history, the newest snapshot (the state of the cluster at one instant) and the verdicts.
  *
- * The monitor has no sockets and no clock. The collector passes it the nodes' frames and the current time, so it can be tested without a cluster.
+ * The monitor has no sockets and no clock, so it can be tested without a cluster. The collector (`services/console/collector.ts`) passes it the
+ * nodes' frames and the current time.
  *
  * A node's watermark is the time up to which it has sent all its events.
  */
@@ -39,7 +40,7 @@ interface Options {
   readonly history?: HistoryStore;
   /** Written into the histories that are saved from this cluster. */
   readonly origin?: Pick<RunInfo, 'release' | 'config'>;
-  /** The configured losses and delays that can keep heartbeats from arriving. */
+  /** The configured message losses and link delays that can stop heartbeats from arriving in time. */
   readonly heartbeatFaults?: readonly BrokenAssumption[];
 }
 
@@ -143,7 +144,7 @@ export class Monitor {
     node.gone = isGone;
   }
 
-  /** Adds an event of the console's own to the history: a command for a node, or an observation of it. */
+  /** Adds an event that the console creates itself to the history: a command for a node, or an observation about a node. */
   recordNote(node: NodeRecord, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
     this.history.append({
       ...fields,

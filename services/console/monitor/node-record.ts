@@ -1,10 +1,10 @@
 /**
  * The console's record of one node: its newest clock segments, its watermark and its counters.
  *
- * A node regularly sends a watermark: the time up to which it has sent all its events. Before the watermark, the segments describe the node's clock
- * exactly. After it, the clock's rate may already have changed. So a snapshot is never taken later than the watermark of a node that is up.
- *
- * A node's watermark is the time up to which it has sent all its events.
+ * A clock segment describes the node's clock for a period in which the clock's rate is constant. A watermark is the time up to which the node has
+ * sent all its events; the node sends one regularly. Up to the watermark, the segments describe the clock exactly. After the watermark, the clock's
+ * rate may already have changed. So a snapshot (the state of the cluster at one instant) is never taken later than the watermark of a node that is
+ * up.
  */
 
 import type { HistoryEvent } from '../../../shared/history.ts';
@@ -46,7 +46,10 @@ export interface NodeRecord {
   watermark: TrueTime | undefined;
   /** When the watermark was received, in microseconds on the console's monotonic clock. */
   watermarkReceivedUs: number;
-  /** The smallest lag of a watermark on arrival. It is the network delay plus the difference between the two monotonic clocks. */
+  /**
+   * The smallest lag of a watermark, which is its arrival time minus the watermark itself. This minimum is the network delay plus the difference
+   * between the monotonic clocks of the console and the node.
+   */
   minLagUs: number;
   /** In order of true time. Segments that end long before the watermark are dropped. */
   segments: readonly ClockSegment[];
@@ -94,8 +97,8 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
 
 const retentionUs = 5_000_000;
 /**
- * A node whose watermark lags more than this counts as down, even if it is connected: a paused process closes no connection. Without this limit, one
- * stuck or slow watermark would hold back the snapshot of all nodes.
+ * A node whose watermark lags by more than this counts as down, even if it is connected, because a paused process keeps its connections open. Without
+ * this limit, one stuck or slow watermark would delay the snapshot of all nodes.
  */
 const maxWatermarkLagUs = 1_500_000;
 /** The monotonic clocks of two machines drift apart by less than this fraction. */
@@ -123,7 +126,10 @@ export function recordHello(node: NodeRecord, bootId: string, incarnation: Incar
 /** No node emits this many events while it is disconnected. A larger jump means that the event number is wrong. */
 const maxSeqJump = 1e8;
 
-/** Old segments are normally dropped when a watermark arrives. This limit applies if a node sends no watermark, or sends a long backlog first. */
+/**
+ * The maximum number of clock segments. Old segments are normally dropped when a watermark arrives. So this limit matters only if a node sends no
+ * watermark, or sends many old events before its first one.
+ */
 const maxSegments = 1_000;
 
 /** Records an event and returns whether it is new. An event of another incarnation than the connected one is ignored. */
@@ -153,7 +159,9 @@ export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, ho
   if (current > 0) node.segments = node.segments.slice(current);
 }
 
-/** Whether the node is connected, still reports, and has a known clock at `at`. A node that is still catching up is not up yet. */
+/**
+ * Whether the node is connected, still reports, and has a known clock at `at`. A node that is still sending events from before `at` is not up yet.
+ */
 export const isUp = (node: NodeRecord, at: number, nowUs: number): boolean =>
   node.connected && node.watermark !== undefined && node.watermark >= at && nowUs - node.watermark - node.minLagUs <= maxWatermarkLagUs;
 
@@ -165,7 +173,7 @@ export function segmentEventAt(node: NodeRecord, at: TrueTime): HistoryEvent | u
   const segment = clockSegmentAt(node, at);
   if (segment === undefined) return undefined;
   const { trueOffsetUs: _, ...now } = clockAt(segment, undefined, at);
-  // The node recorded no logical time for this event, so true time stands in for its hybrid clock.
+  // The node recorded no logical time for this event, so true time is used as its hybrid logical clock.
   const hybrid: { readonly l: number; readonly c: number } = { l: at, c: 0 };
   const header = { seq: 0, node: node.id, incarnation: node.incarnation, clockUs: at + now.errorUs, lamport: 0, vector: {}, hybrid };
   return { ...segment, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(segment, at) } as HistoryEvent;

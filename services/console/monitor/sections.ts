@@ -1,8 +1,8 @@
 /**
- * Tracks each member's critical section state and the ledger's writes, for the snapshot.
+ * Tracks each member's critical section state and the ledger's writes, for the snapshot (the state of the cluster at one instant).
  *
- * A node reports when it requests, enters and leaves the critical section. These changes are retained for a while, because a snapshot is taken for a
- * slightly earlier instant and must show the state at that instant.
+ * A node reports when it requests, enters and leaves the critical section. These changes are retained for a while, because the instant of a snapshot
+ * is slightly in the past.
  */
 import type { TrueTime } from '../../../shared/time.ts';
 import type { ConsoleEvent, LedgerView, MutexView } from '../protocol/live-frames.ts';
@@ -23,7 +23,10 @@ export const sectionLogAfterRestart = ({ changes }: SectionLog): SectionLog => (
   changes: [{ atUs: Number.NEGATIVE_INFINITY, section: { ...idle, entries: changes.at(-1)?.section.entries ?? 0 } }],
 });
 
-/** A snapshot never lags behind by this many changes. The list is normally pruned when a node reports its time, but a node may fail to do so. */
+/**
+ * The maximum length of the list. It is normally pruned when the node reports its time, but a node may fail to report. A snapshot is never this many
+ * changes behind, so no needed change is lost.
+ */
 const maxChanges = 2_000;
 
 export function recordSectionEvent({ changes }: SectionLog, { kind, trueUs, token, number, generation }: ConsoleEvent): void {
@@ -40,7 +43,7 @@ export function recordSectionEvent({ changes }: SectionLog, { kind, trueUs, toke
       changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
     case 'node.switched':
-      // A node that waited under the previous lock makes a new request.
+      // The cluster has switched to a new lock. A node that waited for the previous lock makes a new request.
       if (generation === number) changes.push({ atUs: trueUs, section: { ...last, state: 'idle', token: null } });
       break;
   }

@@ -1,11 +1,12 @@
 /**
- * Computes a snapshot: the state of the whole cluster at one instant, from the nodes' clock segments.
+ * Computes a snapshot: the state of the whole cluster at one instant. It uses the nodes' clock segments, each of which describes a clock for a period
+ * in which its rate is constant.
  *
- * All values in a snapshot belong to the same instant of true time. Clocks that are read one after another cannot be compared, because their spread
- * would mostly be the time between the readings. The instant is the smallest watermark of the nodes that are up, so no segment is extrapolated beyond
- * what its node has reported.
+ * All values in a snapshot belong to the same instant of true time. Clocks that are read one after another cannot be compared, because their
+ * differences would mostly be the time between the readings.
  *
- * A node's watermark is the time up to which it has sent all its events.
+ * A node's watermark is the time up to which it has sent all its events. The snapshot's instant is the smallest watermark of the nodes that are up,
+ * so no segment is extrapolated beyond what its node has reported.
  */
 import { clockAt } from '../../../shared/oracle.ts';
 import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
@@ -66,7 +67,7 @@ export function takeSnapshot(
 export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'several-hosts' =>
   new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
 
-/** In microseconds. A node whose estimated offset from the leader is larger is still catching up, however small its error bound is. */
+/** In microseconds. A node whose estimated offset from the leader is larger than this is shown as `catching-up`, even if its error bound is small. */
 const maxSynchronisedOffsetUs = 100_000;
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
@@ -91,7 +92,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
   const clock: ClockView = {
     ...reading,
     status: segment.status === 'synchronized' && Math.abs(reading.offsetUs ?? 0) > maxSynchronisedOffsetUs ? 'catching-up' : segment.status,
-    // The status event may come just before or after this instant, so use its reason only if the status matches.
+    // The status event may come just before or after this instant, so use its reason only if its status equals the segment's status.
     why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,
     driftPpm: segment.driftPpm,
     slewing: segment.slewing,
@@ -113,7 +114,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
 
 function toMutexView({ sections, awaits }: NodeRecord, nodes: readonly NodeRecord[], at: TrueTime): MutexView {
   const section = sectionStateAt(sections, at);
-  // `awaits` comes with the watermark, so it can lag behind the state.
+  // `awaits` is updated only with each watermark, so it can be older than `section.state`.
   const waitingFor = section.state === 'wanted' ? nodes.flatMap(({ id, name }) => (awaits.includes(id) ? [name] : [])) : [];
   return { ...section, waitingFor };
 }
@@ -140,7 +141,10 @@ function viewWithHighestTerm(views: readonly NodeView[]): NodeView | undefined {
   return following.sort((a, b) => compareTerms(b.term, a.term))[0]?.v;
 }
 
-/** Returns the newest setup (choice of algorithms) among the running nodes. A node that missed a switch learns of it from the others. */
+/**
+ * Returns the newest setup (choice of algorithms) among the running nodes. A node that missed a change of algorithms learns of it from the other
+ * nodes.
+ */
 const newestSetup = (nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>): SetupView | null =>
   nodes.flatMap((node) => (up.has(node.id) && node.setup !== undefined ? [node.setup] : [])).toSorted((a, b) => b.number - a.number)[0] ?? null;
 

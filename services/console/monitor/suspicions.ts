@@ -1,9 +1,9 @@
 /**
  * Measures the failure detector: the detection time of correct suspicions, and the number of false ones.
  *
- * A node cannot do this, because a slow process looks like a crashed one. The console can, because every node reports its time to it ten times a
- * second. A node was running while these signs of life are close together, and was paused or crashed during a gap. So each suspicion is classified a
- * moment later, when the signs of life from that time have arrived.
+ * A node cannot tell whether its suspicion is correct, because a slow process looks like a crashed one. The console can tell, because every node
+ * sends it a sign of life (the node's current time) ten times a second. While these signs are close together, the node was running. During a gap, the
+ * node was paused or crashed. So each suspicion is classified a moment later, when the signs of life from that time have arrived.
  */
 import type { NodeId } from '../../../shared/protocol.ts';
 
@@ -20,7 +20,7 @@ interface Suspicion {
   readonly at: number;
 }
 
-/** Five missed signs of life. Every failure detector waits longer than this. */
+/** A longer interval between two signs of life is a gap. It equals five missed signs, and every failure detector waits longer than this. */
 const gapUs = 500_000;
 /** The maximum time that a node's reports take to arrive. */
 const maxReportDelayUs = 1_000_000;

@@ -13,12 +13,12 @@ export class SwitchLog {
     this.#observed = addSwitch(this.#observed, applied).slice(-maxSwitches);
   }
 
-  /** A node reports its current algorithms in the handshake. That switch may be older than every event that the node still retains. */
+  /** Records the algorithms that a node reports when it connects. The node may already have dropped the event of the switch that selected them. */
   announce(running: Omit<Switch, 'trueUs'>): void {
     if (running.number > 0) this.#announced = addSwitch(this.#announced, { ...running, trueUs: 0 as TrueTime }).slice(-maxSwitches);
   }
 
-  /** A switch that was announced but not observed comes first, with time 0. */
+  /** A switch that is known only from `announce` has no known time. It comes first, with time 0. */
   get all(): readonly Switch[] {
     return this.#announced.reduce(addSwitch, this.#observed).toSorted((a, b) => a.trueUs - b.trueUs || a.number - b.number);
   }

@@ -35,14 +35,16 @@ export interface Watermark {
 /** An event that was skipped because it could not be read. */
 export type Unreadable = Extract<EventRead, { readonly ok: false }>;
 
-/** Returns the setup that a `node.switched` event announces. */
+/** Returns the setup (the choice of algorithms) that a `node.switched` event announces. */
 export function setupOf(event: HistoryEvent): SetupView | undefined {
   if (event.kind !== 'node.switched') return undefined;
   const { number, election, mode, clock, discipline, mutex } = event;
   return { number, election, mode, clock, discipline, mutex };
 }
 
-/** Returns the clock segment of a `clock.line` event. The segment's fields are fields of the event itself. */
+/**
+ * Returns the clock segment (a period in which the clock's rate is constant) of a `clock.line` event. The event itself has all fields of a segment.
+ */
 export function clockSegmentOf(event: HistoryEvent): ClockSegment | undefined {
   return event.kind === 'clock.line' ? event : undefined;
 }

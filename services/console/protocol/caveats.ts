@@ -7,8 +7,8 @@ export const caveatsOf = ({ builds, hosts }: Pick<StateView, 'builds' | 'hosts'>
 ];
 
 /**
- * Returns the maximum difference between the true time of two hosts, in microseconds: the sum of the two largest error bounds. It is infinite if a
- * bound is unknown.
+ * Returns the most by which two hosts can disagree about true time, in microseconds: the sum of the two largest error bounds. The result is infinite
+ * if a bound is unknown.
  */
 export function maxHostSkewUs(hosts: readonly HostView[]): number {
   if (hosts.length < 2) return 0;

@@ -3,6 +3,8 @@
  *
  * This file has only types, so the web UI can share it with the server without bundling a schema library. All values in one state belong to the same
  * instant of true time. `null` means that a value is unknown or that the node gives no estimate.
+ *
+ * A viewer is a browser that shows the web UI. A tick is a regular update that the console sends to it.
  */
 
 import type { Status } from '../../../shared/clocks/sync-state.ts';
@@ -21,7 +23,7 @@ export type VerdictName = 'holds' | 'at-risk' | 'expected-violation' | 'bug' | '
 
 /** One node's clock: the true values, which the node itself does not use, and the node's own estimates. */
 export interface ClockView {
-  /** The disciplined clock minus true time; positive: this clock is fast. */
+  /** The disciplined clock (the raw clock plus all corrections) minus true time; positive: this clock is ahead. */
   readonly errorUs: number | null;
   /** The leader's clock minus this one, as the node estimates it; positive: the leader is ahead. */
   readonly offsetUs: number | null;
@@ -61,7 +63,7 @@ export interface NodeView {
 }
 
 export interface ProgramFailureView {
-  /** The step, its input and the cause, on one line. */
+  /** On one line: the step at which the program failed, the input of that step, and the cause. */
   readonly summary: string;
   /** The end of what the program printed, such as a stack trace. It may be empty. */
   readonly output: string;
@@ -85,7 +87,7 @@ export interface LedgerView {
   /** The number of accepted writes. Each critical section makes two. */
   readonly accepted: number;
   readonly refused: number;
-  /** The accepted writes whose token was older than an earlier one. This happens only if fencing is off. */
+  /** The number of accepted writes whose fencing token was lower than that of an earlier write. This happens only if fencing is off. */
   readonly stale: number;
   /** The highest fencing token accepted. */
   readonly highest: string | null;
@@ -146,7 +148,7 @@ export interface ElectionView {
   readonly verdict: VerdictView;
 }
 
-/** The algorithms that the cluster runs. `number` counts the switches; 0 is the initial setup. */
+/** The setup: the algorithms that the cluster runs. `number` counts the changes of algorithms; 0 is the initial setup. */
 export interface SetupView extends Choice {
   readonly number: number;
 }
@@ -157,7 +159,7 @@ export interface FaultView {
   readonly verb: string;
   /** The command's arguments, without the duration. */
   readonly args: readonly (string | number)[];
-  /** The true time of the last snapshot before the fault. The fault began at most a tenth of a second later. */
+  /** The true time of the console's last state before the fault. The fault began at most a tenth of a second later. */
   readonly sinceUs: number;
   /** The true time at which the fault expires; `null` if it lasts until it is undone. */
   readonly untilUs: number | null;
@@ -166,14 +168,16 @@ export interface FaultView {
 }
 
 /**
- * The executor of a command: the launcher, the agent (`hands`), the node or console itself (`inside`), or the user, who must run the shell command in
- * the response (`line`).
+ * Who executes a command. `launcher` is the `lockstep up` process. `hands` is the agent (`lockstep agent`), which controls containers. `inside` is
+ * the node or the console itself. `line` is the user, who must run the shell command in the response.
  */
 export type CommandExecutor = 'launcher' | 'hands' | 'inside' | 'line';
 
 /** The error of a host's true time, in microseconds; `null` if it is unknown. */
 export interface HostClockView {
-  /** The source of these values. `counter` is the host's monotonic clock, which cannot be compared with another host's. */
+  /**
+   * The source of these values. `counter` is the host's monotonic clock, which cannot be compared with another host's. `played` is a simulated host.
+   */
   readonly source: 'counter' | 'chronyd' | 'kernel' | 'played' | 'unknown';
   readonly estimatedUs: number | null;
   readonly maximumUs: number | null;
@@ -248,7 +252,7 @@ export interface HistoryResponse<Event = ConsoleEvent> {
   readonly completeUntilUs?: number;
 }
 
-/** The first frame. It is sent again when the host's wall clock is set, or when the executor of a command changes. */
+/** The first frame. It is sent again when the host's wall clock is changed, or when the executor of a command changes. */
 export interface HelloFrame {
   readonly v: 1;
   readonly seq: number;

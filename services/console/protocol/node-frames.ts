@@ -2,7 +2,8 @@
  * Validates the frames that a node sends to the console over `/history`.
  *
  * The node has proved that it holds the cluster key, but it may still have a bug or be of another release. An event that does not match its schema
- * never reaches a checker: it is skipped, counted and logged. That leaves a gap in the history, which weakens the verdicts that depend on it.
+ * never reaches a checker: it is skipped, counted and logged. That leaves a gap in the history, so a checker may be unable to prove a violation near
+ * the gap.
  */
 
 import { z } from 'zod';
@@ -30,7 +31,7 @@ export interface FrameSender extends EventOrigin {
 const toleranceUs = ({ isElsewhere = false }: FrameSender): number => (isElsewhere ? 1_000_000 : 100_000);
 
 const text = z.string().max(64);
-/** Only known message kinds and the types of a user's program are counted, because the totals stay in memory while the console runs. */
+/** Only known message kinds and the message types of a user's program are counted, because the totals stay in memory while the console runs. */
 const countedKinds: ReadonlySet<string> = new Set(messageKinds);
 /** More than the number of message kinds that exist. */
 const maxKinds = 256;

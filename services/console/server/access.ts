@@ -2,7 +2,8 @@
  * The console's access rules, as pure functions so that each can be tested alone.
  *
  * On a local machine, the attacker is another website in the user's own browser, which can reach loopback. So the console checks the Host header
- * (against DNS rebinding) and the Origin header (against cross-site requests and WebSockets). Commands also need the token from the start report.
+ * (against DNS rebinding) and the Origin header (against cross-site requests and WebSockets). Commands also need the operator token, which is printed
+ * when the cluster starts.
  */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { parseHostHeader } from '../../common/net/host-header.ts';

@@ -1,8 +1,9 @@
 /**
- * The console's second port, which is never published. Like a node's port, it serves health checks and metrics. It also serves the list of nodes for
- * Prometheus service discovery, so no such list is maintained by hand.
+ * The console's second port, which is never published outside the cluster's network. Like a node's port, it serves health checks and metrics. It also
+ * serves the list of nodes for Prometheus service discovery, so no such list is maintained by hand.
  *
- * The console is live while it responds, and ready once at least one node is up. Before that it has nothing to show.
+ * The liveness check passes whenever the console responds. The readiness check passes once at least one node is up, because before that the console
+ * has nothing to show.
  */
 import type { Cluster } from '../../common/cluster.ts';
 import { createHostCheck } from '../../common/net/host-header.ts';
@@ -20,6 +21,6 @@ export function createHealthPort(cluster: Cluster, monitor: Monitor, metrics: Sc
   return openPort(createRoutes(createHostCheck(cluster), answers), maxAnonymousConnections);
 }
 
-/** A node's name is a label of its target and never of its metrics, so no node can report under another node's name. */
+/** Prometheus takes a node's name from this list and never from the node's own metrics, so no node can report under another node's name. */
 const targetsOf = (cluster: Cluster): readonly Target[] =>
   cluster.map(({ name, role, host, port }) => ({ targets: [`${host}:${port}`], labels: { node: name, role } }));

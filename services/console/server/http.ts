@@ -18,7 +18,7 @@ const webUiFolder = join(packageFolder, 'dist/page');
 const selfSource = ["'self'"];
 const noSource = ["'none'"];
 
-/** Helmet's defaults would redirect plain HTTP to HTTPS, and allow inline styles. */
+/** The defaults of the Helmet library are not used, because they would redirect plain HTTP to HTTPS and allow inline styles. */
 const strictHeaders = helmet({
   contentSecurityPolicy: {
     useDefaults: false,
@@ -38,8 +38,8 @@ const strictHeaders = helmet({
 });
 
 /**
- * The worker of the Code view runs the user's program, so it must evaluate text and compile WebAssembly. A worker takes its policy from its own
- * response, so the page's policy stays strict.
+ * The Code view of the web UI runs the user's program in a web worker, which must evaluate text and compile WebAssembly. A worker takes its Content
+ * Security Policy from the response that delivers its script. So only that response gets the weaker policy, and the page's policy stays strict.
  */
 const programWorker = /\/assets\/program-worker-[\w-]+\.js$/;
 const programWorkerPolicy = "default-src 'none';script-src 'self' 'unsafe-eval';connect-src 'self'";
@@ -52,8 +52,8 @@ export const securityHeaders: RequestHandler = (request, response, next) =>
 
 const seconds = 1_000;
 /**
- * Wrong tokens are counted per connection address, because a client can forge the forwarding headers. All clients behind one proxy therefore share a
- * limit, but it does not apply to those with a valid token.
+ * Wrong tokens are counted per connection address, because a client can forge the forwarding headers. All clients behind one proxy therefore share
+ * one limit. That limit does not apply to clients with a valid token.
  */
 const validate = { xForwardedForHeader: false, forwardedHeader: false };
 const pageLimit = { min: 1, default: 500, max: 1_000 };
@@ -94,7 +94,7 @@ export function createApp(access: Access, monitor: Monitor, commands: CommandRou
     if (from === undefined || to === undefined) return fail(response, 400, 'from and to must be true times in whole microseconds');
     const isAll = request.query.from === undefined && request.query.to === undefined;
     const found = isAll ? monitor.history.after(since, limit) : monitor.history.between(from, to, since, limit);
-    // A client that saves a history starts at 0. One that polls for new events does not need the configuration again.
+    // A client that saves a history starts at 0, and gets the run's configuration. A client that polls for new events does not need it again.
     response.json(since === 0 ? { ...found, run: monitor.runInfo, completeUntilUs: monitor.snapshot.atUs } : found);
   });
 

@@ -1,12 +1,13 @@
 /**
- * Serves `/live`, the WebSocket stream to the web UI.
+ * Serves `/live`, the WebSocket stream to the web UI. A viewer is one connected browser. A turn is one call of `tick`; there are ten a second. A tick
+ * is also the name of the frame that carries the cluster's current state.
  *
  * A slow viewer must not slow down the others. Only the newest tick matters, so a tick that cannot be sent is dropped. Events must not be dropped, so
  * a viewer that falls too far behind is disconnected, and resumes from the history when it reconnects.
  *
  * A class of 200 students may share one network. So each frame is serialised once for all viewers, and data that changes slowly is not sent with
- * every tick. A viewer that accepts compression gets all frames of a turn (one call of `tick`) in one message, one frame per line: receiving a
- * message costs a browser more than parsing it.
+ * every tick. A viewer that accepts compression gets all frames of a turn in one message, one frame per line. This is because receiving a message
+ * costs a browser more than parsing it.
  */
 import type { IncomingMessage } from 'node:http';
 import { deflateRawSync } from 'node:zlib';
@@ -28,7 +29,7 @@ export interface LiveOptions {
   readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure' | 'ring'>;
   /** Returns the host's wall clock minus true time. */
   readonly wallUs: () => number;
-  /** Returns the current executor of each command. */
+  /** Returns, for each command, who would execute it now. */
   readonly can: () => NonNullable<HelloFrame['can']>;
   /** The maximum number of viewers without a token, if no viewer token is required. */
   readonly guests?: number;
@@ -67,7 +68,7 @@ interface Viewer {
   allowance: number;
 }
 
-/** A serialised frame. The send queues of slow viewers share one buffer, whereas each would copy a string. */
+/** A serialised frame. It is a buffer so that the send queues of slow viewers can share it. A string would be copied into each queue. */
 interface EncodedFrame {
   readonly seq: number;
   readonly line: Buffer;
@@ -75,16 +76,19 @@ interface EncodedFrame {
 
 const authTimeoutMs = 3_000;
 const turnsPerSecond = 10;
-/** The rate for read-only viewers. Curves look the same at this rate, and the web UI updates its numbers no more often. */
+/**
+ * The updates per second for read-only viewers. Curves look the same as at the full rate, and the web UI never updates its numbers more often than
+ * this.
+ */
 const viewersHz = 4;
 const framesPerSecond = 20;
 const maxMalformedFrames = 3;
 const slowBytes = 64 * 1024;
 const maxBufferedBytes = 1024 * 1024;
 const eventsPerFrame = 500;
-/** A larger change of the wall clock triggers a new `hello`. Readings of that clock are accurate to a few microseconds. */
+/** If the wall clock is changed by more than this, a new `hello` is sent. Readings of that clock are accurate to a few microseconds. */
 const clockSetUs = 2_000;
-/** A busy browser may send its first frame late, and reconnects after `late`. It does not reconnect after `notAdmitted`. */
+/** A busy browser may send its first frame too late. The web UI reconnects after the code `late`, but not after `notAdmitted`. */
 const closeCodes = { policy: 1008, away: 1001, slow: 1013, notAdmitted: 4401, late: 4408 } as const;
 
 export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests: maxGuests = 1_000 }: LiveOptions): Live {
@@ -123,7 +127,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     const authTimeout = setTimeout(() => viewer.admitted || socket.close(closeCodes.late, 'no auth frame'), authTimeoutMs);
     socket.on('error', () => socket.terminate());
     socket.on('message', (data, binary) => handleFrame(viewer, data, binary));
-    // Browsers send no pings, and a ping costs as much as a frame, so pings count against the limit.
+    // Browsers send no pings, and a ping costs the server as much as a frame. So pings count against the viewer's limit of frames per second.
     socket.on('ping', () => consumeAllowance(viewer));
     socket.on('close', () => {
       clearTimeout(authTimeout);
@@ -202,7 +206,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
   const helloFrame = (isOperator: boolean): EncodedFrame =>
     encode({ type: 'hello', ...hello, wallUs: lastHello.wallUs, can: isOperator ? can() : null });
 
-  /** Sends a new `hello` if the old one is out of date: the host slept, its clock was set, or an agent connected or left. */
+  /** Sends a new `hello` if the old one is out of date: the host slept, its clock was changed, or `lockstep agent` connected or left. */
   function resendHelloIfChanged(): void {
     const now = { wallUs: wallUs(), can: JSON.stringify(can()) };
     if (Math.abs(now.wallUs - lastHello.wallUs) <= clockSetUs && now.can === lastHello.can) return;
@@ -216,11 +220,12 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     admitted && Math.floor((turn * hz) / turnsPerSecond) > Math.floor(((turn - 1) * hz) / turnsPerSecond);
 
   /**
-   * A viewer at the full rate gets two turns in one message. The web UI displays the data with a longer delay anyway, so the user notices nothing.
+   * A viewer at the full rate that accepts compression gets the frames of two turns in one message. This delays some frames by one turn. The user
+   * notices nothing, because the web UI displays all data with a longer delay than that.
    */
   const waitsForNext = ({ acceptsCompressed, hz }: Viewer): boolean => acceptsCompressed && hz === turnsPerSecond && turn % 2 === 1;
 
-  /** Slow viewers skip ticks, but never a `state` frame. */
+  /** Slow viewers skip ticks. They never skip a `state` frame, which is sent when a node goes down or comes up. */
   function sendSnapshot(): void {
     const { atUs, state } = monitor.snapshot;
     const now = state.nodes

@@ -1,6 +1,7 @@
 /**
- * The console's Prometheus metrics: the clock spread, the verdicts and viewer statistics. A query must never subtract the clocks of two targets,
- * because they are scraped up to a second apart. The console has all clocks for the same instant.
+ * The console's Prometheus metrics: the spread (the largest difference between two clocks), the verdicts, and statistics about connected browsers. A
+ * query cannot compute the spread from the nodes' own metrics, because the nodes are scraped up to a second apart. The console knows all clocks at
+ * the same instant.
  */
 
 import { invariants } from '../../../shared/checkers/invariants.ts';
@@ -18,7 +19,7 @@ import type { Live } from './live.ts';
 
 const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
 const violations: readonly VerdictName[] = ['expected-violation', 'bug'];
-/** The verdicts of elections to which the message count formulas apply, because no fault disturbed them. */
+/** An election with one of these verdicts was not affected by any fault, so the formulas for message counts apply to it. */
 const undisturbedVerdicts: readonly VerdictName[] = ['holds', 'bug'];
 
 export function consoleMetrics(

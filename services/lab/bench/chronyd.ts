@@ -1,8 +1,9 @@
 /**
- * Runs chronyd for the clock benchmark: one server, and clients that reach it through a relay. Each process serves its own estimate of the time and
- * does not set the host's clock (`-x`).
+ * Runs chronyd for the clock benchmark: one server, and clients that reach it through a relay that delays the packets. Each process serves its own
+ * estimate of the time and does not set the host's clock (`-x`).
  *
- * A client's error is its NTP offset minus the server's. Both are read directly, so the host's clock and the reader's own error cancel out.
+ * The benchmark reads each client and the server over NTP, without the relay. A client's error is its offset minus the server's offset. The host's
+ * clock and the error of the reading itself cancel out in this subtraction.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

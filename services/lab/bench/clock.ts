@@ -1,9 +1,10 @@
 /**
- * Measures how far followers' clocks are from their reference clock, for Lockstep, chronyd and the npm package `timesync`, in one run and with the
- * same link delays.
+ * Measures how far followers' clocks are from their reference clock, for Lockstep, chronyd and the npm package `timesync`. The three systems run at
+ * the same time, and all have the same link delays.
  *
- * Lockstep's errors are computed from its clock segments, which give each clock's true value at every instant. All chronyd processes share the host's
- * clock, so they do not drift apart. Lockstep's clocks do, each at the rate of its simulated oscillator.
+ * Lockstep's errors are computed from its clock segments (periods in which a clock's rate is constant), which give each clock's true value at every
+ * instant. All chronyd processes share the host's clock, so they do not drift apart. Lockstep's clocks do drift apart, because each has its own
+ * simulated oscillator.
  */
 import { loadavg } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -44,7 +45,7 @@ export interface BenchLink {
 /** A link with the same delay in both directions. */
 export const symmetricLink = (delay: Delay): BenchLink => ({ name: formatDelay(delay), delays: { out: delay, back: delay } });
 export const directLink: BenchLink = { name: 'none', delays: undefined };
-/** The return path is 10 ms slower. No algorithm can detect this, so every clock is off by half of the difference. */
+/** The return path is 10 ms slower than the outward path. No algorithm can detect this, so every follower's clock is wrong by 5 ms. */
 export const asymmetricLink: BenchLink = {
   name: 'asymmetric',
   delays: { out: uniformDelay(milliseconds(0), milliseconds(10)), back: uniformDelay(milliseconds(10), milliseconds(20)) },
@@ -107,7 +108,7 @@ export async function runClockBench(plan: ClockPlan, log: (line: string) => void
   return measured;
 }
 
-/** Runs all systems at the same time. The settling period is not measured. */
+/** Runs all systems at the same time. The first `settleSeconds`, in which the clocks converge, are not measured. */
 async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
   const launcher = await launch(launchOptions(plan, delays, seed));
   const chronyDaemons: Chrony | undefined = plan.withChrony ? await startChrony(delays, seed) : undefined;
@@ -137,7 +138,7 @@ async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number):
 
 function launchOptions({ clock, discipline, perSecond }: ClockPlan, delays: LinkDelays | undefined, seed: number) {
   const samples = String(Math.round(perSecond * periodSeconds));
-  // An empty value overrides the shell's, and counts as unset.
+  // An empty value overrides a value from the user's shell, and counts as unset.
   const env = {
     ...{ ELECTION: 'bully', SETTLE_MS: '', CLOCK_PERIOD_MS: '', TUNING: '', DISCIPLINE: discipline },
     ...{ CRISTIAN_SAMPLES: samples, BERKELEY_PROBES: clock === 'berkeley' ? samples : '' },

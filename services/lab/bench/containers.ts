@@ -1,4 +1,4 @@
-/** Runs a benchmark's cluster in containers: the project's own Compose file and image, under a project name of its own. */
+/** Runs a benchmark's cluster in containers. It uses Lockstep's normal Compose file and image, but a separate Compose project name. */
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -40,7 +40,8 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
   const projectContainers = listContainers().filter((container) => container.project === project);
   const containerOf = (name: string) => projectContainers.find(({ service }) => service === name);
 
-  // A trial starts on this process's monotonic clock and ends on a node's, so both must run on one kernel.
+  // This process reads the start time of a measurement and a node reads the end time. Both need the same monotonic clock, so they must run on one
+  // kernel.
   const kernel = runDocker(['exec', containerOf('console')?.id ?? '', 'cat', '/proc/sys/kernel/random/boot_id']);
   if (!kernel.ok) throw cannotStart(`the console's container is not running: ${kernel.output.trim()}`);
   if (kernel.output.trim() !== bootId())

@@ -1,6 +1,6 @@
 /**
- * Benchmarks etcd's lock with five contenders, each connected to its own member. They use the JSON gateway, so each lock and unlock costs one HTTP
- * request. etcd replicates a grant and writes it to disk before it replies; Lockstep does neither.
+ * Benchmarks etcd's lock with five clients, each connected to a different etcd member. They use the JSON gateway, so each lock and unlock costs one
+ * HTTP request. Before etcd grants the lock, it replicates the decision and writes it to disk; Lockstep does neither.
  */
 import { parseJson } from '../../../shared/formats/json.ts';
 import { sendRequest as request } from '../client/request.ts';

@@ -69,7 +69,8 @@ export async function startEtcd(version: string): Promise<Etcd> {
       'initial-cluster': members.map((m) => `${m.name}=http://${loopback}:${m.peer}`).join(','),
       'initial-cluster-token': token,
     };
-    // A separate process group, so that Ctrl-C reaches this process first. ETCD_* variables are removed, because they would change etcd's defaults.
+    // etcd gets a separate process group, so that Ctrl-C reaches only this process, which then stops etcd. ETCD_* variables are removed, because they
+    // would change etcd's defaults.
     member.child = spawn(
       'etcd',
       Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`),

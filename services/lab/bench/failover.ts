@@ -1,8 +1,8 @@
 /**
- * The failover benchmark. All clusters run at the same time, and one at a time loses its leader.
+ * The failover benchmark. All clusters run at the same time. In each trial, one cluster loses its leader.
  *
- * A cluster backs off from further elections just after it has held one, which would distort the result. So each cluster rests before its next trial,
- * while the others are measured. All clusters stay up for the whole run, so each sees the same machine load.
+ * Just after an election, a cluster waits longer before it starts another one (backoff), which would distort the result. So each cluster rests before
+ * its next trial, while the others are measured. All clusters stay up for the whole run, so the machine's load is the same for each.
  */
 
 import type { RealRuntime } from '../runner/runtimes.ts';

@@ -13,7 +13,7 @@ import { agreementChanges, findSuccessor } from './agreement.ts';
 import { startContainers } from './containers.ts';
 import { type BenchSubject, type FailoverTrial, type LeaderFault, pollUntil, trueNow } from './subject.ts';
 
-/** The timing variables of each setting. An empty value overrides the shell's, and counts as unset. */
+/** The timing variables of each setting. An empty value overrides a value from the user's shell, and counts as unset. */
 export const timingSettings = {
   default: { HEARTBEAT_MS: '', ELECTION_OK_MS: '' },
   fast: { HEARTBEAT_MS: '100', ELECTION_OK_MS: '50' },
@@ -53,7 +53,7 @@ export async function startLockstep(setup: BenchSetup): Promise<BenchSubject> {
   const highest = Math.max(...memberIds);
   const timeoutMs = restMs + 60_000;
 
-  /** Returns the current term, once all members follow the highest and no election has started for `restMs`. */
+  /** Returns the current term, once all members follow the member with the highest id and no election has started for `restMs`. */
   const waitUntilStable = (): Promise<Term> =>
     pollUntil(
       `waiting for the ${mode} cluster to become stable`,

@@ -1,8 +1,8 @@
 /**
  * Relays UDP packets to a server and back. It delays them as Lockstep's links do: with the same distributions and seeded random streams.
  *
- * The host's timers fire up to a millisecond late, and that error does not affect Lockstep's nodes. For a fair comparison, the relay wakes shortly
- * before a packet is due and busy-waits until the exact time.
+ * The host's timers fire up to a millisecond late. That error does not affect Lockstep's nodes, so for a fair comparison it must not affect the relay
+ * either. The relay therefore wakes shortly before a packet is due, and busy-waits until the exact time.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';

@@ -1,4 +1,7 @@
-/** Measures how fast clusters are simulated and checked. It uses the random clusters of the swarm tests, with the same faults each time. */
+/**
+ * Measures how fast clusters are simulated and checked. It uses the swarm tests' random clusters (a swarm test simulates many of them). The seeds are
+ * fixed, so every run of the benchmark has the same faults.
+ */
 import { Checkers } from '../../../shared/scenario/scenario.ts';
 import { randomCluster } from '../../../shared/sim/random-cluster.ts';
 import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
@@ -12,8 +15,8 @@ export interface SimulatorFigures {
 }
 
 /**
- * The number of clusters that run before the measurement. The JavaScript engine recompiles code for each new kind of cluster, and this many cover
- * nearly every kind. The compile time is left out because it is negligible in a swarm test that runs for minutes.
+ * The number of clusters that run before the measurement. The JavaScript engine recompiles code for each new kind of cluster, and this number of
+ * clusters includes nearly every kind. The compile time is left out because it is negligible in a swarm test that runs for minutes.
  */
 export const warmUpClusters = 60;
 

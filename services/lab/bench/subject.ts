@@ -6,7 +6,7 @@ export const leaderFaults = ['kill', 'pause'] as const;
 export type LeaderFault = (typeof leaderFaults)[number];
 
 export interface FailoverTrial {
-  /** The time from just before the signal until the last live member follows the new leader. */
+  /** The time from just before the leader is killed or paused until the last running member follows the new leader. */
   readonly ms: number;
   /** The name of the old leader. */
   readonly before: string;

@@ -1,6 +1,7 @@
 /**
  * Runs the npm package `timesync`, a clock synchroniser for web pages, for the clock benchmark. Each client queries a server over its own WebSocket,
- * with the same link delays. Both sides read the same clock, so any offset that a client estimates is its error.
+ * with the link delays that Lockstep and chronyd also get. Client and server read the same clock, so the true offset is zero, and any offset that a
+ * client estimates is its error.
  *
  * Only this benchmark uses the package, so it is not a dependency and is measured only if it is installed.
  */

@@ -1,4 +1,4 @@
-/** The commands that a failure suggests, as lines for the shell. */
+/** The shell commands that `lockstep check` suggests after a failure. */
 import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
 import type { Failure } from '../../../shared/assignments/types.ts';
 import { formatCommand, quoteArgument } from '../../common/program/command.ts';
@@ -6,7 +6,7 @@ import type { FailureFiles } from './failure-files.ts';
 import { formatStep } from './text.ts';
 import type { ProgramSettings } from './trial-thread.ts';
 
-/** Plays only the failing seed. It is shrunk again, with the same result. */
+/** The command runs only the failing seed. It then shrinks the failure (searches for a smaller run that fails too) again, and finds the same run. */
 export function formatReplayCommand(lockstep: readonly string[], { trial }: Failure, { command, answerMs }: ProgramSettings): string {
   const timeout = answerMs === undefined ? [] : ['--timeout', `${answerMs}ms`];
   const options = ['--stage', trial.stage, '--seed', `${trial.seed}`, '--seeds', '1', ...timeout];

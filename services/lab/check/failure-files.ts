@@ -24,7 +24,7 @@ export interface FailureFiles {
 const inputFileName = ({ node, start }: ProcessInput): string => `input-n${node}${start === 1 ? '' : `-start${start}`}.jsonl`;
 const inputFilePattern = /^input-n\d+(?:-start\d+)?\.jsonl$/;
 
-/** Replaces the files of an earlier failure of the same stage, and leaves all other files alone. */
+/** Replaces the files of an earlier failure in the same stage of the assignment, and leaves all other files alone. */
 export function writeFailureFiles(failure: Failure, parent: string): FailureFiles {
   const { trial, scenario, run, inputs, nodes } = failure;
   const folder = join(parent, `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`);

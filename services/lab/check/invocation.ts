@@ -1,4 +1,4 @@
-/** Finds the words that start this copy of Lockstep from a folder, so that a printed command can be pasted. */
+/** Finds the command that starts this copy of Lockstep from a given folder, such as `npx lockstep`, so that the user can paste a printed command. */
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { packageFolder } from '../../common/package.ts';

@@ -1,4 +1,4 @@
-/** Plays trials on several threads. Each thread has its own child processes. */
+/** Plays trials on several threads. A trial is one simulated run of the user's program with one seed. Each thread has its own child processes. */
 import { getCompileCacheDir } from 'node:module';
 import { dirname, extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -15,7 +15,7 @@ export interface TrialPlayer {
 }
 
 export interface Pool extends TrialPlayer {
-  /** Resolves when every thread and every program has ended. Open tasks are never answered. */
+  /** Resolves when every thread and every program has ended. The promises of unfinished tasks are never settled. */
   close(): Promise<void>;
 }
 
@@ -25,7 +25,7 @@ interface Job {
   reject(error: unknown): void;
 }
 
-/** A thread uses the compile cache only if its environment names the folder. Without the cache it takes twice as long to start. */
+/** A thread uses Node's compile cache only if its environment names the cache's folder. Without the cache, a thread takes twice as long to start. */
 function threadEnvironment(): NodeJS.ProcessEnv {
   const versionFolder = getCompileCacheDir();
   return { ...process.env, ...(versionFolder !== undefined && { NODE_COMPILE_CACHE: dirname(versionFolder) }) };

@@ -1,4 +1,6 @@
-/** Writes a report that is replaced many times. A reader sees the old report or the new one, also if Lockstep is killed. */
+/**
+ * Writes a report file that is replaced many times. A reader always sees a complete report, old or new, even if Lockstep is killed during a write.
+ */
 import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { reasonOf, usageFailure } from '../failure.ts';
@@ -7,7 +9,7 @@ import { createFolder } from './folders.ts';
 export function replaceFile(path: string, text: string): void {
   let temporary: string | undefined;
   try {
-    // Renaming would replace a device or a symbolic link itself.
+    // The rename below would replace a device file or a symbolic link itself. So a device file is rejected, and a link is resolved first.
     if (existsSync(path) && !statSync(path).isFile()) throw new Error('it is not a regular file');
     const target = existsSync(path) ? realpathSync(path) : path;
     createFolder(dirname(target));

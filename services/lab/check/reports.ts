@@ -1,4 +1,7 @@
-/** The reports of a check for graders: JUnit XML, Gradescope's `results.json`, and plain text. Each stage is one test, worth one point. */
+/**
+ * The reports of a check for graders: JUnit XML, Gradescope's `results.json`, and plain text. Each stage of the assignment is one test, worth one
+ * point.
+ */
 import type { Failure } from '../../../shared/assignments/types.ts';
 import { countPassed, type StageResult } from './stages.ts';
 import { formatDetails, formatFinding, formatStep, formatSummary, printable } from './text.ts';
@@ -8,7 +11,10 @@ export interface Report {
   readonly results: readonly StageResult[];
   /** Why the remaining stages have not been run. */
   readonly stopReason: string;
-  /** Returns the command that replays a failure. Without it the seeds are secret, and a report shows no seed, trace or output of the program. */
+  /**
+   * Returns the command that replays a failure. If this function is `undefined`, the seeds are secret, and a report shows no seed, trace or output of
+   * the program.
+   */
   readonly replayCommandOf: ((failure: Failure) => string) | undefined;
 }
 
@@ -26,7 +32,7 @@ export function formatTextReport(report: Report): string {
   return `${formatSummary(report.assignment, report.results)}\n${stages.join('')}`;
 }
 
-/** Gradescope adds up the scores of the tests. Standard output shows the seeds, so it stays hidden. */
+/** Gradescope adds up the scores of the tests. The check's standard output shows the seeds, so Gradescope is told to hide it from students. */
 export function formatGradescope(report: Report): string {
   const tests = report.results.map((result) => ({
     name: result.stage.name,

@@ -1,4 +1,7 @@
-/** Checks a program against the stages of an assignment, in order. The result does not depend on the number of threads. */
+/**
+ * Checks a program against the stages of an assignment, in order. A stage is a set of trials, and a trial is one simulated run with one seed. The
+ * result does not depend on the number of threads.
+ */
 import { trialsOf } from '../../../shared/assignments/index.ts';
 import type { Assignment, Failure, Stage, Trial } from '../../../shared/assignments/types.ts';
 import type { TrialPlayer } from './pool.ts';
@@ -7,7 +10,7 @@ export interface CheckPlan {
   readonly assignment: Assignment;
   readonly stages: readonly Stage[];
   readonly firstSeed: number;
-  /** Default: each stage's own number. */
+  /** The number of seeds in each stage. If it is `undefined`, each stage uses its own default. */
   readonly seeds: number | undefined;
   /** Whether the stages after a failed one are checked too. */
   readonly keepsGoing: boolean;

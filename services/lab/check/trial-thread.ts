@@ -1,4 +1,7 @@
-/** A worker thread that plays trials and shrinks failures with a user's program. `pool.ts` starts one for each core. */
+/**
+ * A worker thread that runs a user's program in the simulator. It plays trials (one run with one seed) and shrinks failures (searches for a smaller
+ * run that fails too). `pool.ts` starts one such thread for each core.
+ */
 import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
 import { runTrial, shrinkFailure } from '../../../shared/assignments/index.ts';
@@ -15,18 +18,24 @@ export interface ProgramSettings extends TrialOptions {
 
 export interface ThreadData {
   readonly program: ProgramSettings;
-  /** Becomes 1 when the pool closes. A thread that is playing cannot receive messages. */
+  /** Becomes 1 when the pool closes. It is shared memory, because a thread cannot receive messages while it plays a trial. */
   readonly closing: Int32Array;
 }
 
 export type Task = { readonly play: Trial } | { readonly shrink: Failure };
 export type TaskReply = { readonly failure: Failure | undefined } | { readonly cannotStart: string };
 
-/** These two errors pass through a trial, which would report a `ProgramError` as the program's bug. */
+/**
+ * A trial reports every `ProgramError` as a bug of the program. These two errors are no such bugs, so they have their own classes, which a trial does
+ * not catch.
+ */
 class CannotStart extends Error {}
 class Cancelled extends Error {}
 
-/** A trial retains all that the program prints and sends, so a program within the limits of each step could still fill the memory. */
+/**
+ * A trial retains all that the program prints and sends. So without this limit, a program that obeys the limit of each step could still fill the
+ * memory.
+ */
 const maxMegabytesPerProcess = 16;
 
 const { program, closing } = workerData as ThreadData;

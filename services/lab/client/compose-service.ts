@@ -17,7 +17,7 @@ interface ServiceCluster {
   readonly control: RunProcessCommand;
 }
 
-/** Returns `undefined` unless LOCKSTEP_CONSOLE is set, which only that service does. */
+/** Returns `undefined` unless LOCKSTEP_CONSOLE is set. Only the Compose service `lockstep` sets that variable. */
 export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undefined {
   const { LOCKSTEP_CONSOLE: consoleUrl, CLUSTER = '' } = env;
   if (!consoleUrl) return undefined;
@@ -26,7 +26,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
   const token = readTokenFile(env);
   if (token === undefined) throw new Failure('no cluster is running: start one with docker compose up');
   const nodes = [...parsed.cluster, { id: consoleId, name: 'console' }];
-  // The console accepts only the host names that a browser may use for it.
+  // The console accepts only the host names that a browser may use for it, so the Host header says `localhost`.
   const endpoint = { consoleUrl, token, host: 'localhost' };
   return {
     runtime: 'docker',

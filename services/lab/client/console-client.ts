@@ -7,10 +7,10 @@ import type { HistoryResponse, StateView } from '../../console/protocol/live-fra
 import { Failure } from '../failure.ts';
 import { type HttpRequestOptions, type HttpResponse, sendRequest } from './request.ts';
 
-/** Ten ping intervals, so that PING_MS scales this timeout as it scales those of the WebSocket connections. */
+/** The timeout is ten ping intervals. So a larger PING_MS lengthens it, as it lengthens the timeouts of the WebSocket connections. */
 const requestTimeoutMs = (): number => 10 * (Number(process.env.PING_MS) || 500);
 const pageSize = 1_000;
-/** The console answers a restart only when the node listens again. */
+/** This timeout is long, because the console answers a `restart` command only when the node listens on its port again. */
 const commandTimeoutMs = 20_000;
 
 export interface ConsoleEndpoint {

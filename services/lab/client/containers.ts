@@ -69,14 +69,14 @@ const dockerCommands: Readonly<Record<ProcessCommandName, string>> = {
 
 export async function controlContainer({ id, service, image }: Container, command: ProcessCommandName): Promise<Result> {
   const firstResult = await runDockerAsync([dockerCommands[command], id]);
-  // A node's state is in a volume, which outlives its container. A temporary container without a network empties it.
+  // A node's state is in a volume, which remains after its container stops. A temporary container without a network empties the volume.
   const wipeArgs = ['run', '--rm', '--network', 'none', '--volumes-from', id, image, 'find', '/var/lib/lockstep', '-mindepth', '1', '-delete'];
-  // A node that the console paused blocks itself until this helper process ends.
+  // The console pauses a node by telling it to wait for a helper process. Killing that process resumes the node.
   const resumeArgs = ['exec', id, 'sh', '-c', 'kill $(cat /tmp/paused)'];
   const isDown = firstResult.ok || /is not running/i.test(firstResult.output);
   const followUpArgs = command === 'wipe' ? isDown && wipeArgs : command === 'resume' && !firstResult.ok && resumeArgs;
   const lastResult = followUpArgs === false ? firstResult : await runDockerAsync(followUpArgs);
-  // If both ways to resume fail, report the engine's error. The shell only reports a missing file.
+  // If both ways to resume fail, report the error of `docker unpause`. The error of the second way only says that a file is missing.
   const { ok, output } = command === 'resume' && !lastResult.ok ? firstResult : lastResult;
   return ok
     ? { ok }

@@ -9,10 +9,10 @@ const maxOutputBytes = 64 * 2 ** 20;
 
 const composeTimeoutMs = 180_000;
 
-/** Without this, `down` would leave the containers of a profile running. */
+/** Without this option, `docker compose down` would not stop the containers of the Compose profile `ten`. */
 const everyProfile = ['--profile', 'ten'] as const;
 
-/** Returns a function that runs `docker compose` for a separate project, with the project's Compose file and `overrides`. */
+/** Returns a function that runs `docker compose` under the project name `project`, with Lockstep's Compose file and the files in `overrides`. */
 export function composeProject(
   project: string,
   overrides: readonly string[],

@@ -30,8 +30,8 @@ export interface RunningCluster {
   /** Kills, pauses or restarts a node or the console from outside its process. */
   readonly control: RunProcessCommand;
   /**
-   * Ends the timed faults that `control` began, except on nodes where another fault lasts longer. The caller must call it before it exits. Absent if
-   * the cluster ends timed faults without the caller.
+   * Ends the timed faults (faults with a duration) that `control` began, except on nodes where another fault lasts longer. The program must call this
+   * function before it exits. The function is absent if the cluster ends timed faults by itself.
    */
   readonly undoTimedFaults?: () => Promise<readonly ExpiryResult[]>;
 }

@@ -1,4 +1,4 @@
-/** The client for the launcher's control server, which kills, pauses and restarts the processes of a cluster. */
+/** The client for the control server of the launcher (the `lockstep up` process), which kills, pauses and restarts the processes of a cluster. */
 import { parseJson } from '../../../shared/formats/json.ts';
 import { type ProcessCommandName, undoCommands } from '../../console/control/process-control.ts';
 import { Failure } from '../failure.ts';
@@ -7,10 +7,10 @@ import { sendRequest } from './request.ts';
 import type { RunFile } from './run-file.ts';
 import type { ExpiryResult, TimedFaults } from './timed-faults.ts';
 
-/** The launcher answers a restart only when the node listens again. */
+/** This timeout is long, because the launcher answers a `restart` command only when the node listens on its port again. */
 const timeoutMs = 30_000;
 
-/** The launcher times the faults, because only it also knows the faults from the web UI. */
+/** The launcher, not this client, ends each fault after its duration. Only the launcher also knows the faults that came from the web UI. */
 export function createLauncherClient(run: Pick<RunFile, 'line' | 'token'>): Omit<TimedFaults, 'expire'> {
   const timed = new Map<string, { readonly verb: ProcessCommandName; readonly deadline: number }>();
   return {

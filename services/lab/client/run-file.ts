@@ -1,9 +1,10 @@
 /**
- * The run file lets other commands find a running cluster. Each cluster has one in its own folder, inside a folder that is private to the user.
+ * The run file lets other commands find a running cluster. Each cluster has its own folder with one run file. These folders are inside a folder that
+ * is private to the user.
  *
- * The file contains the operator token, so only the user may read it, and a private folder that another user owns is rejected. A cluster whose
- * launcher has exited is ignored, and its files are removed. After a reboot, another process may have the launcher's process id, so the boot id is
- * compared too.
+ * The file contains the operator token, so only the user may read it, and a private folder that another user owns is rejected. If a cluster's
+ * launcher (the `lockstep up` process) has exited, the cluster is ignored and its files are removed. After a reboot, another process may have the
+ * launcher's process id, so the boot id is compared too.
  */
 import { lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -56,7 +56,8 @@ export function createTimedFaults(control: RunProcessCommand, store: UndoStore =
     const undo = undoCommands[command];
     const pending = store.get(node);
     const same = pending?.undo === undo ? pending : undefined;
-    // The store may be out of date if the user started the node manually. The earlier fault is still active only if this command is refused.
+    // The store may be out of date, because the user may have started the node manually. So try the command: if it is refused, the earlier fault is
+    // still active.
     const first = await control(same !== undefined && command === 'wipe' ? 'kill' : command, node);
     const earlier = first.ok ? undefined : same;
     const result = same !== undefined && command === 'wipe' ? await control(command, node) : first;
@@ -72,7 +73,7 @@ export function createTimedFaults(control: RunProcessCommand, store: UndoStore =
     store.set(node, { undo, until: duration === undefined || earlier?.until === null ? null : Math.max(deadline, earlier?.until ?? 0) });
     if (duration === undefined) return;
     deadlines.set(node, Math.max(deadline, deadlines.get(node) ?? 0));
-    // `undoAll` tries again and reports the error.
+    // An error is ignored here, because `undoAll` tries again and reports it.
     setTimeout(() => void expire(node, deadline).catch(() => undefined), duration / 1_000).unref();
   }
 

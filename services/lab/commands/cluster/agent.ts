@@ -1,8 +1,8 @@
 /**
  * `lockstep agent`: runs on the Docker host, and stops, starts and pauses containers for the console.
  *
- * No container has access to the Docker engine, so without the agent a node can only kill or pause itself. While the agent runs, the console sends
- * these commands to it instead: whole containers stop and start, and a paused node can be resumed early.
+ * No container has access to the Docker engine. So without the agent, the console can only tell a node to kill or pause itself. While the agent runs,
+ * the console sends these commands to the agent instead. Then whole containers stop and start, and a paused node can be resumed early.
  */
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';

@@ -1,4 +1,4 @@
-/** `lockstep compose`: prints a Compose or stack file for any number of members. */
+/** `lockstep compose`: prints a Compose file, or a stack file for Docker Swarm, for any number of members. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
@@ -45,7 +45,10 @@ export function registerCompose(program: Command): void {
     });
 }
 
-/** An installed package has its build context under node_modules, and the printed file is saved somewhere else. */
+/**
+ * For an installed package, the paths in the template are made absolute. Its Docker files are under node_modules, but the user saves the printed file
+ * somewhere else.
+ */
 function readTemplate(file: string): string {
   const path = join(dockerFolder, file);
   if (!existsSync(path)) throw new Failure(`${path} is missing: run this command from a checkout or from the installed package`);
