@@ -1,4 +1,6 @@
-/** Errors that the user can fix. A `Failure` has a short message and an exit code for its kind of cause, and is printed without a stack trace. */
+/**
+ * Errors that the user can fix. A `Failure` has a short message and an exit code that shows the kind of cause. It is printed without a stack trace.
+ */
 import { getSystemErrorMap } from 'node:util';
 import { isFailure, type Verdict } from '../../shared/checkers/verdict.ts';
 

@@ -24,7 +24,7 @@ export function onInterrupt(handler: (signal: Signal, again: boolean) => void): 
     });
 }
 
-/** Returns a signal that the first interrupt aborts, so that the caller can clean up. The second interrupt exits immediately. */
+/** Returns an `AbortSignal` that the first interrupt aborts, so that the caller can clean up. The second interrupt ends the process at once. */
 export function createInterruptSignal(): AbortSignal {
   const interrupted = new AbortController();
   onInterrupt((signal, again) => (again ? process.exit(exitCodes.interrupted) : interrupted.abort(signal)));

@@ -7,7 +7,7 @@ import type { Command } from 'commander';
 /** The npm scripts that pass their arguments to the CLI. */
 const scripts: readonly string[] = ['lab', 'start'];
 
-/** Whether npm may have consumed options, of this command or of any other. */
+/** Whether one of these npm scripts started the process. If so, npm may have consumed an option of any Lockstep command. */
 export const isRunByNpm = ({ npm_lifecycle_event: script }: NodeJS.ProcessEnv): boolean => script !== undefined && scripts.includes(script);
 
 /** Returns an error message about the options that npm consumed, or `undefined` if there are none. */
@@ -15,7 +15,7 @@ export function detectConsumedOptions(program: Command, argv: readonly string[],
   const { npm_lifecycle_event: script } = env;
   if (!isRunByNpm(env)) return undefined;
   const options = optionsOf(program).filter((option) => !argv.includes(option) && isConsumed(env, option));
-  // `step kmc -2s`: a negative value looks like an option too.
+  // In `step kmc -2s`, npm also takes the negative value as an option.
   const values = Object.keys(env).flatMap((name) => /^npm_config(_\d\w*)$/.exec(name)?.[1]?.replace('_', '-') ?? []);
   const consumed = [...options, ...values];
   if (consumed.length === 0) return undefined;

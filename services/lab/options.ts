@@ -91,7 +91,7 @@ export function oneOf(names: readonly string[], hint: string): (text: string) =>
   };
 }
 
-/** Makes every option and argument that has a list of choices, in `command` and its subcommands, accept any letter case and `_` for `-`. */
+/** In `command` and its subcommands, makes every option and argument with a list of choices accept any letter case, and `_` in place of `-`. */
 export function acceptAnyCase(command: Command): void {
   for (const input of [...command.options, ...command.registeredArguments]) {
     const { argChoices, parseArg } = input;
@@ -102,8 +102,8 @@ export function acceptAnyCase(command: Command): void {
 }
 
 /**
- * Returns a warning for each given option that does not apply to any of the `selected` algorithms. `scopes` lists the algorithms of each option that
- * does not apply to all.
+ * Returns a warning for each given option that does not apply to any of the `selected` algorithms. `scopes` maps an option to the algorithms that it
+ * applies to. An option that is not in `scopes` applies to all algorithms.
  */
 export function unusedOptionWarnings(
   command: Command,

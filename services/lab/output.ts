@@ -1,6 +1,6 @@
 /**
- * Output files that a command writes when it finishes. They are opened before it starts, so that the user does not wait for a long run only to learn
- * that the file is not writable. If the write itself fails, the command still prints its results.
+ * Output files that a command writes when it finishes. They are opened before the command starts, so that a file that is not writable is reported
+ * before a long run. If the write itself fails, the command still prints its results.
  */
 import { type BigIntStats, closeSync, fstatSync, ftruncateSync, openSync, statSync, writeSync } from 'node:fs';
 import { Failure, reasonOf, usageFailure } from './failure.ts';
@@ -11,17 +11,17 @@ export interface Output {
 }
 
 /**
- * Throws if `output` is the file `input`, however the two are named: by another spelling, a symbolic link or a hard link. A number is a
- * file descriptor, such as that of a redirected standard stream.
+ * Throws if `output` and `input` are the same file, even through different paths, a symbolic link or a hard link. A number is a file descriptor, such
+ * as that of a redirected standard stream.
  */
 export function refuseToOverwrite(input: string | number, output: string | number): void {
   const [read, written] = [input, output].map(statOf);
-  // A terminal or a pipe can be both, and some file systems report no inode numbers.
+  // A terminal or a pipe may be both input and output. Files cannot be compared on a file system that reports every inode number as 0.
   if (read?.isFile() !== true || read.ino === 0n || read.dev !== written?.dev || read.ino !== written.ino) return;
   throw usageFailure(`${typeof output === 'string' ? output : 'standard output'} is also the input, which would be lost. Write to another file.`);
 }
 
-/** `undefined` if there is no such file. Reading or writing it reports the reason. */
+/** Returns `undefined` if there is no such file. The later attempt to read or write the file reports any error. */
 function statOf(file: string | number): BigIntStats | undefined {
   try {
     return typeof file === 'number' ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true });

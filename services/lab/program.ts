@@ -44,7 +44,7 @@ export interface OutputWriters {
   readonly err: (text: string) => void;
 }
 
-/** Runs one command line and returns the exit code, or `undefined` if the command has set it itself. */
+/** Runs one command line and returns the exit code, or `undefined` if the command sets `process.exitCode` itself. */
 export async function runLab(
   argv: readonly string[],
   { out, err }: OutputWriters,
@@ -65,7 +65,7 @@ export async function runLab(
     .showHelpAfterError('Try --help.');
   await registerCommands(program, isRunByNpm(env) ? undefined : argv[0]);
   acceptAnyCase(program);
-  // The shared parser decides which arguments a cluster command takes.
+  // For commands such as `kill`, the parser in shared/scenario/command-parser.ts checks the arguments, so Commander must accept extra ones.
   for (const command of program.commands) if (commandNames.includes(command.name())) command.allowExcessArguments();
   try {
     const npmError = detectConsumedOptions(program, argv, env);
@@ -97,8 +97,8 @@ function normaliseCommandName(program: Command, argv: readonly string[]): readon
 }
 
 /**
- * Joins a value that the shell split, such as `6 s`, and writes options in lower case. The arguments of `lie` are left to the shared parser, because
- * joining them needs the names of the nodes.
+ * Joins a value that the shell split, such as `6 s`, and writes options in lower case. The arguments of `lie` are joined later, by the command
+ * parser, which knows the node names and can tell a name from a unit.
  */
 function joinValues(argv: readonly string[]): readonly string[] {
   const [commandName = '', ...typed] = argv;

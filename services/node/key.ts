@@ -16,7 +16,8 @@ function exitWithError(message: string): never {
   process.exit(78);
 }
 
-// Not read through `services/common/config/variables.ts`: every container waits for this program, and that module loads all the algorithms.
+// The variables are read directly, because `services/common/config/variables.ts` loads all the algorithms. That would slow down this program, and
+// every container waits for it.
 const format = process.env.LOG_FORMAT?.trim().toLowerCase() || 'json';
 if (format !== 'text' && format !== 'json') exitWithError(`LOG_FORMAT=${sanitise(format)} is invalid: expected text or json`);
 

@@ -42,7 +42,10 @@ async function startOrStayDown(): Promise<RunningNode> {
   }
 }
 
-/** Exits when the operator restarts the node, so that the container engine starts a fresh process. */
+/**
+ * Keeps the node down after the user's program has failed. Exits when the operator restarts the node, so that the container engine starts a fresh
+ * process.
+ */
 async function stayDown(error: ProgramError): Promise<never> {
   process.once('disconnect', () => process.exit(1));
   log.info(`exits: ${await waitAfterFailure(config, log, error, reportReady)}`);
@@ -78,5 +81,5 @@ void node.programFailed?.then(async (error) => {
   await node.stop('crashed');
   await stayDown(error);
 });
-// The launcher has exited, so no other program would stop this node.
+// The IPC channel closes if the parent process that started the cluster has exited. No other program would stop this node, so it stops itself.
 process.once('disconnect', () => grace.close());

@@ -1,5 +1,5 @@
 /**
- * Assembles one node from its clock, runtime, mesh, history and HTTP port.
+ * Assembles one node from its clock, its runtime (which runs the protocol), its connections to peers, its history and its HTTP port.
  *
  * Every event passes through `record`, which feeds the history, the log and the metrics. This file only connects the parts; the protocol makes all
  * decisions.
@@ -53,7 +53,7 @@ const fail = (reason: string): never => {
   throw new Error(reason);
 };
 
-/** A killed process loses what it has learned about its oscillator's drift since the last save. */
+/** How often the clock's frequency correction is saved. A killed process loses what it has learned about its clock's drift since the last save. */
 const persistFrequencyEveryMs = 30_000;
 
 /** A connection that has not finished closing after this time is terminated. */
@@ -66,13 +66,19 @@ const stateFound: Readonly<Record<RestoredState['found'], string>> = {
   'an unreadable file': 'found a damaged state file',
 };
 
-/** Shortens the settle time for a restarted node: the cluster is already synchronised, so there are no initial offsets to display. */
+/**
+ * Shortens `settle`, the wait before the first clock correction. The wait lets the user see the initial offsets, but a restarted node joins a cluster
+ * that is already synchronised.
+ */
 const configForRestart = (node: NodeConfig): NodeConfig => {
   const settle = shortest(node.berkeley.settle, milliseconds(200));
   return { ...node, cristian: { ...node.cristian, settle }, berkeley: { ...node.berkeley, settle } };
 };
 
-/** Lengthens the listen time on a first start: the whole cluster is starting, and the nodes must connect before they hold an election. */
+/**
+ * On a first start, lengthens the time for which the node listens for a leader before it starts an election. The whole cluster is starting, and the
+ * nodes must connect first.
+ */
 const configForFirstStart = (node: NodeConfig): NodeConfig => {
   if (node.election === undefined) return node;
   const listen = longest(node.election.listen, shortest(node.berkeley.settle, seconds(1)));
@@ -135,7 +141,7 @@ export function startNode(
     },
     onUnreachable: (peer) => runtime.handleUnreachable(peer.id),
     onRejected(peer, reason, detail) {
-      // A newer version may send many message kinds that this one does not know.
+      // A peer with a newer version may send many message kinds that this node does not know, so these are not logged as warnings.
       const level = reason === 'unknown_kind' ? 'debug' : 'warn';
       throttle(`${peer.name} ${reason}`, (repeats) =>
         log[level]({ peer: peer.name, reason, ...repeats }, `rejected a message from ${peer.name}: ${sanitise(detail)}`),
@@ -295,7 +301,10 @@ export function startNode(
     return hasMutex ? undefined : 'no mutual exclusion algorithm is running';
   }
 
-  /** Persists the frequency correction. It only speeds up the next start, so a failed write is logged and the node continues. */
+  /**
+   * Persists the frequency correction. The saved value only helps the clock to synchronise sooner after a restart, so a failed write is logged and
+   * the node continues.
+   */
   const persistFrequency = (): void => {
     try {
       restored.persistFrequency(runtime.snapshot().reading.frequency);

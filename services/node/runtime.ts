@@ -1,8 +1,9 @@
 /**
  * The runtime of a real node. It implements `Ports` with the host's monotonic clock, timers, sockets, disk and history.
  *
- * The leader also sends its clock segments to the other nodes, outside the protocol, so that each node can compute the true error of its estimate.
- * Only metrics and the oracle use them, never an algorithm.
+ * A clock segment describes a clock during a period in which its rate is constant. The leader sends its clock segments to the other nodes, outside
+ * the protocol, so that each node can compute the true error of its estimate of the leader's clock. Only metrics and the oracle (the code that
+ * computes true errors) use the segments, never an algorithm.
  */
 import type { Lie } from '../../shared/faults/lies.ts';
 import type { LinkRule } from '../../shared/faults/link-rules.ts';
@@ -25,7 +26,7 @@ import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
 import { LocalFaultInjector, responseDelayMs } from '../common/control/local-faults.ts';
 
-/** The interface that the runtime needs from the mesh. */
+/** The interface that the runtime needs from the mesh (the connections to the other nodes). */
 export interface Mesh {
   /** Returns true if an open link accepted the frame. */
   send(to: NodeId, text: string): boolean;
@@ -86,8 +87,8 @@ export class NodeRuntime implements Ports {
   }
 
   /**
-   * Applies the link delay in the sender, so delayed messages are lost if the sender crashes. The departure timestamp is the time of the socket write
-   * minus the delay. A busy process or a late timer therefore does not add to the measured one-way delay.
+   * The sender applies the simulated link delay: it holds the message until `at`. So delayed messages are lost if the sender crashes. The departure
+   * timestamp is the time of the socket write minus that delay. A busy process or a late timer therefore does not add to the measured one-way delay.
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
     const { to, stamp, message, sent: sentUs } = envelope;
@@ -189,7 +190,7 @@ export class NodeRuntime implements Ports {
 
   #lie(by: Duration, to: readonly NodeId[] | undefined): void {
     const lie: Lie = { from: this.#setup.self.id, by, ...(to === undefined ? {} : { to }) };
-    // A lie of zero removes all lies.
+    // A `lie` fault makes the node report a time that is wrong by `by`. An amount of zero ends all such faults.
     this.#links.setLies(by === none ? [] : [...this.#links.lies, lie]);
     this.#host.record({ kind: 'node.lies', by, to: to ?? [] });
   }

@@ -1,8 +1,9 @@
 /**
  * The format of `node.json`: its schema, its versions and its only reader.
  *
- * Version 1 (commit 0913cc4) and version 2 (release 0.1.0, which adds `frequency`) have no marker. From version 3 on, a file has the keys
- * `format` and `version`, and may have `program`. The reader checks the marker first, because it must not mistake a file of a later version for a damaged one.
+ * From version 3 on, a file has a marker (the keys `format` and `version`), and may have the key `program`. Version 1 (commit 0913cc4) and version 2
+ * (release 0.1.0, which adds `frequency`) have no marker. The reader checks the marker first, because it must not mistake a file of a later version
+ * for a damaged one.
  */
 
 import { z } from 'zod';
@@ -33,7 +34,7 @@ const version1 = z.strictObject({
   term: term.nullable().default(null),
   register: register.optional(),
 });
-/** `frequency` corrects the rate of the oscillator, in parts per million. */
+/** `frequency` corrects the rate of the oscillator (the raw clock), in parts per million. */
 const version2 = version1.extend({ frequency: z.number().min(-1_000).max(1_000) });
 /** `program` is the value that a user's program has stored: any JSON. */
 const content = version2.extend({ program: z.unknown().optional() });
@@ -55,7 +56,10 @@ export type ParsedState =
   | { readonly kind: 'later-version'; readonly version: number }
   | { readonly kind: 'unreadable' };
 
-/** Reads a state file of any version. `wallUs` is the host's wall clock, which limits the counters in a file as it does in a frame. */
+/**
+ * Reads a state file of any version. `wallUs` is the host's wall clock. The largest plausible number is computed from it, as for messages from peers,
+ * and a file with a larger number is unreadable.
+ */
 export function parseState(text: string, wallUs: number): ParsedState {
   const value = parseJson(text);
   const later = laterMarker.safeParse(value).data;

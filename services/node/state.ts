@@ -1,13 +1,13 @@
 /**
- * The state that survives a node's restart: its incarnation, its oscillator and frequency correction, the highest term that it accepted, the
- * ledger's register, and the value that a user's program has stored.
+ * The state that survives a node's restart: its incarnation, its oscillator (raw clock) and frequency correction, the highest term that it accepted,
+ * the ledger's register, and the value that a user's program has stored.
  *
- * A hardware oscillator keeps running when a process dies, so a node that restarts on the same host must find the same one. The file stores the
- * oscillator's start time and wander seed, and the oscillator is advanced from there.
+ * A hardware oscillator keeps running when a process dies, so a node that restarts on the same host must continue with the same simulated oscillator.
+ * The file stores the oscillator's start time and the seed of its random rate changes. From these, the node computes the oscillator's current value.
  *
- * Writes are atomic. A damaged file is set aside, and the node logs a warning and starts without its state. If the state cannot be written, the node
- * exits, because a restart would lose its votes and acknowledged writes. It also exits, and leaves the file unchanged, if the file has a later
- * version or cannot be read: such a file may hold a valid term and fencing token.
+ * Writes are atomic. A damaged file is renamed, and the node logs a warning and starts without its state. If the state cannot be written, the node
+ * exits, because a restart would lose its votes and acknowledged writes. The node also exits, and leaves the file unchanged, if the file has a later
+ * version or the system refuses to read it: such a file may hold a valid term and fencing token.
  */
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -92,7 +92,7 @@ const pickProtocolFields = ({ term, register, program }: ProtocolFields): Protoc
 const isSameOscillator = (o: NodeState['oscillator'], { bootId, now, oscillator: { offset, drift, wander } }: StartContext): boolean =>
   o.bootId === bootId && o.began <= now && o.offset === offset && o.drift === drift && o.wander === wander;
 
-/** In parts per million. A rate error of this size adds 1 µs in ten seconds. */
+/** A smaller change of the frequency correction is not saved. In parts per million; a rate error of this size adds 1 µs in ten seconds. */
 const minFrequencyChange = 0.1;
 
 function restoreClock(
@@ -141,7 +141,7 @@ function setAside(file: string): string {
 function writeState(file: string, saved: NodeState): void {
   const temporaryFile = `${file}.new`;
   runFileOperation(dirname(file), () => {
-    // The user may have deleted the folder while the node runs. The node still has its whole state in memory.
+    // The user may have deleted the folder while the node runs. Creating it again loses nothing, because the node has its whole state in memory.
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeFileSync(temporaryFile, serializeState(saved), { mode: 0o600, flush: true });
     renameSync(temporaryFile, file);

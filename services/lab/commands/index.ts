@@ -1,12 +1,12 @@
 /**
- * Lists the commands under the headings of `lockstep help`, with the module that registers each. Loading all modules takes longer than most commands
- * run, so a command loads only its own module. Help loads them all.
+ * Lists the commands under the headings of `lockstep help`, with the module that registers each. Loading all modules would take longer than running
+ * most commands, so a command loads only its own module. The help loads them all.
  */
 import type { Command } from 'commander';
 
 type Register = (program: Command) => void;
 
-/** The help lists these first, under their own heading. That heading comes first because `up` is registered first. */
+/** The help lists these commands under the heading "Getting started". That heading comes first because `up` is registered first. */
 const firstCommands: readonly string[] = ['up', 'exercise', 'demo', 'status', 'kill', 'run', 'scenarios'];
 
 const sources: Readonly<Record<string, readonly (readonly [names: string, register: () => Promise<Register>])[]>> = {

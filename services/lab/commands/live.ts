@@ -1,4 +1,7 @@
-/** Shared code of the commands that act on a running cluster: the options that select it, and output that names it in every result and error. */
+/**
+ * Shared code of the commands that act on a running cluster. It adds the options that select the cluster, and puts the cluster's name into every
+ * result and error.
+ */
 import { randomUUID } from 'node:crypto';
 import type { Command } from 'commander';
 import { findNode } from '../../../shared/scenario/command-parser.ts';

@@ -1,11 +1,14 @@
-/** Parses a cluster command from the command line, with the parser that timelines and the HTTP API use. Commander only provides its help. */
+/**
+ * Parses a command for the cluster, such as `kill kmc`, from the command line. Scenario timelines and the HTTP API use the same parser. The Commander
+ * library provides the help text of such a command, but does not interpret its arguments.
+ */
 import type { Command } from 'commander';
 import { type ClusterCommand, optionsOf, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import { usageFailure } from '../failure.ts';
 
 /**
- * Parses without a cluster, so that a mistake is reported even if no cluster runs. Any argument is therefore accepted as the name of a node, and the
- * caller must look it up. `V` must include the name of `command`.
+ * Parses without contacting a cluster, so that a mistake is reported even if no cluster runs. Any argument is therefore accepted as the name of a
+ * node, and the caller must check that the node exists. `V` must include the name of `command`.
  */
 export function parseCommandLine<V extends ClusterCommand['verb']>(command: Command): ClusterCommand & { readonly verb: V } {
   const options = optionsOf(command.name())

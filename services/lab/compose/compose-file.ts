@@ -1,6 +1,6 @@
 /**
- * Generates the Compose file for any number of members. The checked-in docker-compose.yml is the template: only the members, their volumes,
- * CLUSTER and the intervals of a large cluster change. Five members and five spare members give the checked-in file itself.
+ * Generates the Compose file for any number of members. The checked-in docker-compose.yml is the template: only the members, their volumes, CLUSTER
+ * and the timer intervals of a large cluster change. With `members: 5` and `spare: 5`, the result equals the checked-in file.
  */
 import { join } from 'node:path';
 import { type Document, isScalar, Pair, Scalar, visit } from 'yaml';
@@ -9,7 +9,7 @@ import { mappingAt, membersOf, parseTemplate, printTemplate, replaceMembers, set
 
 interface Size {
   readonly members: number;
-  /** The number of additional members in the profile `ten`. */
+  /** The number of additional members that start only with the Compose profile `ten`. */
   readonly spare?: number;
 }
 
@@ -33,7 +33,10 @@ export function generateComposeFile(checkedIn: string, { members, spare = 0 }: S
   return printTemplate(document);
 }
 
-/** The comment above a member in a profile describes that profile, so it is wrong once the member is one of `alwaysStarted`. */
+/**
+ * In the template, the comment above a member of a Compose profile describes that profile. A member in `alwaysStarted` has no profile in the result,
+ * so its comment is removed.
+ */
 function removeProfileComments(document: Document, alwaysStarted: readonly LabNode[]): void {
   for (const { key } of mappingAt(document, 'services').items) {
     if (!document.hasIn(['services', key.value, 'profiles']) || !alwaysStarted.some(({ name }) => name === key.value)) continue;
@@ -42,7 +45,10 @@ function removeProfileComments(document: Document, alwaysStarted: readonly LabNo
   }
 }
 
-/** Resolves the build context and the config files of a Compose or stack file against `folder`, so that the file works in any other folder. */
+/**
+ * Makes the paths of the build context and the config files absolute, so that the Compose or stack file works in any folder. Relative paths start at
+ * `folder`.
+ */
 export function withAbsolutePaths(text: string, folder: string): string {
   const document = parseTemplate(text);
   visit(document, {

@@ -1,4 +1,7 @@
-/** Reads, edits and prints the checked-in Compose and stack files as YAML documents, which keeps their anchors and comments. */
+/**
+ * Reads, edits and prints the checked-in Compose and Docker Swarm stack files. They are edited as YAML documents, not as plain objects, so that their
+ * anchors and comments are kept.
+ */
 import { type Document, isMap, isScalar, type Node, Pair, parseDocument, Scalar, visit, type YAMLMap } from 'yaml';
 import { clusterOf, type LabNode, maxLabMembers } from '../launcher/cluster.ts';
 import { scaleIntervals } from '../launcher/scaled-intervals.ts';
@@ -17,8 +20,8 @@ export function parseTemplate(text: string): Document {
 export const printTemplate = (document: Document): string => document.toString({ lineWidth: 0, flowCollectionPadding: false });
 
 /**
- * The parser attaches a comment above the first key to the whole mapping, and a comment below an empty value to that value. Both would be
- * printed in the wrong place, so this moves them to the key that they describe.
+ * The parser attaches two kinds of comment to the wrong place. A comment above the first key goes to the whole mapping, and a comment below an empty
+ * value goes to that value. This function moves each such comment to the key that it describes, so that it is printed there.
  */
 function attachCommentsToKeys(map: YAMLMap, text: string): void {
   for (const [i, { key }] of map.items.entries()) {
@@ -30,7 +33,7 @@ function attachCommentsToKeys(map: YAMLMap, text: string): void {
     } else if (isScalar(previous) && previous.source === '' && previous.comment && text[previous.range?.[0] ?? 0] !== '#') {
       key.commentBefore = previous.comment;
       previous.comment = null;
-      // The parser also reports a blank line there, even if the text has none.
+      // The parser also reports a blank line before this key, even if the text has none.
       key.spaceBefore = text.slice(previous.range?.[0], key.range?.[0]).includes('\n\n');
     }
   }
@@ -49,7 +52,7 @@ export function setScalar(parent: Document | Mapping, path: readonly (string | n
   node.value = value;
 }
 
-/** Sets longer default intervals for a large cluster. The user's environment still overrides them. */
+/** Sets longer default timer intervals, such as HEARTBEAT_MS, for a large cluster. The user's environment still overrides them. */
 export function setIntervals(document: Document, members: number): void {
   for (const [name, ms] of Object.entries(scaleIntervals(members)?.env ?? {})) {
     const value = new Scalar(`\${${name}:-${ms}}`);
@@ -63,8 +66,8 @@ export const membersOf = (count: number): readonly LabNode[] => clusterOf(count)
 export const volumeName = ({ name }: LabNode): string => `${name}-state`;
 
 /**
- * Replaces the member services and their volumes. Each new service is a copy of the template's first member with the node's own
- * environment; `customise` then makes the changes that depend on the file format.
+ * Replaces the member services and their volumes. Each new service is a copy of the template's first member, with the node's own environment.
+ * `customise` then makes the changes that differ between a Compose file and a stack file.
  */
 export function replaceMembers(
   document: Document,
@@ -86,7 +89,7 @@ export function replaceMembers(
   replaceEntries(mappingAt(document, 'volumes'), new Set(possible.map(volumeName)), volumes);
 }
 
-/** Removes the entries with `oldKeys` and inserts `entries` in place of the first. A key that stays keeps its comment. */
+/** Removes the entries with `oldKeys`, and inserts `entries` where the first removed entry was. A key that is inserted again keeps its comment. */
 function replaceEntries(map: Mapping, oldKeys: ReadonlySet<string>, entries: readonly (readonly [key: string, value: Node])[]): void {
   const keys = new Map(map.items.map(({ key }) => [key.value, key]));
   const position = map.items.findIndex(({ key }) => oldKeys.has(key.value));

@@ -1,5 +1,5 @@
 /**
- * Starts, monitors, pauses, resumes and stops one child process of the cluster.
+ * Starts, monitors, pauses, resumes and stops one child process of the cluster. Its parent is the launcher: the process that starts the cluster.
  *
  * The child has its own process group, so Ctrl-C in the terminal reaches only the launcher, which then stops the cluster gracefully. The child exits
  * by itself if its IPC channel to the launcher closes for any reason.
@@ -24,7 +24,7 @@ export interface ExitStatus {
 
 export interface Child {
   readonly pid: number | undefined;
-  /** Resolves to `true` when the child listens, or to `false` if it exits first. */
+  /** Resolves to `true` when the child listens on its port, or to `false` if it exits first. */
   readonly ready: Promise<boolean>;
   readonly exited: Promise<ExitStatus>;
   isAlive(): boolean;
@@ -36,8 +36,8 @@ export interface Child {
 }
 
 /**
- * The same options as in the Docker image. They limit the heap to what a node needs (a small young generation saves 10 MB), and remove `__proto__`,
- * which malicious input could abuse.
+ * The same Node options as in the Docker image. The first two limit the heap to what a node needs; a small space for new objects saves 10 MB. The
+ * third removes `__proto__`, which malicious input could abuse.
  */
 const nodeOptions: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=1', '--disable-proto=delete'];
 

@@ -1,6 +1,6 @@
 /**
- * The launcher's control server. It accepts commands to kill, pause and restart processes, even if the console is the target or is down. Every
- * request needs the operator token.
+ * The control server of the launcher (the process that starts a local cluster). It accepts commands to kill, pause and restart processes, even if the
+ * console is the target or is down. Every request needs the operator token, the secret in the URL that `lockstep up` prints.
  */
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -17,7 +17,10 @@ export interface LauncherRequest {
   readonly node: string;
   /** The launcher undoes the fault after this time. */
   readonly lasts?: Duration | undefined;
-  /** With `restart` or `resume`: ends a timed fault, unless another lasts beyond this wall-clock time in milliseconds. */
+  /**
+   * Used with `restart` or `resume` to end a fault that has a duration. The fault is not undone if another fault of the node lasts beyond this
+   * wall-clock time, in milliseconds.
+   */
   readonly deadline?: number;
 }
 
@@ -26,7 +29,7 @@ export interface ControlServer {
   close(): void;
 }
 
-/** The limit on unauthenticated connections. Each command sends one request and disconnects. */
+/** The limit on unauthenticated connections. It can be low, because each command sends one request and disconnects. */
 const maxUnauthenticated = 64;
 
 /** Listens on a free port of loopback. */
@@ -38,7 +41,7 @@ export async function openControlServer(operatorToken: string, handleRequest: (r
     if (!isAllowedHost(access, request.headers) || !mayCommand(access, bearerTokenOf(request.headers)))
       return respond(401, { ok: false, error: 'this request needs the operator token' });
     markAuthenticated(request.socket);
-    // On a busy machine a node may take a minute to start.
+    // Disable the timeout: the response to `restart` waits for the node, which may take a minute to start on a busy machine.
     response.setTimeout(0);
     json(request)
       .then((body) => (isLauncherRequest(body) ? handleRequest(body) : { ok: false, error: 'this is not a valid request' }))

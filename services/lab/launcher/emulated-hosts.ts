@@ -1,11 +1,12 @@
 /**
- * Emulates several hosts on one machine. Nodes are assigned round-robin, and each host's clock has an offset that is within its reported error bound.
+ * Emulates several hosts on one machine. Nodes are assigned to the hosts round-robin. Each host's clock has an offset from true time, and the host
+ * reports an error bound that is at least as large as that offset.
  */
 import type { LabNode } from './cluster.ts';
 
 /**
- * The error bound of each emulated host. Two hosts with large opposite offsets differ by more than a node's error bound; two hosts near true time do
- * not.
+ * The error bound that each emulated host reports. The offsets below give two cases. Two hosts with large opposite offsets differ by more than the
+ * error bound of a node's synchronised clock. Two hosts near true time differ by less.
  */
 const errorBoundMs = 5;
 const offsetsMs = [0, 3, -4, 2];

@@ -7,14 +7,14 @@ import type { LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';
 import { publicUrl } from './public-url.ts';
 
-/** An omitted setting comes from the launcher's own environment, or else from the program's default. */
+/** An omitted setting comes from the environment of the process that starts the cluster, or else from the default of the node or console. */
 export interface LaunchSettings {
   readonly clock?: 'cristian' | 'berkeley' | 'program' | undefined;
   readonly election?: Algorithm | undefined;
   readonly mode?: Mode | undefined;
   /** `off` disables mutual exclusion. */
   readonly mutex?: MutexAlgorithm | 'off' | undefined;
-  /** The command of the user's own program, which fills the part whose algorithm is `program`. */
+  /** The command that starts the user's own program. The program runs as the clock, election or mutex algorithm, whichever is set to `program`. */
   readonly program?: string | undefined;
   /** As in LINK_DELAY: `uniform:2ms:8ms`, or `none`. */
   readonly linkDelay?: string | undefined;

@@ -1,6 +1,8 @@
 /**
- * Prevents orphaned paused processes. A paused process cannot notice that its launcher has exited, and would hold its memory and port forever. So a
- * shell waits on a pipe from the launcher. When the pipe closes, the shell resumes the process, which then finds its IPC channel closed and exits.
+ * Prevents a paused process from outliving the launcher (the parent process that starts the cluster).
+ *
+ * A paused process cannot notice that the launcher has exited, and would hold its memory and port forever. So a shell, the "guard", waits on a pipe
+ * from the launcher. When the pipe closes, the shell resumes the process. The process then finds its IPC channel closed, and exits.
  */
 import { spawn } from 'node:child_process';
 

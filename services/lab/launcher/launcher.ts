@@ -1,8 +1,8 @@
 /**
- * Runs a cluster as processes on loopback: one for each node, and one for the console.
+ * The launcher runs a cluster as processes on loopback: one for each node, and one for the console.
  *
- * The launcher provides what a container runtime would: a key file that only the user can read, a state folder per node that outlives its process, a
- * log file per process, and signals. Its caller can kill, pause and restart nodes, and so can the console, over its IPC channel.
+ * It provides what a container runtime would: a key file that only the user can read, a log file per process, signals, and a state folder per node
+ * that outlives the node's process. The launcher's caller can kill, pause and restart nodes. The console can do the same over its IPC channel.
  *
  * On exit, the launcher removes all its files except the compile cache. Without that cache, the processes spend half of their start-up time
  * compiling.
@@ -48,7 +48,7 @@ const graceMs = 3_000;
 const readyWithinMs = 60_000;
 const rotateEveryMs = 10_000;
 const consoleName = 'console';
-/** How often the launcher checks that its run file still exists. */
+/** How often the launcher checks that its run file still exists. Other commands read the run file to find the cluster. */
 const runFileCheckMs = 1_000;
 
 /** Resolves when every process listens. If one cannot start, stops the others and throws a `Failure`. */
@@ -115,7 +115,7 @@ export class Launcher {
     ]);
   }
 
-  /** Returns the distinct configuration errors of all processes, so that the user sees more than those of the first one to fail. */
+  /** Returns the distinct configuration errors of all processes. Otherwise the user would see only the errors of the first process that fails. */
   #configErrors(options: LaunchOptions): readonly string[] {
     const { env } = process;
     const configs = [
@@ -148,7 +148,7 @@ export class Launcher {
     );
     this.#controlServer = await openControlServer(this.workspace.token, (request) => this.#handleRequest(request));
     this.#publishRunFile();
-    // Operating systems delete old temporary files, and a cluster may run for weeks.
+    // Write the run file again if it is missing. Operating systems delete old temporary files, and a cluster may run for weeks.
     this.#runFileTimer = setInterval(() => existsSync(runFileIn(this.workspace.folder)) || this.#publishRunFile(), runFileCheckMs);
   }
 
@@ -171,7 +171,7 @@ export class Launcher {
     this.#cleanUp();
   }
 
-  /** Handles a request to the control server, and reports it to the console for the history. */
+  /** Handles a request to the control server, and reports the command to the console, which records it in the history. */
   async #handleRequest({ verb: command, node, lasts: duration, deadline }: LauncherRequest): Promise<ExpiryResult> {
     const outcome: ExpiryResult = await (deadline === undefined ? this.control(command, node, duration) : this.#timedFaults.expire(node, deadline));
     const { undid, remains, ...result } = outcome;
@@ -187,7 +187,7 @@ export class Launcher {
     if (command === 'wipe' || command === 'stop') return this.#stopOrWipe(program, command);
     if (!child.isAlive()) return refusal(`${name} is not running`);
     if (command !== 'kill' && process.platform === 'win32') return refusal('Windows cannot pause a process');
-    // The limit of ten minutes counts from the newest pause.
+    // A paused process is resumed automatically after ten minutes. A repeated pause restarts that timer.
     if (command === 'pause' && child.isPaused()) program.resumeTimer?.refresh();
     if (command === 'pause' && child.isPaused()) return refusal(`${name} is already paused`);
     if (command === 'resume' && !child.isPaused()) return refusal(`${name} is not paused`);
@@ -233,7 +233,7 @@ export class Launcher {
       const env = { NODE_COMPILE_CACHE: join(this.#home, 'compiled'), ...process.env, ...environment };
       const child = startChild({ name, script, env, logFile }, (message) => this.#handleMessage(child, message));
       void child.exited.then(async (ended) => {
-        // A process that never listened is reported as a failed start instead.
+        // If the process never listened, `waitUntilListening` reports a failed start, so this exit is not reported as unexpected.
         if (!(await child.ready) || this.#stopping) return;
         if (name === consoleName) this.#publishRunFile();
         if (!program.isExitExpected) this.#onUnexpectedExit?.({ name, ...ended, lastLines: readLastLines(logFile, 5) });
@@ -308,7 +308,7 @@ interface ManagedProcess {
 
 const refusal = (error: string): Result => ({ ok: false, error });
 
-/** Waits until the process listens. If it exits instead, throws its last log lines. */
+/** Waits until the process listens. If it exits instead, throws a `Failure` with its last log lines. */
 async function waitUntilListening({ name, child, logFile }: ManagedProcess): Promise<void> {
   const timeout = AbortSignal.timeout(readyWithinMs);
   const timedOut = new Promise<never>((_, reject) => {

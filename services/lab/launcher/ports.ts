@@ -1,8 +1,8 @@
 /**
- * Chooses the ports of a local cluster: the base plus each node's id, and the console's port.
+ * Chooses the ports of a local cluster: the console's port, and a base port. Each node listens on the base port plus its id.
  *
- * All ports are tested before any process starts, so that a cluster never starts only in part. The error for an unavailable port gives the reason,
- * and a value of the variable that was tested and works.
+ * All ports are tested before any process starts, so that a cluster never starts only in part. The error for an unavailable port gives the reason. It
+ * also suggests a value of CONSOLE_PORT or LOCKSTEP_PORT_BASE that was tested and works.
  */
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
@@ -44,7 +44,7 @@ export async function choosePorts(nodes: readonly PortOwner[], wanted: Ports, hi
   return { base, console: wanted.console === 0 ? await findFreePort() : wanted.console };
 }
 
-/** Returns the reasons why these ports are unavailable, each with a setting that works. */
+/** Returns the reasons why these ports are unavailable. Each reason suggests a setting that works. */
 export async function findPortProblems(nodes: readonly PortOwner[], { base, console }: Ports): Promise<readonly string[]> {
   const owners = portOwners(nodes);
   const last = owners.reduce((a, b) => (a.id > b.id ? a : b));
@@ -81,7 +81,10 @@ export const findFreePort = (): Promise<number> =>
     });
   });
 
-/** Returns the first free port after `port` that no node needs. Most users may not open ports below 1024. */
+/**
+ * Returns the first free port after `port` that no node needs. If `port` is below 1024, the search starts at the default console port, because most
+ * users may not open such low ports.
+ */
 async function findFreePortAfter(port: number, base: number, owners: readonly PortOwner[]): Promise<number> {
   for (let next = port < 1_024 ? defaultConsolePort : port + 1; next <= maxPort; next += 1)
     if (!owners.some(({ id }) => base + id === next) && (await probeTcpPort(next)) === undefined) return next;
@@ -89,8 +92,8 @@ async function findFreePortAfter(port: number, base: number, owners: readonly Po
 }
 
 /**
- * Returns a base at which every node can listen: close to `near` if it is given, or else random. All ports are below the ephemeral range, so the
- * operating system does not assign one between the test and its use.
+ * Returns a base port at which every node can listen: close to `near` if it is given, or else random. All ports are below the ephemeral range, so the
+ * operating system does not give one to another program before the node opens it.
  */
 async function findFreeBase(nodes: readonly PortOwner[], near?: number): Promise<number> {
   const ids = portOwners(nodes).map(({ id }) => id);

@@ -1,6 +1,6 @@
 /**
- * Lengthens the intervals of a large cluster. Every member sends to every other, so background traffic grows with the square of the cluster's size.
- * The scaled intervals keep the total rate of heartbeats and pings at that of 16 members.
+ * Lengthens the timer intervals of a large cluster. Every member sends to every other, so background traffic grows with the square of the cluster's
+ * size. With the longer intervals, the cluster sends as many heartbeats and pings per second as a cluster of 16 members.
  */
 import { settingOf } from '../../common/config/variables.ts';
 

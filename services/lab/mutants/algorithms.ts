@@ -1,4 +1,7 @@
-/** Pairs each mutant of an algorithm with a scenario that exposes it. The mutants are defined in the `mutants.ts` of each algorithm's folder. */
+/**
+ * Pairs each mutant (deliberate bug) of an algorithm with a scenario that exposes it. The mutants are defined in the `mutants.ts` of each algorithm's
+ * folder.
+ */
 import { mutants as berkeleyMutants } from '../../../shared/clocks/berkeley/mutants.ts';
 import { mutants as cristianMutants } from '../../../shared/clocks/cristian/mutants.ts';
 import { mutants as marzulloMutants } from '../../../shared/clocks/marzullo/mutants.ts';
@@ -37,7 +40,8 @@ const asymmetric: Scenario = {
 };
 /** Scenarios for the clock mutants that the default scenario does not expose. */
 const exposingScenarios: Readonly<Record<string, Scenario>> = {
-  // The leader slews its own clock, so a part of its correction is still to come. Here the error bounds are smaller than that part.
+  // The leader corrects its own clock gradually, and the mutant ignores the part of that correction which is not applied yet. In this scenario, that
+  // part is larger than the error bounds.
   'berkeley/forgets-unfinished-slew': {
     ...berkeleyCluster,
     nodes: [-190, -190, -190, 190].map((drift, i) => member(i + 1, 0, drift)),

@@ -1,4 +1,4 @@
-/** Builds the scenarios that mutants run in. */
+/** Builds the scenarios that mutants (deliberate bugs) run in. */
 import { type ElectionConfig, fixedLeaderConfig } from '../../../shared/elections/config.ts';
 import { constantDelay, uniformDelay } from '../../../shared/faults/delay.ts';
 import type { MutexConfig, Workload } from '../../../shared/locks/config.ts';
@@ -20,10 +20,10 @@ const ledger: ScenarioNode = { ...member(103), name: 'ledger', role: 'ledger' };
 const base = { seed: 1, clock: 'berkeley', delay: uniformDelay(milliseconds(5), milliseconds(25)), loss: 0, timeline: [], expectations: [] } as const;
 const nameAndTitle = (name: string): Pick<Scenario, 'name' | 'title'> => ({ name, title: name });
 
-/** Disables clock synchronisation: the first reading would come after the end of the run. */
+/** Disables clock synchronisation: `settle` delays the first clock reading until after the end of the run. */
 const withoutClocks = { clock: 'cristian', tuning: { cristian: { settle: seconds(1_000_000) } } } as const;
 
-/** Members with these clock offsets in milliseconds. Each drifts by a tenth of its offset, in ppm. */
+/** Members with these clock offsets in milliseconds. Each clock drifts by 1 ppm for every 10 ms of its offset. */
 export const clockScenario = (algorithm: Scenario['clock'], ...offsets: readonly number[]): Scenario => ({
   ...base,
   ...nameAndTitle(`clocks by ${algorithm}`),

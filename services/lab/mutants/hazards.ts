@@ -1,6 +1,6 @@
 /**
- * Mutants that remove the protection against two hazards of the textbook elections: a leader that restarts unnoticed, and a leader that has lost its
- * disk. No option disables that protection, so the node is mutated from outside.
+ * Mutants (deliberate bugs) that remove the protection against two hazards of the textbook elections: a leader that restarts unnoticed, and a leader
+ * that has lost its disk. No option disables that protection, so a wrapper changes the node's inputs and effects.
  */
 import { type Incarnation, incarnation, type NodeId } from '../../../shared/protocol.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
@@ -9,7 +9,7 @@ import { autoElectionScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { isHeartbeatInput, type Mutation, mutateEffects, mutateInputs } from './mutations.ts';
 
-/** The leader is back before any node suspects it. */
+/** The leader restarts before any node suspects that it has crashed. */
 const leaderRestarts: Scenario = {
   ...autoElectionScenario(5),
   timeline: [
@@ -18,7 +18,7 @@ const leaderRestarts: Scenario = {
   ],
 };
 
-/** A restarted node does not listen for a leader, and the other nodes do not see its new incarnation. */
+/** A restarted node skips the period in which it listens for an existing leader, and the other nodes do not see its new incarnation. */
 const hideRestarts: Mutation = (protocol) => {
   const known = new Map<NodeId, Incarnation>();
   const withoutListenTimer = mutateEffects((effect) => (effect.kind === 'set-timer' && effect.timer === 'election.listen' ? undefined : effect))(

@@ -1,6 +1,8 @@
 /**
- * Mutants outside the algorithms: in the failure detector, the sessions, the node that combines the protocols, the ledger, the decoding of frames,
- * and the oracle. These parts have no hook for a mutant, so a node's inputs, state and effects are changed from outside.
+ * Mutants (deliberate bugs) outside the algorithms. They are in the failure detector, the sessions (which resend lost messages), the node that
+ * combines the protocols, the ledger, the decoding of messages, and the oracle (which computes the true error of each clock).
+ *
+ * These parts have no option that enables a bug, so a wrapper changes a node's inputs, state and effects.
  */
 import { peerRecordOf } from '../../../shared/detector/heartbeat.ts';
 import { constantDelay } from '../../../shared/faults/delay.ts';
@@ -82,7 +84,7 @@ const linkMutants: readonly Mutant[] = [
   },
 ];
 
-/** The announcement from node 3 to node 1 takes three seconds. Meanwhile node 3 crashes and node 2 wins an election. */
+/** Node 3's announcement that it is the leader takes three seconds to reach node 1. Meanwhile node 3 crashes and node 2 wins an election. */
 const lateAnnouncement: Scenario = {
   ...singleElectionScenario({}, 3, [], [3]),
   links: [{ verb: 'delay', links: { from: ['p3'], to: ['p1'] }, delay: constantDelay(seconds(3)) }],

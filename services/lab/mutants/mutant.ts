@@ -1,6 +1,8 @@
 /**
- * Mutation testing of the checkers. A mutant is a deliberate bug, with a scenario in which a given invariant must catch it: a checker that has never
- * failed proves nothing. The same scenario also runs without the bug, and then no invariant may report one.
+ * Mutation testing of the checkers. A checker that has never reported a bug may be unable to find one.
+ *
+ * A mutant is a deliberate bug, with a scenario in which a given invariant must catch the bug. The same scenario also runs without the bug, and then
+ * no invariant may have the verdict `bug`.
  */
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
@@ -18,11 +20,11 @@ export interface Mutant {
   readonly rule: string;
   /** The scenario without the bug. */
   readonly baseline: Scenario;
-  /** The same scenario with the bug enabled, if the algorithm has a hook for it. */
+  /** The same scenario with the bug enabled, if the algorithm has an option that enables it. */
   readonly mutated?: Scenario;
   /** For a bug outside the algorithms: changes a node's inputs, state or effects. */
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
-  /** For a bug in the oracle: changes the recorded events. */
+  /** For a bug in the oracle (the code that computes the true error of each clock): changes the recorded events. */
   readonly mutateEvent?: (event: HistoryEvent) => HistoryEvent;
 }
 

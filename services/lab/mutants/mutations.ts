@@ -1,4 +1,7 @@
-/** Wrappers that mutate a node's inputs, state and effects from outside. */
+/**
+ * Wrappers that add a deliberate bug to a node. They change its inputs, its state or its effects (the actions that it requests, such as sending a
+ * message).
+ */
 import type { Node } from '../../../shared/node.ts';
 import type { Effect, Input, Protocol, Reading } from '../../../shared/protocol.ts';
 

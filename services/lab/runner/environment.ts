@@ -70,7 +70,7 @@ const supportedLockKeys: readonly string[] = [
   'tree',
 ] satisfies readonly (keyof MutexConfig)[];
 
-/** Returns the scenario's settings that have no environment variable. A scenario with any of them runs only in the simulator. */
+/** Returns the scenario's settings that have no environment variable. A scenario with any such setting runs only in the simulator. */
 export const simulatorOnlySettings = ({ election = {}, mutex = {} }: Scenario): readonly string[] => [
   ...Object.keys(election).filter((key) => !supportedElectionKeys.includes(key)),
   ...Object.keys(mutex).filter((key) => !supportedLockKeys.includes(key)),

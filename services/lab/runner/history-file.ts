@@ -31,7 +31,10 @@ function readFile(path: string): Buffer | undefined {
   }
 }
 
-/** Returns `undefined` for more than `maxHistoryBytes`. A pipe has no size and may never end, so the bytes are counted too. */
+/**
+ * Returns `undefined` if the file has more than `maxHistoryBytes`. A pipe has no size and may never end, so the bytes are also counted as they are
+ * read.
+ */
 function readWithinLimit(file: number): Buffer | undefined {
   if (fstatSync(file).size > maxHistoryBytes) return undefined;
   const buffer = Buffer.allocUnsafe(1024 * 1024);

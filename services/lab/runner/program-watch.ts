@@ -1,11 +1,11 @@
-/** Watches a running cluster for a failure of the user's program, so that a scenario ends at once and with the cause. */
+/** Watches a running cluster for a failure of the user's program, so that the scenario can end at once and report the cause. */
 import { formatProgramFailures } from '../../common/program-failure.ts';
 import { type ConsoleEndpoint, fetchState } from '../client/console-client.ts';
 import { Failure } from '../failure.ts';
 
 const pollIntervalMs = 250;
 
-/** `signal` aborts with a `Failure` when a node reports one. */
+/** When a node reports that its program has failed, `signal` aborts with a `Failure`. */
 export function watchProgram(endpoint: ConsoleEndpoint): { readonly signal: AbortSignal; stop(): void } {
   const failed = new AbortController();
   const timer = setInterval(async () => {

@@ -26,15 +26,18 @@ import { executeTimeline } from './timeline.ts';
 
 const startTimeoutMs = 60_000;
 /**
- * The cluster is stable if no suspicion changed and no message was slow for `stableUs`. A message is slow if it took longer than both
- * `slowUs` and twice the slowest link's delay.
+ * The cluster is stable if, for `stableUs`, no node began or ceased to suspect another and no message was slow. A message is slow if it took longer
+ * than both `slowUs` and twice the slowest link's delay.
  */
 const slowUs = 50_000;
 const stableUs = 1_000_000;
 const stableWithinMs = 20_000;
 /** The time allowed for an event to reach the console. */
 const reportLagUs = 250_000;
-/** How long the first clock correction waits for all nodes to start. If a wait was too short, the run is repeated with the next one. */
+/**
+ * How long the first clock correction is delayed, so that all nodes can start. If a delay was too short, the run is repeated with the next delay in
+ * the list.
+ */
 const startUpWaits: Readonly<Record<RealRuntime, readonly Duration[]>> = {
   processes: [seconds(4), seconds(12), seconds(30)],
   docker: [seconds(12), seconds(30), seconds(50)],
@@ -44,13 +47,16 @@ const defaultSettle = milliseconds(500);
 /** The delay that the timers of an idle machine occasionally add. */
 const minJitter = milliseconds(2);
 
-/** Runs the scenario in real time, and returns when its span has passed and the cluster has stopped. A program that fails ends the run. */
+/**
+ * Runs the scenario in real time, and returns when its duration has passed and the cluster has stopped. If the user's program fails, the run ends
+ * early.
+ */
 export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number, program?: OwnProgram): Promise<Run> {
   const unsupported = simulatorOnlySettings(scenario);
   if (unsupported.length > 0)
     throw cannotStart(`${scenario.name} uses settings that only the simulator supports (${unsupported.join(', ')}): run it --on simulator`);
   const part = workloadOf(scenario);
-  // The host may lack the interpreter that the image has.
+  // Test the program only if it runs on this host. In containers it may use an interpreter that the image has and the host lacks.
   if (program !== undefined && part !== undefined && on === 'processes') requireWorkingProgram({ command: program.command, folder: '.' }, part);
   for (const startUpWait of startUpWaits[on]) {
     const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0), program);
@@ -72,7 +78,7 @@ async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, sta
       : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
     if (!hasElections && trueNow() > from) return undefined;
     const onStep = (entry: TimelineEntry, error: string | undefined): void => {
-      // A switch or a scramble that the cluster declines is a result of the run, as in the simulator.
+      // The cluster may decline a `switch` or `scramble` command. That is a result of the run and not an error, as in the simulator.
       if (error === undefined || entry.verb === 'switch' || entry.verb === 'scramble') return;
       const { verb, args } = commandOf(entry);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
@@ -112,7 +118,7 @@ const waitUntilAllUp = (endpoint: ConsoleEndpoint, signal: AbortSignal): Promise
     return (await fetchState(endpoint).catch(() => undefined))?.nodes.every((n) => n.up) === true;
   });
 
-/** Returns the start time of the highest member, which leads from then on. */
+/** Returns the start time of the member with the highest id. In a scenario without elections, that member leads from its start. */
 async function fetchLeaderStart({ nodes }: Scenario, endpoint: ConsoleEndpoint): Promise<TrueTime> {
   const leader = Math.max(...nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
   const event = (await fetchHistory(endpoint)).find(({ kind, node }) => kind === 'node.started' && node === leader);
@@ -121,8 +127,8 @@ async function fetchLeaderStart({ nodes }: Scenario, endpoint: ConsoleEndpoint):
 }
 
 /**
- * Waits until every member trusts every other, because a message to a node that is not yet reachable would count as unanswered. Also waits, for at
- * most `stableWithinMs`, until the start-up load has passed. Returns the time at which the cluster was ready.
+ * Waits until every member has received heartbeats from every other and suspects none. Before that, a message to a node that is not yet reachable
+ * would count as unanswered. Also waits, for at most `stableWithinMs`, until the cluster is stable. Returns the time at which the cluster was ready.
  */
 async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint, signal: AbortSignal): Promise<TrueTime> {
   const slowFrom = Math.max(slowUs, 2 * slowestLink(scenario));
@@ -136,7 +142,7 @@ async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint
     for (const e of history) if (e.kind === 'heartbeat.trusted' || e.kind === 'heartbeat.suspected') latestByPair.set(`${e.node} ${e.peer}`, e);
     const lastSlowUs = history.findLast((e) => e.kind === 'message.received' && e.delayUs > slowFrom)?.trueUs ?? 0;
     const lastUnstableUs = Math.max(lastSlowUs, ...[...latestByPair.values()].map(({ trueUs }) => trueUs));
-    // A cluster without clock synchronisation records no events while it is idle.
+    // A cluster without clock synchronisation records no events while it is idle, so `readyAt` must also advance with the current time.
     readyAt = history.reduce((latest, { trueUs }) => Math.max(latest, trueUs), trueNow() - reportLagUs) as TrueTime;
     const allTrusted = [...latestByPair.values()].filter(({ kind }) => kind === 'heartbeat.trusted').length === members * (members - 1);
     return allTrusted && (readyAt - lastUnstableUs > stableUs || performance.now() > deadline);
@@ -145,8 +151,8 @@ async function waitUntilAllTrusted(scenario: Scenario, endpoint: ConsoleEndpoint
 }
 
 /**
- * Processes that start together are slow and miss each other's messages at first. That breaks no assumption of the scenario, which begins later.
- * Trust events and lock messages are kept, because the checkers need them from the start.
+ * Processes that start together are slow and miss each other's messages at first. This happens before the scenario begins, so it must not count as a
+ * broken assumption. `heartbeat.trusted` events and lock messages are not noise, because the checkers need them from the start.
  */
 function isStartUpNoise(event: HistoryEvent): boolean {
   if (event.kind === 'heartbeat.suspected' || event.kind === 'heartbeat.stalled') return true;

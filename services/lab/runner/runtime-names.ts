@@ -1,4 +1,4 @@
-/** The values of `--on`, and how a sentence names each. */
+/** The values of `--on`, and the phrase that the output uses for each. */
 
 export const runtimeNames = ['simulator', 'processes', 'docker'] as const;
 export type Runtime = (typeof runtimeNames)[number];

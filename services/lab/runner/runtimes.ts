@@ -38,7 +38,7 @@ export const startRealCluster = (scenario: Scenario, on: RealRuntime, seed: numb
 
 type Environment = Readonly<Record<string, string>>;
 
-/** An empty command overrides one in the user's environment. */
+/** Without a program, PROGRAM_COMMAND is set to an empty value, which overrides any command in the user's environment. */
 const programEnvironment = (program: OwnProgram | undefined): Environment =>
   program === undefined
     ? { PROGRAM_COMMAND: '' }
@@ -60,7 +60,7 @@ async function startAsProcesses(scenario: Scenario, seed: number, settle: Durati
   };
 }
 
-/** Uses the project's Compose file, with a separate project name and the scenario's settings. */
+/** Uses Lockstep's own Compose file, with a separate Compose project name and the scenario's settings. */
 async function startAsContainers(scenario: Scenario, seed: number, settle: Duration, program: Environment): Promise<RealCluster> {
   const serviceOf = assignServices(scenario);
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-scenario-'));

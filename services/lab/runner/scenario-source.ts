@@ -11,7 +11,7 @@ export function readScenarioFile(path: string): Scenario {
   return read.scenario;
 }
 
-/** Stops one byte after the limit, also if the file is a pipe or a device that never ends. */
+/** Reads at most one byte more than `maxScenarioBytes`, even if the file is a pipe or a device that never ends. */
 function readBytes(path: string): Uint8Array {
   const buffer = new Uint8Array(maxScenarioBytes + 1);
   let length = 0;

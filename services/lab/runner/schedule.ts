@@ -1,8 +1,9 @@
 /**
- * Turns a timeline into the steps that give a live cluster the same faults as the simulator.
+ * Turns a scenario's timeline into steps for a real cluster, so that the cluster gets the same faults as a simulated one.
  *
- * Links and nodes end their own timed faults. A process fault, which is injected from outside, gets a separate step that ends it. A paused or stalled
- * node cannot receive a command, so it gets the command when it runs again, for the remaining duration.
+ * If a fault inside a node or on a link has a duration, the node ends the fault itself. A process fault, such as a kill or a pause, is injected from
+ * outside, so a separate step must end it. A paused or stalled node cannot receive a command. It gets the command when it runs again, and the fault
+ * then lasts only for the rest of its duration.
  */
 import { ActiveNodeFaults } from '../../../shared/faults/node-faults.ts';
 import { isClusterRequest, type TimelineEntry, withExpiries } from '../../../shared/scenario/scenario.ts';

@@ -43,7 +43,7 @@ export function simulateWithinLimits(scenario: Scenario, seed: number, limits: L
   refuseLargeRun(scenario, limits);
   const history: HistoryEvent[] = [];
   const sim = createScenarioSimulator(scenario, { seed, vectors: true, observe: (event) => history.push(event) });
-  // With no delay, a whole election or clock round happens in one instant. The limit allows for that.
+  // With no link delay, a whole election or clock round happens in one instant. `maxStepsAtOnce` is large enough for that.
   const { berkeley, cristian } = scenario.tuning ?? {};
   const exchanges = Math.max(berkeley?.probes ?? 0, cristian?.attempts ?? 0, 8);
   const maxStepsAtOnce = 10_000 + timeline.length + nodes.length * (20 * nodes.length + 4 * exchanges);

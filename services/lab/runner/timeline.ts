@@ -1,7 +1,7 @@
 /**
- * Executes a timeline on a running cluster: each entry when it is due on the host's monotonic clock.
+ * Executes a timeline (a list of commands with their times) on a running cluster. Each entry runs when it is due on the host's monotonic clock.
  *
- * services/lab/runner/schedule.ts computes the steps. An interrupt undoes every fault immediately.
+ * services/lab/runner/schedule.ts turns the entries into steps. An interrupt, such as Ctrl-C, undoes every fault immediately.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -31,8 +31,8 @@ export interface TimelineRun {
 }
 
 /**
- * Returns when the span has passed, with the names of the nodes that are down. The steps of one node run in order, and so do the link faults of one
- * instant. A slow step, such as a restart, delays no others.
+ * Returns the names of the nodes that are down when `span` has passed. The steps of one node run in order, and so do link faults that are due at the
+ * same instant. A slow step, such as a restart, does not delay the steps of other nodes.
  */
 export async function executeTimeline({ from, timeline, span, onStep, signal }: TimelineRun, cluster: ClusterAccess): Promise<ReadonlySet<string>> {
   const failed = new AbortController();
@@ -47,7 +47,8 @@ export async function executeTimeline({ from, timeline, span, onStep, signal }: 
     else if (node !== undefined) await waitUntilUp(node, cluster.console);
     onStep(step, await executeStep(step, cluster));
   };
-  // A node's fault that outlasts the span is still active at the end, as in the simulator. Plans round their times to a millisecond.
+  // Steps after `span` are skipped, so a node's fault that lasts longer is still active at the end, as in the simulator. One more millisecond is
+  // allowed, because plans of random faults round their times to a millisecond.
   for (const step of scheduleSteps(timeline).filter(({ at }) => at <= span + 1_000)) {
     await sleepUntil(later(from, step.at), ended);
     if (ended.aborted) break;

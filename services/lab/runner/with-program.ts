@@ -1,4 +1,7 @@
-/** Prepares a scenario for a user's program. The command comes from `--program` alone: a scenario can only say which part the program fills. */
+/**
+ * Prepares a scenario for a user's program. The command that starts the program comes only from `--program`. A scenario can only say which algorithm
+ * the program replaces: the clock algorithm, the election or the lock.
+ */
 import { workloadsOf } from '../../../shared/program/member.ts';
 import { type Workload, workloads } from '../../../shared/program/protocol.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
@@ -12,7 +15,7 @@ export type ProgramFlags = Readonly<Partial<Record<Workload, 'program'>>> & {
 
 const partNames: Readonly<Record<Workload, string>> = { clock: 'clock algorithm', election: 'election', mutex: 'lock' };
 
-/** The expectations, lessons and lab sheet text of a scenario describe its own algorithm, so they are dropped with it. */
+/** The expectations, lessons and lab sheet text of a scenario describe its original algorithm, so they are removed when that is replaced. */
 function replaceAlgorithm(scenario: Scenario, workload: Workload): Scenario {
   if (workloadsOf(scenario).includes(workload)) return scenario;
   const { lessons: _, labSheet: __, ...rest } = scenario;
@@ -20,7 +23,7 @@ function replaceAlgorithm(scenario: Scenario, workload: Workload): Scenario {
   return { ...rest, expectations: [], [workload]: part };
 }
 
-/** Throws a usage failure unless the scenario needs a program exactly if one is given. */
+/** Throws a usage failure if the scenario needs a program and none is given, or if a program is given and the scenario needs none. */
 export function applyProgramFlags(original: Scenario, flags: ProgramFlags): Scenario {
   const scenario = workloads.filter((workload) => flags[workload] !== undefined).reduce(replaceAlgorithm, original);
   const [workload, second] = workloadsOf(scenario);

@@ -20,7 +20,7 @@ function nodeChanges(before: StateView | undefined, after: StateView): readonly 
   });
 }
 
-/** When many verdicts change together, they have one cause, which is the last part of each detail. It is printed once. */
+/** When many verdicts change together, they have one cause. That cause is the last part of each verdict's `detail`, and is printed only once. */
 function verdictChanges(before: StateView | undefined, after: StateView): readonly string[] {
   const changed = after.verdicts.filter(
     ({ rule: invariant, verdict }) => verdict !== (before?.verdicts.find((v) => v.rule === invariant)?.verdict ?? 'holds'),
@@ -35,7 +35,10 @@ function verdictChanges(before: StateView | undefined, after: StateView): readon
 
 const minGroupSize = 3;
 
-/** Reports the spread once all running clocks are synchronised, because it means little before that. */
+/**
+ * Reports the spread (the largest difference between two members' clocks) when all running clocks have become synchronised. Before that, the spread
+ * means little.
+ */
 function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
   if (!isSynchronised(after) || (before !== undefined && isSynchronised(before))) return [];
   return [`every running clock is synchronised, spread ${((after.spreadUs ?? 0) / 1_000).toFixed(1)} ms`];

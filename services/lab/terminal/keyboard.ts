@@ -1,4 +1,4 @@
-/** The keyboard shortcuts of `lockstep up` on a terminal. In raw mode, Ctrl-C arrives as a key too. */
+/** The keyboard shortcuts of `lockstep up` on a terminal. The terminal is in raw mode, so Ctrl-C arrives as a key and not as a signal. */
 import { spawn } from 'node:child_process';
 import { webUiUrl } from '../../console/report.ts';
 import type { Launcher } from '../launcher/launcher.ts';

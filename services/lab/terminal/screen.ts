@@ -11,7 +11,7 @@ const colour = new RegExp(`(${String.fromCharCode(27)}\\[[\\d;]*m)`);
 /** The size of a terminal that does not report its size. */
 const defaultSize = { rows: 24, columns: 80 };
 
-/** Truncates a line to `columns`. All colour codes are kept, because a dropped reset would colour the following text. */
+/** Truncates a line to `columns`. All colour codes are kept: without the code that resets a colour, the following text would be coloured too. */
 export function truncateLine(line: string, columns: number): string {
   let remaining = columns;
   const parts = line.split(colour).map((part, i) => {

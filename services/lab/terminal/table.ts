@@ -70,7 +70,7 @@ export function formatStatusTable(state: StateView, paint: Paint, rows: number =
   ];
 }
 
-/** This many findings stay visible, however many nodes there are. */
+/** This many findings (verdicts other than `holds`) stay visible, however many nodes there are. */
 const minFindings = 3;
 
 /** Truncates a list to `max` lines. The last line gives the number of omitted lines. */

@@ -1,8 +1,8 @@
 /**
  * Detects whether the terminal is interactive, so that lines can be redrawn and keys read.
  *
- * After `npm start &`, all standard streams are a terminal, but the system stops a background process that reads from it or changes its mode. So a
- * background process behaves as if its output were piped.
+ * After `npm start &`, all standard streams are a terminal. But the system stops a background process that reads from the terminal or changes the
+ * terminal's mode. So in the background, Lockstep behaves as if its output were piped.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';

@@ -1,8 +1,8 @@
-/** Validates the frames that a console sends to a node over `/history`. */
+/** Validates the frames (WebSocket messages) that a console sends to a node over `/history`. */
 import { z } from 'zod';
 
 const frame = z.discriminatedUnion('type', [
-  /** `most` is the maximum number of characters of past events that the console accepts. The newest events are sent. */
+  /** `most` is the maximum number of characters of past events that the console accepts. If there are more, the node sends only the newest. */
   z.strictObject({ type: z.literal('resume'), since: z.int().min(0), most: z.int().min(0).optional() }),
   z.strictObject({
     type: z.literal('command'),

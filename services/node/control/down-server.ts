@@ -1,4 +1,7 @@
-/** The port of a node that is down while its process runs. It answers only health checks and the console, which can restart the node. */
+/**
+ * The server of a node that counts as down although its process runs: the node was killed by a command, or the user's program has failed. The server
+ * answers only health checks and the console, which can restart the node.
+ */
 import { consoleId, fingerprint } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../common/net/handshake.ts';

@@ -1,9 +1,9 @@
 /**
- * Keeps a killed node down in a runtime that restarts it at once, as a container engine does.
+ * Keeps a killed node down even if its process is restarted at once, as a container engine does.
  *
  * Before the process exits, it writes a marker file next to the node's state. The next process finds the marker and stays down: it has no incarnation
- * and no clock, connects to no peer, and answers only health checks and the console, which can restart it. The marker expires after at most ten
- * minutes. It also expires when the host reboots, because its deadline is on the host's monotonic clock.
+ * and no clock, and connects to no peer. It answers only health checks and the console, which can restart the node. The marker expires after at most
+ * ten minutes. It also expires when the host reboots, because its deadline is on the host's monotonic clock.
  */
 import { closeSync, fsyncSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';

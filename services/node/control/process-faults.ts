@@ -1,9 +1,9 @@
 /**
- * Lets a node pause, kill or restart its own process on the operator's command. No other program can, because no container has access to the
- * container engine.
+ * Lets a node pause, kill or restart its own process on the operator's command. Another container cannot do this for the node, because no container
+ * has access to the container engine.
  *
- * A stopped process cannot resume itself, so a separate shell does it. The file `paused` holds the id of the `sleep` process that the shell waits
- * for. Killing that process ends the pause. Each pause has its own `sleep`, so the end of an earlier pause never shortens a later one.
+ * A paused process cannot resume itself, so a separate shell resumes it. The file `paused` holds the id of the `sleep` process that the shell waits
+ * for. Killing that `sleep` ends the pause. Each pause has its own `sleep`, so the end of an earlier pause never shortens a later one.
  */
 import { spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';

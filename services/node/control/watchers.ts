@@ -1,8 +1,9 @@
 /**
- * Streams the history to the connected consoles (watchers), each from its own position.
+ * Streams the node's history to the connected consoles ("watchers"). Each console continues from the last event that it has received.
  *
- * Events are sent in one batch per event loop iteration. Ten times a second, an `upto` frame gives the instant up to which the history is complete. A
- * console that does not read is disconnected; it can reconnect and resume from its last event. Commands arrive on the same connection.
+ * Events are sent in one batch per event loop iteration. On every tick (ten times a second), an `upto` frame gives the instant up to which the
+ * history is complete. A console that does not read is disconnected; it can reconnect and resume from its last event. Commands arrive on the same
+ * connection.
  */
 import type { WebSocket } from 'ws';
 import type { MessageCount } from '../../../shared/history.ts';
@@ -18,16 +19,16 @@ import { decodeConsoleFrame } from './console-frames.ts';
 import type { History } from './history.ts';
 
 export interface NodeHello {
-  /** The version of this build. `wire` is its highest wire version. */
+  /** The version of this build. `wire` is the highest version of the network protocol that it supports. */
   readonly version: string;
   readonly wire: number;
   readonly bootId: string;
   readonly name: string;
   readonly role: string;
   readonly incarnation: number;
-  /** The algorithms that a member currently runs, and the number of the switch that selected them. */
+  /** The algorithms that a member currently runs, and the number of the switch (change of algorithms) that selected them. */
   readonly setup?: Choice & { readonly number: number };
-  /** The generation of the lock that a member runs. */
+  /** The generation of the member's lock: the number of the switch that started this lock. */
   readonly generation?: number;
 }
 
@@ -56,7 +57,7 @@ interface Watcher {
   readonly socket: WebSocket;
   /** The number of the last event sent; `undefined` until the console has sent `resume`. */
   sent: number | undefined;
-  /** The number of consecutive ticks in which the console has been behind. */
+  /** The number of consecutive ticks after which some events had still not been sent to this console. */
   ticksBehind: number;
 }
 

@@ -19,7 +19,7 @@ export interface LogLine {
 /** The facts that a sentence needs in addition to its event. */
 export interface LineContext {
   readonly nameOf: NameOf;
-  /** The average that Berkeley is configured to use. */
+  /** The configured averaging method of the Berkeley algorithm. */
   readonly average: string;
   /** Whether the clock has been corrected since this process started. */
   readonly wasCorrected: boolean;
@@ -40,7 +40,7 @@ export const lineOf = (event: HistoryEvent, context: LineContext): LogLine =>
 export const isCorrection = (event: HistoryEvent): event is Correction =>
   event.kind === 'berkeley.adjusted' || event.kind === 'cristian.read' || event.kind === 'marzullo.selected' || event.kind === 'program.adjusted';
 
-/** The textbook name of each kind of election message: its last part, in capitals. */
+/** The textbook name of each kind of election message: `bully.ok` becomes `OK`. */
 const messageNames: ReadonlyMap<string, string> = new Map(
   Object.entries(catalogue)
     .filter(([, { family }]) => family === 'election')
@@ -49,11 +49,14 @@ const messageNames: ReadonlyMap<string, string> = new Map(
 
 export const isElectionMessage = ({ kind }: Message): boolean => messageNames.has(kind) || programFamilyOf(kind) === 'election';
 
-/** An election message under its textbook name, with the nodes that it names: `PROBE (candidate mit, phase 1)`. A program's message has its type and fields. */
+/**
+ * Describes an election message by its textbook name and the nodes that it mentions: `PROBE (candidate mit, phase 1)`. A message of a user's program
+ * is described by its type and fields.
+ */
 export function describeMessage(message: Message, nameOf: NameOf): string {
   if ('body' in message) return `${displayNameOf(fullNameOf(message))}${message.body === '{}' ? '' : ` ${sanitise(message.body)}`}`;
   const name = messageNames.get(message.kind) ?? message.kind;
-  // An announcement that travels around a ring comes from a neighbour, not from the winner.
+  // An announcement that travels around a ring is sent by a neighbour and not by the winner, so the text must name the winner.
   if ('hops' in message && 'term' in message) return `${name} (winner ${nameOf(message.term.node)})`;
   if ('list' in message) return `${name} (list: ${message.list.map(nameOf).join(', ')})`;
   if ('candidate' in message) return `${name} (candidate ${nameOf(message.candidate)}${'phase' in message ? `, phase ${message.phase}` : ''})`;

@@ -6,7 +6,7 @@
 
 export type NameOf = (id: number) => string;
 
-/** Why a clock is free-running for a moment after an election. */
+/** The reasons why a clock runs without corrections for a moment after an election. */
 const leaderChanges: ReadonlySet<string> = new Set(['the leader has changed or restarted', 'this node stepped down and knows no other leader']);
 
 export const isLeaderChange = (reason: string): boolean => leaderChanges.has(reason);

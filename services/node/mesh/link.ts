@@ -16,7 +16,7 @@ export type RejectedFrame = 'malformed' | 'implausible' | 'unknown_kind' | 'rate
 /** The callbacks of a link. */
 export interface LinkHandlers {
   onFrame(frame: Frame, arrived: TrueTime): void;
-  /** Reports how many fields of a frame were ignored because only a newer wire version defines them. */
+  /** Reports how many fields of a frame were ignored because only a newer version of the network protocol defines them. */
   onIgnoredFields(fields: number): void;
   onRejected(reason: RejectedFrame, detail: string): void;
   onClosed(reason: string): void;
@@ -102,7 +102,7 @@ export class Link {
     if (this.open && this.#checkRate(arrived)) this.#inbox.enqueue(() => this.#read(arrived, data, binary));
   }
 
-  /** Charges one frame to the peer's rate limit. Closes the link and returns false if the limit is exceeded. */
+  /** Counts one frame against the peer's rate limit. Closes the link and returns false if the limit is exceeded. */
   #checkRate(now: TrueTime): boolean {
     if (!this.open || this.#rateLimit.tryTake(now)) return true;
     this.#handlers.onRejected('rate', 'too many frames');

@@ -1,7 +1,8 @@
 /**
- * Protects a node from a flood of frames: it limits the rate from each peer, and the number handled in one event loop iteration.
+ * Protects a node from a flood of frames (WebSocket messages). It limits the rate of frames from each peer, and the number of frames that are handled
+ * in one event loop iteration.
  *
- * The arrival time is recorded before a frame waits here, so a flood reduces only the precision of its sender's clock readings.
+ * The arrival time is recorded before a frame waits here. So a flood makes clock readings less precise only for the peer that sends the flood.
  */
 import { elapsed, type TrueTime } from '../../../shared/time.ts';
 

@@ -1,11 +1,12 @@
 /**
  * Decides when and at which address to reconnect to one peer, and whether a failed attempt shows that the peer is down.
  *
- * Only a refused connection shows that. A running peer can close a connection too, and a name server can fail while the peer is running.
+ * Only a refused connection shows that the peer is down. A running peer can close a connection too, and a name server can fail while the peer is
+ * running.
  *
- * A killed container refuses connections only until the engine removes its network, some tens of milliseconds later. After that its address does not
- * answer and its name does not resolve. So the first attempt after a close is made at once, at the address of the closed connection. Later attempts
- * resolve the name, because a recreated container has another address.
+ * A killed container refuses connections only until the container engine removes its network, some tens of milliseconds later. After that its address
+ * does not answer and its name does not resolve. So the first attempt after a close is made at once, at the address of the closed connection. Later
+ * attempts resolve the name, because a recreated container has another address.
  */
 import { connect, type Socket } from 'node:net';
 import { backoffMs, clusterBackoff } from '../../../shared/backoff.ts';
@@ -15,7 +16,7 @@ export interface NextDial {
   readonly delayMs: number;
   /** The IP address to connect to; `undefined` to resolve the peer's name. */
   readonly address: string | undefined;
-  /** True at most once for each closed connection. */
+  /** Whether the attempt showed that the peer is down. It is true at most once for each closed connection. */
   readonly isPeerGone: boolean;
 }
 
@@ -25,7 +26,7 @@ const resetCodes: ReadonlySet<string | undefined> = new Set(['ECONNRESET', 'EPIP
 export class Redial {
   readonly #random: Random;
   #failures = 0;
-  /** The address of the closed connection, until the first attempt at it has ended. */
+  /** The address of the closed connection. It is cleared when the first attempt to reconnect has ended. */
   #address: string | undefined;
   /** A connection closed, and no attempt has been refused since. */
   #mayBeAlive = false;
@@ -56,8 +57,8 @@ export class Redial {
 }
 
 /**
- * Opens a TCP connection, and gives up after `withinMs`. If an old address does not answer, the next attempt, which resolves the name, must follow
- * soon.
+ * Opens a TCP connection, and gives up after `withinMs`. The peer's old address may never answer, and must not delay the next attempt, which resolves
+ * the peer's name.
  */
 export function connectWithin(address: string, port: number, withinMs: number): Socket {
   const socket = connect({ host: address, port });

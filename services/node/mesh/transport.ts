@@ -121,7 +121,8 @@ export class Transport {
   /** Connects to `address` if it is given, and otherwise to the peer's name. */
   #dial(peer: Peer, redial: Redial, address?: string): void {
     const limits = dialLimits(this.#pingMs);
-    // ws applies its handshake timeout only to a socket that it opens itself. Without one, a host that accepts and stays silent would block forever.
+    // The ws library applies its handshake timeout only to a socket that it opens itself, so this socket needs its own timeout. Otherwise a host that
+    // accepts the connection and sends nothing would block the attempt forever.
     const direct =
       address === undefined ? {} : { createConnection: () => connectWithin(address, peer.port, this.#pingMs).setTimeout(limits.handshakeTimeout) };
     const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, { ...limits, ...direct });
@@ -167,7 +168,8 @@ export class Transport {
     }
     const existing = this.#links.get(peer.id);
     if (existing !== undefined && existing.session.incarnation > session.incarnation) {
-      // Two processes have the same id, unless the later incarnation has died without closing its connection.
+      // A later incarnation of this peer is already connected. Either two processes have the same id, or that incarnation has died without closing
+      // its connection. A ping shows which.
       existing.probe((alive) => {
         if (alive) socket.close(closeCodes.superseded, 'a later incarnation of this node is connected');
         else socket.close(closeCodes.leaving, 'a later incarnation of this node was connected: dial again');

@@ -8,7 +8,7 @@ import type { Meters } from '../../common/metrics.ts';
 
 export class ElectionMeter {
   readonly #meters: Pick<Meters, 'add' | 'set'>;
-  /** When this node joined the current election. A second start during an election does not reset it. */
+  /** When this node joined the current election. Another `election.started` event during that election does not reset this time. */
   #electionStart: TrueTime | undefined;
   /** The last known leader. It is retained while there is no leader. */
   #lastLeader: NodeId | undefined;
@@ -24,7 +24,10 @@ export class ElectionMeter {
     this.#setRole('follower');
   }
 
-  /** Handles a switch. If the algorithm or mode changes, the current election is no longer timed. The node's role is unchanged. */
+  /**
+   * Handles a switch (a change of algorithms). If the election algorithm or its mode changes, the duration of the current election is not recorded.
+   * The node's role is unchanged.
+   */
   switchTo(running: readonly string[], mode: Mode | undefined): void {
     const algorithm = running.join();
     if (algorithm === this.#algorithm && mode === this.#mode) return;

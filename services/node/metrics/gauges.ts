@@ -20,7 +20,8 @@ const flag = (value: boolean): number => (value ? 1 : 0);
 
 export function setClockGauges(meters: Meters, { line, clock, state }: LocalSnapshot): void {
   const sync = syncStateOf(state);
-  // The error bound is the error of the last sample (half a round trip, in both algorithms) plus the growth since then.
+  // The error bound has two parts: the error of the last sample (half a round trip, in both Cristian and Berkeley), and the amount that the bound has
+  // grown since then because clocks drift.
   const error = sync.leading ? clock.boundUs : sync.errorBound?.error;
   const growth = clock.boundUs === null || error === null || error === undefined ? null : clock.boundUs - error;
   const gauges = {
@@ -58,7 +59,7 @@ export function setPeerGauges(meters: Meters, peers: readonly Peer[], links: Lin
 
 export interface FaultSources {
   readonly oscillator: Oscillator;
-  /** The oscillator's configured drift and wander. */
+  /** The configured drift of the raw clock, and its wander (the random variation of that drift). */
   readonly configured: Pick<OscillatorConfig, 'drift' | 'wander'>;
   readonly rules: readonly LinkRule[];
   /** The number of active `lie` faults. */
@@ -80,7 +81,7 @@ export function setFaultGauges(meters: Meters, { oscillator, configured, rules, 
   for (const [kind, count] of Object.entries(faults)) meters.set('lockstep_faults_active', { kind }, count);
 }
 
-/** Sets the readings of these peers to NaN: before the first reading, after a disconnect, and after an election. */
+/** Sets the gauges for the clock readings of these peers to NaN. Called before the first reading, after a disconnect, and after an election. */
 export function clearReadings(meters: Meters, peers: readonly Pick<Peer, 'name'>[]): void {
   for (const { name } of peers)
     for (const metric of ['lockstep_peer_offset_seconds', 'lockstep_peer_round_trip_seconds', 'lockstep_peer_line_exchanges'] as const)

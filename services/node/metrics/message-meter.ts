@@ -1,8 +1,9 @@
 /**
- * Counts messages by kind and outcome. The message types of a user's program are not known in advance, so each gets its series when it is first
- * sent. `MessageCounter` limits their number.
+ * Counts messages by kind and outcome. The message types of a user's program are not known in advance, so each type gets its Prometheus series when
+ * it is first sent. `MessageCounter` limits the number of types.
  *
- * Prometheus sees no increase in a series that first appears at one. So if the node is being scraped, a new type shows zero for one scrape.
+ * If the first value of a series is 1, Prometheus does not count that as an increase. So if Prometheus already scrapes the node, a new type shows 0
+ * for one scrape, and its real count from the next scrape on.
  */
 import { parseProgramName } from '../../../shared/model/message-names.ts';
 import type { Meters } from '../../common/metrics.ts';
@@ -20,7 +21,7 @@ export class MessageMeter {
     this.#meters = meters;
   }
 
-  /** Sets the kinds of the running algorithms, and keeps the program's types. */
+  /** Sets the message kinds of the running algorithms. The message types of the user's program are kept. */
   setKinds(kinds: readonly string[]): void {
     this.#kinds = kinds;
     this.#meters.setLabels({ kinds: [...kinds, ...this.#types] });

@@ -1,6 +1,6 @@
 /**
- * Collects a node's metrics. Events increment counters and set some gauges; the other gauges are read at each scrape. The exported series follow the
- * running algorithms, including after a switch.
+ * Collects a node's metrics. Events increment counters and set some gauges; the other gauges are read at each Prometheus scrape. The running
+ * algorithms determine which series are exported, so a switch (a change of algorithms) can change the series.
  */
 
 import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
@@ -24,7 +24,7 @@ export interface NodeMetrics {
   readonly kinds: readonly string[];
   countMessage(kind: string, outcome: string): void;
   observe(event: HistoryEvent, wallUs: number): void;
-  /** Clears the readings of a peer whose link has closed. */
+  /** Clears the clock readings of a peer whose link has closed. */
   onDisconnected(peer: Peer): void;
   /** Renders all metrics for one instant. */
   text(snapshot: LocalSnapshot, links: LinkStatus): Promise<string>;

@@ -6,7 +6,7 @@ import type { LedgerConfig } from '../../../shared/register/fenced-register.ts';
 import { leaderTimeOf } from '../../../shared/view.ts';
 import type { LocalSnapshot } from '../runtime.ts';
 
-/** The algorithms that a member currently runs, and the number of the switch that selected them. */
+/** The algorithms that a member currently runs, and the number of the switch (change of algorithms) that selected them. */
 export function setupOf({ state }: Pick<LocalSnapshot, 'state'>): { readonly setup?: Choice & { readonly number: number } } {
   if (state.role !== 'member') return {};
   const { number, election, mode, clock, discipline, mutex } = state.setup;

@@ -1,8 +1,8 @@
 /**
  * Encodes and decodes NTP packets (RFC 5905, section 7.3): a client's request and the server's 48-byte reply.
  *
- * A timestamp has 32 bits of seconds since 1900 and 32 bits of fraction. The seconds wrap in February 2036, and the reader must determine the era.
- * The parser never throws: it returns `undefined` for anything but a client request.
+ * A timestamp has 32 bits of seconds since 1900 and 32 bits of fraction. The seconds wrap to zero in February 2036, so the receiver must determine
+ * which 136-year period is meant. The parser never throws: it returns `undefined` for anything but a client request.
  */
 
 /** The header, without extensions or a signature. */
@@ -20,9 +20,11 @@ export interface Request {
 export interface ServerState {
   /** 0: no leap second is due; 3: the clock is not synchronised. */
   readonly leap: 0 | 3;
-  /** 1 for the reference clock, 2 for a node that follows it. 0 on the wire means stratum 16: not synchronised. */
+  /** 1 for the reference clock, 2 for a node that follows it, 0 for a clock that is not synchronised (RFC 5905 calls that stratum 16). */
   readonly stratum: 0 | 1 | 2;
-  /** The round-trip time to the reference, in microseconds. `rootDispersion` is the remaining error bound. */
+  /**
+   * The round-trip time to the reference clock, in microseconds. `rootDispersion` is the part of the maximum error that this delay does not explain.
+   */
   readonly rootDelay: number;
   readonly rootDispersion: number;
   readonly reference: Uint8Array;
@@ -52,7 +54,7 @@ export function parseRequest(bytes: Uint8Array): Request | undefined {
   return { version, poll, transmitted: bytes.slice(40, 48) };
 }
 
-/** The reply is never longer than the request, so a forged source address cannot be used for amplification. */
+/** The reply is never longer than the request, so an attacker who forges the source address cannot use this server to multiply traffic. */
 export function encodeReply({ version, poll, transmitted }: Request, reply: Reply): Uint8Array {
   const bytes = new Uint8Array(packetBytes);
   const view = new DataView(bytes.buffer);

@@ -1,11 +1,13 @@
 /**
- * A minimal, stateless NTPv4 server (RFC 5905), so that an independent NTP client can check this node's disciplined clock.
+ * A minimal, stateless NTPv4 server (RFC 5905), so that an independent NTP client can check this node's disciplined clock (the raw clock plus all
+ * corrections).
  *
- * The disciplined clock counts like the host's monotonic counter, plus its error. The server reports it as time of day: the host's wall clock, minus
- * the counter, plus the disciplined clock. A client on the same host therefore measures the node's true error as the server's offset.
+ * The disciplined clock's value is the host's monotonic counter plus the clock's error. The server converts it to a time of day: it adds the host's
+ * wall clock and subtracts the counter. The result is the wall clock plus the error. So the offset that a client on the same host measures is the
+ * node's true error.
  *
  * Any client that reaches the UDP port can forge its address. So a reply is never longer than its request, only requests are answered, and each
- * address has a rate limit. A client above the limit gets one kiss-o'-death reply a second.
+ * address has a rate limit. A client above the limit gets one kiss-o'-death reply (NTP's request to slow down) a second.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import { isIPv6 } from 'node:net';
@@ -108,8 +110,9 @@ export class NtpServer {
 }
 
 /**
- * Describes this clock relative to the leader's. Half the root delay plus the root dispersion is the maximum difference between the two clocks: the
- * error bound plus the offset that has not been slewed away yet. A node without an error bound reports that it is not synchronised.
+ * Describes this clock relative to the leader's. In NTP, half the root delay plus the root dispersion is the maximum difference between the two
+ * clocks. Here that maximum is the error bound plus the part of the offset that the node has not corrected yet. A node without an error bound reports
+ * that it is not synchronised.
  */
 export function serverStateOf({ clock: { offsetUs, boundUs }, state }: Pick<LocalSnapshot, 'clock' | 'state'>): ServerState {
   const { status, leading, leader, errorBound } = syncStateOf(state);
@@ -135,5 +138,8 @@ function correctionAge({ state, reading }: LocalSnapshot): number | undefined {
 
 const ascii = (code: 'LOCL' | 'INIT' | 'STEP'): Uint8Array => Buffer.from(code, 'ascii');
 
-/** The reference id: 0.0.0.5 for node 5. No host has such an address, so no client mistakes it for its own, which would indicate a timing loop. */
+/**
+ * The reference id: 0.0.0.5 for node 5. A client that finds its own address in this field assumes that it and the server follow each other. No host
+ * has an address like 0.0.0.5, so that cannot happen.
+ */
 const referenceIdOf = (id: number): Uint8Array => Uint8Array.of(0, 0, id >> 8, id);

@@ -1,7 +1,8 @@
 /**
- * Runs a user's program as one part of a live member. Each start of the node starts one child process.
+ * Runs a user's program as the clock algorithm, election or lock of a member in a real cluster. Each start of the node starts one child process.
  *
- * The node waits for each answer, so a slow step acts like a pause. What the program prints goes to the node's log, not to the history.
+ * The node is blocked until the program answers, so a slow answer has the same effect as a pause of the node. What the program prints goes to the
+ * node's log, not to the history.
  */
 import type { Node, NodeConfig } from '../../../shared/node.ts';
 import { programMember } from '../../../shared/program/member.ts';
@@ -14,7 +15,7 @@ import type { Logger } from '../../common/log.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 
 export interface LiveProgram {
-  /** After a `ProgramError`, which `start` also throws, the protocol ignores every input. */
+  /** After a `ProgramError`, the protocol ignores every input. If the error happens in `start`, then `start` also throws it. */
   readonly protocol: Protocol<Node>;
   readonly failed: Promise<ProgramError>;
   /** Ends the child process. */

@@ -1,6 +1,9 @@
 /**
  * Computes the data for the charts that show how one clock follows another: the exchanges around the fitted line, the distribution of the clock's
  * error, and the stability of its rate.
+ *
+ * An exchange is one request and its reply. It gives an upper and a lower bound on the offset between two clocks. A node fits a straight line to
+ * these bounds over time, and the line's slope is the difference between the clocks' rates.
  */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 
@@ -66,14 +69,14 @@ export function fitResidualsOf(events: readonly ConsoleEvent[], node: number, le
 
 /** How much faster the leader's raw clock runs than this one, in parts per million. */
 export interface Rates {
-  /** Pairs of seconds ago and rate, from the fits. `true` holds the true rates in the same form. */
+  /** The rates that the fits estimated, as pairs of (seconds ago, rate). `true` holds the true rates in the same form. */
   readonly estimated: readonly Dot[];
   readonly true: readonly Dot[];
   /** Seconds since each breakpoint: a fit that used fewer exchanges than the previous one, because the rate had changed. */
   readonly breakpointsS: readonly number[];
 }
 
-/** `drifts` holds the true rates of both oscillators, in time order. */
+/** `drifts` holds the true drift rates of both raw clocks, in time order. */
 export function ratesOf(events: readonly ConsoleEvent[], node: number, leader: number, drifts: readonly Drifts[], nowUs: number): Rates {
   const fits = fitsBetween(events, node, leader);
   const ago = (atUs: number): number => (nowUs - atUs) / 1e6;
@@ -126,8 +129,8 @@ export interface Deviation {
 }
 
 /**
- * Computes the overlapping Allan deviation (D. Allan 1966, Proc. IEEE 54(2):221-230) of errors sampled every `everyS` seconds, for intervals that
- * double. An interval is used only if it fits into the data at least four times.
+ * Computes the overlapping Allan deviation (D. Allan 1966, Proc. IEEE 54(2):221-230) of errors sampled every `everyS` seconds. The intervals are 1,
+ * 2, 4, 8 and so on times `everyS`. An interval is used only if it fits into the data at least four times.
  */
 export function allanDeviationOf(errorsUs: readonly number[], everyS: number): readonly Deviation[] {
   const found: Deviation[] = [];

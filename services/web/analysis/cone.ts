@@ -1,6 +1,6 @@
 /**
- * The causal cone of a message: the events that could have caused it, and those that it could have caused (Lamport 1978). The surrounding events must
- * be fetched, because the web UI does not store the causal order of individual messages.
+ * The causal cone of a message: the events that could have caused the message, and the events that the message could have caused (Lamport 1978). The
+ * events around the message must be fetched, because the web UI does not store the causal order of individual messages.
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { isNote } from '../../../shared/history.ts';
@@ -14,8 +14,9 @@ export interface Cone {
   readonly past: ReadonlySet<number>;
   readonly future: ReadonlySet<number>;
   /**
-   * The points where the cone reaches a node through a message that is not drawn, such as a heartbeat: the first event after such a message, or the
-   * last event before it. `undefined` if only drawn messages were followed.
+   * The cone can reach a node through a message that the diagram does not draw, such as a heartbeat. These are the points where that happens: in the
+   * future, the node's first event after it receives such a message; in the past, its last event before it sends one. `undefined` if the cone was
+   * computed from drawn messages only.
    */
   readonly hiddenEntries: readonly Pick<HistoryEvent, 'node' | 'trueUs'>[] | undefined;
   /** The times of the first and the last event that were compared with the message. */

@@ -1,4 +1,7 @@
-/** Finds the span of true time that an election took. It reads the events, because the console reports an election only some time after its end. */
+/**
+ * Finds the span of true time that an election took. The span is computed from the events, because the console reports an election only some time
+ * after the election has ended.
+ */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import type { Events } from '../history/events.ts';
 import type { Messages } from '../history/messages.ts';
@@ -7,7 +10,10 @@ import { familyOf } from '../styles/message-style.ts';
 
 /** The longest pause inside an election, such as the wait for an answer that never comes. */
 const maxPauseUs = 2_500_000;
-/** A message that is still in transit can make a node start after another node has won. A start after a longer pause is a new election. */
+/**
+ * A message in transit can make a node start an election after another node has won. Within this time, such a start belongs to the same election. A
+ * later start begins a new election.
+ */
 const lateStartUs = 150_000;
 
 interface Election {
@@ -44,7 +50,7 @@ export function lastElectionSpan(
   const index = elections.findLastIndex(({ fromUs }) => fromUs <= untilUs);
   const election = elections[index];
   if (election === undefined) return undefined;
-  // Answers follow the last event, and so does an announcement on its way back round a ring.
+  // Messages can still arrive after the election's last event: answers, and an announcement that is completing its way round a ring.
   const limitUs = Math.min(election.toUs + lateStartUs, (elections[index + 1]?.fromUs ?? Number.POSITIVE_INFINITY) - 1);
   let { toUs } = election;
   for (const { kind, sentUs, delayUs, outcome } of messages.between(election.fromUs, limitUs))

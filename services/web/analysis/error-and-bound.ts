@@ -1,4 +1,7 @@
-/** Explains why a clock's error can exceed its error bound while nothing is wrong. */
+/**
+ * Explains why a clock's error can exceed its error bound while nothing is wrong. The error is measured from true time, but the bound is measured
+ * from the leader's clock.
+ */
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 import { formatSigned } from '../text/format.ts';
 

@@ -1,8 +1,8 @@
 /**
- * Explains an event: the rule of the algorithm that the node followed, the message that triggered it, and the paper that describes the rule.
+ * Explains an event: the rule of the algorithm that the node followed, the message that triggered the event, and the paper that describes the rule.
  *
- * A step takes no time, so a message triggered the event if it arrived at the same instant. Otherwise the trigger was a timer, a command or the
- * failure detector. Every event kind has an entry here; `null` means that it needs no explanation.
+ * A node handles a message in zero time, so a message that arrived at the instant of the event is its trigger. Otherwise the trigger was a timer, a
+ * command or the failure detector. Every event kind has an entry here; `null` means that the kind needs no explanation.
  */
 
 import { pluralise } from '../../../shared/checkers/plural.ts';
@@ -23,7 +23,7 @@ export interface EventContext {
 type Reason = (event: ConsoleEvent, nameOf: EventContext['nameOf']) => string;
 
 const withoutHyphens = (value: unknown): string => (typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '');
-/** Formats a reason that the node itself recorded as a sentence. */
+/** Turns a reason that the node recorded into a sentence. */
 const toSentence = (value: unknown): string => `${withoutHyphens(value).charAt(0).toUpperCase()}${withoutHyphens(value).slice(1)}.`;
 const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 const formatNames = (ids: unknown, nameOf: EventContext['nameOf']): string => (Array.isArray(ids) ? ids.map(nameOf).join(', ') : '');
@@ -136,7 +136,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'ledger.refused': fixed('The fencing token is older than one that the ledger has already seen.'),
 };
 
-/** The sources for the components that are not in the algorithm catalogue. */
+/** The papers to cite for the components that are not in the algorithm catalogue. */
 const papers: Readonly<Record<string, string>> = {
   heartbeat: 'Chandra and Toueg 1996',
   transaction: 'Corbett et al. 2012',

@@ -6,7 +6,7 @@ export interface Overlap {
   readonly toUs: number;
 }
 
-/** Returns the overlaps of `bar` with other nodes' bars of the same kind. */
+/** A bar is the time span of one activity of one node. Returns the overlaps of `bar` with other nodes' bars of the same kind. */
 export const overlapsOf = (bar: Bar, bars: readonly Bar[]): readonly Overlap[] =>
   bars.flatMap((other) => {
     const [fromUs, toUs] = [Math.max(bar.fromUs, other.fromUs), Math.min(bar.toUs, other.toUs)];

@@ -19,7 +19,7 @@ export interface StatusLine {
 const formatNames = (names: readonly string[]): string =>
   names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
-/** In microseconds. A wait for the lock is reported if it is longer than this. A critical section lasts at most a fifth of a second. */
+/** In microseconds. A wait for the lock is reported if it is longer than this. For comparison, a critical section lasts at most 0.2 s. */
 const longWaitUs = 10_000_000;
 
 /** Describes the cluster at `atUs`. `sinceUs` returns the time at which a node began to wait for the lock. */
@@ -27,7 +27,8 @@ export function statusLineOf(state: StateView, sinceUs: (id: number) => number |
   const bug = state.verdicts.find(({ verdict }) => verdict === 'bug');
   if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.detail}.`, tone: 'bad' };
   const problem = problemOf(state, sinceUs, atUs);
-  // Verdicts arrive only once a second, and an overlap that a fault explains is no bug. A problem of the cluster is often its cause.
+  // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say `bug` if a fault explains the
+  // violation. So look for several holders here. `problem` is shown too, because it is often the cause.
   const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
   if (holders.length > 1) return { text: `${formatNames(holders)} hold the lock at the same time. ${problem ?? ''}`.trimEnd(), tone: 'bad' };
   if (problem !== undefined) return { text: problem, tone: 'warn' };
@@ -38,7 +39,7 @@ export function statusLineOf(state: StateView, sinceUs: (id: number) => number |
   return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
 }
 
-/** The most serious condition that violates no invariant by itself. `undefined` implies that there is exactly one leader. */
+/** The most serious condition that violates no invariant by itself. If the result is `undefined`, there is exactly one leader. */
 function problemOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number): string | undefined {
   const { nodes, leader, faults } = state;
   const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
@@ -66,11 +67,11 @@ function problemOf(state: StateView, sinceUs: (id: number) => number | undefined
 }
 
 /**
- * Log topics that the list of recent changes omits. They occur with every start, every new leader and every busy machine. A new leader is logged
- * twice, from its own event and from the snapshot; only the exact event is listed.
+ * Log topics that the list of recent changes omits, because they occur at every start, with every new leader and on any busy machine. A new leader is
+ * logged twice: from the leader's own event, and from a snapshot of the cluster. Only the event is listed, because its time is exact.
  */
 const commonTopics =
   /^change\..* leads$|\.(?:clock\.status|cristian\.read|berkeley\.adjusted|marzullo\.selected|node\.started|command\.result|mutex\.blocked|heartbeat\.stalled)$/;
-/** Returns the log entries that are neither routine nor common. */
+/** Returns the log entries that are not marked as routine and do not match `commonTopics`. */
 export const notableEntries = (log: readonly LogEntry[]): readonly LogEntry[] =>
   log.filter(({ routine, topic }) => !routine && !commonTopics.test(topic));

@@ -7,7 +7,10 @@ import { purposeOf } from '../text/algorithms.ts';
 const maxLength = 8;
 const lookBackUs = 60_000_000;
 
-/** Returns node ids with the newest holder last, or an empty list if the token has not moved. If a transfer is missing, the path begins after it. */
+/**
+ * Returns node ids with the newest holder last, or an empty list if the token has not moved. If one of the token's moves is missing from `messages`,
+ * the path begins after that move.
+ */
 export function tokenPathOf(messages: Messages, atUs: number): readonly number[] {
   const moves = messages
     .between(atUs - lookBackUs, atUs)

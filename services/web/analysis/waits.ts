@@ -7,20 +7,22 @@ export type WaitEdge = readonly [from: string, to: string];
 export const waitingNodes = (nodes: readonly NodeView[]): readonly NodeView[] => nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
 /**
- * Returns the graph's edges. In Maekawa's algorithm, a node is also an arbiter and may wait for its own vote. That edge is omitted, because it is
- * unknown here which node holds the vote.
+ * Returns the graph's edges. In Maekawa's algorithm, a node also votes on requests, and may wait for its own vote. That edge is omitted, because it
+ * is unknown here which node holds the vote.
  */
 export const waitEdgesOf = (nodes: readonly NodeView[]): readonly WaitEdge[] =>
   waitingNodes(nodes).flatMap(({ name, mutex }) =>
     (mutex?.waitingFor ?? []).flatMap((other): readonly WaitEdge[] => (other === name ? [] : [[name, other]])),
   );
 
-/** A cycle may exist this long without being a deadlock, in microseconds, because requests cross in transit. */
+/**
+ * A cycle may exist this long without being a deadlock, in microseconds. Two nodes wait for each other briefly while their requests are in transit.
+ */
 const transientCycleUs = 1_000_000;
 
 /**
- * Returns the deadlocked nodes. Only nodes that have waited for a while count. There is no deadlock while a node is in the critical section, because
- * its exit may unblock the others. `sinceUs` returns the time at which a node began to wait.
+ * Returns the deadlocked nodes. Only nodes that have waited longer than `transientCycleUs` count. There is no deadlock while a node is in the
+ * critical section, because its exit may unblock the others. `sinceUs` returns the time at which a node began to wait.
  */
 export function deadlockedNodes(nodes: readonly NodeView[], sinceUs: (id: number) => number | undefined, atUs: number): ReadonlySet<string> {
   if (nodes.some(({ mutex }) => mutex?.state === 'held')) return new Set();

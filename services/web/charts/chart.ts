@@ -1,8 +1,8 @@
 /**
  * A canvas chart of the last seconds, with event markers and the values under the pointer.
  *
- * The time axis is fixed: "10 s ago" stays in place and the curves move past it, which is easier to read than moving labels. The vertical range eases
- * to its target in a third of a second, or jumps if the viewer prefers reduced motion.
+ * The time axis is fixed: "10 s ago" stays in place and the curves move past it, which is easier to read than moving labels. When the vertical range
+ * changes, it moves smoothly to its new limits in a third of a second, or jumps if the viewer prefers reduced motion.
  */
 
 import { lastUpTo } from '../history/series.ts';
@@ -39,7 +39,7 @@ export interface Scene {
   readonly now: number;
   /** The number of seconds shown. */
   readonly span: number;
-  /** The vertical range is fitted to this many of the newest seconds. */
+  /** The vertical range is chosen to contain the values of the last `fit` seconds. */
   readonly fit: number;
   readonly markers: readonly Marker[];
   /** The index of the highlighted curve. */
@@ -185,7 +185,10 @@ function paintAxes(ctx: CanvasRenderingContext2D, width: number, height: number,
   }
 }
 
-/** Uses seconds for large steps. A frozen clock is soon minutes off, and so many digits would not fit. */
+/**
+ * Uses seconds if the step between labels is a second or more. A frozen clock is soon wrong by minutes, and that many milliseconds would not fit into
+ * a label.
+ */
 function formatValue(ms: number, step: number): string {
   const [unit, inMs] = step >= 1_000 ? ['s', 1_000] : ['ms', 1];
   const decimals = Math.max(0, -Math.floor(Math.log10(step / inMs) + 1e-9));

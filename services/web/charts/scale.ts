@@ -1,8 +1,8 @@
 /**
- * Scales that map microseconds to a position on a gauge or a chart.
+ * Scales that map microseconds to a position on a gauge (the ring around a node's clock) or on a chart.
  *
- * Errors span four orders of magnitude in the first seconds: half a second at the start, and a millisecond soon after. So the gauge is logarithmic on
- * both sides of zero. The chart is linear, and its range follows the data.
+ * Clock errors span four orders of magnitude in the first seconds: half a second at the start, and a millisecond soon after. So the gauge is
+ * logarithmic on both sides of zero. The chart is linear, and its range follows the data.
  */
 
 /** The extent of the gauge on each side, in degrees from the top. */
@@ -10,7 +10,7 @@ const maxDegrees = 150;
 const fullScaleUs = 1_000_000;
 const kneeUs = 1_000;
 
-/** Returns the gauge angle of an error, in degrees clockwise from the top. Zero is true time, and a fast clock points right. */
+/** Returns the gauge angle of an error, in degrees clockwise from the top. The top is true time, and a clock that is ahead points right. */
 export const gaugeAngle = (us: number): number =>
   Math.sign(us) * maxDegrees * Math.min(1, Math.log1p(Math.abs(us) / kneeUs) / Math.log1p(fullScaleUs / kneeUs));
 

@@ -1,4 +1,7 @@
-/** The header: the view tabs, the algorithms, the leaders, the clock spread and the connection status. It is readable from the back of a lecture hall. */
+/**
+ * The header: the view tabs, the algorithms, the leaders, the spread (the largest difference between two members' clocks) and the connection status.
+ * It is readable from the back of a lecture hall.
+ */
 
 import { computed } from '@preact/signals';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
@@ -25,7 +28,7 @@ const spreadStatuses = {
 } as const;
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
-  // In the Code view, these facts would look like results of the user's program.
+  // The Code view hides the cluster's status, which would look like a result of the user's program there.
   const showsCluster = view.value !== 'code';
   return (
     <header class="top">
@@ -49,7 +52,7 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
   );
 }
 
-/** The only part of the header that renders again on every snapshot. */
+/** The only part of the header that renders again on every snapshot of the cluster's state. */
 function ClusterSummary() {
   const state = store.shown.value;
   return (
@@ -109,7 +112,7 @@ function Spread({ state }: { readonly state: StateView | undefined }) {
   );
 }
 
-/** The setup as text, so that the list renders again only after a switch. */
+/** The running algorithms as JSON text. Strings are compared by value, so the list renders again only when the algorithms change. */
 const setupKey = computed(() => JSON.stringify(store.shown.value?.setup));
 
 function RunningAlgorithms() {
@@ -148,7 +151,7 @@ const connectionStatuses = {
 
 const playbackLabels = { still: 'paused', playing: 'replay' } as const;
 
-/** The status of the connection to the console, or the playback mode if the playhead is not live. */
+/** The status of the connection to the console. While the user views an earlier time, it shows "paused" or "replay" instead. */
 function ConnectionStatus() {
   const { is } = store.connection.value;
   const motion = store.playback.motion.value;

@@ -1,4 +1,4 @@
-/** The views that are loaded on demand. They form one chunk because they share most of their code. */
+/** The views that are loaded on demand. They are bundled into one file because they share most of their code. */
 export { Clocks } from './views/clocks.tsx';
 export { Elections } from './views/elections.tsx';
 export { History } from './views/history.tsx';

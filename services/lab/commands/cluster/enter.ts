@@ -1,4 +1,4 @@
-/** `lockstep enter`: makes a member request the critical section, regardless of its workload, and prints the outcome. */
+/** `lockstep enter`: makes a member request the critical section, in addition to any automatic requests, and prints the outcome. */
 import type { Command } from 'commander';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { formatToken } from '../../../../shared/protocol.ts';

@@ -88,11 +88,11 @@ function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags)
 async function loadFromConsole(project: string | undefined): Promise<Source> {
   const { console: endpoint } = findCluster(project);
   const { nodes } = await fetchState(endpoint);
-  // A console of release 0.1.0 reports neither of these.
+  // A console of release 0.1.0 reports neither `run` nor `completeUntilUs`.
   const { run, completeUntilUs } = await fetchRunInfo(endpoint);
   const untilUs = completeUntilUs ?? Number.POSITIVE_INFINITY;
-  // Later events are left out, because only some nodes have delivered theirs. If an exit is missing, the next entry would look like two nodes in the
-  // critical section.
+  // Events after `untilUs` are left out, because only some nodes have delivered theirs. If one node's exit from the critical section were missing,
+  // the next node's entry would look like a violation of mutual exclusion.
   const events = inTimeOrder((await fetchHistory(endpoint)).filter(({ trueUs }) => trueUs <= untilUs));
   if (events.every(({ kind }) => isNote(kind))) throw new Failure('the console has not received any event yet. Try again in a moment.');
   const jsonl = (): string =>
@@ -100,7 +100,10 @@ async function loadFromConsole(project: string | undefined): Promise<Source> {
   return { events, nodes, endUs: completeUntilUs, jsonl };
 }
 
-/** A file exported as JSONL keeps its format version and its lines, because an older version lacks fields that a newer one requires. */
+/**
+ * A file that is exported as JSONL keeps its format version and its lines. It cannot be converted to a newer version, which requires fields that an
+ * older file lacks.
+ */
 function loadFromFile(path: string): Source {
   const { file, text } = loadHistory(path);
   const events = inTimeOrder(file.events);

@@ -17,7 +17,7 @@ Examples:
   npx lockstep switch --mode safe --json
 `;
 
-/** A switch waits until the critical section is empty. */
+/** The cluster changes its algorithms only when the critical section is empty, so the change can take some time. */
 const timeoutMs = 10_000;
 
 type RequestedSetup = Partial<Choice>;

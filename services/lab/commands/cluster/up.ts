@@ -98,7 +98,7 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
   let launcher: Launcher | undefined;
   let isStopping = false;
   const stop = (exitCode: number): void => {
-    // The launcher's exit handler kills the processes that are still starting.
+    // The launcher (the object that starts and stops the processes) is not ready yet. Its exit handler kills the processes that are starting.
     if (launcher === undefined) process.exit(exitCode);
     void launcher.stop(isStopping).then(() => process.exit(exitCode));
     if (!isStopping) view.log('stopping the cluster; press Ctrl-C again to stop it immediately');
@@ -109,12 +109,12 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
     ...settings,
     nodes: hosts === undefined ? members : assignToHosts(members, hosts),
     ports,
-    // Long enough for the user to see the clock offsets before the first correction.
+    // SETTLE_MS delays the first clock correction, so that the user has time to see the initial clock offsets.
     env: {
       SETTLE_MS: settingOf(env, 'SETTLE_MS') ?? '3000',
       ...scaled?.env,
       ...(hosts === undefined ? {} : { TRUE_TIME: emulatedTrueTime(0) }),
-      // The author of a program reads the logs for its output.
+      // The output of a user's program goes to the logs, so they default to text, which is easier to read than JSON.
       ...(hasProgram && { LOG_FORMAT: settingOf(env, 'LOG_FORMAT') ?? 'text' }),
     },
     onUnexpectedExit: (exit) => view.log(formatUnexpectedExit(exit)),
@@ -127,15 +127,15 @@ async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Fl
     view.bindKeys(launcher, () => stop(exitCodes.success));
     await followState(launcher, view, () => isStopping);
   } catch (error) {
-    // Otherwise an unreachable cluster would run forever.
+    // Stop the cluster after an error. Otherwise it would keep running, and the user could not control it.
     if (!isStopping) await launcher.stop(true);
     throw error;
   }
 }
 
 /**
- * Rejects an invalid combination of election and mode here, so that the error is printed once and not by every node. The environment supplies options
- * that are not given.
+ * Rejects an invalid combination of election and mode here, so that the error is printed once and not by every node. An option that is not on the
+ * command line is read from the environment.
  */
 function checkElectionFlags({ election, mode }: Pick<Flags, 'election' | 'mode'>): void {
   const values = readVariables({ ...process.env, ...definedVariables({ ELECTION: election, MODE: mode }) }, () => undefined);
@@ -145,7 +145,7 @@ function checkElectionFlags({ election, mode }: Pick<Flags, 'election' | 'mode'>
 
 const asOptions: SettingNames = { part: (part) => `--${part} program`, command: '--program', example: '--program "python3 bully.py"' };
 
-/** Checks the settings of the user's own program, and tries its command. Returns whether there is a program. */
+/** Checks the settings of the user's own program, and starts the program once as a test. Returns whether there is a program. */
 function checkProgramFlags({ clock, election, mutex, program: command }: Flags): boolean {
   if (command?.trim() === '') throw usageFailure(`--program is empty: give a command, such as ${asOptions.example}`);
   const given = definedVariables({ CLOCK: clock, ELECTION: election, MUTEX: mutex, PROGRAM_COMMAND: command });
@@ -165,7 +165,7 @@ interface View {
   bindKeys(launcher: Launcher, quit: () => void): void;
   show(state: StateView, before: StateView | undefined): void;
   log(line: string): void;
-  /** Prints lines in full. On a terminal they stay above the table. */
+  /** Prints lines without truncating them. On a terminal they stay above the table. */
   print(lines: readonly string[]): void;
 }
 

@@ -1,4 +1,7 @@
-/** `lockstep bench check`: the time and memory of a check that passes, and the time until a check reports a failure in its first stage. */
+/**
+ * `lockstep bench check`: measures the time and memory that `lockstep check` needs for a correct program. It can also measure how long that command
+ * takes to report a program that fails the first stage of its assignment.
+ */
 import { Argument, type Command } from 'commander';
 import { assignmentNames } from '../../../../shared/assignments/types.ts';
 import { formatTable } from '../../../../shared/table.ts';
@@ -7,7 +10,7 @@ import { exitCodes, Failure } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { describeMachine } from './machine.ts';
 
-/** The targets on two quiet cores. */
+/** The targets for a machine with two cores and no other load. */
 const limits = { passingSeconds: 30, passingMegabytes: 500, failingSeconds: 5 } as const;
 
 interface Flags {

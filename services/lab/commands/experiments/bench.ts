@@ -1,4 +1,7 @@
-/** `lockstep bench`: benchmarks of failover, locks and clocks on real processes, compared with other systems, and of the simulator. */
+/**
+ * `lockstep bench`: measures failover, locks and clocks on real processes, and compares them with other systems. It also measures the speed of the
+ * simulator.
+ */
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
 import { etcdVersion } from '../../bench/etcd.ts';

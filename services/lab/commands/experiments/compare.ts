@@ -33,7 +33,7 @@ Examples:
   npx lockstep compare --mutex maekawa,raymond --kinds crash,pause --seed 7
   npx lockstep compare --election bully,ring --nodes 9 --for 2min --json
 `;
-/** The time for all nodes to connect before the first fault, and to recover after the last one. */
+/** No fault is injected during `startUpTime`, in which the nodes connect, or during `recoveryTime` at the end of the run. */
 const startUpTime = seconds(4);
 const recoveryTime = seconds(12);
 

@@ -1,4 +1,7 @@
-/** `lockstep exercise`: runs an exercise of the lab sheet with the student's own numbers, and prints the sheet's lines and the arithmetic. */
+/**
+ * `lockstep exercise`: runs an exercise of the lab sheet with the student's own numbers. It prints the output that the sheet asks for, and the
+ * calculation.
+ */
 import { Argument, type Command, Option } from 'commander';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { type ExerciseName, exerciseNames, exercises, formatCommand } from '../../../../shared/exercises/index.ts';
@@ -97,7 +100,7 @@ function prepareTask(name: ExerciseName, flags: Flags): Task {
 async function runTask({ scenario }: Task, on: Runtime): Promise<Run> {
   if (on === 'simulator') return runScenario(scenario);
   exitWhenInterrupted();
-  // The launcher takes longer to load than a simulated exercise takes to run.
+  // Imported only here, because the code that starts real clusters takes longer to load than a simulated exercise takes to run.
   const { runInRealTime } = await import('../../runner/real-time.ts');
   return runInRealTime(scenario, on, scenario.seed);
 }

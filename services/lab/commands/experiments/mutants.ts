@@ -1,4 +1,4 @@
-/** `lockstep mutants`: mutation testing. Simulates a cluster with and without each deliberate bug, and reports the invariant that catches it. */
+/** `lockstep mutants`: mutation testing. Simulates a cluster with and without each deliberate bug, and reports the invariant that catches the bug. */
 import type { Command } from 'commander';
 import { exitCodes, Failure } from '../../failure.ts';
 import { mutants } from '../../mutants/index.ts';

@@ -77,7 +77,10 @@ async function showInWebUi(path: string, { from, until }: Flags): Promise<void> 
 
 const replayAs = (file: HistoryFile, of: string | undefined): Replay => replayOf(file, of === undefined ? undefined : loadScenario(of));
 
-/** The transcript shows the console's notes too, which the checkers do not read. */
+/**
+ * Adds the events that the console itself recorded ("notes"), such as the results of commands. The transcript shows them, but the checkers ignore
+ * them.
+ */
 function withNotes(run: Run, { events }: HistoryFile): Run {
   const notes = events.filter(({ kind }) => isNote(kind));
   return { ...run, history: [...run.history, ...notes].sort((a, b) => a.trueUs - b.trueUs) };

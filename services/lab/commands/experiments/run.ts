@@ -100,10 +100,13 @@ async function play(scenario: Scenario, seed: number, { on, program, timeout }: 
   return { run, printed: formatPrinted(played), programError: error && `${error.message}\n${error.output}`.trimEnd() };
 }
 
-/** npm treats `--on` as an abbreviation of its own `--only`, and removes it, so this program cannot detect it. */
+/** npm treats `--on` as an abbreviation of its own `--only`, and removes it. So Lockstep cannot tell whether the user typed `--on`. */
 const formatNpmHint = (name: string): string => `(If you wrote --on, npm took it as its own option. Use: npx lockstep run ${name} --on processes)`;
 
-/** A history that exceeds the limits is still written, because other programs can read it. Returns the error, if there is one. */
+/**
+ * A history that is too large for Lockstep to read is still written, because other programs can read it. Returns the error message if the write
+ * fails.
+ */
 function saveHistory(output: Output, text: string): string | undefined {
   const excess = Buffer.byteLength(text) > maxHistoryBytes ? fileTooLarge('it') : lineCountError(text, 'it');
   if (excess !== undefined) console.error(`Lockstep cannot open this history again: ${excess}`);

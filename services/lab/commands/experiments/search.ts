@@ -1,6 +1,6 @@
 /**
- * `lockstep search`: model checking. Explores every interleaving of a small cluster that runs a lock, an election or the fenced register, and prints
- * the shortest counterexample.
+ * `lockstep search`: model checking. Explores every order of events in a small cluster, and prints the shortest counterexample. The cluster runs a
+ * lock, an election, or the ledger's register, which rejects writes with an old fencing token.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -148,7 +148,10 @@ function quorumsFor(lock: BuiltInLock, { nodes, quorums: requested }: Pick<Flags
 
 const isOneOf = (names: readonly string[], name: string): boolean => names.includes(name);
 
-/** Writes the file only if a run of it violates `invariant`. The file expects the verdicts of that run. */
+/**
+ * Writes the counterexample as a scenario file, but only if a run of that scenario violates `invariant`. The verdicts of that run become the expected
+ * verdicts in the file.
+ */
 function writeScenario(path: string, name: string, flags: Flags, invariant: string, timelines: SearchOutcome['timelines']): void {
   const found =
     timelines === undefined

@@ -1,6 +1,6 @@
 /**
- * `lockstep simulate --election`: measures the message cost of an election with given crashed members and initiators, and compares it with the
- * theory.
+ * `lockstep simulate --election`: counts the messages of an election, and compares the counts with the theory. The user chooses which members have
+ * crashed and which members start the election.
  */
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import { constantDelay, type Delay } from '../../../../shared/faults/delay.ts';

@@ -31,7 +31,8 @@ export interface MutexFlags {
 export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, readonly string[]] {
   const { mutex: algorithm = 'central-lease', nodes = 5, down = [], delay = uniformDelay(milliseconds(5), milliseconds(25)), section } = flags;
   const { loss, entries, tree, quorums, yields, onCrash, runs, seed } = flags;
-  // --no-fifo selects fair-loss links, which also do not resend lost messages. So it applies only to locks that need FIFO links.
+  // --no-fifo selects fair-loss links. They reorder messages, but they also do not resend lost ones. To avoid that side effect where it is not
+  // needed, the option applies only to locks that need FIFO links.
   const links = !flags.fifo && fifoLocks.includes(algorithm) ? 'fair-loss' : flags.links;
   const unknownId = down.find((id) => id < 1 || id > nodes);
   if (unknownId !== undefined) throw usageError(`there is no member ${unknownId}: the ids are 1 to ${nodes}`);

@@ -54,7 +54,7 @@ async function controlNode(cluster: RunningCluster, commandName: ProcessCommandN
   if (!ok) throw new Failure(error ?? `${commandName} ${node} failed`);
 }
 
-/** An interrupt only shortens the wait, so the fault is still undone. */
+/** An interrupt, such as Ctrl-C, ends the wait but not the process, so the caller still undoes the fault. */
 async function sleepUntilInterrupted(duration: Duration): Promise<void> {
   await sleep(duration / 1_000, undefined, { signal: createInterruptSignal() }).catch(() => undefined);
 }

@@ -1,4 +1,4 @@
-/** `lockstep scramble`: steps the clocks of the running cluster apart, so that they must synchronise again. */
+/** `lockstep scramble`: makes the clocks of the running cluster jump by different amounts, so that they must synchronise again. */
 import type { Command } from 'commander';
 import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';

@@ -107,7 +107,8 @@ async function check(assignment: Assignment, words: readonly string[], flags: Fl
   let results = initialResults(plan);
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
-    // Only the default seeds are public. The student's copy of Lockstep is not where the grader's is.
+    // A report shows the command that replays a failure only if the seed is public: the default seed, or any seed with --reveal. That command has no
+    // path, because the student has installed Lockstep in a different place than the grader.
     const isPublic = flags.seed === undefined || flags.reveal === true;
     const replayCommandOf = isPublic ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program) : undefined;
     const report = { assignment: assignment.name, results, stopReason, replayCommandOf };

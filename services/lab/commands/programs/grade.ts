@@ -63,7 +63,7 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
   const showProgress = createProgressLine();
   const interrupted = createInterruptSignal();
 
-  /** Whatever goes wrong with one submission ends only its own check. */
+  /** An error in one submission ends only the check of that submission. */
   async function gradeOne(submission: string): Promise<Grade> {
     let results = initialResults(plan);
     const timedOut = AbortSignal.timeout(Math.ceil(timeLimit));
@@ -104,7 +104,7 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
     else if (!json) process.stdout.write(text);
   }
 
-  // Only summaries are retained, because each failure holds a whole history.
+  // Only summaries are retained, to save memory: each failure in a full result holds the whole history of a run.
   const summaries: object[] = [];
   let startFailures = 0;
   addToTable(formatCsvHeader(plan.stages));

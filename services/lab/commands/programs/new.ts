@@ -37,14 +37,17 @@ export function registerNew(program: Command): void {
     });
 }
 
-/** An installed package has the sources only in the build context of its image. A checkout on Windows may have CRLF. */
+/**
+ * Reads a starter file from the Docker build context, the only folder in which an installed package has source files. A Git checkout on Windows may
+ * have CRLF line endings.
+ */
 const readSource = (source: string): string => readFileSync(join(dockerFolder, 'services', 'starter', source), 'utf8').replaceAll('\r\n', '\n');
 
 /** Returns the lines to print. */
 function writeStarterFiles(assignment: AssignmentName, language: Language, folder: string): readonly string[] {
   const skeleton = skeletonOf(assignment, language);
   const task = `${taskOf(assignments[assignment], language, readSource)}\n${describeChecking(assignment, language, skeleton.name, folder)}`;
-  // Several assignments may share a folder, and each needs its own task.
+  // Several assignments may share a folder, and each needs its own task file.
   const taskName = holdsOtherText(join(folder, 'TASK.md'), task) ? `TASK-${assignment}-${language}.md` : 'TASK.md';
   const files: readonly NewFile[] = [
     { name: taskName, purpose: 'the task', text: task },
@@ -88,7 +91,7 @@ function describeChecking(assignment: AssignmentName, language: Language, progra
   return `${[...paragraphs, ...(language === 'typescript' ? withoutTypeStripping : [])].join('\n\n')}\n`;
 }
 
-/** Whether the path exists and has another first line than `text`. */
+/** Whether the path exists and its first line differs from the first line of `text`. */
 function holdsOtherText(path: string, text: string): boolean {
   const firstLine = (whole: string): string | undefined => whole.split(/\r?\n/, 1)[0];
   try {

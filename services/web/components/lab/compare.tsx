@@ -1,6 +1,8 @@
 /**
- * Compares two runs that differ in one setting, side by side, with one playhead. The second run is another copy of the web UI in an iframe. That copy
- * simulates its own cluster, shows only its topology, and receives the playhead position by `postMessage`.
+ * Compares two runs that differ in one setting, side by side. Both have the same playhead (the instant of the run that is shown).
+ *
+ * The second run is another copy of the web UI in an iframe. That copy simulates its own cluster, shows only its diagram of the nodes, and receives
+ * the playhead position by `postMessage`.
  */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';

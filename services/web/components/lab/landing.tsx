@@ -32,7 +32,7 @@ export function Landing({ leave }: { readonly leave: () => void }) {
       <Topology />
       <div class="act">
         {store.shown.value === undefined ? (
-          // This placeholder is as high as the real panel, so the topology keeps its size.
+          // This placeholder is as high as the real panel, so the diagram above does not change size when the panel appears.
           <section class="panel now">
             <p class="sentence">The nodes are starting…</p>
           </section>

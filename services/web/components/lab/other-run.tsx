@@ -1,4 +1,7 @@
-/** The second run of a comparison, inside an iframe. It shows only the topology and follows the playhead of the parent window. */
+/**
+ * The second run of a comparison, inside an iframe. It shows only the diagram of the nodes, and follows the parent window's playhead (the instant of
+ * the run that is shown).
+ */
 import { effect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { runResult } from '../../simulation/source.ts';
@@ -7,7 +10,7 @@ import type { PlayheadMessage } from './compare.tsx';
 import { RunPane } from './run-pane.tsx';
 import './lab.css';
 
-/** The playhead is not corrected if it is this close to the parent's playhead (at normal speed). */
+/** The playhead is not corrected if it is this close to the parent's playhead. The tolerance is multiplied by the playback speed. */
 const toleranceUs = 50_000;
 
 function followParentPlayhead({ source, data: { atUs, speed, isPaused } }: MessageEvent<PlayheadMessage>): void {

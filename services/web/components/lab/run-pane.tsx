@@ -1,4 +1,4 @@
-/** One side of a comparison: the run's topology and its status sentence. */
+/** One side of a comparison of two runs: the diagram of the run's nodes, and one sentence about their status. */
 
 import { currentStatusSentence } from '../panels/status-panel.tsx';
 import { Topology } from '../topology/topology.tsx';

@@ -1,4 +1,7 @@
-/** The result of a simulated run: its verdicts, whether it matches the shared run, and a button to share it. */
+/**
+ * The result of a simulated run: its verdicts, and a button to share it. For a run that someone has shared, the panel also shows whether the run
+ * matches the original.
+ */
 import { useSignal } from '@preact/signals';
 import { recording, runProgress } from '../../playback/run-progress.ts';
 import { comparisons } from '../../simulation/experiment/presets.ts';
@@ -64,11 +67,11 @@ export function RunResultPanel() {
 }
 
 function Share({ digest }: { readonly digest: string }) {
-  /** The result of the last copy attempt, and the digest of the run that it was for. */
+  /** The result of the last attempt to copy the URL, and the digest (hash of the events) of the run that the URL describes. */
   const copied = useSignal<{ readonly run: string; readonly text: string } | undefined>(undefined);
   const urlOf = (run = ''): string => {
     const { atUs = 0, ...place } = currentUrlState(run);
-    // Leave the playhead position out of the URL if it is at the start or the end of the run.
+    // Leave the playback position out of the URL if it is at the start or the end of the run.
     const isMidRun = atUs > 0 && atUs < runProgress.uptoUs;
     return location.href.replace(/#.*/, '') + formatUrlState(isMidRun ? { ...place, atUs } : place);
   };
