@@ -1,4 +1,7 @@
-/** Starts the web UI with a simulated cluster: as the landing page, as the iframe of a comparison, or as the full application. */
+/**
+ * Starts the web UI with a simulated cluster: as the landing page, as the iframe that shows the second run of a comparison, or as the full
+ * application.
+ */
 import { render } from 'preact';
 import { App } from './components/app.tsx';
 import { Landing, startSlowPlayback } from './components/lab/landing.tsx';
@@ -24,7 +27,7 @@ export function start(app: HTMLElement): void {
   // The landing page and the iframe have no tabs. They use the Lab view's message filter.
   view.value = 'lab';
   if (isLandingPage) startSlowPlayback();
-  // A run in the fragment was chosen after the served history had been opened.
+  // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web` serves. So that run is shown.
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
   void syncRunWithUrl(isLandingPage ? landingExperiment : faultLevels['No faults']).then(async () => {
     if (opensHistory) await (await import('./simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
@@ -41,7 +44,7 @@ export function start(app: HTMLElement): void {
   else showApp(app);
 }
 
-/** Shows the full application with Operate on, and opens any file that is dropped on it. */
+/** Shows the full application with the Operate switch on, and opens any file that is dropped on the page. */
 function showApp(app: HTMLElement): void {
   document.addEventListener('dragover', (event) => event.preventDefault());
   document.addEventListener('drop', (event) => {

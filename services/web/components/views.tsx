@@ -1,4 +1,4 @@
-/** The table of views. Every view shows the cluster at the time of the playhead. */
+/** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
 import { lessonName, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
@@ -33,7 +33,7 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
   history: { title: 'History', Content: lazy(async () => (await import('./lazy-views.tsx')).History) },
   lab: {
     title: 'Lab',
-    // Testing the build mode lets the bundler drop the live variant from the static site.
+    // Because this condition tests the build mode, the bundler can leave `LiveLab` out of the static site.
     Content: lazy(async () =>
       import.meta.env.MODE === 'site' || isSimulated ? (await import('./lab/lab.tsx')).Lab : (await import('./lab/live-lab.tsx')).LiveLab,
     ),

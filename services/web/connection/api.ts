@@ -17,7 +17,7 @@ export interface FetchedHistory {
 export interface CommandResponse {
   readonly ok: boolean;
   readonly error?: string;
-  /** The fault's number, which `heal` takes to revert it. */
+  /** The number of the injected fault. Pass it to the `heal` command to undo the fault. */
   readonly fault?: number;
 }
 
@@ -27,7 +27,10 @@ export const simulatorApi: {
   command?: (command: { readonly verb: string; readonly args: readonly (string | number)[]; readonly atUs?: number }) => CommandResponse;
 } = {};
 
-/** Fetches all retained events in a span of true time, in time order. They include individual messages and clock segments. */
+/**
+ * Fetches all retained events in a span of true time, in time order. They include individual messages and clock segments (periods in which a clock's
+ * rate is constant).
+ */
 export async function fetchHistorySpan(fromUs: number, toUs: number): Promise<FetchedHistory> {
   const { events, ...rest } = await (import.meta.env.MODE === 'site' || simulatorApi.history !== undefined ? fetchFromWorker : fetchFromConsole)(
     fromUs,

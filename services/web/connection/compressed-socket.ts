@@ -1,6 +1,6 @@
 /**
- * A socket to the console that receives compressed messages, because 200 viewers may share one network. It delivers each line of a message as one
- * frame. Order is preserved, although a short message may be decompressed before an earlier long one. Frames that are sent or decompressed while the
+ * A socket to the console that receives compressed messages, because 200 viewers may share one network. Each line of a message is delivered as one
+ * frame. Frames keep their order, even if a short message is decompressed before an earlier long one. Frames that are sent or decompressed while the
  * socket closes are dropped.
  */
 import type { Socket } from './live.ts';

@@ -1,5 +1,5 @@
 /**
- * Builds the commands that an operator can send from the web UI, each with its confirmation text and its inverse.
+ * Builds the commands that an operator can send from the web UI, each with its success message and the command that undoes it.
  *
  * This file has no view code and sends nothing.
  */
@@ -10,12 +10,15 @@ export interface OperatorCommand {
   readonly args: readonly (string | number)[];
   /** The text shown after the command succeeds, such as `master was killed`. */
   readonly summary: string;
-  /** Whether the command is executed only in the term that the operator saw. `always`: yes. `leader`: only if the command targets the leader. */
+  /**
+   * Makes the console refuse the command if the current term is not the one that the operator saw. With `always`, the console always checks this.
+   * With `leader`, it checks only if the command targets the leader.
+   */
   readonly guarded?: 'always' | 'leader';
   readonly undo?: UndoAction | undefined;
 }
 
-/** The inverse of a command, and the label of its button. */
+/** The command that undoes another command, and the label of its button. */
 interface UndoAction {
   readonly label: string;
   readonly command: OperatorCommand;

@@ -1,4 +1,4 @@
-/** Short reports on the user's commands. The newest one shows for a while, and the command log retains the others. */
+/** Notices: short reports on the user's commands. The newest notice is shown for a while, and a log retains the others. */
 import { signal } from '@preact/signals';
 import type { OperatorCommand } from './commands.ts';
 
@@ -19,7 +19,7 @@ export const notices = signal<readonly Notice[]>([]);
 export const noticeLog = signal<readonly Notice[]>([]);
 
 const maxLogged = 50;
-/** An error shows for longer, because the user did not expect it. */
+/** An error is shown for longer, because the user did not expect it. */
 const durationMs = { ok: 10_000, error: 20_000 } as const;
 
 export const dismissNotice = (id: number): void => {
@@ -29,7 +29,7 @@ export const dismissNotice = (id: number): void => {
 export function showNotice(content: Omit<Notice, 'id' | 'atMs'>): void {
   const notice = { ...content, id: (noticeLog.peek()[0]?.id ?? 0) + 1, atMs: Date.now() };
   noticeLog.value = [notice, ...noticeLog.peek()].slice(0, maxLogged);
-  // One key can send several commands, so a success does not replace an error.
+  // One key press can send several commands, so the notice of a success does not replace the notice of an error.
   notices.value = [...notices.peek().filter(({ ok }) => notice.ok && !ok), notice];
   setTimeout(() => dismissNotice(notice.id), notice.ok ? durationMs.ok : durationMs.error);
 }

@@ -1,7 +1,7 @@
 /**
  * Sends the operator's commands, and holds the related state: the Operate switch and the open dialog.
  *
- * The console sends its capabilities only to an operator, so other users see none of these controls.
+ * An operator is a user who may send commands. The console tells only operators which commands it can run, so other users see none of these controls.
  */
 import { computed, effect, signal } from '@preact/signals';
 import { type CommandResponse, simulatorApi } from '../connection/api.ts';
@@ -15,7 +15,7 @@ export const operatorCapabilities = computed(() => store.hello.value?.can ?? nul
 
 const storageKey = 'lockstep.operate';
 const isOn = signal(sessionStorage.getItem(storageKey) === 'on');
-/** True while Operate is on, so that a single key press acts on the cluster. */
+/** True while the Operate switch is on. A single key press can then act on the cluster. */
 export const isOperating = computed(() => operatorCapabilities.value !== null && isOn.value);
 export const setOperating = (on: boolean): void => {
   isOn.value = on;

@@ -1,5 +1,6 @@
 /**
- * Interprets a line that the user drags across the topology. If it crosses exactly one link, it cuts that link. Otherwise it partitions the nodes.
+ * Interprets a stroke: a line that the user drags across the picture of the nodes. If the stroke crosses exactly one link, it cuts that link.
+ * Otherwise it partitions the nodes.
  *
  * A partition line extends beyond its two ends, so the user does not have to drag from edge to edge.
  */

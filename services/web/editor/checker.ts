@@ -1,4 +1,4 @@
-/** Runs checks in a worker, and ends a worker whose program gives no answer. This file has no view code. */
+/** Checks the user's program in a worker, and ends the worker if the program gives no answer. This file has no view code. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { Failure, Trial } from '../../../shared/assignments/types.ts';
 import type { Position } from '../../../shared/program/process.ts';
@@ -9,7 +9,7 @@ export type Status =
   | { readonly is: 'starting' | 'running' | 'passed' }
   | { readonly is: 'loading'; readonly bytes: number }
   | { readonly is: 'shrinking' | 'failed'; readonly failure: Failure }
-  /** The program gave no answer. While `isTracing`, a new worker plays the run up to that step. */
+  /** The program gave no answer in one step. While `isTracing` is true, a new worker repeats the run up to that step, to recover its trace. */
   | { readonly is: 'hung'; readonly position: Position; readonly isTracing: boolean }
   | { readonly is: 'stopped'; readonly position: Position | undefined }
   | { readonly is: 'error'; readonly message: string };
@@ -17,7 +17,7 @@ export type Status =
 export interface Check {
   readonly request: CheckRequest;
   readonly status: Status;
-  /** The newest trial, and how many trials of its stage passed before it. */
+  /** The newest trial (a run with one seed), and how many trials passed before it in the same stage of the assignment. */
   readonly progress: { readonly trial: Trial; readonly passed: number } | undefined;
 }
 
@@ -31,7 +31,10 @@ export interface Checker {
   stop(): void;
 }
 
-/** A step's time is counted in ticks. So the time in which the page was busy or the computer slept does not count against the program. */
+/**
+ * A step's time is measured by counting timer calls at this interval. So the program is not blamed for time in which the page was busy or the
+ * computer slept.
+ */
 const tickMs = 250;
 
 export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>): Checker {
@@ -65,7 +68,7 @@ export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 't
   function finish(status: Status): void {
     clearInterval(ticker);
     step = undefined;
-    // Only Python is slow to start. A JavaScript program may have changed the worker's built-in objects.
+    // A Python worker is kept, because it is slow to start. A JavaScript worker is ended, because the program may have changed its built-in objects.
     if (current().request.program.language !== 'python') endWorker();
     update({ status });
   }
@@ -96,7 +99,7 @@ export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 't
         break;
       case 'failed':
       case 'passed':
-        // The trial passes the second time only if the program is not deterministic.
+        // A trial that gave no answer can pass when it is repeated only if the program is not deterministic.
         if (isTracing && message.is === 'passed') abort(message);
         else finish(message);
         break;

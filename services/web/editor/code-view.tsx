@@ -15,7 +15,7 @@ import { starterProgram, starterTask } from './starter-files.ts';
 import { type EditorControls, TextEditor } from './text-editor.tsx';
 import { type Language, languages } from './worker/messages.ts';
 
-// The build puts all imported style sheets into one file, which the first screen loads.
+// The styles are added here, because the build would put an imported style sheet into the one CSS file that every visitor loads at the start.
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);
 document.adoptedStyleSheets.push(sheet);

@@ -14,7 +14,7 @@ export interface Point {
   readonly column: number;
 }
 
-/** A step or a crash. `cause` is empty for a message, which has an arrow. */
+/** A step or a crash. `cause` is empty if a message caused the step, because the message's arrow shows the cause. */
 export interface Mark extends Point {
   readonly isCrash: boolean;
   readonly cause: string;
@@ -50,12 +50,14 @@ const sameColumnUs = 50_000;
 type Crash = { readonly at: number; readonly node: number; readonly input?: undefined; readonly actions?: undefined };
 type Sent = { readonly at: number; readonly arrow: Arrow };
 
-/** A message without a step is still on its way if the run ended within this time, and the network has not reported it as lost. */
+/**
+ * A message that no step received counts as still in transit if it was sent less than this before the end of the run, and was not reported as lost.
+ */
 const maxDelayUs = 1_000_000;
 
 type FailedRun = Pick<Failure, 'at' | 'steps' | 'inputs' | 'nodes'> & { readonly run: Pick<Failure['run'], 'history'> };
 
-/** Returns the step in which the program failed, if it did. Only the inputs record that step. */
+/** Returns the step in which the program failed, if there is one. That step is missing from `steps`, so it is taken from `inputs`. */
 function unansweredStep({ at, steps, inputs, nodes: [node] }: FailedRun): TimedExchange | undefined {
   const lines = inputs.filter((process) => process.node === node).flatMap((process) => process.lines);
   const line = lines[steps.filter((step) => step.node === node).length];
@@ -117,12 +119,12 @@ function sendFinder(history: readonly HistoryEvent[]): (step: TimedExchange, sen
     const sentUs = at - (delays.get(`${input.peer} ${node} ${at}`) ?? 0);
     const text = textOf(input.message);
     const isSame = ({ from, to, message }: Arrow): boolean => from.node === input.peer && to === node && textOf(message) === text;
-    // A perfect link may have sent the message again, later than the program did.
+    // A perfect link resends lost messages, so the copy that arrived may have been sent later than the program's own send.
     return sent.findLast(({ at: atUs, arrow }) => atUs <= sentUs && arrow.arrival === 'lost' && isSame(arrow))?.arrow;
   };
 }
 
-/** Delivery may move `type` to another position among the fields. */
+/** Puts `type` first, because a delivered message may have its `type` field in a different position than the sent message. */
 const textOf = ({ type, ...fields }: UserMessage): string => JSON.stringify([type, fields]);
 
 function updateBars(bars: Bar[], { node, column }: Point, { input, actions = [] }: TimedExchange | Crash): void {

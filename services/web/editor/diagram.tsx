@@ -5,7 +5,7 @@ import { type Arrow, layOut } from './diagram-layout.ts';
 
 /** Lengths are in pixels. */
 const columnWidths = { min: 84, max: 120 };
-/** A diagram with few columns or lanes spreads them over this size. */
+/** A diagram with few columns or few nodes is stretched towards this size. */
 const [fullWidth, fullHeight] = [550, 200];
 const laneHeights = { min: 50, max: 72 };
 const axisHeight = 18;
@@ -18,12 +18,15 @@ const shorten = (text: string): string => (text.length > maxLabelLength ? `${tex
 const clamp = (value: number, { min, max }: typeof columnWidths): number => Math.min(max, Math.max(min, value));
 
 type Place = readonly [x: number, y: number];
-/** Arrows cross in the middle, and those of a broadcast share their start. So a label is near the receiver if it can be. */
+/**
+ * The possible positions of a label along its arrow, best first. Arrows cross in the middle, and the arrows of a broadcast start at the same point.
+ * So the best position is near the receiver.
+ */
 const labelFractions = [0.72, 0.28, 0.5];
 /** Labels that are this far apart do not touch. */
 const labelDistance = 30;
 
-/** Returns the fraction of an arrow at which its label is furthest from the places that are taken, and takes that place. */
+/** Returns the fraction along an arrow at which its label is furthest from the places in `taken`, and adds the label's place to `taken`. */
 function placeLabel([x1, y1]: Place, [x2, y2]: Place, taken: Place[]): number {
   const placeAt = (fraction: number): Place => [x1 + (x2 - x1) * fraction, y1 + (y2 - y1) * fraction];
   const roomAt = (fraction: number): number => {

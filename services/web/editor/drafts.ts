@@ -1,4 +1,4 @@
-/** Persists the user's work in the browser: one text for each assignment and language, and the last choice of both. */
+/** Stores the user's work in the browser: one text for each assignment and language, and the assignment and language that were chosen last. */
 
 const prefix = 'lockstep.code.';
 

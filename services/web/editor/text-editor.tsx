@@ -1,8 +1,8 @@
 /**
  * The text editor, which is CodeMirror.
  *
- * It lives in a shadow root. There CodeMirror uses constructed style sheets instead of a `<style>` element, which the Content Security Policy
- * forbids.
+ * The Content Security Policy forbids `<style>` elements. So the editor is in a shadow root, where CodeMirror uses constructed style sheets instead
+ * of such an element.
  */
 import { indentWithTab, isolateHistory } from '@codemirror/commands';
 import { javascript } from '@codemirror/lang-javascript';
@@ -60,7 +60,7 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
     controls.current = controlsOf(view);
     return () => view.destroy();
   }, []);
-  // The page's own listeners would take the keys as shortcuts, and a dropped file as a history.
+  // Otherwise the page's own listeners would treat the keys as shortcuts, and would open a dropped file as a history.
   const keepInside = (event: Event): void => event.stopPropagation();
   // biome-ignore lint/a11y/noStaticElementInteractions: the listeners only stop events from the editor inside.
   return <div class="text-editor" ref={host} onKeyDown={keepInside} onDrop={keepInside} />;

@@ -1,4 +1,7 @@
-/** The bars as the space-time diagram draws them. A killed node's last events are lost, so its bars are completed from the messages that it sent. */
+/**
+ * The bars that the space-time diagram draws. A bar is the time span of one activity of a node, such as being up or being the leader. A killed node's
+ * last events are lost, so its bars are completed from the messages that it sent.
+ */
 import type { Bar, BarKind, Lanes } from './lanes.ts';
 import type { Messages } from './messages.ts';
 
@@ -10,7 +13,10 @@ export interface BarSource {
 /** A node reports its events ten times per second. The events since its last report are lost if it is killed. */
 const unreportedUs = 200_000;
 
-/** A node is up, and stays the leader, beyond its last report: until the last message that another node received from it. */
+/**
+ * Returns a node's bars. A killed node's `up` and `leads` bars are extended past its last report, to the last message that another node received from
+ * it.
+ */
 export function drawnBars({ lanes, messages }: BarSource, node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
   if (kind !== 'up' && kind !== 'leads') return lanes.between(node, kind, fromUs, toUs);
   return lanes.between(node, kind, fromUs - unreportedUs, toUs).map((bar) => {

@@ -1,8 +1,8 @@
 /**
  * Each node's activities over time. A lane is the horizontal line of one node in a diagram, and a bar is the time span of one activity on it.
  *
- * The bars come from events, which are exact to the microsecond. Snapshots are used if events are missing: a killed node emits none, and a viewer
- * that connects late has missed the election.
+ * The bars come from events, which are exact to the microsecond. Snapshots of the cluster's state are used if events are missing: a killed node
+ * emits no events, and a viewer that connects late has missed the election.
  */
 
 import { isNote } from '../../../shared/history.ts';
@@ -22,7 +22,7 @@ export interface Bar {
   /** Infinite while the activity lasts. */
   toUs: number;
   label: string;
-  /** The whole term of a `leads` bar. */
+  /** For a `leads` bar: the full term, with its node and incarnation. */
   readonly term?: string | null | undefined;
 }
 
@@ -47,7 +47,7 @@ export class Lanes {
   version = 0;
   /** The faults that snapshots have shown, by fault number. */
   readonly faults = new Map<number, FaultSpan>();
-  /** The time of the newest event added. A new viewer first adds the backlog of the last minutes. */
+  /** The time of the newest event added. A new viewer first adds the backlog: the events of the minutes before it connected. */
   uptoUs = 0;
   /** The number of the newest event added. `#firstLiveSeq` is the number of the first event after the backlog. */
   #lastSeq = 0;
@@ -91,8 +91,8 @@ export class Lanes {
   }
 
   /**
-   * Fills in from a snapshot what no event has reported. An incarnation number is the wall clock time of the node's start, and the wall clock is
-   * `wallUs` ahead of true time.
+   * Adds from a snapshot what no event has reported. An incarnation number is the wall clock time of the node's start. The wall clock is `wallUs`
+   * ahead of true time.
    */
   addSnapshot(
     { leader: clusterLeader, nodes, elections: { last }, faults }: Pick<StateView, 'leader' | 'nodes' | 'elections' | 'faults'>,
@@ -103,7 +103,7 @@ export class Lanes {
       if (fault.toUs === Number.POSITIVE_INFINITY && !faults.some((one) => one.id === id)) fault.toUs = atUs;
       if (fault.toUs < atUs - retentionUs) this.faults.delete(id);
     }
-    // Active faults arrive only once a second, so the bar starts at the fault's own time.
+    // The list of active faults arrives only once a second, so a fault's span starts at the fault's own start time, not at `atUs`.
     for (const fault of faults)
       if (!this.faults.has(fault.id))
         this.faults.set(fault.id, {
@@ -177,7 +177,7 @@ export class Lanes {
     }
   }
 
-  /** A node that emits an event is up. Its `up` bar is extended backwards unless its start is known. */
+  /** A node that emits an event is up. If the node's start time is unknown, its `up` bar is extended back to `atUs`. */
   #markUp(node: number, incarnation: number | null, atUs: number): void {
     const last = this.bars(node, 'up').at(-1);
     if (last === undefined || atUs > last.toUs) {
@@ -204,7 +204,10 @@ export class Lanes {
     this.#incarnations.set(node, incarnation);
   }
 
-  /** The backlog arrives after the first snapshots. So an open bar may turn out to have begun earlier, or after another bar. */
+  /**
+   * Starts a bar. The backlog arrives after the first snapshots, so a snapshot may already have opened a bar that starts after `atUs`. If that bar
+   * has the same label, its start moves back to `atUs`. Otherwise the new bar is inserted before it.
+   */
   #open(node: number, kind: BarKind, atUs: number, label: string, term?: string | null): void {
     const last = this.bars(node, kind).at(-1);
     const openBar = last?.toUs === Number.POSITIVE_INFINITY ? last : undefined;
@@ -215,14 +218,14 @@ export class Lanes {
     else this.#push({ kind, node, fromUs: atUs, toUs: openBar.fromUs, label, term });
   }
 
-  /** Also shortens a bar that a snapshot has already closed, because the event gives the earlier, exact time. */
+  /** Ends a bar. This also shortens a bar that a snapshot has already closed, because the event gives the earlier, exact time. */
   #close(node: number, kind: BarKind, atUs: number): void {
     const bars = this.bars(node, kind);
     const bar = bars[lastUpTo(bars, atUs, startOf)];
     if (bar !== undefined && bar.toUs > atUs) bar.toUs = atUs;
   }
 
-  /** A former leader abandons its Berkeley round without an event. */
+  /** Also ends the node's Berkeley round, because a former leader abandons its round without emitting an event. */
   #endLeadership(node: number, atUs: number): void {
     this.#close(node, 'leads', atUs);
     this.#close(node, 'round', atUs);

@@ -1,8 +1,8 @@
 /**
  * The event log, newest entry first, and short enough to read.
  *
- * An event that repeats every two seconds would push the rare ones out. So a routine entry is updated in place and counted, until a non-routine entry
- * follows it.
+ * A routine event may repeat every two seconds, and would push the rare events out of the log. So a repetition only updates the existing entry and
+ * its count. After a non-routine entry, the routine event gets a new entry.
  */
 
 import type { Sentence } from '../text/event-sentences.ts';

@@ -24,7 +24,7 @@ const maxDelayUs = 2_000_000;
 export class Messages {
   readonly all = new Series<Message>(({ sentUs }) => sentUs, 500);
   #uptoUs = 0;
-  /** Increases with every frame, so that cached drawings can be invalidated. */
+  /** Increases with every frame (batch of messages) from the console, so that cached drawings can be invalidated. */
   version = 0;
   /** Increases when the messages are cleared for another run. */
   runs = 0;
@@ -65,7 +65,7 @@ export class Messages {
     this.#uptoUs = 0;
   }
 
-  /** Adds a message. It replaces an earlier report of the same message as in flight. */
+  /** Adds a message. If the same message was reported earlier as still in transit, that report is replaced. */
   #add(message: Message): void {
     for (let i = this.all.countUpTo(message.sentUs) - 1; this.all.get(i)?.sentUs === message.sentUs; i -= 1) {
       const same = this.all.get(i) as Message;

@@ -7,7 +7,7 @@
 
 type Fields = Record<string, unknown>;
 
-/** A token is an integer: `4 * argument + tag`. Token 0 means that the value is unchanged. */
+/** Each value is encoded as a token, which is the integer `4 * argument + tag`. These are the tags. Token 0 means that the value is unchanged. */
 const [difference, entry, array, object] = [0, 1, 2, 3];
 const tags = 4;
 /**
@@ -15,7 +15,9 @@ const tags = 4;
  */
 const numbers = /[1-9]\d{0,11}/g;
 
-/** The limit keeps the token of a difference exact. Negative zero is excluded, because adding a difference cannot produce it. */
+/**
+ * With this limit, the token for a difference is still an exact integer. Negative zero is excluded, because adding a difference cannot produce it.
+ */
 const isSmallInteger = (value: unknown): value is number => Number.isInteger(value) && Math.abs(value as number) < 2 ** 48 && !Object.is(value, -0);
 const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
 
@@ -72,7 +74,7 @@ function encode(root: unknown): [Uint8Array, unknown[]] {
 }
 
 function decode(bytes: Uint8Array, dictionary: readonly unknown[]): unknown {
-  /** A template object for each list of keys, which is copied. */
+  /** One template object for each list of keys. Each decoded object starts as a copy of its template. */
   const templates: Fields[] = [];
   let at = 0;
   function readVarint(): number {

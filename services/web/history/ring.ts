@@ -31,7 +31,7 @@ export function pushSample(buffer: Ring, at: number, values: readonly (number | 
   return true;
 }
 
-/** Returns a new ring with a backlog merged in: the ring's samples before the backlog, the backlog, and the ring's samples after it. */
+/** Returns a new ring that also has a backlog (earlier samples from the console). The backlog replaces the ring's own samples in its time span. */
 export function mergeBacklog(buffer: Ring, times: readonly number[], columns: readonly (readonly (number | null)[])[]): Ring {
   const own = samplesSince(buffer, Number.NEGATIVE_INFINITY, [...buffer.columns.keys()]);
   const next = createRing(buffer.size, buffer.columns.length);
@@ -44,7 +44,7 @@ export function mergeBacklog(buffer: Ring, times: readonly number[], columns: re
   const earlier = own.times.filter((at) => at < (times[0] ?? Number.POSITIVE_INFINITY));
   add(earlier, own.curves);
   add(times, columns);
-  // `pushSample` rejects the samples that are already covered.
+  // `pushSample` rejects the samples that are not later than those already added.
   add(own.times, own.curves);
   return next;
 }
@@ -74,11 +74,11 @@ export function samplesSince(
     const slot = i % buffer.size;
     const at = buffer.times[slot] as number;
     if (at < since) continue;
-    // One sample after `until` lets a curve reach that time.
+    // One sample after `until` is included, so that the drawn curve reaches `until`.
     if ((times.at(-1) ?? Number.NEGATIVE_INFINITY) >= until) break;
     times.push(at);
     columns.forEach((column, k) => {
-      // The selected node has no column if it belongs to an earlier run.
+      // The column does not exist if the selected node belongs to an earlier run.
       const value = buffer.columns[column]?.[slot] ?? Number.NaN;
       curves[k]?.push(Number.isNaN(value) ? null : value);
     });

@@ -59,7 +59,7 @@ export class Series<T> {
   insert(item: T): number {
     const index = this.countUpTo(this.#timeOf(item));
     this.#newest.splice(this.#unpackFrom(index), 0, item);
-    // Late items also arrive in order, so the items near the last insertion stay unpacked.
+    // Late items arrive in time order too, so the next item is probably inserted near this one. The items near this one therefore stay unpacked.
     while (index - this.#packedCount >= 2 * this.#size) {
       const items = this.#newest.splice(0, this.#size);
       this.#blocks.push({ fromUs: this.#timeOf(items[0] as T), items: packed(items) });

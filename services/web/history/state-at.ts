@@ -1,8 +1,9 @@
 /**
- * The state of the cluster at any instant, from which the header, the status line and the topology are drawn.
+ * The state of the cluster at any instant, from which the header, the status line and the picture of the nodes are drawn.
  *
- * Snapshots are a tenth of a second or more apart, and they show a crash late. The space-time diagram is drawn from bars, which are exact. So this
- * file corrects the last snapshot: the running nodes, the leaders and the active faults are those of the bars at that instant.
+ * Snapshots are a tenth of a second or more apart, and they show a crash late. The space-time diagram is drawn from bars (the time spans of
+ * each node's activities), which are exact. So this file corrects the last snapshot: it takes the running nodes, the leaders and the active faults
+ * from the bars at that instant.
  */
 import { compareTerms, formatTerm, parseTerm, type Term } from '../../../shared/protocol.ts';
 import type { ClockView, ConsoleEvent, FaultView, NodeView, StateView } from '../../console/protocol/live-frames.ts';

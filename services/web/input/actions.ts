@@ -1,4 +1,4 @@
-/** The playhead actions that keys and buttons share. */
+/** The actions that keys and buttons share, to move the playhead (the displayed instant) and to zoom the space-time diagram. */
 
 import { lastElectionSpan } from '../analysis/election-span.ts';
 import { showNotice } from '../control/notices.ts';
@@ -43,7 +43,7 @@ export function zoomToLastElection(): void {
     showNotice({ ok: false, text: 'This page has seen no election yet. Kill the leader to start one.' });
     return;
   }
-  // A simulated run is computed ahead, so the rest of an election in progress is known. In a live cluster it is not.
+  // A simulated run is computed in advance, so the end of an election in progress is already known. In a live cluster, that end is not known yet.
   playback.seek(isSimulated ? span.toUs : Math.min(span.toUs, liveUs));
   fitDiagram(span, ['election']);
   const strip = document.querySelector('.strip');
@@ -51,7 +51,7 @@ export function zoomToLastElection(): void {
   else strip.scrollIntoView({ block: 'nearest' });
 }
 
-/** Replays the events leading up to `atUs` in slow motion, then returns to live. */
+/** Replays the events before `atUs` in slow motion, then returns to live mode. */
 export function replaySlowly(atUs: number): void {
   const { fromUs, untilUs, speed } = replayOf(atUs, store.events.between(atUs - 3e6, atUs));
   playback.play(fromUs, speed, now(), untilUs);

@@ -22,7 +22,7 @@ const { playback } = store;
 const now = (): number => performance.now();
 
 const loadLessonPlayer = () => import('../lessons/player.ts');
-/** Page Up and Page Down scroll as usual if no lesson is running and the view is taller than the window. */
+/** Page Up and Page Down scroll as usual if no lesson is running and the page is taller than the window. */
 const shouldScroll = (): boolean => lessonName.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
 const startWorstCase = (): void => {
   lessonName.value = view.peek() === 'lock' ? 'crowd' : 'worst';

@@ -7,9 +7,9 @@ import type { Message } from '../history/messages.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { store } from '../state/model.ts';
 
-/** Events further than this from the message are ignored. */
+/** Events that are more than this time before or after the message are ignored. */
 const maxDistanceUs = 3_000_000;
-/** In a busy cluster the time window shrinks to about this many messages, so that it can be fetched completely. */
+/** In a busy cluster, the time window is shortened until it has about this many messages, so that all its events can be fetched. */
 const maxMessages = 2_000;
 
 /** The selected message, with the events around it. */

@@ -1,8 +1,8 @@
 /**
  * The playhead: the one instant of true time that the whole web UI shows.
  *
- * In live mode it lags a little behind the newest snapshot, so that the outcome of each message is known before the message is drawn. It can pause,
- * seek to any retained instant, and play from there at another speed. When it catches up, it is live again.
+ * In live mode the playhead is a little behind the newest snapshot, so that the outcome of each message is known before the message is drawn. The
+ * playhead can pause, jump to any retained instant, and play from there at another speed. When it catches up, it is in live mode again.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { TrueTimeEstimator } from './true-time.ts';
@@ -32,7 +32,7 @@ export interface Playback {
   /** Plays from `fromUs`. At `untilUs`, playback goes live or pauses, as `then` selects. */
   play(fromUs: number, speed: number, nowMs: number, untilUs?: number, then?: 'live' | 'still'): void;
   toLive(): void;
-  /** Ends a playback that has caught up or reached its end. */
+  /** Ends playback if the playhead has caught up with live mode, or has reached the `untilUs` that was given to `play`. */
   settle(nowMs: number): void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The playhead of a run that is simulated in the browser. The run is computed ahead, so the viewer can play it at any speed and rewind it. The latest
- * instant that the viewer has seen takes the role of "live".
+ * The playhead (the displayed instant) of a run that is simulated in the browser. The run is computed in advance, so the viewer can play it at any
+ * speed and rewind it. Here, "live" means the latest instant that the viewer has seen.
  */
 import { signal } from '@preact/signals';
 import type { Playback, PlaybackMode } from './playback.ts';
@@ -20,7 +20,7 @@ export function createSimulationPlayback(progress: RunProgress): Playback {
   let fromUs = 0;
   let sinceMs = performance.now();
   let endUs = Number.POSITIVE_INFINITY;
-  /** Whether playback pauses at `endUs`. It may then go beyond what the viewer has seen. */
+  /** Whether playback pauses at `endUs`. Such a playback may go beyond `seenUs` without changing to live mode. */
   let pausesAtEnd = false;
 
   function at(nowMs: number): number {

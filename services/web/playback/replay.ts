@@ -1,6 +1,6 @@
 /**
- * Chooses the span of true time to replay to show what led to an event. It also chooses the slow speed at which the replay lasts closest to eight
- * seconds.
+ * Chooses the span of true time that a replay shows, so that the viewer sees what led to an event. Also chooses the slow speed at which the replay
+ * lasts closest to eight seconds.
  */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { speeds } from './playback.ts';

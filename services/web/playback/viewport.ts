@@ -1,5 +1,6 @@
 /**
- * The span of true time that the space-time diagram shows, and how it follows the playhead. Times are in microseconds, and positions are in pixels.
+ * The viewport: the span of true time that the space-time diagram shows. It follows the playhead (the displayed instant). Times are in microseconds,
+ * and positions are in pixels.
  */
 export interface Viewport {
   readonly fromUs: number;
@@ -32,7 +33,7 @@ const maxSpanUs = 120_000_000;
 /** The allowed positions of the playhead, as fractions of the diagram's width. In live mode it is at the right edge. */
 const margin = { min: 0.04, max: 0.9, live: 0.98 } as const;
 
-/** In live mode the viewport moves with the playhead. Otherwise it moves only if the playhead would leave it. */
+/** In live mode the viewport moves with the playhead. Otherwise the viewport moves only if the playhead would leave its allowed positions. */
 export function followPlayhead(view: Viewport, atUs: number, isLive: boolean): Viewport {
   const shown = view.width * view.usPerPx;
   const position = (atUs - view.fromUs) / shown;
@@ -42,7 +43,7 @@ export function followPlayhead(view: Viewport, atUs: number, isLive: boolean): V
   return { ...view, fromUs: Math.max(fromUs, -shown * (1 - margin.live)) };
 }
 
-/** A span of one instant still needs a scale. */
+/** A span of a single instant has no length, so it needs a minimum margin to be drawn. */
 const minMarginUs = 500;
 
 /** Widens a span, so that its first and last arrows are not at the edge of the diagram. */

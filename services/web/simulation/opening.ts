@@ -1,4 +1,7 @@
-/** The first script of the static site. It starts the worker, which computes the landing page's run while the browser loads the rest. */
+/**
+ * The first script of the static site (the build of the web UI that has no console). It starts the simulation worker, which computes the landing
+ * page's run while the browser loads the other scripts.
+ */
 import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from './experiment/landing.ts';
 import type { ToWorker } from './experiment/messages.ts';
 import { firstWorker } from './workers.ts';

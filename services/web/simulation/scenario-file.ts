@@ -1,4 +1,4 @@
-/** Opens scenario files, and runs that hold one. The reader is loaded only when it is needed. */
+/** Opens scenario files, and shared runs that contain a scenario file. The module that parses these files is loaded only when it is needed. */
 import { isFileScenario } from './experiment/file-scenario.ts';
 import type { SharedRunResult } from './experiment/shared-run.ts';
 
@@ -14,7 +14,7 @@ export async function openScenarioFile(bytes: Uint8Array, text: string, name: st
   return isScenario ? (await loadReader()).readScenarioRun(bytes, name) : undefined;
 }
 
-/** Reads the scenario file of a run from a URL or a saved run, if it has one. Only its text is trusted. */
+/** If a run from a URL or a saved run contains a scenario file, parses that file. Only the file's text is trusted, not a stored parse result. */
 export async function withParsedFile(read: SharedRunResult): Promise<SharedRunResult> {
   if (!read.ok || !isFileScenario(read.shared.scenario)) return read;
   const bytes = new TextEncoder().encode(read.shared.scenario.file);

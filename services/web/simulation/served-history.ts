@@ -1,4 +1,7 @@
-/** Opens the history that `lockstep replay --web` serves. The query of the URL may give a span and a family of messages to show. */
+/**
+ * Opens the history that `lockstep replay --web` serves. The query of the URL may name a time span to show, and a family of messages, such as
+ * `election`.
+ */
 import { fitDiagram } from '../state/diagram-span.ts';
 import { store } from '../state/model.ts';
 import { families } from '../styles/message-style.ts';

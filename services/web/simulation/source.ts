@@ -1,6 +1,8 @@
 /**
- * The web UI's side of the simulation. It fills the store with the worker's frames, as the WebSocket does with the console's. Each command adds an
- * edit and runs the experiment again from the start, so any command can be undone.
+ * The web UI's side of the simulation. It fills the store with frames (updates) from the worker, as the WebSocket does with frames from the console.
+ *
+ * An experiment is a scenario plus the user's edits. Each command adds an edit and runs the experiment again from the start, so any command can be
+ * undone.
  */
 
 import { batch, computed, effect, signal } from '@preact/signals';
@@ -36,7 +38,7 @@ export const comparedExperiment = signal<Experiment | undefined>(undefined);
 export const runResult = signal<RunResult | undefined>(undefined);
 /** The built-in scenarios. */
 export const builtInScenarios = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
-/** The version and digest that were recorded when the run was shared. */
+/** The version of Lockstep and the digest (hash of the history) that were recorded when the run was shared. */
 const sharedProvenance = signal<Provenance | undefined>(undefined);
 /** How this run relates to the one that was shared. */
 export const comparison = computed(
@@ -48,7 +50,7 @@ const historyRequests = new Map<number, (found: Extract<FromWorker, { is: 'histo
 /** Functions that start the last requested run again, and the last run that worked. */
 let repeatRequested: (() => void) | undefined;
 let repeatLastGood: typeof repeatRequested;
-/** Places the playhead if the requested run is from a file. It is called only when the first frames arrive. */
+/** If the requested run is from a file, this sets the playhead (the displayed instant). It is called only when the first frames arrive. */
 let seekInFile: (() => void) | undefined;
 let run = 0;
 let historyRequestCount = 0;
@@ -85,8 +87,8 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       runResult.value = message.outcome;
       break;
     case 'wrong':
-      // Show the errors and return to the last run that worked. A run that fails after its first frames is not repeated, because it would fail in a
-      // loop.
+      // Show the errors and return to the last run that worked. A run counts as working once its first frames arrive. If that same run fails later,
+      // it is not repeated, because it would fail again and again.
       if (repeatLastGood === repeatRequested) repeatLastGood = undefined;
       repeatLastGood?.();
       labErrors.value = message.errors;
@@ -212,7 +214,10 @@ export function addEdit(line: string, atUs = store.playback.at(performance.now()
   return edits.length + 1;
 }
 
-/** The playhead position last sent to the worker, which keeps a standby simulation just behind it. */
+/**
+ * The playhead position last sent to the worker. The worker keeps a second simulation just behind that position, so that an edit can continue from
+ * there.
+ */
 let reportedUs = 0;
 setInterval(() => {
   const showUs = store.playback.at(performance.now());
@@ -238,7 +243,7 @@ simulatorApi.command = ({ verb, args, atUs }) => {
 
 /** Opens the run in the URL, now and whenever the URL changes, and writes later edits back to the URL. */
 export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
-  /** The run that replaces an unreadable URL. That URL stays in the address bar, so that it can be opened elsewhere. */
+  /** The number of the run that is shown because the URL could not be read. That URL stays in the address bar, so that it can be opened elsewhere. */
   let unreadableRun: number | undefined;
   // If the worker refuses the first run, there is no earlier run to return to.
   repeatLastGood = () => {
@@ -249,7 +254,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     const { run: text, atUs, lesson } = parseUrlState(fragment);
     // A lesson opens its own run.
     if (run > 0 && (lesson !== undefined || (text !== undefined && text === runText.peek()))) return;
-    // The URL is rewritten while the run is still being computed, and must not lose the run.
+    // Set this first. The URL may be rewritten while the run is still being computed, and the new URL must still contain the run.
     runText.value = text;
     const read = text === undefined ? undefined : await withParsedFile(await decodeSharedRun(text));
     batch(() => {

@@ -1,8 +1,9 @@
 /**
- * The space-time diagram on screen, in three layers: the sheet of tiles, an overlay canvas, and the playhead.
+ * The space-time diagram on screen, in three layers: the sheet (a row of painted tiles), an overlay canvas, and the playhead (a line at the displayed
+ * instant).
  *
- * The overlay shows the causal cone of a selected message, the time before the retained history, or the whole diagram in Lamport time. It is usually
- * empty and hidden.
+ * The overlay shows a selected message's causal cone (its causal past and future), the time before the retained history, or the whole diagram in
+ * Lamport time. The overlay is usually empty and hidden.
  */
 
 import type { Cone } from '../analysis/cone.ts';
@@ -49,7 +50,10 @@ export class DiagramCanvas {
     this.#source = source;
   }
 
-  /** Resizes the diagram to fill an element, and divides the height among the lanes. Returns the length of the time axis in pixels. */
+  /**
+   * Resizes the diagram to fill an element, and divides the height among the lanes (one line per node). Returns the length of the time axis in
+   * pixels.
+   */
   resize({ clientWidth, clientHeight }: HTMLElement, nodes: readonly Omit<Row, 'y'>[], isRotated: boolean): number {
     const { frame, sheet, canvas } = this.#layers;
     const [width, height] = isRotated ? [clientHeight, clientWidth] : [clientWidth, clientHeight];

@@ -1,4 +1,7 @@
-/** Message density, for views with too many arrows to draw: the number of messages sent from each lane, by message family and pixel column. */
+/**
+ * Message density, which the space-time diagram shows if it has too many arrows to draw. Messages are counted by the sender's lane (its line in the
+ * diagram), by family (such as `election`) and by pixel column.
+ */
 import { type Family, families, familyOf } from '../styles/message-style.ts';
 import type { Arrow } from './scene.ts';
 

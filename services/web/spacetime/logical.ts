@@ -1,6 +1,7 @@
 /**
- * Lays out messages by Lamport time (Lamport 1978). A node increments its counter at each event, and on a receipt first raises it to the sender's
- * value. So if one event happened before another, it is drawn to its left. Only the drawn messages are counted, starting from the first.
+ * Lays out messages by Lamport time (Lamport 1978). A node increments its counter at each event. When it receives a message, it first raises the
+ * counter to the sender's value. So if event A happened before event B, A is drawn to the left of B. The counters start at the first drawn message,
+ * and count only the drawn messages.
  */
 import type { Message } from '../history/messages.ts';
 import type { Viewport } from '../playback/viewport.ts';

@@ -1,4 +1,7 @@
-/** Paints a scene on a canvas. `services/web/spacetime/scene.ts` computes its content and layout. */
+/**
+ * Paints a scene (one time span of the space-time diagram) on a canvas. `services/web/spacetime/scene.ts` computes its content and layout. Each node
+ * has a horizontal line, its lane. Bars along the lane show the node's activities.
+ */
 import { displayNameOf } from '../../../shared/model/message-names.ts';
 import { colour } from '../styles/colours.ts';
 import { families, familyOf } from '../styles/message-style.ts';
@@ -25,7 +28,7 @@ export const barsPx = barHeight + 6;
 /** The vertical distance between two fault labels. */
 const labelPx = 15;
 
-/** Paints the background of a tile that is `height` pixels high, and the tick labels along its lower edge. */
+/** Paints the background of a tile (one canvas of the diagram) that is `height` pixels high, and the tick labels along its lower edge. */
 export function paintAxis(ctx: CanvasRenderingContext2D, ticks: readonly AxisTick[], height: number): void {
   paintBackground(ctx);
   ctx.font = `${height > tallPx ? 13 : 11}px system-ui, sans-serif`;
@@ -52,7 +55,8 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
   const labelTerms = (): void => {
     for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') drawLabel(ctx, bar.label, from, to, row.y - 6, 'soft');
   };
-  // A term's label is where the winner's announcements start. If there are few arrows, it must not hide them.
+  // The label of a term is at the place where the winner's announcement arrows start. If there are few arrows, the label is painted first, so that it
+  // does not hide them.
   const isSparse = expectedArrows <= maxLabels;
   if (isSparse) labelTerms();
   if (expectedArrows > maxArrows) paintDensity(ctx, densityOf(arrows));
@@ -66,7 +70,7 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
     drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, isPartition ? 'bad' : 'warn');
 }
 
-/** Paints one band above each lane for each message family. */
+/** Paints one band above each lane for each message family, such as `election`. */
 function paintDensity(ctx: CanvasRenderingContext2D, cells: readonly DensityCell[]): void {
   for (const { x, y, family, share } of cells) {
     ctx.globalAlpha = 0.25 + 0.75 * share;
@@ -137,7 +141,7 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
       box(y - 4, 2, 'election');
       return;
     case 'round':
-      // Rounds follow each other directly, so draw a thin line with a gap between rounds.
+      // Berkeley rounds follow each other directly, so draw a thin line with a gap between rounds.
       ctx.fillStyle = colour('clock');
       ctx.fillRect(from + 1, y - 4 - barHeight, width - 2, 2);
       return;

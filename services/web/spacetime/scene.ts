@@ -1,6 +1,7 @@
 /**
- * Lays out one span of true time for the space-time diagram, in pixels: lanes, bars, messages, and the seconds of each node's own clock. True time
- * runs to the right, and every node has a lane (Lamport 1978, figure 1, rotated).
+ * Lays out one span of true time for the space-time diagram, in pixels. True time runs to the right, and every node has a horizontal line, its lane
+ * (Lamport 1978, figure 1, rotated). Bars along a lane show the node's activities, and marks show the seconds of the node's own clock. Arrows show
+ * messages.
  */
 import { drawnBars } from '../history/drawn-bars.ts';
 import type { Bar, BarKind, Lanes } from '../history/lanes.ts';
@@ -23,7 +24,7 @@ export interface Source {
   readonly snapshots: SnapshotHistory;
   /** The wall clock minus true time. */
   readonly wallUs: number;
-  /** The families of messages to draw. The bars and marks of the other families are left out too. */
+  /** The families of messages to draw, such as `election`. The bars and marks of the other families are left out too. */
   readonly families: readonly Family[];
 }
 
@@ -68,24 +69,25 @@ export interface Scene {
 
 /** The kinds of bar on a lane, in painting order. */
 const barOrder: readonly BarKind[] = ['up', 'stalled', 'leads', 'election', 'round', 'wanted', 'held', 'lapsed'];
-/** The other bars are always drawn. */
+/** The family of each kind of bar that is hidden together with its family. The other kinds are always drawn. */
 const barFamilies: Readonly<Partial<Record<BarKind, Family>>> = { round: 'clock', wanted: 'lock', held: 'lock', lapsed: 'lock' };
-/** The minimum distance between two second marks of a clock, in pixels. */
+/** The minimum distance between two neighbouring marks of a clock's seconds, in pixels. */
 const minMarkGapPx = 20;
 const second = 1_000_000;
-/** If a clock's progress between two snapshots differs from true time by more than this, it has jumped, and gets no second marks there. */
+/** If a clock's progress between two snapshots differs from that of true time by more than this, the clock has jumped. It gets no marks there. */
 const jumpUs = 20_000;
 /** The maximum width of a fault label, in pixels. */
 export const maxLabelWidth = 300;
 
-/** Second marks to the left of `sinceX` may be omitted. */
+/** Marks of the clocks' seconds may be omitted to the left of `sinceX`. */
 export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, sinceX = 0): Scene {
   const toUs = view.fromUs + view.width * view.usPerPx;
   const sinceUs = instantAt(view, Math.max(0, sinceX - minMarkGapPx));
   const kinds = barOrder.filter((kind) => barFamilies[kind] === undefined || source.families.includes(barFamilies[kind]));
   const spans = rows.flatMap((row) => kinds.flatMap((kind) => spansOf(view, row, drawnBars(source, row.id, kind, view.fromUs, toUs))));
   const arrows = arrowsOf(view, rows, source);
-  // Shift the counting window, so that the first and last tiles get the same level of detail as their neighbours.
+  // The diagram is painted in tiles. The first and last tiles are only partly filled with messages. So count in an equally long span that is
+  // completely filled, to give those tiles the same level of detail as their neighbours.
   const durationUs = toUs - view.fromUs;
   const windowEndUs = Math.max(source.messages.firstUs + durationUs, Math.min(toUs, source.messages.uptoUs));
   const expectedArrows = Math.max(arrows.length, countShown(source, windowEndUs - durationUs, windowEndUs));

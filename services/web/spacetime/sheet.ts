@@ -1,7 +1,7 @@
 /**
  * The sheet: the diagram's tiles, side by side in one element. The browser moves that element, so scrolling needs no painting.
  *
- * Each tile is an opaque canvas with its part of the lanes and the axis. It is repainted only while events for its time span still arrive.
+ * Each tile is an opaque canvas that shows one time span of the diagram, with its axis. It is repainted only while events for that span still arrive.
  */
 
 import { instantAt, type Viewport, xOf } from '../playback/viewport.ts';
@@ -14,8 +14,8 @@ import { isFinal, settledUs, type Tile, tilesOf, tileWidth } from './tiles.ts';
 export const axisHeight = 20;
 const maxTiles = 24;
 /**
- * In live mode, new events are painted in a batch when the playhead reaches the unpainted area. The repaint starts this long before that area. Events
- * that arrive even later are painted when the tile becomes final.
+ * In live mode, new events are painted in a batch when the playhead (the displayed instant) reaches the unpainted area. Painting starts this much
+ * earlier than that area, to include late events. Events that arrive even later are painted when all events of the tile have arrived.
  */
 const lateUs = 400_000;
 /** A tick label extends into the next tile by less than this, in pixels. */

@@ -1,6 +1,6 @@
 /**
- * Divides the space-time diagram into tiles of true time, which `services/web/spacetime/sheet.ts` places side by side. A tile is painted once, unless
- * more of its events may still arrive.
+ * Divides the space-time diagram into tiles, each for one span of true time. `services/web/spacetime/sheet.ts` places them side by side. A tile is
+ * painted once, unless more of its events may still arrive.
  */
 import type { Viewport } from '../playback/viewport.ts';
 

@@ -13,7 +13,7 @@ const liveMs = 40;
  */
 const maxTimeShare = 1 / 20;
 const minFps = 8;
-/** Text costs more than the animations, so it is updated at most once in this many frames. */
+/** Updating text takes more time than the animations do, so text is updated at most once in this many frames. */
 const framesPerText = 4;
 /**
  * Measuring a frame needs an extra browser task, so only one in this many is measured. The number has no common divisor with `framesPerText`, so
@@ -28,11 +28,11 @@ const afterPaint = new MessageChannel();
 afterPaint.port1.onmessage = () => {
   costMs += (performance.now() - frameStartMs - costMs) / 8;
 };
-/** A requested frame comes with the next display refresh, on average half a refresh interval later. */
+/** A requested frame comes with the next display refresh. This is the average wait: half a refresh interval. */
 const displayMs = 8;
-/** Gauge needles keep moving for this long after the last change. */
+/** The needles of the clocks' error gauges keep moving for this long after the last change. */
 const glideMs = 700;
-/** The frame interval while paused. Frames are still needed, because the lag grows and later events keep arriving. */
+/** The frame interval while paused. Frames are still needed, because the time behind live mode grows and later events keep arriving. */
 const pausedMs = 250;
 let running = false;
 /** The timer that delays the next frame, or 0 if there is none. */

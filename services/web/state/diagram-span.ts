@@ -1,6 +1,6 @@
 /**
- * The scale of the space-time diagram. It follows the playback speed, unless the diagram is fitted to a span of true time. A span applies while the
- * playhead is inside it.
+ * The scale of the space-time diagram. The scale follows the playback speed, unless the diagram is fitted to a span of true time. The diagram stays
+ * fitted while the playhead (the displayed instant) is inside that span.
  */
 import { signal } from '@preact/signals';
 import { defaultUsPerPx, fitViewport, type TimeSpan, type Viewport, withMargins, xOf, zoomViewport } from '../playback/viewport.ts';
@@ -16,7 +16,7 @@ let scale: 'paced' | 'fitted' | 'adjusted' = 'paced';
 /** The playback speed, at most 1, that the viewport was last scaled for. */
 let pace = 1;
 
-/** Does not move the playhead. `undefined` releases the diagram. */
+/** Fits the diagram to `span`, and does not move the playhead. With `undefined`, the scale follows the playback speed again. */
 export function fitDiagram(span: TimeSpan | undefined, families?: readonly Family[]): void {
   hasEntered = false;
   if (scale === 'adjusted') scale = 'fitted';
@@ -45,7 +45,7 @@ export function rescaleViewport(view: Viewport, atUs: number, speed: number): Vi
   if (hasEntered) fitDiagram(undefined);
   const factor = scale === 'paced' ? pace / lastPace : (pace * defaultUsPerPx(view.width)) / view.usPerPx;
   scale = 'paced';
-  // The playhead may be far outside the old span. It then stays at the nearer edge.
+  // The playhead may be far outside the old span. The playhead is then placed at the nearer edge of the diagram.
   const x = Math.min(view.width, Math.max(0, xOf(view, atUs)));
   return factor === 1 ? view : zoomViewport({ ...view, fromUs: atUs - x * view.usPerPx }, factor, x);
 }

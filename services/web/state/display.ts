@@ -1,7 +1,8 @@
 /**
- * What the topology and the space-time diagram leave out: families of messages, and clock readouts.
+ * What the picture of the nodes and the space-time diagram leave out: families of messages (such as `election`), and the clocks' hands and numbers.
  *
- * Each view has its own filter. A lesson's filter replaces it, and the filter of a zoomed election replaces both.
+ * Each view has its own message filter. A lesson's filter replaces the view's filter. While the diagram is zoomed to an election, a third filter
+ * replaces both.
  */
 import { computed, signal } from '@preact/signals';
 import { type Family, families } from '../styles/message-style.ts';
@@ -21,7 +22,10 @@ const viewFamilies = signal<Readonly<Partial<Record<View, readonly Family[]>>>>(
   lock: ['lock', 'ledger'],
 });
 const hasClockProgram = computed(() => store.shown.value?.setup?.clock === 'program');
-/** The Overview starts without clock messages, which are so many that they would hide an election, unless a user's own program sends them. */
+/**
+ * The Overview starts without clock messages, because they are so many that they would hide an election. It does show them if a user's own program
+ * sends them.
+ */
 const defaultFamilies = computed((): readonly Family[] =>
   view.value === 'room' && !hasClockProgram.value ? ['election', 'lock', 'ledger'] : families,
 );

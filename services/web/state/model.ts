@@ -15,7 +15,7 @@ export const runText = signal(parseUrlState(location.hash).run);
 /** The nodes that have a clock to show, members first, each with its colour number. */
 export const clocks = computed(() => assignHues(store.hello.value?.cluster ?? []));
 
-/** All nodes including the ledger, in the order of their lanes. */
+/** All nodes including the ledger, in the order in which the space-time diagram shows them. */
 export const allNodes = computed(() => [
   ...clocks.value,
   ...(store.hello.value?.cluster ?? []).filter(({ role }) => role === 'ledger').map((node) => ({ ...node, hue: ledgerHue })),
@@ -46,7 +46,7 @@ export function currentUrlState(run = runText.value): UrlState {
   return { view: view.value, node: store.chosen.value, speed: speed.value, run, lesson: lessonName.value, assignment: assignment.value, atUs };
 }
 
-/** The URL is updated this long after the last change. Otherwise dragging the playhead would rewrite it hundreds of times. */
+/** The URL is updated this long after the last change. Otherwise dragging in the space-time diagram would rewrite the URL hundreds of times. */
 const urlDebounceMs = 300;
 
 /** Applies the URL now and whenever the user edits it, and keeps the URL up to date. */

@@ -1,6 +1,6 @@
 /**
- * Whether the cluster is simulated in the browser. That is always so on the static site, which has no console, and otherwise if the URL contains a
- * run, names a served history or asks for a simulation.
+ * Whether the cluster is simulated in the browser. That is always so on the static site, which has no console. Elsewhere it is so if the URL contains
+ * a run, names a history that `lockstep replay --web` serves, or asks for a simulation.
  */
 import { parseUrlState } from './url-state.ts';
 

@@ -1,8 +1,8 @@
 /**
- * The web UI's state, and how each frame from the console changes it. This file has no view code and no clock.
+ * The web UI's state, and how each frame (message from the console) changes it. This file has no view code and no clock.
  *
- * Frames arrive ten times a second, which is too fast to read. The curves use every frame. The displayed numbers belong to the playhead's instant,
- * and are updated up to four times a second in live mode.
+ * Frames arrive ten times a second, which is too fast to read. The charts' curves use every frame. The displayed numbers are those at the
+ * playhead (the displayed instant), and are updated up to four times a second in live mode.
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type CurvePoints, pointsOf } from '../../console/protocol/curves.ts';
@@ -30,14 +30,14 @@ export interface Marker {
   readonly tone: 'leader' | 'down' | 'up' | 'fault';
 }
 
-/** The three curves that the ring stores for each node, in milliseconds. */
+/** The three curves that the ring buffer stores for each node, in milliseconds. `deviation` is the estimated offset minus the true offset. */
 export const curves = { error: 0, deviation: 1, bound: 2 } as const;
 const curvesPerNode = 3;
 /** A little more than two minutes at ten samples a second. */
 const maxSamples = 1_260;
 /** The minimum interval between updates of the displayed numbers, for each playback mode. */
 const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
-/** Two consoles share the same true time if their wall clock offsets differ by less than this. */
+/** Two consoles share the same true time if their values of `wallUs` (the wall clock minus true time) differ by less than this. */
 const sameClockUs = 1_000_000;
 
 export interface Store {
@@ -59,7 +59,7 @@ export interface Store {
   /** Each node's activities over time. */
   readonly lanes: Lanes;
   readonly events: Events;
-  /** The node that the viewer chose. `selected` is that node, or a follower until the viewer chooses. */
+  /** The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is not the leader. */
   readonly chosen: Signal<string | undefined>;
   readonly selected: ReadonlySignal<string | undefined>;
   readonly time: TrueTimeEstimator;
@@ -127,8 +127,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   }
 
   /**
-   * Handles a restarted console. It numbers its history from one again, and collects the events that the nodes still retain, most of which are
-   * already known here. On another machine, or after a reboot, true time restarts too.
+   * Handles a restarted console. The new console numbers its events from one again. It also collects the events that the nodes still retain, and the
+   * web UI already has most of those. On another machine, or after a reboot, true time restarts too.
    */
   function handleNewConsole(sameClock: boolean): void {
     lastSeq = 0;
@@ -157,7 +157,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   }
 
   function addState(received: StateView, atUs: number, nowMs: number): void {
-    // Skip structural sharing for a simulated run. It is short and is recomputed after every edit, so sharing would only cost time.
+    // A simulated run is short and is recomputed after every edit, so sharing equal parts between its states would only cost time.
     const state = isSimulatedRun() ? received : shareStructure(latest, received);
     time.addTick(atUs, nowMs);
     for (const change of latest === undefined ? [] : changesBetween(latest, state)) reportChange(change, atUs);
@@ -170,7 +170,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     );
     snapshots.push({ atUs, state });
     lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
-    // In live mode the next animation frame shows this state, so do not render twice. A simulated run delivers hundreds of snapshots at a time.
+    // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run either, because it delivers
+    // hundreds of snapshots at a time.
     if (isVisible.peek() && !isSimulatedRun() && (displayed === undefined || playback.motion.peek() !== 'live')) updateDisplay(nowMs);
   }
 
@@ -207,7 +208,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     const snapshot = snapshots.at(atUs);
     if (snapshot === undefined) return;
     const motion = playback.motion.peek();
-    // A page that has just opened is live at an instant before its first snapshot, for which it may have no events yet.
+    // Just after the page opens, live mode is at an instant before the first snapshot. There may be no events for that instant, so use the snapshot's
+    // time.
     const state = stateAt({ lanes, messages, events }, snapshot, motion === 'live' ? Math.max(atUs, snapshot.atUs) : atUs);
     const before = displayed?.state ?? state;
     const stateChanges = changesBetween(before, state);
@@ -260,7 +262,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
             addState(frame.state, frame.atUs, nowMs);
             break;
           case 'tick':
-            // A tick only updates a full state, so it is ignored before the first one.
+            // A `tick` frame has only a part of the state, so it is ignored until a full state has arrived.
             if (latest !== undefined) addState({ ...latest, ...frame.state }, frame.atUs, nowMs);
             break;
           case 'totals':

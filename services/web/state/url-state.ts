@@ -1,6 +1,6 @@
 /**
- * The state that is stored in the URL's fragment: the view, the node and, unless playback is live, the instant and the speed. A copied URL shows the
- * same to another viewer, as long as the console retains that instant.
+ * The state that is stored in the URL's fragment: the view and the node, plus the instant and the speed unless playback is live. A copied URL shows
+ * another viewer the same picture, as long as the console retains that instant.
  */
 export const views = ['room', 'clocks', 'elections', 'lock', 'verdicts', 'history', 'lab', 'code'] as const;
 export type View = (typeof views)[number];

@@ -1,4 +1,6 @@
-/** Hooks for components that show the exact instant of the playhead. The numbers in `store.shown` may be half a second older. */
+/**
+ * Hooks for components that show the exact state at the playhead (the displayed instant). The numbers in `store.shown` may be half a second older.
+ */
 import { signal } from '@preact/signals';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { everyFrame, isThrottled } from './animation.ts';
@@ -18,8 +20,8 @@ export function usePlayhead<T extends string | number | boolean>(read: (atUs: nu
 }
 
 /**
- * Returns the playhead's instant, for a component that shows events. The component renders again with the displayed numbers and, unless playback is
- * live, with each event.
+ * Returns the playhead's instant, for a component that shows events. The component renders again whenever the displayed numbers change. Unless
+ * playback is live, it also renders again whenever the playhead passes an event.
  */
 export function useInstant(): number {
   store.shown.value;
@@ -28,8 +30,8 @@ export function useInstant(): number {
 }
 
 /**
- * Returns the instant for which critical sections are shown. Nodes enter and leave a dozen times a second, and each change causes a layout. If frames
- * are expensive, the instant of the displayed numbers is used, so that all text changes in one frame. The space-time diagram still shows every
- * critical section.
+ * Returns the instant for which critical sections are shown. Nodes enter and leave a dozen times a second, and each change makes the browser lay out
+ * the page again. If animation frames are slow, the instant of the displayed numbers is used, so that all text changes in one frame. The space-time
+ * diagram still shows every critical section.
  */
 export const sectionsAt = (atUs: number): number => (isThrottled() ? store.shownUs() : atUs);

@@ -1,4 +1,4 @@
-/** The algorithm catalogue that the console sends in its first frame. The web UI has no other knowledge of the algorithms. */
+/** The catalogue of algorithms, which the console sends when the web UI connects. The web UI has no other knowledge of the algorithms. */
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import type { Catalogue, Entry } from '../../../shared/node/catalogue.ts';
 import type { SetupView } from '../../console/protocol/live-frames.ts';
@@ -20,7 +20,7 @@ export const purposeOf = (kind: string): Purpose => senderOf(kind)?.purposes[kin
 /** The name of an algorithm for people. */
 const titleOf = (name: string): string => (name === 'program' ? 'your program' : (findAlgorithm(name)?.title ?? name));
 
-/** Names the algorithm of each part of the setup. A part that is off is left out. */
+/** Names the cluster's algorithms for clocks, elections and the lock. A part that is off is left out. */
 export function describeSetup(
   { clock, election, mode, mutex }: SetupView,
   hasFixedLeader: boolean,

@@ -1,6 +1,6 @@
 /**
- * Finds the changes between two states that are rare enough to announce: a new leader, and a node that goes down or comes up. They come from the
- * states and not from the history, because a killed node emits no event.
+ * Finds the changes between two states that are rare enough to announce: a new leader, and a node that goes down or comes up. The changes are found
+ * in the states and not in the history, because a killed node emits no event.
  */
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Tone } from './event-sentences.ts';

@@ -1,6 +1,6 @@
 /**
- * Describes a history event in one sentence for the log. Events that do not matter to a viewer, such as single samples and ignored frames, have no
- * sentence and do not appear in the log.
+ * Describes a history event in one sentence for the log. Events that do not matter to a viewer, such as single clock readings and ignored network
+ * messages, have no sentence and do not appear in the log.
  */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { formatPpm, formatSigned, formatTimeSpan } from './format.ts';

@@ -25,7 +25,7 @@ export const formatPpm = (rate: number | null | undefined): string =>
 /** `12,345`. Small numbers skip `toLocaleString`, whose first call takes about half an animation frame. */
 export const formatCount = (n: number): string => (n < 1_000 ? `${n}` : n.toLocaleString('en-US'));
 
-/** Formats the limits of a formula: `28`, `≤ 28`, `4 to 11`, `≥ 4`. */
+/** Formats the minimum and maximum that a formula predicts: `28`, `≤ 28`, `4 to 11`, `≥ 4`. */
 export function formatLimits({ least, most }: LimitsView): string {
   if (most === null) return `≥${gap}${formatCount(least)}`;
   if (least === most) return formatCount(most);

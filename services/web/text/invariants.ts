@@ -1,4 +1,4 @@
-/** A short description of each invariant for the Verdicts view, with its source. Each begins with the name of the property. */
+/** A short description of each invariant for the Verdicts view, with its source. Each description begins with the name of the property. */
 interface InvariantDescription {
   readonly statement: string;
   readonly source: string;

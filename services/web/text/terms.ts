@@ -1,4 +1,4 @@
-/** The terms that explain themselves on hover and focus. docs/glossary.md defines each of them too. */
+/** The technical terms that show their definition in a tooltip, on hover and on focus. docs/glossary.md defines each of them too. */
 
 export const definitions = {
   id: 'A number that identifies a node. In most elections, the running member with the highest id wins.',
@@ -37,7 +37,9 @@ const termByWord = new Map<string, TermName>([
   ...(Object.keys(definitions) as TermName[]).filter((name) => !common.includes(name)).map((name) => [name, name] as const),
   ['bound', 'error bound'],
 ]);
-/** Longer terms come first, so that `error bound` is not read as `error`. A word inside a name such as `clock.bound` or `token-ring` is no term. */
+/**
+ * Longer terms come first, so that `error bound` is not read as `error`. A word inside a name such as `clock.bound` or `token-ring` does not match.
+ */
 const termPattern = new RegExp(`(?<![\\w.-])((?:${[...termByWord.keys()].sort((a, b) => b.length - a.length).join('|')})s?)(?![\\w-]|\\.\\w)`, 'i');
 
 /** Splits a text at the first use of each term. */

@@ -1,8 +1,8 @@
 /**
  * Computes where a message is at a given time and how to draw it. Only real messages are drawn.
  *
- * Most messages take less than one screen frame. At full speed, a message is a fading streak along its whole path. In slow motion it is a dot at its
- * current position. A message that never arrived is drawn where it ended.
+ * Most messages arrive in less time than one screen frame. So at full speed, a message is drawn as a streak: a fading line along its whole path. In
+ * slow motion it is a dot at its current position. A message that never arrived is drawn where it ended.
  */
 import type { Message } from '../history/messages.ts';
 

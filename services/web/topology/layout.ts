@@ -1,7 +1,8 @@
 /**
- * Positions the nodes of the topology. The layout depends only on the cluster, its ring and the available size, so no fault moves a node. Members are
- * on an ellipse, clockwise from the top in order of id. The ledger is in the centre, and devices are in the bottom corners. A ring is in its own
- * order, and is as round as its labels allow.
+ * Positions the nodes in the topology (the picture of the nodes and their links). The layout depends only on the cluster, its logical ring and the
+ * available size, so no fault moves a node. Members are on an ellipse, clockwise from the top in order of id. The ledger is in the centre, and
+ * devices are in the bottom corners. If an algorithm uses a ring, the members are in ring order instead, and the ellipse is as round as their labels
+ * allow.
  *
  * In a small cluster, no link passes through a third node, because that would look like two links to that node. To achieve this, devices are placed
  * on either side of the top member, and the ledger moves away from the centre if two members are opposite each other.
@@ -33,7 +34,7 @@ const crownHeight = 16;
 /** The typical half width of a label, in font heights. */
 const labelHalfWidth = 2.5;
 const minRadius = 16;
-/** With more members, links cannot avoid other faces unless the faces are too small to read. */
+/** The most members of a small cluster. With more, links cannot avoid other faces unless the faces are too small to read. */
 const maxSmallMembers = 6;
 const maxSmallDevices = 2;
 /** The width of a small ring relative to its height. Labels are below the faces, so this looks round. */

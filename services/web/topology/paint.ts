@@ -1,4 +1,4 @@
-/** Draws messages on the topology's canvas. services/web/topology/flight.ts decides which are visible, and where. */
+/** Draws messages on the canvas over the picture of the nodes. services/web/topology/flight.ts decides which messages are visible, and where. */
 
 import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { Message } from '../history/messages.ts';
@@ -16,7 +16,7 @@ export interface DrawnMessage {
 export const maxDrawnMessages = 150;
 /** Up to this many moving messages get labels at any speed. */
 const maxLabelledMessages = 6;
-/** The minimum distance from the centre of a message label to a face, in pixels. */
+/** The minimum distance from the centre of a message label to a node's clock face, in pixels. */
 const labelClearance = 56;
 /** The size of the label below a face. */
 const caption = { width: 84, height: 34 } as const;

@@ -21,7 +21,7 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
     <FormDialog
       title="Algorithms of all nodes"
       submitLabel="Switch"
-      // This dialog already is the confirmation that a switch requires, so send the command directly.
+      // A change of algorithms needs the user's confirmation. Submitting this dialog counts as that, so the command is sent directly.
       submit={() => state !== undefined && Object.keys(changed).length > 0 && void sendCommand(switchCommand(changed, state))}
       onClose={onClose}
     >

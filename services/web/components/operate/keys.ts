@@ -1,4 +1,4 @@
-/** Keyboard shortcuts that act on the cluster. They work only while Operate is on, and not while the user types or a dialog is open. */
+/** Keyboard shortcuts that act on the cluster. They work only while the Operate switch is on, and not while the user types or a dialog is open. */
 import { isOperating } from '../../control/operator.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';

@@ -1,11 +1,13 @@
-/** The results of the last commands, and the log of earlier ones. A notice takes its own space on the page, so it covers nothing. */
+/**
+ * Notices, which report the results of the last commands, and the log of earlier notices. A notice has its own space on the page and covers nothing.
+ */
 import { dismissNotice, type Notice, noticeLog, notices } from '../../control/notices.ts';
 import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
 import { utcOffsetMinutes } from '../../state/model.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
-/** The log has the notices that do not fit. */
+/** Further notices appear only in the log. */
 const maxShown = 2;
 
 export function Notices() {

@@ -1,6 +1,6 @@
 /**
- * The operator's toolbar, shown while Operate is on. It has commands for the leader, the selected node, the links and the algorithms, followed by the
- * active faults.
+ * The operator's toolbar, shown while the Operate switch is on. It has commands for the leader, the selected node, the links and the algorithms,
+ * followed by the active faults.
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';

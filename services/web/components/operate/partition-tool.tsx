@@ -1,6 +1,6 @@
 /**
- * The partition tool, an overlay on the topology while Operate is on. Dragging a line between the nodes partitions them. A line across a single link
- * cuts that link.
+ * The partition tool, which lies over the topology (the picture of the nodes and their links) while the Operate switch is on. Dragging a line between
+ * the nodes partitions them. A line across a single link cuts that link.
  */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';

@@ -1,6 +1,8 @@
 /**
- * Four figures that show how the selected clock tracks its leader: the last minute's exchanges around the fitted line, the estimated rate, a
- * histogram of the estimation error, and the Allan deviation.
+ * Four figures that show how well the selected node's clock follows its leader's clock.
+ *
+ * A node fits a straight line to its exchanges (requests and replies) with the leader. The figures show the last minute's exchanges around that line,
+ * the estimated rate, a histogram of the estimation error, and the Allan deviation (how much a clock's rate varies over a given time).
  */
 
 import { useSignal } from '@preact/signals';
@@ -41,7 +43,7 @@ interface FigureData {
 }
 const noData: FigureData = { residuals: undefined, rates: undefined, histogram: undefined, allan: [], raw: [] };
 
-/** Computes the figures' data at the playhead. Nodes fit a new line every two seconds, so the figures refresh at the same rate. */
+/** Computes the figures' data for the displayed time. Nodes fit a new line every two seconds, so the figures are refreshed every two seconds too. */
 function computeFigures(): FigureData {
   const name = store.selected.peek();
   const state = store.shown.peek();
@@ -194,7 +196,7 @@ function HistogramFigure({ histogram, boundUs }: { readonly histogram: Histogram
 
 /** The ranges of the logarithmic axes: 0.001 to 1000 ppm, and averaging times of 0.1 to 60 s. */
 const axes = { fromPpm: 1e-3, toPpm: 1e3, fromS: 0.1, toS: 60 };
-/** Reference lines: an oscillator whose rate wanders by 1 ppm in a second, and a clock with ±10 µs of noise in each reading. */
+/** Reference lines: an oscillator whose rate changes randomly by 1 ppm in a second, and a clock with ±10 µs of noise in each reading. */
 const referenceLines: readonly (readonly [name: string, ppmAt: (tauS: number) => number])[] = [
   ['wander of 1 ppm', (tauS) => Math.sqrt(tauS / 3)],
   ['noise of 10 µs', (tauS) => (Math.sqrt(3) * 10) / tauS],

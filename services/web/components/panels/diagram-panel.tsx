@@ -1,4 +1,4 @@
-/** The space-time diagram with its message filter, for a view that has no topology. */
+/** The space-time diagram with its message filter, for a view that does not show the topology (the picture of the nodes and their links). */
 import { MessageFilter } from '../widgets/message-filter.tsx';
 import { SpaceTimeDiagram } from './space-time-diagram.tsx';
 

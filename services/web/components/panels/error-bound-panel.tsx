@@ -1,6 +1,6 @@
 /**
- * Charts the selected node's error bound. Its estimated offset minus the true offset must stay inside the band. The leader is the reference, so its
- * bound is 0. A gap in the band means that the node reported no bound.
+ * Charts the selected node's error bound as a band. The node's estimated offset minus its true offset must stay inside the band. The leader's clock
+ * is the reference, so the leader's bound is 0. A gap in the band means that the node reported no bound.
  */
 import { useEffect, useRef } from 'preact/hooks';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';

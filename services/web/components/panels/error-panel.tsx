@@ -20,7 +20,7 @@ const fits = [
   { value: fitRecentS, text: 'fit recent' },
   { value: fitAllS, text: 'fit all' },
 ] as const;
-/** If the errors of the last minute span more than this, in milliseconds, that minute still includes the initial convergence. */
+/** If the errors of the last minute cover a wider range than this, in milliseconds, the clocks were still converging in that minute. */
 const convergenceSpreadMs = 100;
 /** With fewer seconds of data than this, some clocks may not have reported yet. */
 const minDataS = 10;
@@ -29,8 +29,8 @@ export function ErrorPanel() {
   const host = useRef<HTMLDivElement>(null);
   const span = useSignal<number>(60);
   /**
-   * The y-axis is scaled to this many of the newest seconds. It covers all data until the initial convergence has left the chart, or the user
-   * chooses.
+   * The y-axis is scaled to the data of the last `fit` seconds. That is all data at first. It changes when the user chooses a value, or when the
+   * chart no longer includes the time in which the clocks first converged.
    */
   const fit = useSignal<number>(fitAllS);
   const isFitChosen = useRef(false);

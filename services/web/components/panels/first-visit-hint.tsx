@@ -1,4 +1,4 @@
-/** Three tips for a first visit. Each one outlines the part of the page that it describes. */
+/** Three tips for a first visit. Each tip draws an outline around the part of the page that it describes. */
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { isOperating, operatorCapabilities } from '../../control/operator.ts';
@@ -7,7 +7,7 @@ import { isLecture, store } from '../../state/model.ts';
 
 const storageKey = 'lockstep.hint';
 
-/** A browser that blocks storage throws on every access. It then shows the hint on each visit. */
+/** A browser that blocks storage throws on every access. In such a browser, the tips appear on each visit. */
 function withStorage<T>(use: (storage: Storage) => T): T | undefined {
   try {
     return use(localStorage);

@@ -77,7 +77,7 @@ function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly
   );
 }
 
-/** Reads the same bars as the topology, so that the two always agree on which node holds the lock. */
+/** Reads the lock state from `store.lanes`, as the picture of the nodes does, so that the two always agree on which node holds the lock. */
 function LockState({ id }: { readonly id: number }) {
   const labelAt = (atUs: number): string => {
     const held = store.lanes.at(id, 'held', atUs);

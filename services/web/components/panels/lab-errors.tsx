@@ -1,4 +1,4 @@
-/** Shows why a file, a URL or an edit was refused. It is above every view, because a file can be dropped on any of them. */
+/** Shows why a file, a URL or an edit of a simulated run was refused. The message is above every view, because a file can be dropped on any view. */
 import { labErrors } from '../../simulation/errors.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 

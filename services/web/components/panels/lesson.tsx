@@ -1,4 +1,4 @@
-/** The panel of the running lesson: a question, an awaited event, a result or the assignment. The Back and Next buttons never move. */
+/** The panel of the running lesson. It shows a question, an event to wait for, a result or the assignment. The Back and Next buttons never move. */
 import type { ComponentChildren } from 'preact';
 import { isOperating, operatorCapabilities, setOperating } from '../../control/operator.ts';
 import { useFocus } from '../../input/focus.ts';
@@ -103,7 +103,7 @@ const Question = ({ text, options }: ReturnType<QuestionStep['ask']>) => (
   </>
 );
 
-/** Shows the prediction for the last question until a step answers it, and then the answer. */
+/** Shows the user's prediction for the last question. When a step of the lesson answers that question, shows the answer. */
 function Prediction({ lesson, records, index }: LessonProgress) {
   const questionIndex = lesson.steps.findLastIndex((step, i) => i <= index && 'ask' in step);
   const prediction = records[questionIndex]?.prediction;
@@ -124,7 +124,7 @@ function Prediction({ lesson, records, index }: LessonProgress) {
   );
 }
 
-/** Shows the event that the lesson waits for. If the step needs commands and Operate is off, it explains how they can be run. */
+/** Shows the event that the lesson waits for. If the step needs commands and the Operate switch is off, explains how to run the commands. */
 function AwaitedEvent({ step, progress: { lesson, roles } }: { readonly step: EventStep; readonly progress: LessonProgress }) {
   const needsOperator = step.commands !== undefined && !isSimulated && !isOperating.value;
   const operate = (): void => {

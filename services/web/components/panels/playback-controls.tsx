@@ -46,7 +46,7 @@ export function PlaybackControls() {
 function Dashboards() {
   const hello = store.hello.value;
   const isLive = store.playback.motion.value === 'live';
-  // Subscribe to the displayed snapshot, which changes as the playhead moves.
+  // Subscribe to the displayed snapshot, which changes with the displayed time.
   store.shown.value;
   if (!hello?.grafana) return null;
   const until = isLive ? undefined : store.shownUs() + hello.wallUs;
@@ -63,12 +63,15 @@ function Dashboards() {
   );
 }
 
-/** The refresh interval of the displayed time. In live mode it is instead refreshed with each snapshot, in the same frame as the other numbers. */
+/** The refresh interval of the displayed time. In live mode, the time is instead refreshed with each snapshot, together with the other numbers. */
 const refreshMs = 100;
-/** A lag below this counts as live. */
+/** If the displayed time is less than this behind live mode, it counts as live. */
 const minLagUs = 50_000;
 
-/** Shows the playhead's time of day, and a button that returns to live. In a recording, it returns to the latest instant that was shown. */
+/**
+ * Shows the time of day at the playhead (the displayed instant), and a button that returns to live mode. In a recording, the button returns to the
+ * latest instant that has been shown.
+ */
 function PlayheadTime() {
   const { playback, hello } = store;
   const shown = useSignal({ atUs: -1, behindUs: 0 });

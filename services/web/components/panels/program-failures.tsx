@@ -1,10 +1,10 @@
-/** Shows why the user's program ended a node: the step, the cause and the program's last output. */
+/** Shows why a node stopped because of the user's program: the step, the cause and the program's last output. */
 import { store } from '../../state/model.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 export function ProgramFailures() {
   const failed = (store.shown.value?.nodes ?? []).flatMap(({ name, failure }) => (failure === undefined ? [] : [{ name, ...failure }]));
-  // Members often fail alike, so only one failure is shown in full.
+  // Members often fail in the same way, so only one failure is shown in full.
   const shown = failed.find(({ name }) => name === store.selected.value) ?? failed[0];
   if (shown === undefined) return null;
   const others = failed.filter((other) => other !== shown).map(({ name }) => name);

@@ -1,4 +1,4 @@
-/** Lists the selected node's last events up to the playhead, and explains the newest one. */
+/** Lists the selected node's last events up to the displayed time, and explains the newest event. */
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import { explainEvent } from '../../analysis/explanations.ts';
 import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../state/model.ts';

@@ -70,7 +70,7 @@ const wallUs = (): number => store.hello.peek()?.wallUs ?? 0;
 async function exportSpan(name: FormatName, fromUs: number, toUs: number): Promise<ExportResult> {
   // The diagram needs earlier events too, to find the leader and the lock holder at the start of the span.
   const { events: fetched, header, completeUntilUs = toUs } = await fetchHistorySpan(name === 'svg' ? 0 : fromUs, toUs);
-  // The playhead can briefly be ahead of the events of a stalled node.
+  // If a node has stalled, the displayed time can briefly be later than the time up to which all events have arrived.
   const untilUs = Math.min(toUs, completeUntilUs);
   const events = fetched.filter(({ trueUs }) => trueUs <= untilUs) as HistoryEvent[];
   if (!events.some(({ trueUs }) => trueUs >= fromUs)) throw new Error('Nothing happened in that time. Choose a longer one.');

@@ -13,7 +13,9 @@ const maxChanges = 3;
 
 const disconnected: StatusSummary = { text: 'The connection to the console is lost. This is the last known state.', tone: 'warn' };
 
-/** Snapshots begin when the web UI is opened, but older events and messages are available. */
+/**
+ * Snapshots of the cluster's state exist only from the time at which the web UI was opened. Events and messages are available for earlier times too.
+ */
 const noSnapshot: StatusSummary = { text: 'Only events and messages are available for this time. The numbers are from a later time.', tone: 'plain' };
 
 /** Returns the status sentence for the displayed time. */

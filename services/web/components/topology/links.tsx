@@ -9,7 +9,7 @@ import { hullPath } from '../../topology/hull.ts';
 import { type Layout, type Point, segmentBetween } from '../../topology/layout.ts';
 import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf } from '../../topology/structure.ts';
 
-/** Degraded links get labels only if there are at most this many. More labels would overlap. */
+/** Degraded links (with delay, loss and so on) get labels only if there are at most this many. More labels would overlap. */
 const maxLabels = 3;
 
 /** The parts of the snapshot that this component draws. Snapshots arrive four times a second, but this key rarely changes. */

@@ -1,4 +1,4 @@
-/** Draws the messages that are in transit at the playhead, and lists them for screen readers. Every drawn message is a real event of the history. */
+/** Draws the messages in transit at the displayed time, and lists them for screen readers. Every drawn message is a real event of the history. */
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -16,13 +16,13 @@ import { type DrawnMessage, maxDrawnMessages, messagePathOf, paintFlights } from
 const maxLabelledSpeed = 0.05;
 /** At normal speed or slower, a message older than this is no longer visible. */
 const lookBackUs = 1_000_000;
-/** The interval between updates of the list, in milliseconds. In live mode, a reader could not follow faster updates. */
+/** The interval between updates of the screen readers' list, in milliseconds. In live mode, a person could not follow faster updates. */
 const listIntervalMs = { live: 1_000, playing: 250, still: 0 } as const;
 
 interface VisibleMessages {
   readonly drawn: readonly DrawnMessage[];
   readonly atUs: number;
-  /** Set if messages were omitted: how many messages of the last second the web UI received, and how many were sent. */
+  /** Set if the web UI was told of only some messages. Both numbers are for the last second: the messages that it knows, and all that nodes sent. */
   readonly sample?: readonly [known: number, sent: number] | undefined;
 }
 

@@ -122,7 +122,7 @@ function StatusLabel({ id, activity }: { readonly id: number; readonly activity:
 
 function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock, mutex }: NodeView, state: StateView | undefined): string {
   if (activity === 'down' && isPaused(state, name)) return 'paused';
-  // A lesson hides the inspector, which would show the token.
+  // While a lesson is open, the panel that normally shows the fencing token is hidden, so this label shows the token.
   if (activity === 'inside' && isLessonOpen.value && mutex?.token) return `${statusLabels.inside}, token ${formatShortToken(mutex.token)}`;
   if (activity !== 'idle') return statusLabels[activity];
   if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `value ${state.ledger.value}`;
@@ -140,7 +140,7 @@ const statusLabels: Readonly<Record<Exclude<NodeActivity['is'], 'idle'>, string>
   leading: 'leader',
 };
 
-/** The face of a node if the clocks are hidden. */
+/** Replaces a node's clock face if the clocks are hidden. */
 const IdFace = ({ id }: { readonly id: number }) => (
   <svg class="face id-face" viewBox="-100 -100 200 200" role="img" aria-label={`id ${id}`}>
     <circle class="dial" r="92" />

@@ -26,7 +26,7 @@ export const Clocks = () => (
   </>
 );
 
-/** Explains the selected clock's error, or else another clock's, if it exceeds the bound. */
+/** Explains why a clock's error exceeds its error bound. If several clocks have such an error, the selected clock is preferred. */
 function ErrorNote() {
   const nodes = store.shown.value?.nodes ?? [];
   const node = [...nodes.filter(({ name }) => name === store.selected.value), ...nodes].find(explainErrorAndBound);

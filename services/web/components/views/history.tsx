@@ -1,4 +1,4 @@
-/** The History view: a table of the events up to the playhead, with filters and export buttons. */
+/** The History view: a table of the events up to the playhead (the displayed instant), with filters and export buttons. */
 
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';

@@ -7,7 +7,7 @@ import { verdictStyles } from './verdicts.tsx';
 
 export function Messages() {
   const last = store.shown.value?.elections.last ?? null;
-  /** The kinds of the last election, and the types of a user's program, are listed first. */
+  /** The message kinds of the last election, and those that a user's program sends, are listed first. */
   const isPrimary = (kind: string): boolean => last?.messages[kind] !== undefined || parseProgramName(kind) !== undefined;
   const sortKey = (kind: string): string => `${isPrimary(kind) ? 0 : 1} ${kind}`;
   const kinds = Object.entries(store.shown.value?.messages ?? {})
@@ -67,7 +67,7 @@ export function Messages() {
 /** Returns the verdict's detail without its first part, the total, which the panel already shows. */
 const reasonOf = ({ detail }: VerdictView): string => detail.split('; ').slice(1).join('; ');
 
-/** Counts delivered messages only, as the formulas do. */
+/** Counts delivered messages only, as the formulas for the theoretical counts do. */
 const formatDelivered = (last: ElectionView | null, kind: string): string => {
   const counted = last?.messages[kind];
   return counted === undefined ? '' : formatCount(counted.delivered);

@@ -22,7 +22,7 @@ function summariseVerdicts(verdicts: readonly (keyof typeof verdictStyles)[]): s
 
 const severityOrder = Object.keys(verdictStyles);
 
-/** Moves the playhead to an event of the evidence, and selects its node. */
+/** Shows the time of an event that is evidence for a verdict, and selects the event's node. */
 function showEvidence({ node, trueUs }: EvidenceView): void {
   store.chosen.value = nameOf(node);
   store.playback.seek(trueUs);

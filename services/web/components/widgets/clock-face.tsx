@@ -2,7 +2,7 @@
  * An analogue clock face for one node. The second hand ticks, so the user can see the clocks become synchronised.
  *
  * The ring around the face is a gauge of the clock's error on a logarithmic scale: true time is at the top, and ahead is to the right. The pale band
- * is the node's error bound for the leader's clock. The small triangle is the true position of the leader's clock.
+ * is where the node believes the leader's clock to be: its estimate, plus or minus its error bound. The small triangle is where that clock really is.
  *
  * The SVG is rendered once. The shared animation loop then sets the attributes of the moving parts directly, without Preact.
  */
@@ -17,7 +17,7 @@ const formatPoint = (degrees: number, radius: number): string =>
   onCircle(degrees, radius)
     .map((n) => n.toFixed(2))
     .join(' ');
-/** Returns radial lines as one path, to save elements: the topology shows many faces. */
+/** Returns radial lines as one path. This saves SVG elements, which matters because a page shows many faces. */
 const radialLines = (lines: readonly (readonly [degrees: number, from: number, to: number])[]): string =>
   lines.map(([degrees, from, to]) => `M${formatPoint(degrees, from)}L${formatPoint(degrees, to)}`).join('');
 /** Returns a triangle outside the gauge that points at it. */
@@ -57,7 +57,7 @@ export function ClockFace({ name }: { readonly name: string }) {
 /** The fraction of each second during which the second hand moves. */
 const tickFraction = 0.14;
 /**
- * Returns the position of the second hand, in seconds. The hand rests, then moves to the next second with a small overshoot. It jumps instead if the
+ * Returns the position of the second hand, in seconds. The hand rests, then moves slightly past the next second and back. It jumps instead if the
  * frame rate is too low or the user prefers reduced motion.
  */
 function secondHandPosition(seconds: number, frameMs: number): number {
@@ -68,11 +68,14 @@ function secondHandPosition(seconds: number, frameMs: number): number {
 
 /** Angles are rounded to this step, in degrees. A smaller change moves every part by less than half a pixel, so it needs no redraw. */
 const angleStep = 0.5;
-/** The band uses a coarser step. It is pale, and it grows between readings, so it would otherwise be redrawn on every snapshot. */
+/**
+ * The band grows between clock readings, so with `angleStep` it would be redrawn on every snapshot. The band is pale, so this larger step is hard to
+ * see.
+ */
 const bandAngleStep = 1.5;
 const roundAngle = (degrees: number, step = angleStep): number => Math.round(degrees / step) * step;
 
-/** The time constant of the needle: it covers about two thirds of the distance to its target in this time. */
+/** The time constant of the gauge's needle. In this time, the needle covers about two thirds of the distance to its target. */
 const glideMs = 100;
 
 type Part = 'second' | 'minute' | 'hour' | 'needle' | 'error' | 'band' | 'leader-mark';

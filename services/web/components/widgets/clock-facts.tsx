@@ -7,7 +7,7 @@ import { TooltipText } from './term.tsx';
 
 interface ClockFactsProps {
   readonly view: NodeView | undefined;
-  /** Whether the Tab key stops at the terms. */
+  /** Whether the Tab key stops at the name of each number. */
   readonly isFocusable?: boolean;
 }
 
@@ -36,7 +36,7 @@ interface FactProps {
   readonly term: string;
   readonly tooltip: string;
   readonly strong?: boolean;
-  /** The value needs a whole row. */
+  /** Whether the value needs a whole row. */
   readonly wide?: boolean;
   readonly isFocusable?: boolean | undefined;
   readonly children: ComponentChildren;

@@ -1,4 +1,4 @@
-/** Words that explain themselves on hover and focus. */
+/** Words that show their definition in a tooltip, on hover and on focus. */
 import type { ComponentChildren } from 'preact';
 import { definitions, markTerms, type TermName } from '../../text/terms.ts';
 import { tooltipProps } from './tooltip.ts';
@@ -21,7 +21,7 @@ export const Term = ({ name, children = name }: { readonly name: TermName; reado
   <TooltipText tooltip={definitions[name]}>{children}</TooltipText>
 );
 
-/** A sentence in which the first use of each term explains itself. */
+/** A sentence in which each technical word has a tooltip at its first use. */
 export const Explained = ({ text }: { readonly text: string }) => (
   <span>
     {markTerms(text).map((part) =>

@@ -20,12 +20,12 @@ function showTooltip(anchor: Element, text: string): void {
   anchor.setAttribute('aria-describedby', tooltip.id);
 }
 
-// These listeners are on the document, because an element that a new snapshot removes gets no event of its own.
+// These listeners are on the document, because an update of the page can remove the tooltip's element, which then gets no more events.
 document.addEventListener('pointerover', ({ target }) => {
   if (target !== tooltip && !owner?.contains(target as Node) && owner !== document.activeElement) hideTooltip();
 });
 document.addEventListener('keydown', ({ key }) => key === 'Escape' && hideTooltip());
-// The focus can scroll its own element into view, so the tooltip follows that element.
+// The page may scroll to show an element that gets the focus, so the tooltip must move with its element.
 document.addEventListener('scroll', () => owner && placePopover(tooltip, owner), { capture: true, passive: true });
 
 type Listener = (event: Event) => void;

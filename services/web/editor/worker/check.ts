@@ -22,7 +22,7 @@ export function checkProgram({ assignment: name, hang }: Omit<CheckRequest, 'pro
   send({ is: 'passed' });
 }
 
-/** Announces each step before the program runs it. The step `hang` fails instead. */
+/** Reports each step to the page before the program runs that step. The step that `hang` names is not run, and fails instead. */
 function reportSteps(launch: Launch, send: Send, hang?: Hang): Launch {
   let ask = 0;
   return (node) => {

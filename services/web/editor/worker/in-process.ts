@@ -1,8 +1,8 @@
-/** The limits and errors that the two languages share. They match those of a child process. */
+/** The limits and errors for Python and JavaScript programs in the browser. They match those for a program that runs as a child process. */
 import { ProgramError, type Reply } from '../../../../shared/program/process.ts';
 import { programLimits } from '../../../../shared/program/protocol.ts';
 
-/** Characters of output in an error. */
+/** The maximum number of characters of the program's output that an error includes. */
 const excerptLength = 3_000;
 
 /** The end of `output` has the stack trace. */
@@ -11,7 +11,7 @@ export const crashed = (output: string): ProgramError => new ProgramError('the p
 export const neverRan = (output: string): ProgramError =>
   new ProgramError('the program never called run(). Its last line must give run() your class', output.trimEnd().slice(-excerptLength));
 
-/** `printed` is the output that is not in the answer, such as that of the file's top level. */
+/** `printed` is the output that is not in the answer, such as what the top-level code of the user's file prints. */
 export function toReply(answer: string, printed: string): Reply {
   const { outputBytesPerStep } = programLimits;
   if (answer.length + printed.length > outputBytesPerStep)

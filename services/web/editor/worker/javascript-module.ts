@@ -1,6 +1,6 @@
 /**
- * Turns an ES module into a function. Each start of a node needs a fresh copy of its module at once, but a browser evaluates a module only
- * asynchronously. Every line keeps its number.
+ * Turns an ES module into a function, and keeps its line numbers. Each start of a node needs a fresh copy of the module synchronously, but a browser
+ * evaluates a module only asynchronously.
  */
 import { parser } from '@lezer/javascript';
 import type { SourceFile } from './messages.ts';
@@ -69,8 +69,8 @@ function firstErrorIn(node: SyntaxNode): number | undefined {
 const hasError = (node: SyntaxNode): boolean => firstErrorIn(node) !== undefined;
 
 /**
- * A caught syntax error has no line of the evaluated text, but a browser reports the line of an uncaught one. An error in an event listener counts
- * as uncaught, and is reported at once.
+ * Returns the line of the syntax error in `source`. A browser reports that line only for an uncaught error. So `source` is evaluated in an event
+ * listener, where an error counts as uncaught and is reported at once.
  */
 function syntaxErrorLine(source: string): number | undefined {
   if (typeof addEventListener !== 'function') return undefined;

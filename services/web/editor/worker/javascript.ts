@@ -60,7 +60,10 @@ function importLibrary(libraryName: string, exports: Exports, specifier: string,
   return exports;
 }
 
-/** Returns a function that runs an action with the properties that its earlier actions added to `globalThis`, and removes them afterwards. */
+/**
+ * Gives one node its own global variables. The returned function restores the properties that earlier actions added to `globalThis`, runs the action,
+ * and then removes all added properties again.
+ */
 function separateGlobals(): <T>(action: () => T) => T {
   const scope: Record<string, unknown> = globalThis;
   const builtIn = new Set(Object.keys(scope));
@@ -76,7 +79,7 @@ function separateGlobals(): <T>(action: () => T) => T {
   };
 }
 
-/** Collects what the top level of a file prints. The library does so only in a handler. */
+/** Collects what the top-level code of a file prints. The library collects output only while a handler runs. */
 function withConsole<T>(printed: string[], action: () => T): T {
   const { log, info, debug, warn, error } = console;
   const collect = (...values: readonly unknown[]): number =>

@@ -16,7 +16,10 @@ export interface Program {
   readonly library: SourceFile;
 }
 
-/** A step in which the program gave no answer. `ask` counts the steps of all runs of the trial, from 1. */
+/**
+ * A step in which the program gave no answer. A trial checks the program with one seed. `ask` is the step's number, counted from 1 over all runs of
+ * the trial.
+ */
 export interface Hang {
   readonly trial: Trial;
   readonly ask: number;
@@ -25,7 +28,7 @@ export interface Hang {
 export interface CheckRequest {
   readonly assignment: AssignmentName;
   readonly program: Program;
-  /** Plays only this trial, and fails that step without running it. This recovers the trace that was lost with the previous worker. */
+  /** If set, the worker runs only this trial, and fails the named step without running it. This recovers the trace that the last worker lost. */
   readonly hang?: Hang;
 }
 
@@ -34,7 +37,7 @@ export type FromProgramWorker =
   | { readonly is: 'loading'; readonly bytes: number }
   /** A trial starts, after `passed` trials of its stage have passed. */
   | { readonly is: 'trial'; readonly trial: Trial; readonly passed: number }
-  /** The program gets an input. The worker sends this first, because it can send nothing during an endless loop. */
+  /** The program is about to get an input. The worker reports this beforehand, because it can send nothing during an endless loop. */
   | { readonly is: 'step'; readonly ask: number; readonly position: Position }
   /** The program is not running. */
   | { readonly is: 'idle' }

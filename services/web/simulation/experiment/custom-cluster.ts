@@ -17,8 +17,8 @@ export interface CustomCluster {
   readonly thinkMs?: number;
   readonly spanS?: number;
   /**
-   * Uses the model checker's conditions: elections start only on command, a node stays in the critical section for 500 ms, and locks use fair-loss
-   * links.
+   * If true, the run has the model checker's conditions: elections start only on command, a node stays in the critical section for 500 ms, and locks
+   * use fair-loss links (which may lose, duplicate and reorder messages).
    */
   readonly searched?: boolean;
   /** Whether the voters in Maekawa's algorithm ask for their votes back (inquire and yield). */

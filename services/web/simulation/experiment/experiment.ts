@@ -1,8 +1,8 @@
 /**
  * An experiment in the web UI: a scenario, settings that override it, and the user's edits.
  *
- * An edit is a timeline line, such as `3s kill master`. One form exists only here, for a single message: `3204113us drop bully.ok kmc:mit 3112us`
- * drops the message that was sent at 3204113 µs and would have taken 3112 µs.
+ * An edit is a line of a scenario's timeline, such as `3s kill master`. Edits have one extra form, a fault for a single message. For example,
+ * `3204113us drop bully.ok kmc:mit 3112us` drops the message that was sent at 3204113 µs and would have taken 3112 µs.
  */
 import type { OutcomeOverride } from '../../../../shared/faults/links.ts';
 import { parseSwitch } from '../../../../shared/node/switch-arguments.ts';
@@ -17,7 +17,7 @@ export interface Experiment {
   /** The name of a built-in scenario, a custom cluster, or a scenario file. */
   readonly scenario: string | CustomCluster | FileScenario;
   readonly seed?: number | undefined;
-  /** Settings that override the scenario's from the start of the run. */
+  /** Settings that replace the scenario's own settings from the start of the run. */
   readonly instead?: Partial<Choice> & { readonly fencing?: boolean };
   readonly edits: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** Builds an experiment that resembles the live cluster. */
+/** Builds an experiment (a run that is simulated in the browser) that resembles the live cluster. */
 import type { HelloFrame, StateView } from '../../../console/protocol/live-frames.ts';
 import type { Experiment } from './experiment.ts';
 

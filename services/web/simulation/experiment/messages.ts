@@ -8,7 +8,10 @@ import type { SearchOutcome, SearchRequest } from './search.ts';
 
 export interface RunRequest {
   readonly run: number;
-  /** The time on the screen. The worker sends no frames until it has computed the run up to `untilUs`, which is a little later. */
+  /**
+   * The time on the screen. The worker sends no frames (updates for the web UI) until it has computed the run up to `untilUs`, which is a little
+   * later.
+   */
   readonly showUs: number;
   readonly untilUs: number;
   readonly eastMinutes: number;
@@ -23,7 +26,7 @@ export type ToWorker =
   | { readonly is: 'hello' }
   /** The worker answers with `awake`, and starts to compute `first` before the web UI requests it. */
   | { readonly is: 'wake'; readonly first?: Precompute }
-  /** The current position of the playhead. */
+  /** Tells the worker which time is on the screen. */
   | { readonly is: 'shown'; readonly showUs: number }
   /** The first frames of the run are on the screen. */
   | { readonly is: 'drawn'; readonly run: number }

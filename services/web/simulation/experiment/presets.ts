@@ -6,7 +6,10 @@ import type { Experiment } from './experiment.ts';
 /** Five members that request the critical section at random times, to write to the ledger. */
 export const fiveMembers: CustomCluster = { nodes: 5, thinkMs: 1_500 };
 
-/** Three levels: no faults; crashes and pauses; and a partition, a node that lies about its clock and random faults, without fencing. */
+/**
+ * Three levels of faults. The second has crashes and pauses. The third has a partition, a node that lies about its clock, and random faults, and it
+ * turns fencing off.
+ */
 export const faultLevels = {
   'No faults': { scenario: fiveMembers, edits: [] },
   'Common faults': {

@@ -8,7 +8,7 @@ import type { RunSource } from './run-source.ts';
 export interface RunResult extends CheckResult {
   readonly title: string;
   readonly spanUs: number;
-  /** The digest of the whole history. Equal digests mean equal runs. */
+  /** A hash of the whole history. Equal digests mean equal runs. */
   readonly digest: string;
   readonly figures: Figures;
 }

@@ -1,4 +1,4 @@
-/** A source of frames for the web UI: a simulation in the worker, or a recorded history. */
+/** A source of frames (the updates that the web UI displays): a simulation in the worker, or a recorded history. */
 import type { HistoryHeader } from '../../../../shared/formats/history.ts';
 import type { RunInfo } from '../../../../shared/formats/run-record.ts';
 import type { CheckResult, Run } from '../../../../shared/scenario/scenario.ts';

@@ -7,10 +7,10 @@ import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { seconds } from '../../../../shared/time.ts';
 import type { SharedRunResult } from './shared-run.ts';
 
-/** The Lab view computes and retains the state of every node for every 100 ms. */
+/** The length of a run is limited, because the Lab view computes and retains the state of every node for every 100 ms. */
 const maxSpan = seconds(600);
 const maxHeartbeats = 5_000_000;
-/** In characters. The rest of a saved run is left for its edits. */
+/** In characters. A saved run holds both this text and the user's edits, so the text may take only a part of `maxRunLength`. */
 const maxTextLength = maxRunLength / 4;
 
 function findObstacle(scenario: Scenario, text: string): string | undefined {
@@ -33,7 +33,7 @@ export function readScenarioRun(bytes: Uint8Array, source: string): SharedRunRes
   const obstacle = findObstacle(scenario, text);
   if (obstacle !== undefined)
     return { ok: false, error: `${source} is too large for a browser tab: ${obstacle}. Run it with: npx lockstep run FILE` };
-  // Functions cannot be sent to the worker, which builds the expectations again.
+  // Expectations contain functions, which cannot be sent to the worker. The worker builds the expectations again from `expected`.
   const parsed = { scenario: { ...scenario, expectations: [] }, expected };
   return { ok: true, shared: { scenario: { file: text, parsed }, seed: scenario.seed, edits: [] } };
 }

@@ -1,4 +1,4 @@
-/** Model-checks two or three nodes, and turns the shortest counterexample into an experiment. */
+/** Model-checks two or three nodes, and turns the shortest counterexample into an experiment: a run that the browser can simulate. */
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
@@ -17,7 +17,7 @@ export interface SearchRequest {
   readonly nodes: number;
   /** The number of timeouts that may expire too early. */
   readonly timers: number;
-  /** Whether the arbiters in Maekawa's algorithm ask for their votes back (inquire and yield). */
+  /** Whether the voters in Maekawa's algorithm ask for their votes back (inquire and yield). */
   readonly yields: boolean;
 }
 export type SearchOutcome = SearchResult & { readonly run?: Experiment | undefined };

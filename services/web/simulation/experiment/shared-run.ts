@@ -1,6 +1,6 @@
 /**
- * The shared URL and the saved run: two encodings of an experiment. docs/reference/formats.md describes both. The experiment is in the URL's
- * fragment, which no server sees.
+ * The shared URL and the saved run: two encodings of an experiment (a run that is simulated in the browser). docs/reference/formats.md describes
+ * both. In a URL, the experiment is in the fragment, which no server sees.
  */
 import { parseJson } from '../../../../shared/formats/json.ts';
 import { groupDigits, isNestedTooDeeply, maxNesting, maxRunEdits, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
@@ -9,7 +9,7 @@ import { release } from '../../../../shared/release.ts';
 import type { Experiment } from './experiment.ts';
 import { withoutParsedFile } from './file-scenario.ts';
 
-/** The version that ran the experiment when it was shared, and the digest of its history. */
+/** The version of Lockstep that ran the experiment when it was shared, and the digest (hash) of the run's history. */
 export interface Provenance {
   readonly release: string;
   readonly digest?: string | undefined;
@@ -60,7 +60,10 @@ export async function decodeSharedRun(text: string): Promise<SharedRunResult> {
   }
 }
 
-/** Returns `undefined` for more than `maxRunLength` characters. A short URL can expand a thousandfold, so decompression stops there. */
+/**
+ * Returns `undefined` if the result has more than `maxRunLength` characters. A short URL can expand a thousandfold, so decompression stops at that
+ * limit.
+ */
 async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<string | undefined> {
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).pipeThrough(new TextDecoderStream()).getReader();
   for (let text = ''; text.length <= maxRunLength; ) {
@@ -83,7 +86,7 @@ function limitError(shared: SharedRun): string | undefined {
 export const writeSavedRun = (shared: SharedRun): string =>
   JSON.stringify({ format: savedRunFormat.id, version: savedRunFormat.version, ...withoutParsedFile(shared) });
 
-/** Distinguishes a saved run that is too long to parse from a history. */
+/** If a file is too long to parse, this pattern tells whether it is a saved run and not a history. */
 const startOfSavedRun = /^\s*\{\s*"(?:format"\s*:\s*"lockstep-run|scenario|edits)"/;
 
 /** `undefined` if the text is not a saved run at all: it may be a history. */
@@ -102,8 +105,8 @@ export function readSavedRun(text: string, source: string): SharedRunResult | un
 }
 
 /**
- * Converts a run of any format version to the current one. A version 1 digest also covered the English text of events. It cannot be compared with a
- * current digest, so it is dropped.
+ * Converts a run of any format version to the current version. In version 1, the digest also covered the English text of events. Such a digest cannot
+ * be compared with a current digest, so it is dropped.
  */
 function migrate(value: unknown, version: number): SharedRun | undefined {
   if (!isExperiment(value)) return undefined;

@@ -1,4 +1,4 @@
-/** A simulated cluster with its monitor. */
+/** A simulated cluster with its monitor (the part of the console that collects and checks events). */
 import { overlapOf } from '../../../../shared/faults/overlap.ts';
 import { headerOf } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
@@ -25,7 +25,10 @@ import type { RunSource } from '../experiment/run-source.ts';
 import { simulatedCommands } from '../experiment/supported-commands.ts';
 import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 
-/** A scenario file can describe a run in which time stops. A tick of 100 nodes has fewer steps than this. */
+/**
+ * A scenario file can describe a run in which simulated time stops advancing. This limit detects such a run. One tick (up to 100 ms) normally has
+ * fewer steps than this, even with 100 nodes.
+ */
 const maxStepsPerTick = 200_000;
 
 export class SimulatedCluster implements RunSource {

@@ -1,5 +1,6 @@
 /**
- * Feeds a history into a monitor, as real nodes would, and builds the same frames that the live console sends to the web UI.
+ * Feeds a history into a monitor (the part of the console that collects and checks events), as real nodes would. It then builds the same frames
+ * (updates) that the live console sends to the web UI.
  *
  * A node's watermark is the time up to which it has sent all its events.
  */
@@ -42,8 +43,8 @@ export const needsSnapshot = (event: HistoryEvent): boolean =>
 /** Every tenth frame carries the full state, including the parts that change slowly. */
 const fullStateInterval = 10;
 /**
- * The monitor waits a little longer than this before it treats a node as silent. A simulated node is never late, so no wait is needed. Its watermarks
- * are given an arrival time that is earlier by this much, and a paused node is then detected at once.
+ * The monitor treats a node as silent if no watermark has arrived for a little longer than this. A simulated node is never late, so that wait is not
+ * needed. The arrival time of each watermark is therefore set back by this much, and the monitor detects a paused node at once.
  */
 const backdateUs = 1_450_000;
 const maxEvents = 10_000;
@@ -56,7 +57,7 @@ export class MonitorFeed {
   readonly monitor: Monitor;
   readonly #scenario: Scenario;
   readonly #qualify: Qualify;
-  /** The position in the monitor's history, and the time of the last message, that have been sent to the web UI. */
+  /** How far the web UI has been updated: the position in the monitor's history, and the time of the last message. */
   #sentSeq = 0;
   #messagesUs = 0;
   #frameCount = 0;
@@ -151,7 +152,7 @@ export class MonitorFeed {
     ];
   }
 
-  /** Returns all events in a span of true time, including messages and clock segments. */
+  /** Returns all events in a span of true time, including messages and clock segments (periods in which a clock's rate is constant). */
   between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
     return this.monitor.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
   }

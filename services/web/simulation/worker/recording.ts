@@ -1,4 +1,4 @@
-/** Replays a recorded history, from a real or a simulated cluster, into a monitor. */
+/** Replays a recorded history, from a real or a simulated cluster, into a monitor (the part of the console that collects and checks events). */
 
 import type { HistoryFile } from '../../../../shared/formats/history.ts';
 import { addSwitch, type Switch, switchesIn } from '../../../../shared/formats/run-record.ts';
@@ -32,21 +32,21 @@ export class Recording implements RunSource {
   constructor(file: HistoryFile) {
     const replay = replayOf(file);
     const { scenario, history, from } = replay.run;
-    // Time in the web UI starts at zero; a real cluster's starts at the uptime of its host.
+    // Time in the web UI starts at zero, but a real cluster's time starts at the uptime of its host.
     const originUs = Math.min(from, history[0]?.trueUs ?? from) as TrueTime;
     const shiftTime = (trueUs: TrueTime): TrueTime => elapsed(originUs, trueUs) as number as TrueTime;
     const shift = (event: HistoryEvent): HistoryEvent => ({ ...event, trueUs: shiftTime(event.trueUs) });
     this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
     this.#replay = { ...replay, run: this.run };
     this.#file = file;
-    // A switch before the first event gets time 0, because a stored time cannot be negative.
+    // A switch (change of algorithms) before the first event gets time 0, because a stored time cannot be negative.
     const recorded = (file.run?.switches ?? []).map((change) => ({ ...change, trueUs: Math.max(0, shiftTime(change.trueUs)) as TrueTime }));
     this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
     const { algorithm: election, mode } = electionConfigOf(scenario);
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
     const discipline = file.version === 1 ? 'offset' : settings[settingsOf(clock)].discipline;
     this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
-    // Of the console's notes, only command results are replayed. The monitor detects silent nodes by itself.
+    // The console adds its own events to a history. Of these, only command results are replayed. The monitor detects silent nodes by itself.
     const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
     this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
     this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
@@ -78,8 +78,8 @@ export class Recording implements RunSource {
   }
 
   between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
-    // The monitor gives every event a new number. A start event that was only inferred gets `seq` 0 again, so that a saved copy does not present it
-    // as real.
+    // The monitor gives every event a new number. But `seq` 0 marks a start event that was inferred, not recorded. Such an event gets 0 again, so
+    // that a saved copy does not present it as recorded.
     const inferred = new Set(
       this.run.history.flatMap(({ kind, seq, node, trueUs }) => (kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [])),
     );
@@ -112,7 +112,10 @@ export class Recording implements RunSource {
   }
 }
 
-/** Whether the history has messages, but none of a clock algorithm. A clock program that sends nothing is still the subject of its run. */
+/**
+ * Whether the history has messages, but none of a clock algorithm. This is never true if a user's program is the clock algorithm: the clocks then
+ * matter even if the program sends nothing.
+ */
 function hasIdleClocks({ scenario, history }: Run): boolean {
   const clockKinds = new Set(Object.values(catalogue).flatMap(({ family, purposes }) => (family === 'clock' ? Object.keys(purposes) : [])));
   const sent = history.filter((event) => event.kind === 'message.sent');

@@ -6,7 +6,7 @@ import type { RunSource } from '../experiment/run-source.ts';
 
 interface CachedRun {
   readonly source: RunSource;
-  /** All frames of the run after the hello frame. */
+  /** All frames (updates for the web UI) of the run, except the first, which is `hello`. */
   readonly frames: readonly ServerFrame[];
   readonly outcome: RunResult;
 }

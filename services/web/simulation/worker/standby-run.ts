@@ -1,6 +1,6 @@
 /**
- * A second simulation of the same experiment, kept just behind the playhead. The simulator cannot go back in time, so the next edit continues from
- * this copy instead of from the start.
+ * A second simulation of the same experiment, kept just behind the playhead (the displayed instant). The simulator cannot go back in time. So when
+ * the user adds a command, the new run continues from this copy instead of from the start.
  */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
@@ -13,7 +13,7 @@ export const standbyLagUs = 300_000;
 export class StandbyRun {
   readonly #experiment: Experiment;
   readonly #cluster: SimulatedCluster;
-  /** The frames so far, after the hello frame. */
+  /** The frames (updates for the web UI) so far, without the `hello` frame. */
   readonly #frames: ServerFrame[] = [];
 
   /** Throws if the experiment is invalid. */
@@ -37,7 +37,10 @@ export class StandbyRun {
     return true;
   }
 
-  /** Returns the cluster and its frames if `next` is the same experiment, or adds one edit at a time that has not been reached yet. */
+  /**
+   * Returns the cluster and its frames if this simulation can continue as `next`. That is so if `next` is the same experiment, or if `next` only adds
+   * one edit whose time this simulation has not reached yet.
+   */
   continueWith(next: Experiment): { readonly cluster: SimulatedCluster; readonly frames: readonly ServerFrame[] } | undefined {
     if (JSON.stringify(next) === JSON.stringify(this.#experiment)) return { cluster: this.#cluster, frames: this.#frames };
     const line = next.edits.at(-1);

@@ -1,4 +1,4 @@
-/** Holds every event of a finite run as an object. The live console, which may run for weeks, holds text within a memory budget instead. */
+/** Holds every event of a finite run as an object. The live console may run for weeks, so it instead holds events as text, within a memory limit. */
 
 import type { HistoryPage, HistoryStore } from '../../../console/monitor/history-ring.ts';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';

@@ -1,4 +1,4 @@
-/** The simulation worker. It runs an experiment in short slices and sends the frames to the web UI. */
+/** The simulation worker. It computes a run in short slices of time, and sends the resulting frames (updates) to the web UI. */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import { type Experiment, prepareExperiment } from '../experiment/experiment.ts';
@@ -14,7 +14,10 @@ const sliceMs = 16;
 /** The longest wait for the web UI to draw the first frames, before the rest of the run is computed. */
 const drawTimeoutMs = 500;
 
-/** Before this time a standby simulation is not worth keeping, because running again from the start is quick. */
+/**
+ * A standby simulation is a second copy of the run that stays just behind the displayed time, so that an edit can continue from there. It is not kept
+ * before this time, because running again from the start is then quick.
+ */
 const standbyFromUs = 2_000_000;
 
 /** The built-in scenarios, loaded on demand. A custom cluster does not need them. */
