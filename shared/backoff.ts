@@ -6,8 +6,8 @@ interface BackoffLimits {
 }
 
 /**
- * Limits for the nodes, the console and the command line. The maximum is low, so that peers reconnect to a restarted node before its failure detector
- * suspects them.
+ * Limits for the nodes, the console and the command line. The maximum is low, so that peers reconnect to a restarted node before that node's failure
+ * detector suspects them.
  */
 export const clusterBackoff: BackoffLimits = { minMs: 100, maxMs: 500 };
 

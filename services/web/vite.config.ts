@@ -24,7 +24,10 @@ const site: Plugin = {
   },
 };
 
-/** services/web/simulation/opening.ts must run first. It gets its own chunk, because a script runs only after all of it has loaded. */
+/**
+ * services/web/simulation/opening.ts starts the worker, and must run first. It gets its own chunk, because a chunk runs only after it has loaded
+ * completely.
+ */
 const opening = 'opening';
 const openingFirst: Plugin = {
   name: 'opening-first',
@@ -61,8 +64,8 @@ export default defineConfig(({ mode }) => ({
     // The Code view's chunk has CodeMirror, and is loaded on demand.
     chunkSizeWarningLimit: 800,
     modulePreload: { polyfill: false },
-    // One chunk for the rest of the start-up code, because one file compresses better than two. Likewise one for the lessons and one for the other
-    // views.
+    // The rest of the start-up code is one chunk, because one file compresses better than two. For the same reason, the lessons are one chunk, and
+    // the other views are another.
     rolldownOptions: {
       output:
         mode === 'site'

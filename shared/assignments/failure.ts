@@ -8,7 +8,7 @@ import { nameOf } from './text.ts';
 import { formatTrace } from './trace.ts';
 import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
 
-/** A run that the program broke off is not checked further, because its history is incomplete. */
+/** If an error of the program ended the run early, that error is the violation. Nothing else is checked, because the history is incomplete. */
 export function findViolation(trial: Trial, played: ProgramRun): Violation | undefined {
   if (played.error !== undefined) return describeError(played.error, played.endedAt);
   const violations = findStage(trial).checks.flatMap((check) => check(played) ?? []);

@@ -17,7 +17,10 @@ export const assignments = Object.fromEntries(assignmentNames.map((name) => [nam
 /** A scenario file holds a seed of 32 bits. */
 const seedCount = 2 ** 32;
 
-/** The trials of a stage: `seeds` consecutive seeds (default: the stage's) from `firstSeed` (default: 1). The first trial is repeated. */
+/**
+ * The trials of a stage, one for each of `seeds` consecutive seeds from `firstSeed`. By default, the stage gives the number of seeds, and the first
+ * seed is 1. The first trial is played twice, to check that the program is deterministic.
+ */
 export const trialsOf = (
   assignment: Assignment,
   stage: Stage,

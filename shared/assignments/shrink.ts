@@ -12,22 +12,22 @@ import { nameOf } from './text.ts';
 import type { Failure, TrialOptions } from './types.ts';
 
 /**
- * The work that shrinking may do, counted in steps and not in seconds, so that the result is the same on every machine. The first stage gets less,
- * because a beginner fails there often and waits for the result.
+ * The work that shrinking may do. It is counted in steps and not in seconds, so that the result is the same on every machine. The first stage of an
+ * assignment gets a smaller budget, because a beginner fails there often and waits for the result.
  */
 const budgets = { firstStage: 6_000, laterStage: 25_000 };
 /** Starting Python takes about as long as this many steps. */
 const stepsPerStart = 150;
-/** A run in which the program fails may have waited for a time-out. */
+/** A run that ends with an error of the program is charged this many steps, because it may have waited for a time-out. */
 const stepsPerError = 10_000;
 
 /** Removes faults, then nodes, while the same invariant is violated. The number of runs is bounded. */
 export function shrinkFailure(failure: Failure, launch: Launch, options: TrialOptions = {}): Failure {
   const { trial, invariant, original } = failure;
-  // These failures may take a time-out to repeat, or may not repeat at all.
+  // To repeat one of these failures, a run may have to wait for a time-out. The failure may also not happen again.
   if (invariant === 'program.protocol' || invariant === 'program.determinism') return failure;
   let budget = catalogue[trial.assignment].stages[0]?.name === trial.stage ? budgets.firstStage : budgets.laterStage;
-  // A run with a storm of messages is too expensive to repeat.
+  // A run with so many steps is too expensive to repeat.
   if (failure.steps.length > budget / 2) return failure;
   let best = failure;
 
@@ -75,7 +75,10 @@ function removeNode(scenario: Scenario, id: number): Scenario | undefined {
   };
 }
 
-/** Undefined if the fault affects nothing without the node. Stages select links only by `from`, and by one node there. */
+/**
+ * Removes a node from a link fault. Returns `undefined` if the fault affects nothing without that node. Only `from` is examined, because a stage
+ * selects links only by naming one node in `from`.
+ */
 function removeFromLinkFault(fault: LinkFault<string>, name: string): LinkFault<string> | undefined {
   if (fault.verb !== 'partition') return 'links' in fault && fault.links.from?.includes(name) ? undefined : fault;
   const sides = fault.sides.map((side) => side.filter((node) => node !== name));

@@ -13,7 +13,7 @@ import type { TimedExchange } from './types.ts';
 
 /** A long trace keeps its first steps, which show the cause, and its last ones, which show the result. */
 const [firstSteps, lastSteps] = [12, 12];
-/** Steps before so long a pause belong to an earlier election. */
+/** If no step happens for this long, the steps before that gap belong to an earlier election. */
 const idleTime = seconds(10);
 const maxLinesPerStep = 8;
 const [maxInputLength, maxActionLength] = [64, 100];
@@ -102,7 +102,10 @@ function faultNotesOf({ timeline }: Scenario): readonly Note[] {
   });
 }
 
-/** Selects the steps up to the violation. If they are many, it narrows them to the time since the cause, and then to the nodes involved. */
+/**
+ * Selects the steps up to the violation. If there are too many, only those since the cause are kept. If there are still too many, only those of the
+ * nodes involved are kept.
+ */
 function selectSteps(steps: readonly TimedExchange[], { at, since, nodes }: Violation): readonly (TimedExchange | Note)[] {
   const isRoutine = ({ input, actions }: TimedExchange): boolean => input.type === 'trust' && actions.length === 0;
   const all = steps.filter((step) => step.at <= at && !isRoutine(step));

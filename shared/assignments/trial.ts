@@ -9,7 +9,7 @@ import { createFailure, findViolation } from './failure.ts';
 import type { Setup } from './stages/stage.ts';
 import type { Trial, TrialOptions, TrialResult } from './types.ts';
 
-/** Plays one seed of one stage, and checks the run. A failure is complete, but not shrunk. */
+/** Plays one seed of one stage, and checks the run. A failure has all its fields, but its scenario has not been made smaller yet. */
 export function runTrial(trial: Trial, launch: Launch, options: TrialOptions = {}): TrialResult {
   const { assignment, seed } = trial;
   const stage = findStage(trial);

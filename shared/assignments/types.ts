@@ -23,7 +23,7 @@ export interface Stage {
   readonly seeds: number;
 }
 
-/** One seed of one stage. */
+/** One seed of one stage. A stage is one test of an assignment: it makes a scenario from each seed. */
 export interface Trial {
   readonly assignment: AssignmentName;
   readonly stage: string;

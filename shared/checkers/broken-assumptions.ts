@@ -23,7 +23,7 @@ export interface BrokenAssumption {
 /** Describes which broken assumptions could explain a violation at time `at`. */
 export interface Cause {
   readonly at: TrueTime;
-  /** The time of the earliest event that led to the violation. An assumption that had recovered by then cannot explain it. */
+  /** The time of the earliest event that led to the violation. A broken assumption whose effects had ended by then cannot explain the violation. */
   readonly since: TrueTime;
   /** All nodes of the broken assumption must be in this list. Defaults to all nodes. */
   readonly of?: readonly NodeId[];
@@ -76,7 +76,8 @@ export class BrokenAssumptions {
   }
 
   /**
-   * Finds a broken assumption that explains the cause. Prefers one that is still broken at `at`, and otherwise follows the order of `assumptions`.
+   * Finds a broken assumption that matches the cause. An assumption that is still broken at `at` is preferred. Otherwise the order of `assumptions`
+   * decides.
    */
   findExplanation(assumptions: readonly Assumption[], { since, at, of, about }: Cause): BrokenAssumption | undefined {
     const concerns = (broken: BrokenAssumption): boolean =>
@@ -86,7 +87,7 @@ export class BrokenAssumptions {
     for (const assumption of assumptions)
       for (const records of this.#records.get(assumption)?.values() ?? []) {
         const broken = records.findLast((b) => b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b));
-        // A false suspicion results from another broken assumption. Prefer that one, even if it has ended.
+        // A false suspicion is the result of another broken assumption. Prefer that other assumption, even if it holds again.
         if (broken !== undefined && broken.until >= at && (ended === undefined || assumption !== 'accurate-detector')) return broken;
         ended ??= broken;
       }

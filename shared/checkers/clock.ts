@@ -1,4 +1,7 @@
-/** Checks the clocks of a simulated or real run against the oracle's clock segments. Events must arrive in order of true time. */
+/**
+ * Checks the clocks of a simulated or real run against their true values. The history records these as clock segments: periods in which a clock's
+ * rate is constant. Events must arrive in order of true time.
+ */
 import type { Average } from '../clocks/agreement.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/types.ts';
 import type { HistoryEvent } from '../history.ts';
@@ -29,7 +32,7 @@ export interface ClockAssumptions {
 /** The number of periods for which readings of a faulty clock still have an effect. */
 const aftermathPeriods = 10;
 
-/** Checks the clock invariants event by event, for one history or several. Each must be in order of true time. */
+/** Checks the clock invariants event by event, for one history or several. Each history must be in order of true time. */
 export class ClockChecker {
   readonly observer: Observer;
   /** The host of each node. By default, all nodes are on one host. */

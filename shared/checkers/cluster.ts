@@ -2,7 +2,7 @@
  * The state of the cluster according to the history so far: which nodes are up, which leader each follows, which peers each suspects, and which nodes
  * are in the critical section.
  *
- * It receives each event after the checkers, so they see the state just before the event.
+ * This class receives each event after the checkers do, so the checkers see the state just before the event.
  */
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
@@ -29,11 +29,17 @@ export class Cluster {
   readonly requested = new Map<NodeId, EventOf<'mutex.requested'>>();
   readonly inside = new Map<NodeId, EventOf<'mutex.entered'>>();
   readonly #names = new Map<NodeId, string>();
-  /** Each node's latest algorithm switch. It applies only to the incarnation that reported it. */
+  /** Each node's latest switch (a change of algorithms in a running cluster). A switch applies only to the incarnation that reported it. */
   readonly #switched = new Map<NodeId, Switched>();
-  /** The state of each node's latest incarnation. It is retained while the node is down, because the node may only have been unreachable. */
+  /**
+   * The failure detector state of each node's latest incarnation. It is retained while the node is down, because the node may only have been
+   * unreachable.
+   */
   readonly #detectors = new Map<NodeId, { readonly start: number; readonly of: DetectorState }>();
-  /** Caches `allTrusted`, which is read on almost every entry. Cleared when a node starts, stops, or suspects or trusts a peer. */
+  /**
+   * Caches `allTrusted`, which is read on almost every entry into the critical section. Cleared when a node starts, stops, or suspects or trusts a
+   * peer.
+   */
   #allTrusted: boolean | undefined;
   readonly on: EventHandlers = {
     'node.started': ({ node, name, role, incarnation }) => {

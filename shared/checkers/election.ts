@@ -2,8 +2,8 @@
  * Checks the elections of a simulated or real run: safety at all times, and agreement once the cluster has been quiet for a while. Events must arrive
  * in the order of true time.
  *
- * The algorithm may be switched during the run. The term invariants span all algorithms. Violations under an earlier algorithm are retained, and the
- * worst verdict wins.
+ * The algorithm may be switched during the run. The invariants about terms are checked across all algorithms. Violations under an earlier algorithm
+ * are retained, and the worst verdict wins.
  */
 
 import { detectorTimeout } from '../detector/heartbeat.ts';
@@ -39,14 +39,17 @@ export class ElectionChecker {
   #wasSwitched = false;
   #now = 0 as TrueTime;
 
-  /** With a `setting`, message counts are compared with the formulas. `unrecorded` is the result of `heartbeatFaults`. */
+  /**
+   * With a `setting`, the message counts of an election are compared with its algorithm's formula. `unrecorded` lists the faults that affect
+   * heartbeats and that the history does not show (see `heartbeatFaults`).
+   */
   constructor(config: ElectionConfig = electionDefaults, setting?: Setting, unrecorded: readonly BrokenAssumption[] = []) {
     this.#unrecorded = unrecorded;
     this.observer = new Observer({
       // A fault's effects end after the longest time that an election may take.
       aftermath: (settlingTimeOf(config, 0) - 1) as Duration,
       maxDelay: half(config.answerWithin),
-      // Late heartbeats show up as suspicions instead.
+      // Only election messages are checked for lateness. A late heartbeat appears in the history as a suspicion instead.
       isAwaited: isElectionKind,
       drift: config.leaseRho,
     });
@@ -61,8 +64,9 @@ export class ElectionChecker {
 
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
-    // A node that has just started or switched has no leader yet under the new algorithm. That must not count against the old one, so take the
-    // verdicts first. Before the first switch a start changes nothing, so skip the verdicts, which compare all pairs of members.
+    // A node that has just started or switched has no leader yet under the new algorithm. That must not count against the old algorithm, so take the
+    // verdicts before handling the event. Before the first switch, a start cannot change the algorithm. The verdicts are then skipped, because they
+    // compare all pairs of members and are slow.
     this.#wasSwitched ||= event.kind === 'node.switched';
     const found =
       event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#invariants.verdicts(event.trueUs) : undefined;
@@ -86,7 +90,8 @@ export class ElectionChecker {
     const { observer } = this;
     const settle = (): Duration => settlingTimeOf(config, observer.cluster.members.size);
     const { anyLeads, safety } = electionDescriptorOf(config.algorithm, config.mode);
-    // With a random wait before each candidacy, there is no leader during the wait. Two leaders last only until one receives QUIT.
+    // In `timed`, any node may lead, and a node waits for a random time before it becomes a candidate. There is no leader during that wait, so the
+    // wait does not count here. Two leaders last only until one of them receives QUIT.
     const overlap = anyLeads === true ? () => settlingTimeOf(config, 0) : settle;
     const invariants = combineCheckers([
       config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
@@ -116,8 +121,8 @@ export function manualElectionOf(history: readonly HistoryEvent[], config: Elect
 }
 
 /**
- * How long an election takes to settle among `members` nodes: failure detection (if automatic), the election twice, and in the safe variant the
- * expiry of old grants.
+ * How long an election takes to settle among `members` nodes. This is the time to detect a failure (if elections start automatically), plus the time
+ * for two elections. Safe mode, in which a leader needs a majority of votes, adds the time until the old votes expire.
  */
 export function settlingTimeOf(config: ElectionConfig, members: number): Duration {
   const { algorithm, mode, begins, detector, coordinatorWithin, answerWithin, listen, lease } = config;

@@ -1,8 +1,10 @@
 /**
- * Checks the mutual exclusion invariants of a simulated or real run, for any lock and across lock switches. Events must arrive in true-time order.
+ * Checks the mutual exclusion invariants of a simulated or real run, for any lock and across lock switches (changes of the lock algorithm during a
+ * run). Events must arrive in true-time order.
  *
  * Mutual exclusion and the ledger's invariants apply across all locks. Every other invariant belongs to one lock, and its check restarts when the
- * next lock opens; by then all nodes have left the previous one. Violations under earlier locks are retained, and the most severe decides.
+ * next lock opens, which means that all nodes have left the previous lock. Violations under earlier locks are retained, and the most severe one
+ * decides the verdict.
  */
 import { detectorDefaults } from '../detector/heartbeat.ts';
 import type { HistoryEvent } from '../history.ts';
@@ -78,7 +80,7 @@ export class MutexChecker {
   get bypass(): { readonly largest: number; readonly mean: number } {
     return this.#current?.bypass() ?? { largest: 0, mean: 0 };
   }
-  /** The messages delivered for the entries that were not disturbed. */
+  /** The messages delivered for entries into the critical section. An entry is left out if a fault or another change in the cluster affected it. */
   get cost(): { readonly entries: number; readonly messages: number } {
     return this.#current?.cost() ?? { entries: 0, messages: 0 };
   }

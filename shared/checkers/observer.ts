@@ -2,8 +2,8 @@
  * Detects broken assumptions. Only this file and those in `shared/checkers/observer/` map events to assumptions.
  *
  * An event breaks an assumption for an instant, or starts or ends a period in which it is broken. False suspicions, lost or late messages and clock
- * jumps are detected from the ground truth that the runtime records, never from an algorithm's own conclusions. Otherwise a lock that revoked a grant
- * too early could explain its own bug.
+ * jumps are detected from what really happened, as the simulator or the node's process records it, never from an algorithm's own conclusions.
+ * Otherwise, if a lock revoked a grant too early, its own wrong conclusion would count as a broken assumption and hide the bug.
  */
 
 import type { EventHandlers } from './invariant-checker.ts';

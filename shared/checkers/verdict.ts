@@ -1,9 +1,9 @@
 /**
  * Derives every verdict from the violations of an invariant and the assumptions that were broken.
  *
- * A violation is expected only if an assumption of the invariant was broken before it, affected the nodes involved, and was recent enough to cause
- * it. Otherwise it is a bug. An invariant without a violation is at risk while one of its assumptions is broken, and holds again afterwards. The most
- * severe violation decides the verdict, not the first.
+ * A violation is expected only if an assumption of the invariant was broken before the violation, for the nodes involved, and recently enough to be
+ * the cause. Otherwise the violation is a bug. An invariant without a violation is at risk while one of its assumptions is broken, and holds again
+ * afterwards. The most severe violation decides the verdict, not the first.
  */
 import type { HistoryEvent } from '../history.ts';
 import { type Assumption, assumptions as statements } from '../model/assumptions.ts';
@@ -32,13 +32,13 @@ export interface Verdict {
 export interface Violation extends Cause {
   /** A second possible cause, tried if the first explains nothing. */
   readonly or?: Cause | undefined;
-  /** If set, the reason why it cannot be decided whether this is a violation. */
+  /** Set if the checker cannot decide whether this is a violation. It gives the reason. */
   readonly unsure?: BrokenAssumption;
   readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
 
-/** The assumptions of the observer itself. If one is broken, the verdict is inconclusive. */
+/** The assumptions of the observer, which is the code that records and examines the events. If one is broken, the verdict is inconclusive. */
 const observerAssumptions: readonly Assumption[] = ['complete-history', 'awake-observer', 'common-time'];
 /** The assumptions of every invariant. */
 const commonAssumptions: readonly Assumption[] = ['unique-ids', ...observerAssumptions];
@@ -101,7 +101,7 @@ export class Findings {
     return isExplained;
   }
 
-  /** Records a violation by one event, either alone or because it follows the event `after`. */
+  /** Records a violation that one event causes. If the event is wrong only because of an earlier event, `after` is that earlier event. */
   recordEvent(
     event: HistoryEvent,
     description: string,
@@ -135,7 +135,10 @@ export class Findings {
     return worst ?? this.#buildVerdict(summary, undefined, risk ?? this.#brokenAssumptions.findFirst('complete-history'));
   }
 
-  /** Returns the verdict, or nothing if it would be `holds` without any case checked. `checked` counts the cases, such as entries or terms. */
+  /**
+   * Returns the verdict, or nothing if the verdict would be `holds` although no case was checked. `checked` counts the cases, such as entries or
+   * terms.
+   */
   verdicts(at: TrueTime, checked: number, summary: string): readonly Verdict[] {
     const found = this.verdict(at, summary);
     return checked === 0 && found.verdict === 'holds' ? [] : [found];

@@ -1,8 +1,8 @@
 /**
  * The averaging rules of Berkeley's algorithm.
  *
- * Gusella and Zatti (1989) average the largest set of clocks that lie within gamma of each other, so that one faulty clock does not move the others.
- * The other rules exist for comparison.
+ * Gusella and Zatti (1989) average the largest set of clocks that lie within a tolerance, gamma, of each other, so that one faulty clock does not
+ * move the others. The other rules exist for comparison.
  */
 import { median as exactMedian } from '../maths.ts';
 import { type Duration, mean, microseconds, minus } from '../time.ts';

@@ -21,7 +21,7 @@ export interface CorrectionPolicy {
 
 export const defaultPolicy: CorrectionPolicy = { follower: ppm(50_000), leader: ppm(500), stepAbove: milliseconds(100), stepsWithin: 3 };
 
-/** After the first few corrections, a larger one is refused. */
+/** After the first few corrections, a correction that is larger than this is refused. */
 const panicLimit = seconds(1000);
 /** The limit for the first few corrections. Clocks in Lockstep start at most two hours apart. */
 const earlyPanicLimit = seconds(24 * 3_600);
@@ -46,7 +46,10 @@ export function planCorrection(s: SyncState, by: Duration, policy: CorrectionPol
 export const withFrequency = (adjustment: Adjustment, frequency: Ppm, now: Pick<Reading, 'frequency'>): Adjustment =>
   frequency === now.frequency ? adjustment : { ...adjustment, frequency };
 
-/** The effects that clear a frequency correction left by another discipline. The `offset` discipline corrects only the time. */
+/**
+ * The effects that clear a frequency correction if the discipline (the method of correction) is `offset`, which corrects only the time. An earlier
+ * discipline may have left such a correction.
+ */
 export const resetFrequency = (discipline: Discipline, now: Pick<Reading, 'frequency'>) =>
   discipline !== 'offset' || now.frequency === 0
     ? []

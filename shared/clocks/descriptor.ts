@@ -11,5 +11,7 @@ export interface ClockDescriptor extends Descriptor {
   readonly cost: (others: number, probes: number) => number;
 }
 
-/** The assumptions behind the error bound of a remote clock reading (Cristian 1989), chiefly drift within rho and a known minimum delay. */
+/**
+ * The assumptions behind the error bound of a remote clock reading (Cristian 1989), chiefly a known maximum drift (rho) and a known minimum delay.
+ */
 export const remoteReadingAssumptions: readonly Assumption[] = ['honest-clocks', 'continuous-clocks', 'bounded-drift', 'least-delay'];

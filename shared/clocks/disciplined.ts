@@ -3,9 +3,9 @@
  *
  * The target is the sum of all corrections decided so far. The applied correction reaches it either at once (a step) or by running slightly fast or
  * slow (a slew). With a slew rate below 1,000,000 ppm, the clock never goes backwards between steps. This is Cristian's amortisation (1989, section
- * 5), except that the rate is fixed and the period follows from it.
+ * 5), except that the slew rate is fixed here, and the length of the slew depends on the size of the correction.
  *
- * A frequency correction compensates for the drift of the raw clock. It moves the target and the clock alike.
+ * A frequency correction compensates for the drift of the raw clock. It changes the target and the applied correction by the same amount.
  */
 import type { Adjustment } from '../protocol.ts';
 import {
@@ -33,7 +33,7 @@ export interface CorrectionState {
   /** The correction that remained to be slewed at `since`. It is slewed at `rate`. */
   readonly slewing: Duration;
   readonly rate: Ppm;
-  /** The frequency correction: how fast the target gains on the raw clock. */
+  /** The frequency correction: how much faster than the raw clock this clock runs when there is no slew. */
   readonly frequency: Ppm;
 }
 

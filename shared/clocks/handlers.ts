@@ -35,7 +35,10 @@ export const createClockProtocol = <P extends ProtocolTypes>({
   },
 });
 
-/** Handles `timer`, which fires if no correction arrives. The clock becomes free-running, and loses its error bound after `voidAfter`. */
+/**
+ * Handles `timer`, which fires if no correction arrives. The clock becomes free-running (it follows no other clock), and loses its error bound after
+ * `voidAfter`.
+ */
 export function handleSilenceTimer<S extends { readonly sync: SyncState }, T extends string>(state: S, timer: T, voidAfter: Duration) {
   const { sync, effects } = applySilence(state.sync, timer, voidAfter);
   return { state: { ...state, sync }, effects };

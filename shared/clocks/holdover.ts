@@ -1,9 +1,10 @@
 /**
  * Holdover: after a change of leader, a clock keeps its time and rate until the new measurements are better.
  *
- * The first exchanges with a new leader give a poor fit, but the group's clocks still agree from the old leader. These are two independent estimates
- * of the same clock. They are combined like a prediction and a measurement in a Kalman filter, each weighted by its precision. The error bounds do
- * not depend on this: they come from `shared/clocks/estimation/track.ts`, and are computed for whichever estimate is used.
+ * A line fitted to the first few exchanges (requests with their replies) estimates the new leader's clock poorly. But our own clock also estimates
+ * it, because both clocks followed the old leader. These two estimates are independent. They are combined like a prediction and a measurement in a
+ * Kalman filter, each weighted by its precision. The error bounds do not depend on this: they come from `shared/clocks/estimation/track.ts`, and are
+ * computed for whichever estimate is used.
  */
 import { median, square } from '../maths.ts';
 import type { Reading } from '../protocol.ts';
@@ -22,13 +23,16 @@ export interface Evidence {
   readonly until: RawTime;
 }
 
-/** Our own target clock at the change of leader, as a function of our raw clock. */
+/**
+ * Our own target clock at the change of leader, as a function of our raw clock. A target clock is the value that a node's clock would show if all its
+ * corrections were already applied.
+ */
 export interface Holdover {
   readonly clock: TargetClock;
   readonly evidence: Evidence;
 }
 
-/** A clock as a line over our raw clock: `ahead` of it at `at`, in microseconds, and gaining on it by `rate`. */
+/** A clock as a linear function of our raw clock. At `at`, it is `ahead` of our raw clock, in microseconds, and it runs faster by `rate`. */
 export type ClockEstimate = Pick<FittedLine, 'at' | 'ahead' | 'rate'>;
 
 /** How often a clock algorithm measures: `perPeriod` exchanges for each correction. */
@@ -50,7 +54,10 @@ export function holdoverOf({ status, updates, corrected }: SyncState, schedule: 
   return { clock, evidence: evidenceOf(schedule, updates, corrected.asOf) };
 }
 
-/** Holdover ends when the track is full, because the new measurements are then as good as any, or when a clock has jumped. */
+/**
+ * Holdover ends when the track (the record of recent exchanges) is full, because the new measurements cannot get any better. It also ends when a
+ * clock has jumped.
+ */
 export const isHoldoverOver = ({ exchanges, contradicted }: Track): boolean => contradicted || exchanges.length >= maxExchanges;
 
 /** How far the estimated clock is ahead of our raw clock at `when`, in microseconds. */
@@ -77,13 +84,16 @@ export interface Prediction {
   readonly remote: TargetClock;
   readonly group: ClockEstimate;
   readonly evidence: Evidence;
-  /** The measurement counts as at most this many exchanges, because the remote clock itself is still settling. */
+  /** The measurement counts as at most this many exchanges, because the remote node is itself still learning the group's time. */
   readonly maxWeight?: number;
 }
 
 /** The squared Mahalanobis distance beyond which a measurement contradicts the prediction. About 1 in 3000 exceeds it by chance. */
 const maxDistanceSquared = 16;
-/** The variance of a contradicted prediction is multiplied by this factor until it fits. After the maximum number of steps it is dropped. */
+/**
+ * If the measurement contradicts the prediction, the prediction's variance is multiplied by `inflationFactor` until the two agree. After
+ * `maxInflations` steps, the prediction is dropped.
+ */
 const [inflationFactor, maxInflations] = [4, 12];
 
 /** Moves `line`, the measured line of a remote raw clock, towards the holdover prediction. */
@@ -95,7 +105,7 @@ export function withHoldover(
 ): FittedLine {
   const used = exchanges.slice(-line.exchanges);
   const span = elapsed((used[0] as Exchange).at, line.at);
-  // One stall delays all exchanges that are sent together, and nodes are busiest just after an election. So such exchanges count as one.
+  // One pause of a process delays all exchanges that are sent together, and nodes are busiest just after an election. So such exchanges count as one.
   const independent = Math.min(used.length, maxWeight, 1 + Math.max(0, span) / evidence.spacing);
   const jitter = jitterOf(used, line.rate, independent);
   const measured = lineCovariance(scatter(independent) * jitter, span / 1e6, 0);
@@ -119,8 +129,8 @@ export function withHoldover(
 }
 
 /**
- * The delay of a typical message above that of the fastest one, in microseconds. If there are few exchanges, all may be slow, so a fraction of their
- * delay is added.
+ * The delay of a typical message above that of the fastest one, in microseconds. If there are few exchanges, all may be slow, so a fraction of the
+ * fastest one's delay is added.
  */
 function jitterOf(exchanges: readonly Exchange[], rate: Ppm, independent: number): number {
   const drift = ({ at }: Exchange): number => (rate * elapsed((exchanges[0] as Exchange).at, at)) / 1e6;

@@ -1,15 +1,19 @@
 /**
  * A node's raw clock: an oscillator with an initial offset, a drift and possibly faults. It is never set.
  *
- * Its reading is linear in true time between breakpoints, the instants at which its rate or value changes. So the oracle knows the exact reading at
- * every instant, not only at samples. A runtime must advance the oscillator to an instant before reading it there.
+ * Its reading is linear in true time between breakpoints, the instants at which its rate or value changes. So the oracle (the code that computes each
+ * clock's true error) knows the exact reading at every instant, not only at samples. The caller must advance the oscillator to an instant before
+ * reading it there.
  */
 import { sine } from '../maths.ts';
 import { normal, type Random, stream } from '../random.ts';
 import { type Duration, driftOver, elapsed, later, milliseconds, negated, type Ppm, ppm, type RawTime, seconds, type TrueTime } from '../time.ts';
 
 export interface Oscillator {
-  /** The current segment: the clock reads `value` at `since` and runs at `1 + rate`, unless it is frozen. */
+  /**
+   * The current segment, which is the period since the last breakpoint. The clock reads `value` at `since` and runs at `1 + rate`, unless it is
+   * frozen.
+   */
   readonly since: TrueTime;
   readonly value: RawTime;
   readonly rate: Ppm;
@@ -55,10 +59,10 @@ export const periodic = (amplitude: Ppm, period: Duration, from: TrueTime, every
 export const readOscillator = (o: Oscillator, at: TrueTime): RawTime =>
   (o.frozen ? o.value : o.value + elapsed(o.since, at) + driftOver(elapsed(o.since, at), o.rate)) as RawTime;
 
-/** The rate of the reading against true time, minus one. */
+/** How much faster than true time the clock runs. A frozen clock has a rate of -1,000,000 ppm. */
 export const rateOf = (o: Oscillator): Ppm => (o.frozen ? ppm(-1_000_000) : o.rate);
 
-/** Applies every breakpoint up to `at`. A runtime that publishes clock segments must advance one breakpoint at a time, in order. */
+/** Applies every breakpoint up to `at`. A caller that records each segment in the history must advance one breakpoint at a time, in order. */
 export function advanceOscillator(o: Oscillator, at: TrueTime): Oscillator {
   let next = o;
   while (next.nextBreakpoint !== undefined && next.nextBreakpoint <= at) next = applyBreakpoint(next, next.nextBreakpoint);

@@ -5,7 +5,7 @@ import type { Duration } from '../time.ts';
 import { type ClockDescriptor, remoteReadingAssumptions } from './descriptor.ts';
 import type { StatusChanged, SyncState } from './sync-state.ts';
 
-/** The program has stepped the clock. `bound` is the error bound that it claims, if it claims one. */
+/** The program has made the clock jump by `by`. `bound` is the error bound that it claims, if it claims one. */
 export interface ProgramAdjusted {
   readonly kind: 'program.adjusted';
   readonly by: Duration;

@@ -1,8 +1,10 @@
 /**
  * A node's synchronisation state: its status, its estimated offset from the leader's clock, and the error bound of that estimate.
  *
- * The bound applies to the disciplined clocks, which programs read, so it includes the unfinished slews of both sides. Omitting them is a common bug.
- * The bound grows until the next sample, because both clocks drift and the leader may slew. A node that cannot guarantee a bound reports none.
+ * A node slews: it applies each correction gradually. Its disciplined clock, which programs read, has the corrections applied so far. Its target
+ * clock is the value that the clock would show if all of them were already applied. The bound applies to the disciplined clocks, so it includes the
+ * unfinished slews of both nodes. Omitting them is a common bug. The bound grows until the next sample, because both clocks drift and the leader may
+ * slew. A node that cannot guarantee a bound reports none.
  */
 import { compareTerms, type NodeId, type Reading, type Term } from '../protocol.ts';
 import {
@@ -33,9 +35,9 @@ export interface ErrorBound {
   /** The maximum error of the sample, at `asOf` on our raw clock. */
   readonly error: Duration;
   readonly asOf: RawTime;
-  /** The growth rate of the bound: twice rho, plus the leader's maximum slew rate. */
+  /** The growth rate of the bound: twice rho (the maximum drift of a raw clock), plus the leader's maximum slew rate. */
   readonly growth: Ppm;
-  /** A second bound as of `asOf`, which assumes steady oscillators and is therefore narrower. */
+  /** A second bound as of `asOf`, which is narrower because it assumes steady oscillators: raw clocks whose rates change only slowly. */
   readonly steady?: SteadyBound | undefined;
 }
 
@@ -63,7 +65,7 @@ export interface SyncState {
   readonly term: Term | undefined;
   readonly leading: boolean;
   readonly errorBound: ErrorBound | undefined;
-  /** The number of corrections since this node started. It decides whether a step is allowed. */
+  /** The number of corrections since this node started. It decides whether the clock may still be corrected by a jump (a step). */
   readonly updates: number;
   /** The last correction. Unlike the error bound, it survives a change of leader. */
   readonly corrected: LastCorrection | undefined;
@@ -93,7 +95,7 @@ export function withLeader(s: SyncState, leader: NodeId, term: Term, self: NodeI
 /** The wait after learning of a leader. Nodes need time to connect when a cluster starts, but not after a change of leader. */
 export const settleDelay = (s: SyncState, settle: Duration): Duration => (s.updates > 0 ? none : settle);
 
-/** The state after this node has stepped down and knows no other leader. Its clock neither serves nor follows another. */
+/** The state after this node has stepped down and knows no other leader. Its clock follows no other clock, and no other node may follow it. */
 export const withoutLeader = (s: SyncState): SyncState => ({
   ...s,
   status: s.status === 'synchronized' ? 'free-running' : s.status,
@@ -188,7 +190,10 @@ export interface StatusChanged {
 export const statusChange = (before: SyncState, after: SyncState): readonly { readonly kind: 'emit'; readonly event: StatusChanged }[] =>
   before.status === after.status ? [] : [{ kind: 'emit', event: { kind: 'clock.status', status: after.status, why: after.why } }];
 
-/** The target clock: the disciplined clock plus its pending correction. Samples compare target clocks, because a slew is far faster than rho. */
+/**
+ * The target clock: the disciplined clock plus its pending correction. Samples compare target clocks, because a disciplined clock changes its rate by
+ * far more than rho during a slew.
+ */
 export const targetOf = (now: Pick<Reading, 'clock' | 'pending'>): ClockTime => later(now.clock, now.pending);
 
 /** The rate at which two clocks, each within rho of true time, can drift apart. */

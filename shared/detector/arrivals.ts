@@ -2,8 +2,9 @@
  * Statistics of a peer's heartbeat intervals, which set an adaptive timeout. Based on the accrual failure detector (Hayashibara, Défago, Yared,
  * Katayama 2004, SRDS, pages 66-78).
  *
- * A silence is suspicious if it exceeds the mean interval by a fixed number of standard deviations. With regular heartbeats that limit is short, and
- * the fixed timeout applies. On a busy machine it grows, before a false suspicion or after the first one.
+ * A silence is suspicious if it exceeds the mean interval by a fixed number of standard deviations. With regular heartbeats, that limit is shorter
+ * than the configured timeout, so the configured timeout applies. On a busy machine the intervals vary and the limit grows, either before any false
+ * suspicion or after the first one.
  */
 import { square } from '../maths.ts';
 import { type Duration, longest, microseconds, shortest } from '../time.ts';
@@ -15,7 +16,7 @@ export interface Arrivals {
   readonly variance: number;
 }
 
-/** A new interval is weighted as if there were at most this many, so old samples fade out. */
+/** A new interval is weighted as if there were at most this many earlier intervals, so that old intervals gradually lose their influence. */
 const windowSize = 50;
 const deviations = 8;
 

@@ -1,8 +1,8 @@
 /**
  * The interface of an assignment's checks.
  *
- * The checkers in `shared/checkers/` accept a violation if an assumption was broken. These checks accept none, because a stage stays within the
- * assumptions of its algorithm, and so does every scenario that shrinking makes of it.
+ * The checkers in `shared/checkers/` accept a violation if an assumption was broken. These checks accept no violation, because a stage (one test of
+ * an assignment) never breaks the assumptions of its algorithm. That is also true after a failing scenario has been made smaller.
  */
 import type { Run } from '../../scenario/scenario.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
@@ -19,9 +19,9 @@ export interface Violation {
   readonly message: string;
   readonly hint?: string;
   readonly at: number;
-  /** A long trace starts here. */
+  /** If the trace of the failure is too long, it shows only the steps from this time on. */
   readonly since: number;
-  /** A long trace shows only these nodes. */
+  /** If the trace is still too long, it shows only the steps of these nodes. */
   readonly nodes: readonly number[];
 }
 

@@ -26,7 +26,10 @@ interface Sample {
   readonly clocks: readonly Clock[];
 }
 
-/** Samples the clocks once they must have converged. A clock is linear between its segments, so the ends of the segments are enough. */
+/**
+ * Samples the clocks at times when they must have converged. A clock segment is a period in which a clock's rate is constant. So it is enough to
+ * sample at both ends of each segment.
+ */
 function* sampleClocks(run: Run): Generator<Sample> {
   const segments = run.history.filter((event) => event.kind === 'clock.line');
   const current = new Map<number, EventOf<'clock.line'>>();
@@ -87,7 +90,10 @@ interface Target {
 
 const meanOf = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0) / values.length;
 
-/** Reading errors move an average a little in every round, and they add up. So those targets have a wider tolerance than the precision. */
+/**
+ * The times on which the clocks may agree. Reading errors move an average a little in every round, and these errors add up. So `mean` and `range`
+ * have a tolerance that is wider than `precision`.
+ */
 const targets = {
   leader: {
     range: (raw) => [raw.at(-1) ?? 0, raw.at(-1) ?? 0],
@@ -126,7 +132,7 @@ export const checkValidity =
     return undefined;
   };
 
-/** A bound is checked only when it is claimed, because the program cannot know how the leader's clock moves later. */
+/** An error bound is checked only at the moment when the program reports it, because the program cannot know how the leader's clock moves later. */
 export const checkBound: Check = ({ run, steps }) => {
   const segments = Map.groupBy(
     run.history.filter((event) => event.kind === 'clock.line'),

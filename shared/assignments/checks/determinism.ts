@@ -9,7 +9,7 @@ const actionsOf = ({ actions }: TimedExchange): readonly ProgramAction[] => acti
 
 /**
  * Finds the first step with different actions. The simulator is deterministic, so all inputs up to that step are equal. If one run is shorter,
- * because the program failed, only the steps of both are compared.
+ * because the program failed, only the steps that exist in both runs are compared.
  */
 export function compareRuns(first: readonly TimedExchange[], second: readonly TimedExchange[]): Violation | undefined {
   for (const [i, step] of first.entries()) {

@@ -1,4 +1,7 @@
-/** Checks the leaders that a program names. Each quiet period is checked, so that a later election cannot hide a failed one. */
+/**
+ * Checks the leaders that a program names. Each quiet period (one in which no fault starts or ends, and the links work) is checked separately, so
+ * that a later election cannot hide a failed election.
+ */
 import { seconds } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
@@ -14,7 +17,7 @@ interface Choice {
   readonly leader: number | null;
 }
 
-/** Each change of a node's leader. A node that starts has none. */
+/** Each change of a node's leader. A node that has just started has no leader. */
 function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
   const current = new Map<number, number | null>();
   return steps.flatMap(({ at, node, input, actions }) => {
@@ -25,7 +28,10 @@ function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
   });
 }
 
-/** The periods that are long enough for an election. Without a failure detector, nodes cannot react to a crash until one is asked to. */
+/**
+ * The periods that are long enough for an election. Without a failure detector, nodes cannot react to a crash until a node is asked to start an
+ * election.
+ */
 function electionPeriodsOf({ run }: Observed): readonly QuietPeriod[] {
   const hasDetector = run.scenario.election?.begins !== 'when-told';
   return quietPeriodsOf(run).filter(({ from, until, isStartOrElect }) => from + electionTime < until && (hasDetector || isStartOrElect));
@@ -91,7 +97,10 @@ export const checkAgreement =
     return undefined;
   };
 
-/** A node that has just restarted does not count as higher, because the others may not know yet that it is back. */
+/**
+ * Checks that no node wins while a higher node is running. A node that has just restarted does not count, because the others may not know yet that it
+ * is back.
+ */
 export const checkNoEarlyWinner: Check = ({ run, steps }) => {
   const periods = quietPeriodsOf(run);
   for (const { at, node, leader } of choicesOf(steps)) {
@@ -111,7 +120,10 @@ export const checkNoEarlyWinner: Check = ({ run, steps }) => {
   return undefined;
 };
 
-/** Messages to and from the leader are allowed, because a program may watch the leader itself. */
+/**
+ * Checks that the messages stop after an election. Messages to and from the leader are allowed, because a program may have its own way to detect a
+ * crash of the leader.
+ */
 export const checkTermination: Check = (observed) => {
   const sends = sendsOf(observed.steps);
   for (const period of electionPeriodsOf(observed)) {
@@ -154,7 +166,10 @@ export const checkAnnouncement: Check = (observed) => {
   return undefined;
 };
 
-/** Both directions are allowed: the ring may run either way, and a node may acknowledge a message. */
+/**
+ * Checks that messages go only to neighbours on the ring. Both directions are allowed: the ring may run either way, and a node may acknowledge a
+ * message.
+ */
 export const checkNeighbours: Check = (observed) => {
   const sends = sendsOf(observed.steps);
   for (const period of electionPeriodsOf(observed)) {

@@ -92,7 +92,10 @@ export const checkProgress: Check = ({ run }) => {
   return undefined;
 };
 
-/** A node may keep a permission until its owner asks for it, as in the variant of Carvalho and Roucairol. */
+/**
+ * Checks that a node enters only with the permission of the others. A node may reuse a peer's permission until that peer asks for it back, as in the
+ * variant of Carvalho and Roucairol.
+ */
 export const checkPermission: Check = ({ run, steps }) => {
   const lastEntries = new Map<number, number>();
   for (const { node, requested, entered } of entriesOf(run)) {

@@ -7,8 +7,9 @@ import { type ClockTarget, checkBound, checkPrecision, checkValidity, convergenc
 import { crash, createNode, drawInteger, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /**
- * The offsets are evenly spaced, so that their mean is also their median and their trimmed mean. The leader's is an extreme one, so that following
- * the leader differs from averaging. All are far from zero, because the nodes start together and `now` would otherwise be a perfect clock.
+ * The offsets are evenly spaced, so that their mean is also their median and their trimmed mean. The leader has the highest or the lowest offset, so
+ * that following the leader differs from averaging. All offsets are far from zero. Otherwise a program could use `now` (the time since its node
+ * started) as a perfect clock, because the nodes start together.
  */
 function drawClocks(random: Random, count: number, drift = 0): readonly ScenarioNode[] {
   const leaderOffset = drawTime(random, 10, 60);
@@ -25,7 +26,7 @@ function drawClocks(random: Random, count: number, drift = 0): readonly Scenario
 }
 
 const fastLinks = uniformDelay(milliseconds(1), milliseconds(3));
-/** A reading errs by at most 2 ms, and by at least 20 ms if it ignores the delay. */
+/** On these links, the error of a clock reading is at most 2 ms if the program allows for the delay, and at least 20 ms if it does not. */
 const slowLinks = uniformDelay(milliseconds(20), milliseconds(24));
 const maxDrift = 100;
 /** Two clocks drift 14 ms apart in this time. */

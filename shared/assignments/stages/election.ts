@@ -20,7 +20,7 @@ import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
 import { crash, type DrawContext, drawInteger, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
 
-/** The time between two faults: an election, and then some time in which its result must stay. */
+/** The time between two faults. It is long enough for an election, and for some time afterwards in which the leader must not change. */
 const quietTime = sum(electionTime, seconds(3));
 const afterQuietTime = (random: Random, last: Duration = none): Duration => sum(last, quietTime, drawTime(random, 0, 1));
 
@@ -52,7 +52,7 @@ const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[
 
 type Rank = 'lowest' | 'middle' | 'highest';
 
-/** `second`: which of the other nodes is down too. `caller`: which of the running nodes is asked. */
+/** `second` chooses which node crashes together with the leader. `caller` chooses which running node is asked to start the election. */
 function drawOneNotices(context: DrawContext, findLeader: FindLeader, second: Rank | 'none', caller: Rank): Setup {
   const { random } = context;
   const choose = (ids: readonly number[], rank: Rank): number =>
@@ -88,7 +88,10 @@ function drawRestarts(context: DrawContext, findLeader: FindLeader): Setup {
   return withFaults(cluster, timeline);
 }
 
-/** The second crash comes just after a message of the successor. A crash at a random time almost never falls into the election. */
+/**
+ * The leader crashes. Its successor then crashes just after sending a message, because a crash at a random time almost never happens during the
+ * election.
+ */
 function drawSuccessorDies(context: DrawContext): Setup {
   const { random, cycle, rehearse } = context;
   const first = drawLeaderDies(context, highestNode, cycle([4, 3, 5]));

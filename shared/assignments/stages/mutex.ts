@@ -1,6 +1,6 @@
 /**
- * The stages of the lock assignments. Requests are timeline entries, so that shrinking can remove them. A run has many, because starting the
- * programs costs more than their steps.
+ * The stages of the lock assignments. Requests are timeline entries, so that they can be removed when a failing scenario is made smaller. A run has
+ * many requests, because starting the programs takes longer than running their steps.
  */
 import { constantDelay, uniformDelay } from '../../faults/delay.ts';
 import { pick, type Random } from '../../random.ts';
@@ -11,10 +11,10 @@ import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
 import { crash, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
 
-/** The time that a node stays inside, in milliseconds. A long stay leaves time for a fault. */
+/** The time that a node stays in the critical section, in milliseconds. A long stay leaves time for a fault. */
 const stays = { short: [50, 100], long: [300, 400] } as const;
 
-/** Lockstep's election stays idle, but its failure detector runs. */
+/** Lockstep's own election does not start, but its failure detector runs. */
 function createSetup(
   random: Random,
   count: number,
@@ -48,7 +48,7 @@ function drawAlone(random: Random, count: number): Setup {
 
 /**
  * The first requests are simultaneous, so their timestamps are equal under every rule for Lamport clocks. In the later rounds, requests cross on the
- * links or arrive while a node is inside. One node also requests alone, so that it counts more requests than the others.
+ * links or arrive while a node is inside. One node also requests alone, so that it has made more requests than the others.
  */
 function drawCrowd(random: Random, count: number): Setup {
   const ids = idsUpTo(count);
@@ -80,8 +80,9 @@ function drawBadLinks(random: Random, count: number): Setup {
 }
 
 /**
- * One node is inside and the others wait when a node crashes. That node is inside, waiting or idle, and requests soon after its restart. After a brief
- * crash, the others are still waiting, and hold a permission that the restarted node has forgotten.
+ * A node crashes while one node is in the critical section and others wait. The node that crashes may be inside, waiting or idle, and it makes a
+ * request soon after its restart. After a brief crash, the others are still waiting. They then hold a permission that the restarted node does not
+ * remember giving.
  */
 function drawRestarts(random: Random, count: number): Setup {
   const rounds = [

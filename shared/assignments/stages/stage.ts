@@ -1,4 +1,7 @@
-/** The definition of a stage, and the parts that the scenarios of all stages share. */
+/**
+ * The definition of a stage, and the parts that the scenarios of all stages share. A stage is one test of an assignment: it makes a scenario from
+ * each seed.
+ */
 
 import { nodeId } from '../../protocol.ts';
 import { between, type Random } from '../../random.ts';
@@ -13,15 +16,18 @@ export type Setup = Omit<Scenario, 'name' | 'title' | 'seed' | 'loss' | 'expecta
 
 export interface DrawContext {
   readonly random: Random;
-  /** Chooses by the seed in turn, so that any few consecutive seeds cover every case. */
+  /** Chooses a case by the seed, modulo the number of cases. So a few consecutive seeds cover every case. */
   readonly cycle: <T>(cases: readonly T[]) => T;
-  /** Plays a scenario, so that the stage can aim a fault at what the program does. A run stays the same up to an added fault. */
+  /**
+   * Plays a scenario in advance, so that the stage can choose the node and time of a fault from what the program does. If a fault is then added, the
+   * run is identical until that fault starts.
+   */
   readonly rehearse: (setup: Setup) => readonly TimedExchange[];
 }
 
 export interface StagePlan extends Stage {
   readonly draw: (context: DrawContext) => Setup;
-  /** The earliest violation is reported. Of simultaneous ones, the first in this list is. */
+  /** The earliest violation is reported. If several happen at the same time, the check that is first in this list wins. */
   readonly checks: readonly Check[];
 }
 

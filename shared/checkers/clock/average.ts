@@ -1,8 +1,9 @@
 /**
  * Checks the rounds of Berkeley's algorithm: no round may move the group outside the range of its correct clocks.
  *
- * The correct clocks are a majority whose true offsets agree. A round may misread them by up to its reported error. Only averaging rules that reject
- * outliers guarantee this invariant. The plain mean and the historical rule do not, and exist to demonstrate the failure.
+ * The correct clocks are a majority whose true offsets agree. Two clocks agree if they differ by at most the tolerance gamma. A round may misread the
+ * clocks by up to the error that it reports. Only averaging rules that reject outliers guarantee this invariant. The plain mean and the `historical`
+ * rule (that of BSD's `timed`) do not, and exist to demonstrate the failure.
  */
 
 import { type Average, toleratedFaults } from '../../clocks/agreement.ts';
@@ -56,7 +57,8 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     const target = (segment: ClockSegment): number => errorAt(segment, at) + pendingAt(segment, at);
     const offsetOf = (segment: SegmentEvent): Duration => (target(segment) - target(own)) as Duration;
     const offsets = averagedSegments.map(offsetOf);
-    // Comparing clocks across hosts adds uncertainty. It is subtracted from the reading error, and any violation is then marked as unsure.
+    // Comparing clocks across hosts adds uncertainty. That uncertainty is subtracted from the reading error, and any violation is then marked as
+    // unsure.
     const hostUncertainty = longest(none, ...averaged.map((id) => hosts.uncertaintyBetween(coordinator, id)));
     const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
     const width = sum(gamma, readingError, readingError);
@@ -68,8 +70,9 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     const isJumping = observer.brokenAssumptions.findExplanation(['continuous-clocks'], { since: at, at, of: [coordinator] })?.until === forever;
     const reportViolation = (why: string, isPulled = false): boolean =>
       findings.recordEvent(event, `a round of ${cluster.name(coordinator)} moved the group by ${formatOffset(moved)}, ${why}`, {
-        // Of the averaged clocks, which may be few, only a minority may lie, freeze, drift or jump: no averaging rule tolerates more. Also, if
-        // the coordinator's own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by more than it can detect.
+        // No averaging rule tolerates more than a minority of clocks that lie, freeze, drift or jump. Only the averaged clocks count, and they may be
+        // few. A faulty coordinator also explains a violation: if its own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by
+        // more than it can detect.
         ...(isPulled || faulty.length > toleratedBy(rule, averaged.length)
           ? { assumptions: [...clockAssumptions.average, ...correctClockAssumptions], about: faulty }
           : {
@@ -88,7 +91,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     const correct = hasHonestMajority && offsets.length - agreeing.length <= toleratedBy(rule, offsets.length) ? agreeing : offsets;
     const [low, high] = [shortest(...correct), longest(...correct)];
     if (moved >= low - readingError && moved <= high + readingError) return;
-    // A clock that is misreported by less than gamma passes as correct, and shifts the mean by its share of that error.
+    // A clock that is misreported by less than gamma is accepted as correct. It shifts the mean by that error divided by the number of clocks.
     const beyond = faulty
       .map((id) => (offsetsRead.get(coordinator)?.get(id) ?? low) - (moved > high ? high : low))
       .filter((by) => Math.abs(by) <= width);
@@ -110,7 +113,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
       'node.started': disturb,
       'node.stopped': disturb,
       'clock.fault': disturb,
-      // The next round starts while the previous adjustments are in transit, but reads no clock until they have arrived.
+      // The next round starts while the previous adjustments are in transit. It reads no clock until those adjustments have arrived.
       'berkeley.adjusted': (event) => event.round !== round - 1 && disturb(event),
       'berkeley.round-started': (event) => {
         readingErrors.set(event.node, none);
@@ -143,5 +146,8 @@ function majorityOffsets(offsets: readonly Duration[], width: Duration, total = 
   return offsets.filter((o) => lows.some((low) => within(low, o)));
 }
 
-/** The number of faulty clocks among `n` that the rule tolerates: as many as it trims for the trimmed mean, and any minority for the others. */
+/**
+ * The number of faulty clocks among `n` that the rule tolerates. The trimmed mean tolerates as many as it drops at each end, and the other rules
+ * tolerate any minority.
+ */
 const toleratedBy = (rule: Average, n: number): number => (rule === 'trimmed' ? toleratedFaults : Math.floor((n - 1) / 2));

@@ -1,9 +1,9 @@
 /**
  * Checks `|offset - true offset| <= bound` whenever a node reports an error bound and the true offset is known. This covers both the guaranteed bound
- * and the narrower one that assumes steady oscillators.
+ * and a narrower bound, which assumes that the rates of the raw clocks change only slowly.
  *
- * Between two breakpoints, every clock, offset and bound is linear. So a bound that holds at both ends of a segment holds at every instant in
- * between.
+ * A clock segment is a period in which a clock's rate is constant. Within it, the clock, its offset and its bound are linear. So a bound that holds
+ * at both ends of a segment holds at every instant in between.
  */
 
 import { steadyWindow } from '../../clocks/estimation/steady-rates.ts';
@@ -24,7 +24,7 @@ export type SegmentsByNode = ReadonlyMap<NodeId, SegmentEvent>;
 export function boundChecker(observer: Observer, hosts: Hosts) {
   /** The current clock segment of each node. The other invariants receive each event first, so they see this map as it was just before the event. */
   const segments = new Map<NodeId, SegmentEvent>();
-  /** The two kinds of bound. `memory` is the maximum age of the exchanges that a bound is based on. */
+  /** The two kinds of bound. `memory` is the maximum age of the requests and replies that a bound is based on. */
   const boundKinds = [
     {
       findings: observer.createFindings('clock.bound', clockAssumptions.bound),
@@ -60,7 +60,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
           ? { unsure: hostClockUncertainty(of, at, hostUncertainty) }
           : {};
         const message = `${observer.cluster.name(node)} reports an offset of ${formatOffset(offsetUs)} ${formatBound(bound)}, but the true offset is ${formatOffset(trueOffsetUs)}`;
-        // A node cannot detect a clock jump or a wrong timestamp that is smaller than the message delays, so it keeps using older exchanges.
+        // A node cannot detect a clock jump or a wrong timestamp that is smaller than the message delays, so it keeps using replies from before that
+        // fault.
         const or = { at, since: (segment.trueUs - boundKind.memory) as TrueTime, of, assumptions: clockAssumptions.bound };
         boundKind.findings.record({ at, since: segment.trueUs, of, or, ...unsure, description: message, proof: [segment] });
       }

@@ -1,4 +1,4 @@
-/** Checks monotonicity: a disciplined clock never goes backwards, except in a step that the history records. */
+/** Checks monotonicity: a node's corrected clock never goes backwards, except in a step (an immediate correction) that the history records. */
 
 import type { EventOf } from '../../history.ts';
 import { errorAt } from '../../oracle.ts';
@@ -14,7 +14,7 @@ const rounding = 3;
 
 export function monotonicChecker(segments: SegmentsByNode, observer: Observer): InvariantChecker {
   const findings = observer.createFindings('clock.monotonic', clockAssumptions.monotonic);
-  /** The clocks that were just stepped instead of slewed. */
+  /** The clocks that were just corrected by a step and not gradually. */
   const stepped = new Set<NodeId>();
   let segmentCount = 0;
   const recordCorrection = ({ node, how }: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>): unknown =>

@@ -18,7 +18,7 @@ export interface Obstacle extends Pick<BrokenAssumption, 'description'> {
   readonly assumption: (typeof clockAssumptions.progress)[number];
 }
 
-/** A running node sends or receives in every period. One that is silent for this many periods may be in a pause that is not yet reported. */
+/** A running node sends or receives in every period. A node that is silent for this many periods may be in a pause that is not yet reported. */
 const silentPeriods = 2;
 
 export function trackObstacles(
@@ -52,7 +52,7 @@ export function trackObstacles(
     const { node, to, message } = event;
     if (isClockKind(message.kind)) noteLink(event, to, 'no-loss', `${message.kind} from ${name(node)} did not reach ${name(to)}`);
   }
-  /** A message can be late without a slow link, if its sender or receiver is stalled. */
+  /** A message can be late without a slow link, if its sender or receiver is paused. */
   function handleIgnored(event: EventOf<'berkeley.ignored' | 'cristian.ignored'>): void {
     const { node, from, reason } = event;
     if (reason === 'panic') noteRefusal(event, 'it is beyond the panic limit');

@@ -1,9 +1,9 @@
 /**
  * Checks the liveness of clock synchronisation: every running follower is corrected within a few periods.
  *
- * A follower that misses this deadline is overdue. That is a bug if no assumption was broken for it or its leader meanwhile. Otherwise the invariant
- * is at risk until the next correction. If no follower was ever corrected, the run has not tested the algorithm, and the invariant counts as violated
- * even with a broken assumption.
+ * A follower that misses this deadline is overdue. That is a bug if no assumption was broken for the follower or its leader in that time. Otherwise
+ * the invariant is at risk until the next correction. If no follower was ever corrected, the run has not tested the algorithm, and the invariant
+ * counts as violated even with a broken assumption.
  */
 
 import { defaults as marzulloDefaults } from '../../clocks/marzullo/marzullo.ts';
@@ -27,7 +27,10 @@ export interface ProgressLimits {
   readonly longestDelay: Duration;
 }
 
-/** Members and devices run different algorithms at once, and both can be switched, so the most lenient value of each setting applies. */
+/**
+ * Members and devices run different algorithms at the same time, and either algorithm can be replaced during a run. So each limit takes the value,
+ * among all algorithms, that reports the fewest violations.
+ */
 export function progressLimitsOf(config: Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>): ProgressLimits {
   const { cristian, berkeley, marzullo = marzulloDefaults } = config;
   return {

@@ -1,6 +1,9 @@
 /**
- * Agreement: once the cluster has been quiet for the settling time, all live nodes follow the highest live node, or the same node if the algorithm
- * lets any node lead. In the safe variant this needs a live majority; without one, no node may lead. Also checks that there is no election storm.
+ * Checks agreement. Once the cluster has been free of faults for as long as an election can take (the settling time), all running nodes follow the
+ * highest running node. If the algorithm lets any node lead, they only have to follow the same node. In safe mode (elections with majority votes), no
+ * node may lead unless a majority is running.
+ *
+ * Also checks that there is no election storm, in which elections repeat without end.
  */
 
 import { maxElectionBackoff } from '../../elections/backoff.ts';
@@ -32,7 +35,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
   /** When a node last stopped, or `undefined` if an election has started since. Initially the start of the run. */
   let noElectionSince: TrueTime | undefined = 0 as TrueTime;
 
-  /** The last time at which all live nodes agreed. Tracked only for a user's program. */
+  /** The last time at which all running nodes agreed. Tracked only for a user's program. */
   let lastAgreedAt = 0 as TrueTime;
 
   const leaderOf = (id: NodeId | undefined): NodeId | undefined => (id === undefined ? undefined : cluster.follows.get(id)?.leader);
@@ -67,7 +70,8 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
     // If elections start only on command and none has started since a node stopped, that stop still explains the disagreement.
     const since = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
-    // A disturbed election may be retried only after a backoff. A textbook program never retries it, because it has no heartbeats that would tell it.
+    // An election that a fault interrupted may be retried only after a backoff. A user's textbook program never retries, because it has no heartbeats
+    // that would tell it that the election failed.
     const disturbedSince = Math.min(since - maxElectionBackoff, algorithm === 'program' ? lastAgreedAt : since) as TrueTime;
     const disturbed = { at, since: disturbedSince, about: cluster.ids, assumptions: disturbances };
     return [agreed.verdict(at, '', { at, since, or: disturbed, description: says, proof: [] })];

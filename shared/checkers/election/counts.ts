@@ -31,7 +31,7 @@ export function totalDelivered(expected: ExpectedCounts): Limits {
   return { least: total(all.map(({ least }) => least)), most: total(all.map(({ most }) => most)) };
 }
 
-/** A user's program has no formula, so any count holds. */
+/** A user's program has no formula, so the verdict is `holds` for any count. */
 export function reportCounts(measured: Readonly<Record<string, MessageCount>>): Verdict {
   const sum = total(Object.values(measured).map(({ delivered }) => delivered));
   return { rule: 'election.counts', verdict: 'holds', detail: `${pluralise(sum, 'message was', 'messages were')} delivered` };

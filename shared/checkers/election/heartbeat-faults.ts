@@ -1,6 +1,6 @@
 /**
- * The faults of a scenario that can keep heartbeats from arriving. A history records neither heartbeats nor a pause that has not ended, so
- * the checker of the failure detector takes these faults from the scenario.
+ * The faults of a scenario that can keep heartbeats from arriving. A history does not record heartbeats, and it records a pause only when the pause
+ * ends. So the checker of the failure detector takes these faults from the scenario.
  */
 import { type DetectorConfig, detectorTimeout } from '../../detector/heartbeat.ts';
 import { type Delay, maxDelayOf } from '../../faults/delay.ts';

@@ -1,6 +1,6 @@
 /**
- * The link faults in a history that can keep heartbeats from arriving. A live cluster has no timeline to take them from, so they are read
- * from the `link.shaped` events of the senders.
+ * The link faults in a history that can keep heartbeats from arriving. A real cluster has no scenario that lists its faults. So they are read from
+ * the `link.shaped` events, which a sender emits when a link fault starts.
  */
 import type { DetectorConfig } from '../../detector/heartbeat.ts';
 import { parseLinkFaultArguments } from '../../faults/link-fault-text.ts';
@@ -27,7 +27,8 @@ export class RecordedLinkFaults {
   }
 
   observe(event: HistoryEvent): void {
-    // A start ends the node's faults; the active ones are then applied again. `seq` 0 marks a start that was only inferred, which ends none.
+    // When a node starts, its link faults end, and those that are still active are applied again. `seq` 0 marks a start that was inferred and not
+    // reported by the node. Such a start ends no fault.
     if (event.kind === 'node.started' && event.seq !== 0) this.#end(event.node, event.trueUs);
     if (event.kind !== 'link.shaped') return;
     if (event.verb === 'heal') this.#end(event.node, event.trueUs);
@@ -57,7 +58,7 @@ export class RecordedLinkFaults {
   }
 }
 
-/** `how` holds the fault's values, then the message kind and `number N`, if they were given. */
+/** `how` is a text. It has the fault's values, followed by the message kind and `number N` if the fault has them. */
 function assumptionBrokenBy({ verb, how }: EventOf<'link.shaped'>, detector: DetectorConfig): Assumption | undefined {
   if (verb === 'partition') return 'no-loss';
   const args = how

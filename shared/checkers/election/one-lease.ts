@@ -1,6 +1,6 @@
 /**
- * One lease: two nodes never hold a lease from a majority at the same time, and no node acts as leader without one. The safe variant guarantees this
- * under any fault, as long as clock drift is bounded.
+ * One lease: two nodes never hold a lease from a majority at the same time, and no node acts as leader without one. Safe mode (elections with
+ * majority votes) guarantees this under any fault, as long as clock drift is bounded.
  */
 
 import type { EventOf, HistoryEvent } from '../../history.ts';
@@ -20,7 +20,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Inv
   const leases = new Map<NodeId, Lease>();
   let count = 0;
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
-  /** The holder times its lease by its own clock, which may be slow by the drift bound. */
+  /** The holder measures its lease on its own clock, which may run slow by up to the maximum drift. */
   const latestEndOf = ({ trueUs, lasts }: Lease): TrueTime => later(trueUs, microseconds(lasts / (1 - (observer.limits.drift ?? 0) / 1e6)));
   return {
     on: {

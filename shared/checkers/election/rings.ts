@@ -1,6 +1,6 @@
 /**
- * The invariants of ring elections: an election has one winner, the highest participant, and no message circulates for ever. Hops are counted from
- * the deliveries in the history, not taken from the messages.
+ * The invariants of ring elections: an election has one winner, that winner is the highest participant, and no message circulates for ever. Hops are
+ * counted from the deliveries in the history, not taken from the messages.
  */
 
 import { electionOfKind } from '../../elections/index.ts';
@@ -43,7 +43,7 @@ export function ringInvariants(observer: Observer): InvariantChecker {
 
   function checkWinner(event: HistoryEvent, ringMessage: RingMessage, { number, node: leader }: Term): void {
     const election = `${keyOf(ringMessage)}/${number}`;
-    // The participants are the nodes that received the list. The list's own content is not trusted.
+    // The participants are the nodes that received the election message. The list of ids in that message is not trusted.
     const participants = hopsAt.get(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'request') }))?.keys() ?? [];
     const highest = Math.max(ringMessage.initiator ?? 0, ...participants) as NodeId;
     const before = outcomes.get(election);
@@ -62,7 +62,7 @@ export function ringInvariants(observer: Observer): InvariantChecker {
         const ringMessage: RingMessage = message;
         const key = keyOf(ringMessage);
         if ('list' in message && 'term' in message) checkWinner(event, ringMessage, message.term);
-        // The message starts here. A probe also resets the count of its reply.
+        // The message starts at this node, so its hop count is reset. A probe (in Hirschberg-Sinclair) also resets the count of its reply.
         if (ownerOf(ringMessage) === node) {
           hopsAt.set(key, new Map());
           if ('way' in message && purposeOf(ringMessage) === 'request')

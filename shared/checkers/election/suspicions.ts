@@ -1,6 +1,6 @@
 /**
  * The properties of the failure detector once the cluster has been quiet for a while (Chandra and Toueg 1996, section 2.2). Strong completeness:
- * every live node suspects every crashed node. Eventual strong accuracy: no live node is suspected.
+ * every running node suspects every crashed node. Eventual strong accuracy: no running node is suspected.
  */
 import { type DetectorConfig, maxDetectorTimeout } from '../../detector/heartbeat.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -23,7 +23,10 @@ export function detectorInvariant(
   const findings = observer.createFindings('detector.suspicions', detectorAssumptions);
   const limit = 2 * maxDetectorTimeout(detector);
 
-  /** Describes the wrong opinions, except those for which `isExplained` returns true. */
+  /**
+   * Describes the wrong opinions, except those for which `isExplained` returns true. A node's opinion is wrong if it suspects a running peer, or does
+   * not suspect a crashed one.
+   */
   function wrongOpinions(isExplained: (node: NodeId, peer: NodeId) => boolean = () => false): readonly string[] {
     const { live, members, up } = cluster;
     return [...members].flatMap((peer) => {
@@ -42,7 +45,7 @@ export function detectorInvariant(
   /** How many opinions of one member about another there are to check. */
   const pairs = (): number => cluster.live.length * (cluster.members.size - 1);
 
-  /** Why `node` may be wrong about `peer`. Only its own pause or clock drift keeps it from suspecting a peer that is down. */
+  /** Why `node` may be wrong about `peer`. If `peer` is down, only a pause or clock drift of `node` can explain why `node` does not suspect it. */
   function causeOf(node: NodeId, peer: NodeId, since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
     const isUp = cluster.up.has(peer);
     const concerns = ({ assumption, of }: BrokenAssumption): boolean =>

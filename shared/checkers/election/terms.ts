@@ -1,7 +1,7 @@
 /**
  * The invariants of terms: each term has one leader, no node goes back to an older term, and no node obeys a command older than the newest term that
- * it has accepted. A term is (number, node, incarnation), and this makes the three invariants hold under any fault. So these invariants have no
- * assumptions, and a violation is a bug.
+ * it has accepted. A term is (number, node, incarnation), so two leaders cannot create the same term, and the three invariants hold under any fault.
+ * So these invariants have no assumptions, and a violation is a bug.
  */
 
 import { clockAlgorithms } from '../../clocks/index.ts';
@@ -22,7 +22,10 @@ export function termInvariants(observer: Observer): InvariantChecker {
   const noStaleCommand = observer.createFindings('election.no-stale-command', []);
   const leaders = new Map<string, Elected>();
   const accepted = new Map<NodeId, Accepted>();
-  /** The last command that each node received. A leader that corrects its own clock is not obeying a command. */
+  /**
+   * The last command that each node received. A command is a message that a leader sends with its term, such as a clock adjustment. A leader that
+   * corrects its own clock is not obeying a command.
+   */
   const commanded = new Map<NodeId, { readonly term: Term; readonly event: HistoryEvent }>();
   let [elected, obeyed] = [0, 0];
 

@@ -1,9 +1,9 @@
 /**
- * Finds the elections in a history: the crashed nodes, the initiators and the outcome of each message. The formulas give the expected message cost
- * from these.
+ * Finds the elections in a history: the crashed nodes, the initiators and the outcome of each message. From these, each algorithm's formula gives the
+ * expected number of messages.
  *
- * An election begins with the first `election.started`, and ends after a silence longer than any of its timeouts. The formulas assume no faults and
- * one election at a time. If that did not hold, the verdict gives the reason.
+ * An election begins with the first `election.started`, and ends after a silence longer than any of the election's timeouts. The formulas assume no
+ * faults and one election at a time. If that did not hold, the verdict gives the reason.
  */
 
 import { lowerLeaderReason } from '../../detector/events.ts';
@@ -54,7 +54,7 @@ interface RunningElection {
   readonly began: TrueTime;
   /** The nodes that were down when the election began. */
   readonly down: readonly NodeId[];
-  /** A live node that another node suspected when the election began. A ring skips it. */
+  /** A running node that another node suspected when the election began. A ring election skips such a node. */
   readonly skipped: NodeId | undefined;
   last: TrueTime;
   followed: TrueTime | undefined;
@@ -67,13 +67,13 @@ interface RunningElection {
   /** The participants, including those whose start is not in the history. */
   readonly present: Set<NodeId>;
   readonly messages: Map<string, MessageCount>;
-  /** Messages sent to live nodes minus those that have arrived. Negative if links duplicated some. */
+  /** Messages sent to running nodes minus those that have arrived. Negative if links duplicated some. */
   outstanding: number;
 }
 
-/** `configOf` returns the current configuration, which a switch may change. */
+/** `configOf` returns the current configuration, which changes if the cluster switches to another algorithm. */
 export function trackElections({ cluster, brokenAssumptions, limits }: Observer, { equalDelays, quiet }: Setting, configOf: () => ElectionConfig) {
-  /** When each node last received a message that makes it join an election. A node that starts one in that same step is not an initiator. */
+  /** When each node last received a message that makes it join an election. A node that starts an election in that same step is not an initiator. */
   const invitedAt = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;
   let running: RunningElection | undefined;
@@ -85,7 +85,7 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
       finished = summarise(running);
       running = undefined;
     }
-    // Discard an election that spans a switch: neither algorithm's formula applies.
+    // Discard an election during which the algorithm was switched: neither algorithm's formula applies.
     if (running?.config !== configOf()) running = undefined;
     return finished;
   }
@@ -146,7 +146,10 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
       running.messages.set(name, { ...before, [outcome]: before[outcome] + 1 });
     };
 
-  /** Why the formulas do not apply, if they do not, and the broken assumption, if that is the reason. */
+  /**
+   * Returns the reason why the formulas do not apply, or nothing if they apply. If the reason is a broken assumption, that assumption is returned
+   * too.
+   */
   function findExemption(election: RunningElection): readonly [why?: string, broken?: Assumption] {
     const { config, began, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
     const { algorithm, mode } = config;
@@ -163,9 +166,9 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
     if (broken !== undefined) return [broken.description, broken.assumption];
     const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
     if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
-    // A delay is known only when the message arrives, and a pause only when it ends. Either may be after the election.
+    // A delay is known only when the message arrives, and a pause only when it ends. Both may happen after the election has ended.
     if (outstanding !== 0) return [outstanding > 0 ? 'messages are still in flight' : 'messages arrived twice'];
-    // A higher node challenged the winner although there was no fault. The wrong node won, so nothing explains the extra messages.
+    // A higher node challenged the winner although there was no fault. So the wrong node won, and the extra messages must count as a violation.
     if (isChallenged) return [];
     if (starts.some(({ number }) => number !== starts[0]?.number)) return ['elections overlapped'];
     const initiators = starts.flatMap(({ node, hasJoined }) => (hasJoined ? [] : [node]));

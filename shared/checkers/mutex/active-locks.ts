@@ -1,6 +1,7 @@
 /**
- * Tracks which lock each node runs, and which lock is being checked. A node that was paused during a switch, or has started since, runs an older lock
- * until it learns of the switch. Its requests and messages in that time are ignored by the new lock's checkers.
+ * Tracks which lock each node runs, and which lock is being checked. A switch changes the lock algorithm of a running cluster, and the new lock opens
+ * when all members have left the old one. A node that was paused during a switch, or has started since, runs an older lock until it learns of the
+ * switch. Its requests and messages in that time are ignored by the new lock's checkers.
  */
 import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '../../history.ts';
 import type { MutexAlgorithm } from '../../locks/config.ts';
@@ -14,7 +15,7 @@ interface Lock {
 }
 
 export function trackActiveLocks(configured: Lock) {
-  /** The lock being checked, the newest known lock (not open yet if it differs), and the number of the latest switch. */
+  /** The lock being checked, the newest known lock, and the number of the latest switch. If the two locks differ, the newest one is not open yet. */
   let [checked, newest, latestSwitch] = [configured, configured, 0];
   /** The lock that each node runs, if known. */
   const lockByNode = new Map<NodeId, Lock & { readonly start: number }>();
@@ -34,8 +35,8 @@ export function trackActiveLocks(configured: Lock) {
   }
 
   /**
-   * During a partition, two leaders may switch to different locks under the same switch number. A later switch of another algorithm, by a leader that
-   * missed a lock switch, may also undo it.
+   * During a partition, two leaders may switch to different locks under the same switch number. A lock switch may also be undone: this happens if a
+   * leader missed it, and later switches the clock or election algorithm.
    */
   function handleSwitch({ node, incarnation, number, generation, mutex }: EventOf<'node.switched'>): void {
     const lock: Lock = { generation, mutex };

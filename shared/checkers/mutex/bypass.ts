@@ -1,8 +1,12 @@
 /**
- * Checks bounded bypass: how often other nodes enter while a node is waiting. With a FIFO queue in the token, each other node overtakes it at most
- * once, counted from when all have received its request. In a token ring, each other node enters at most once per round, counted from the token's
- * first visit to the waiting node; the token is never sent to a node without a session. The other locks guarantee no bound, so only the maximum is
- * reported. Counting restarts after every disturbance, and until all nodes trust each other.
+ * Checks bounded bypass: how often other nodes enter while a node is waiting.
+ *
+ * If the token carries a FIFO queue, each other node overtakes the waiting node at most once. This counts from when all nodes have received the
+ * request. In a token ring, each other node enters at most once per round. This counts from the token's first visit to the waiting node, because the
+ * token skips a node that is not connected yet. The other locks guarantee no bound, so only the maximum is reported.
+ *
+ * A disturbance is any fault or change in the cluster, such as a start, a stop, a lost message, a suspicion or a new leader. Counting restarts after
+ * every disturbance, and nothing is counted until all nodes trust each other.
  */
 
 import type { EventOf } from '../../history.ts';
@@ -17,7 +21,10 @@ interface Wait {
   /** `passed` counts the entries of other nodes since the request. `counted` counts those to which the bound applies. */
   passed: number;
   counted: number;
-  /** The epoch of the node's latest request, and the peers that have received it. Requests of earlier epochs are refused. */
+  /**
+   * The epoch of the node's latest request, and the peers that have received it. Requests of earlier epochs are refused. An epoch is the lifetime of
+   * one token: a regenerated token starts a new epoch.
+   */
   epoch: Term | undefined;
   receivedBy: Set<NodeId>;
 }
@@ -31,7 +38,7 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
   const limit = (): number => (descriptor.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY);
   const waitOf = (node: NodeId): Wait | undefined => waits.get(waiting.get(node) as Requested);
 
-  /** A request in a version 1 history has no epoch. */
+  /** In a history of format version 1, a request has no epoch. */
   function handleRequest(node: NodeId, from: NodeId, epoch: Term | undefined): void {
     const wait = waitOf(from);
     if (wait === undefined) return;

@@ -1,7 +1,8 @@
 /**
- * Compares the message cost of entries with the formula in the lock's descriptor. Delivered messages count, except those from a node to itself.
- * Entries are checked one by one (`shared/checkers/mutex/entry-costs.ts`), or together if one message can serve several requests. Disturbed
- * entries are not checked.
+ * Compares the message cost of entries into the critical section with the formula in the lock's descriptor. Delivered messages count, except those
+ * from a node to itself. Entries are checked one by one (`shared/checkers/mutex/entry-costs.ts`), or together if one message can serve several
+ * requests. An entry is not checked if a disturbance affected it. A disturbance is any fault or change in the cluster, such as a start, a stop, a
+ * lost message, a suspicion or a new leader.
  */
 
 import type { MutexAlgorithm } from '../../locks/config.ts';
@@ -57,7 +58,9 @@ export function checkMessageCost(run: LockRun, tokens: TokenTracker | undefined)
 /** Counts the messages of all entries together, in windows. Each disturbance starts a new window, and windows without an entry are ignored. */
 function trackPooledCost({ observer, cluster, waiting, isCounted }: LockRun, formula: () => Cost) {
   const closed = { messages: 0, entries: 0, requests: 0 };
-  /** The current window. `requests` counts the requests that its messages may have served. Messages count from its first request. */
+  /**
+   * The current window. `requests` counts the requests that its messages may have served. Messages are counted only after the window's first request.
+   */
   let current = { disturbances: 0, hasRequest: false, messages: 0, entries: 0, requests: 0 };
 
   function closeWindow(): void {

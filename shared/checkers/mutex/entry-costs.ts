@@ -1,7 +1,9 @@
 /**
- * Checks the message cost of each entry. A message counts towards the request that it serves: a request, release or announcement towards its
- * sender's, and any other message towards its receiver's. An entry is checked once all its messages have been sent and received, and only if the
- * cluster was not disturbed since the request.
+ * Checks the message cost of each entry into the critical section. A request, release or announcement counts towards the entry of its sender. Any
+ * other message counts towards the entry of its receiver.
+ *
+ * An entry is checked once all its messages have been sent and received, and only if there was no disturbance since the request. A disturbance is any
+ * fault or change in the cluster, such as a start, a stop, a lost message, a suspicion or a new leader.
  */
 import type { EventOf } from '../../history.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
@@ -21,17 +23,26 @@ interface EntryCost {
   /** The number of messages sent and not yet received. */
   inTransit: number;
   delivered: number;
-  /** The number of requests that may not have been sent, because their sessions had not started. The token arrives without them. */
+  /**
+   * The number of request messages that may not have been sent, because the sessions (reliable channels) to their receivers had not started. The
+   * token can arrive without these requests.
+   */
   readonly unsent: number;
   exited: boolean;
-  /** The time of the exit, or of the request until then. Events that are missing between the two can make the count wrong. */
+  /**
+   * The time of the exit. Before the exit, it is the time of the request. If events between the request and the exit are missing, the count can be
+   * wrong.
+   */
   until: TrueTime;
 }
 
 const chargedToSender: readonly Purpose[] = ['request', 'release', 'announcement'];
-/** The maximum number of unsettled entries. Beyond it, the missing events of the oldest are assumed lost. */
+/** The maximum number of entries that wait to be checked. If there are more, the missing events of the oldest entries are assumed to be lost. */
 const maxOpen = 500;
-/** Within this time, repeated requests are answered even if they are forwarded, and every node has learnt of a new token. */
+/**
+ * The time to recover after a lost token was regenerated. Within it, repeated requests are answered even if they are forwarded, and every node learns
+ * of the new token.
+ */
 const regenerationSettleTime: Duration = seconds(1);
 
 export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenTracker | undefined) {
@@ -43,13 +54,16 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   /** The entry that each message in transit serves, by sender and Lamport send time. */
   const inTransit = new Map<string, EntryCost>();
   const handshakes = trackHandshakes(run);
-  /** For each node, the count of the last lease that it asked to renew. The reply may arrive while it waits for its next lease. */
+  /** For each node, the number (`count`) of the last lease that it asked to renew. The reply may arrive while the node waits for its next lease. */
   const renewing = new Map<NodeId, number>();
   /** The nodes that have had a lease from their current coordinator. A lease from an earlier coordinator is not renewed. */
   const granted = new Set<NodeId>();
   const totals = { entries: 0, messages: 0, least: 0, most: 0, skipped: 0 };
 
-  /** A token of a past epoch serves no request. A node that was paused during a regeneration still passes it on, and it is refused. */
+  /**
+   * An epoch is the lifetime of one token: a regenerated token starts a new epoch. A token of a past epoch serves no request. A node that was paused
+   * during a regeneration still passes the old token on, and the receiver refuses it.
+   */
   const isPastEpoch = (epoch: Term): boolean => compareTerms(epoch, tokens?.newest()?.epoch ?? epoch) < 0;
 
   /** Checks the finished entries that have no message in transit, for one node or for all. Disturbed entries are skipped. */
@@ -130,15 +144,15 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
 
   const on: EventHandlers = {
     ...handshakes.on,
-    // A new coordinator restarts the grant count.
+    // A new coordinator numbers its grants from the beginning again.
     'election.elected': ({ node }) => {
       granted.delete(node);
       renewing.delete(node);
     },
     'mutex.requested': handleRequest,
-    // Skip entries made with a token from a past epoch, because its transfer was not counted.
+    // Skip entries made with a token from a past epoch, because that token's transfer was not counted.
     'mutex.entered': ({ node, token }) => token !== null && isPastEpoch(token.term) && skipEntry(node),
-    // A much earlier loss can delay a grant, so that the node discards it and requests another.
+    // A message that was lost much earlier can delay a grant. The node then discards that grant and requests another.
     'mutex.recovered': ({ node }) => skipEntry(node),
     'mutex.exited': ({ node, request, trueUs }) => {
       const entry = current.get(node);

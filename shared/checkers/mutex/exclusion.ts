@@ -2,9 +2,10 @@
  * Checks mutual exclusion: critical sections do not overlap in true time. Every lock guarantees this. A crash ends a critical section, but a pause
  * does not.
  *
- * Which broken assumptions can explain an overlap depends on what admitted the two nodes: the coordinator of a term, or the token of an epoch. If it
- * was the same one, the only explanation is that it wrongly treated the first node as crashed. Otherwise the later coordinator or token appeared
- * while a node was still inside, and the explanation is whatever hid that node.
+ * Which broken assumptions can explain an overlap depends on what admitted the two nodes: the coordinator of a term, or the token of an epoch (each
+ * regenerated token starts a new epoch). If the same coordinator or token admitted both, the only explanation is that the first node was wrongly
+ * treated as crashed. Otherwise the later coordinator or token appeared while a node was still inside, and the explanation is the fault that kept the
+ * new coordinator or the token's creator from knowing of that node.
  */
 
 import type { MutexAlgorithm, MutexConfig } from '../../locks/config.ts';
@@ -78,8 +79,9 @@ export function checkExclusion(
   }
 
   /**
-   * Returns a fault of fair-loss links, if there was one and `cause` explains nothing. Ricart-Agrawala and Roucairol-Carvalho are safe in any message
-   * order, and for Lamport's lock `cause` already covers the reorderings that matter.
+   * Returns `cause`, unless it explains nothing and a fault of fair-loss links does. Such links may lose, duplicate and reorder messages. Reordering
+   * does not count for Ricart-Agrawala and Roucairol-Carvalho, which are safe in any message order. For Lamport's lock, `cause` already covers the
+   * reorderings that matter.
    */
   function orLinkFault(cause: Cause, algorithm: MutexAlgorithm): Cause {
     const isBroken = (found: Cause): boolean => brokenAssumptions.findExplanation(found.assumptions ?? [], found) !== undefined;
@@ -98,7 +100,10 @@ export function checkExclusion(
     return last?.fork === undefined ? {} : hiddenHolderCause(last.fork, last.other.node, last.other.trueUs);
   }
 
-  /** Whether a new coordinator or arbiter has waited for its grace period. It must always do so: no broken assumption explains an early grant. */
+  /**
+   * Whether a new coordinator, or a restarted arbiter (a voter in Maekawa's algorithm), has waited for its grace period before granting the lock. It
+   * must always wait: no broken assumption explains an early grant.
+   */
   const hasWaited = (since: TrueTime, at: TrueTime): boolean => elapsed(since, at) >= minus(config.grace, milliseconds(1));
 
   /** The arbiters that are in the quorums of both nodes. */
@@ -108,7 +113,10 @@ export function checkExclusion(
     return one.filter((id) => other.includes(id));
   }
 
-  /** With `onCrash: suspect`, a false suspicion between one of the two nodes and a shared arbiter voids a grant. */
+  /**
+   * With `onCrash: suspect`, a suspected node is treated as crashed. So a false suspicion between one of the two nodes and a shared arbiter cancels a
+   * grant.
+   */
   function suspicionCause(both: readonly Section[], when: Pick<Cause, 'at' | 'since'>): Cause | undefined {
     if (config.onCrash !== 'suspect') return undefined;
     const causes = sharedArbiters(both).flatMap((arbiter) =>
@@ -118,8 +126,8 @@ export function checkExclusion(
   }
 
   /**
-   * A shared arbiter that has restarted may not know of an earlier request. That node is inside, or may still enter, with a grant from the arbiter's
-   * previous incarnation.
+   * A shared arbiter that has restarted may not know of an earlier request. The node that made that request is inside, or may still enter, with a
+   * grant from the arbiter's previous incarnation.
    */
   function arbiterRestartCause(both: readonly Section[], { at, since }: Pick<Cause, 'at' | 'since'>): Cause {
     const restarts = sharedArbiters(both)
@@ -179,7 +187,10 @@ export function checkExclusion(
 
 const hasLeases = (algorithm: MutexAlgorithm): boolean => kindFor(locks[algorithm], 'lease') !== undefined;
 
-/** The assumptions that a coordinator can get wrong within one term: that a node has crashed, or that a lease has expired. */
+/**
+ * The broken assumptions that can explain an overlap within one term: the coordinator wrongly believes that a node has crashed, or that a node has
+ * left because its lease has expired.
+ */
 const sameTermAssumptions = ({ onCrash }: MutexConfig, algorithm: MutexAlgorithm): readonly Assumption[] => {
   if (hasLeases(algorithm)) return ['no-long-pause', 'bounded-drift', 'bounded-delay', 'unexpired-lease'];
   return onCrash === 'suspect' ? ['no-long-pause', 'accurate-detector'] : [];

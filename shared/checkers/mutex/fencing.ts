@@ -1,11 +1,12 @@
 /**
- * Checks fencing: the ledger never accepts a lower token than before, and no token serves two critical sections. This is the only guarantee that
- * survives a holder that is paused beyond the end of its lease. It assumes only that the ledger compares tokens and persists the highest.
+ * Checks fencing: the ledger never accepts a lower fencing token than before, and no token serves two critical sections. This is the only guarantee
+ * that still holds if the lock's holder is paused beyond the end of its lease. It assumes only that the ledger compares tokens and persists the
+ * highest.
  *
- * The ledger must also not refuse the node with the newest grant, because such refusals would never end. A higher token may come from a second
- * leader, or from one that has since crashed. The next node to enter, however much later, learns of it from a refusal, and the lock restarts above
- * that token. A token that the ledger persisted before the history began is found in the same way. Such a refusal is not a violation, unless refusals
- * continue.
+ * The ledger must also not refuse the node with the newest grant, because such refusals would never end. But the ledger may know a higher token from
+ * a second leader, or from a leader that has since crashed. The next node to enter, however much later, is then refused and so learns of that token.
+ * The lock restarts, and issues higher tokens. A token that the ledger persisted before the history began is found in the same way. Such a refusal is
+ * not a violation, unless refusals continue.
  */
 
 import type { EventOf } from '../../history.ts';
@@ -54,7 +55,9 @@ export function checkFencing(observer: Observer): InvariantChecker {
     if (order > 0) highest = { generation, token, event };
   }
 
-  /** A refusal is suspicious only if no node has entered since. The ledger's higher token must then come from an earlier leader or epoch. */
+  /**
+   * A refusal is suspicious only if the refused node was the last to enter. The ledger's higher token must then come from an earlier leader or epoch.
+   */
   function handleRefused(event: EventOf<'ledger.refused'>): void {
     refused += 1;
     if (last === undefined || sectionKey(last) !== sectionKey(event)) return;
@@ -63,7 +66,7 @@ export function checkFencing(observer: Observer): InvariantChecker {
     const isOverdue = later(refusing.since, recoveryTime) < at;
     if (!isOverdue && predatesHistory(event.highest)) return;
     const recentCause: Cause = { at, since: last.trueUs, assumptions: higherTokenCauses };
-    // The origin of the higher token explains the refusal, but only until the lock has had time to restart.
+    // The fault that produced the higher token explains the refusal, but only until the lock has had time to restart.
     const originCause: Cause =
       highest === undefined || isOverdue
         ? recentCause
@@ -81,7 +84,7 @@ export function checkFencing(observer: Observer): InvariantChecker {
 
   return {
     on: {
-      // The console reports a start that it did not observe with sequence number zero.
+      // Sequence number zero marks a start that the console inferred and did not observe.
       'node.started': ({ role, seq }) => {
         if (role === 'ledger' && seq === 0) recovered = 'unknown';
       },

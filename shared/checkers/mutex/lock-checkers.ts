@@ -1,4 +1,7 @@
-/** The invariant checkers of one lock. They run from when the lock opens until the next one opens. */
+/**
+ * The invariant checkers of one lock. A running cluster can change its lock algorithm. These checkers run from when this lock starts to admit nodes
+ * until the next lock does.
+ */
 import type { MutexConfig } from '../../locks/config.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';

@@ -1,6 +1,6 @@
 /**
  * Checks that nodes enter in request order, as the locks of Lamport and of Ricart and Agrawala guarantee: by Lamport time, with ties broken by node
- * id. The order can break if a node restarts and counts from zero, or if a suspected node is skipped.
+ * id. The order can break if a node restarts and its Lamport clock begins at zero again, or if a suspected node is skipped.
  */
 
 import type { TrueTime } from '../../time.ts';

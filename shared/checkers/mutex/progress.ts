@@ -1,7 +1,8 @@
 /**
- * Checks no starvation: a requesting node enters within a time limit after the last disturbance, which leaves time for retransmissions. This assumes
- * that every node it needs is up, because a lock waits for such a node by design. If a critical section overruns because the ledger does not reply,
- * that is not the lock's fault, and the extra time is not counted.
+ * Checks that there is no starvation: a requesting node enters within a time limit. The limit counts from the last disturbance (a fault or another
+ * change in the cluster), which leaves time for retransmissions. The check assumes that all nodes whose help is needed are up, because a lock waits
+ * for such a node by design. A critical section may last too long because the ledger does not reply. That is not the lock's fault, so the extra time
+ * is not counted.
  */
 
 import { pathBetween } from '../../locks/raymond/trees.ts';
@@ -37,9 +38,9 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
   let [longest, entered, disturbances] = [0, 0, 0];
 
   /**
-   * The nodes that must be up for `node` to enter. A permission-based lock needs all nodes. The central lock waits for a node that crashed with its
-   * grant, and Raymond's lock for the nodes on the path to the token. Without a coordinator or a token, a node waits for a leader, which cannot be
-   * elected if too few nodes are up.
+   * The nodes that must be up for `node` to enter. A permission-based lock needs all nodes. The central lock waits for a node that crashed while it
+   * held the lock. Raymond's lock waits for the nodes on the path to the token. Without a coordinator or a token, a node waits for a leader, which
+   * cannot be elected if too few nodes are up.
    */
   function neededBy(node: NodeId): readonly NodeId[] {
     const { onCrash, tree } = lock;

@@ -1,6 +1,6 @@
 /**
- * The state shared by the checkers of one lock: the waiting nodes, the lock's descriptor and the cluster. It receives each event after the checkers,
- * so they see the state just before the event.
+ * The state shared by the checkers of one lock: the waiting nodes, the lock's descriptor and the cluster. This state is updated after the checkers
+ * have handled an event, so the checkers see the state just before the event.
  */
 import type { EventOf } from '../../history.ts';
 import type { MutexConfig } from '../../locks/config.ts';
@@ -24,7 +24,10 @@ export const recoveryTime: Duration = seconds(2);
 
 export type LockRun = ReturnType<typeof createLockRun>;
 
-/** `isRunBy` tests whether a node runs this lock. A node that missed a switch, or has not left the previous lock, does not yet. */
+/**
+ * `isRunBy` tests whether a node runs this lock. After a switch (a change of lock algorithm), a node does not run the new lock until it has learnt of
+ * the switch and has left the previous lock.
+ */
 export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (node: NodeId) => boolean) {
   const { cluster } = observer;
   const waiting = new Map<NodeId, Requested>();

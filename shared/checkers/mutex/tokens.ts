@@ -1,10 +1,11 @@
 /**
- * Checks token uniqueness. Each epoch has one token, held or in transit, however often its transfer is retransmitted. No transfer is accepted twice,
- * and a token is regenerated only if the old one is believed lost.
+ * Checks token uniqueness. An epoch is the lifetime of one token: a regenerated token starts a new epoch. Each epoch has one token, held or in
+ * transit, however often its transfer is retransmitted. No transfer is accepted twice, and a token is regenerated only if the old one is believed
+ * lost.
  *
  * If the history does not show a token's creation, the token is assumed to be where it first appears. An arriving token counts as accepted unless the
- * receiver refuses it in the same step. That is uncertain only if the sender has since crashed: the token may have arrived out of order, and the
- * earlier message may be lost.
+ * receiver refuses it in the same step. This assumption can be wrong only if the sender has since crashed. The token may then have overtaken an
+ * earlier message, and may still wait for that message, which is lost.
  */
 
 import type { EventOf, HistoryEvent } from '../../history.ts';
@@ -51,8 +52,8 @@ export interface TokenTracker extends InvariantChecker {
 const maxReported = 3;
 
 /**
- * The cause that may have hidden from a token's creator that `holder` has held a token since `since`: a fault between those two nodes. Shortly after
- * the token's arrival, the hidden node may instead be the previous holder.
+ * `holder` has held a token since `since`, but another node regenerated the token. Returns what may have kept that node from knowing of the holder: a
+ * fault between the two. If the token arrived shortly before, the fault may instead involve the previous holder.
  */
 export function hiddenHolderCause({ event: { node, trueUs: at }, trusted }: Regeneration, holder: NodeId, since: TrueTime): Cause {
   const isKnown = later(since, recoveryTime) < at && trusted.has(holder);
@@ -111,7 +112,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
       });
   }
 
-  /** The holder sends a token once, and then retransmits it until it is acknowledged. */
+  /** The holder retransmits a token until it is acknowledged. Only the first send counts as a transfer. */
   function handleSent(event: EventOf<'message.sent'>): void {
     const token = tokenIn(event);
     if (token === undefined) return;
@@ -129,7 +130,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     if (locationOf(epoch) !== undefined) recordViolation(event, `created a second token in epoch ${formatTerm(epoch)}`);
     const origin = { event, trusted: new Set([...cluster.detectorStateOf(node)].flatMap(([id, status]) => (status === 'trusted' ? [id] : []))) };
     const last = newest();
-    // If the replaced token is later than any in the history, it was created unobserved, and its holder is unknown.
+    // If the replaced token is later than any in the history, its creation was not recorded, and its holder is unknown.
     const isLast = last !== undefined && (replaced === null || compareTerms(replaced, last.epoch) <= 0);
     if (isLast && last.holder !== undefined && !isHolderUncertain(last)) {
       const hidden = observer.brokenAssumptions.findExplanation(assumptionsOf(lock).safety, hiddenHolderCause(origin, last.holder, last.since));
@@ -140,7 +141,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     put({ epoch, hop: 0, holder: node, sender: node, start: undefined, since, origin });
   }
 
-  /** True if no event shows that the holder accepted the token, and its sender has since crashed. */
+  /** True if no event shows that the holder accepted the token, and the token's sender has since crashed. */
   const isHolderUncertain = ({ start, sender }: TokenLocation): boolean => start !== undefined && cluster.up.get(sender) !== start;
 
   /** The regeneration of a token, followed by those of the tokens that it replaced, newest first. */

@@ -1,7 +1,8 @@
 /**
- * Checks that the ledger loses no update. Each critical section stores the value that it read plus one, so the value equals the number of sections.
- * If a section overwrites a value that another wrote after its read, that update is lost and the value is too low. Fencing tokens prevent this if
- * the ledger checks them; locks without tokens rely on mutual exclusion alone. An accepted write must also survive as long as the ledger's disk does.
+ * Checks that the ledger loses no update. Each critical section stores the value that it read plus one, so the ledger's value equals the number of
+ * sections. If a section overwrites a value that another section wrote in the meantime, the other section's update is lost and the value is too low.
+ * Fencing tokens prevent this if the ledger checks them; locks without tokens rely on mutual exclusion alone. An accepted write must also survive as
+ * long as the ledger's disk does.
  */
 
 import type { EventOf } from '../../history.ts';
@@ -15,13 +16,15 @@ import type { Violation } from '../verdict.ts';
 import type { ExclusionChecker } from './exclusion.ts';
 import { sectionKey } from './run.ts';
 
-/** How late the ledger's event for a write may arrive. Broken assumptions that could explain its absence are retained for longer. */
+/**
+ * How late the ledger's event for a write may arrive. Broken assumptions are kept for longer than this, so they can still explain a missing event.
+ */
 const maxReportDelay = seconds(60);
 
 export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['causeOf']): InvariantChecker {
   const { cluster } = observer;
   const findings = observer.createFindings('ledger.value', ['fencing', 'stable-storage']);
-  /** The sections whose `close` write was accepted, and whose node has not received the reply yet. */
+  /** The sections whose `close` write (the one that stores the new value) was accepted, and whose node has not received the reply yet. */
   const unacknowledged = new Set<string>();
   /** The sections that received a reply for a write that the ledger has not reported. The report may still come if the ledger was unreachable. */
   const unreported = new Map<string, Violation>();
@@ -71,8 +74,8 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
       'mutex.written': (event) => {
         const { node } = event;
         acknowledged += 1;
-        // If the section began before this history, the ledger's event may be earlier too. A ledger that seems to be down but replies is alive, and
-        // only its events are missing.
+        // If the section began before the start of this history, the ledger's event may also be from before that start. A ledger that seems to be
+        // down but replies is running, and only its events are missing.
         if (
           unacknowledged.delete(sectionKey(event)) ||
           !cluster.inside.has(node) ||

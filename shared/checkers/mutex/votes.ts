@@ -1,12 +1,13 @@
 /**
- * Checks Maekawa's lock: each arbiter gives one grant at a time, any two quorums intersect, and there is no lasting deadlock.
+ * Checks Maekawa's lock: each arbiter (a member of a quorum) gives one grant (its vote) at a time, any two quorums intersect, and there is no lasting
+ * deadlock.
  *
- * Grants are inferred from messages. A node is also its own arbiter, and messages to itself are not recorded. But it needs its own grant to enter, so
- * while it is inside, its arbiter must have granted no other node. And an arbiter that has received a request but has granted no other node must be
- * holding the grant for itself.
+ * Grants are inferred from messages. A node is also its own arbiter, and messages to itself are not recorded. Two facts replace those messages.
+ * First, a node needs its own grant to enter, so no other node may hold that grant while the node is inside. Second, if an arbiter has received a
+ * request but has given its grant to no other node, it must be holding the grant for itself.
  *
- * An arbiter that does not know yet of a node's restart may grant the previous incarnation. That grant is void. The message does not show this, but
- * the current incarnation has then sent no request to this arbiter yet.
+ * An arbiter that does not know yet of a node's restart may send a grant to the previous incarnation. That grant is invalid, although the message
+ * does not show this. The checker recognises the case because the current incarnation has sent no request to this arbiter yet.
  */
 
 import type { EventOf, HistoryEvent } from '../../history.ts';

@@ -1,4 +1,7 @@
-/** Holds the broken assumptions of a run, and counts the disturbances of the cluster. */
+/**
+ * Holds the broken assumptions of a run, and counts the disturbances of the cluster. A disturbance is any fault or change in the cluster, such as a
+ * start, a stop, a lost message, a suspicion or a new leader.
+ */
 import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -17,10 +20,13 @@ export interface ObserverLimits {
   readonly minDelay?: Duration | undefined;
   /** The possible error of a measured delay, if sender and receiver are on different hosts. */
   readonly timeUncertainty?: ((from: NodeId, to: NodeId) => Duration) | undefined;
-  /** Selects the message kinds that are sent without a session, so that they are neither retransmitted nor ordered. */
+  /** Selects the message kinds that are sent without a session (a reliable channel), so that they are neither retransmitted nor ordered. */
   readonly isFairLoss?: ((kind: string) => boolean) | undefined;
   readonly drift?: Ppm | undefined;
-  /** Counts a restarted node as falsely suspected until its peers trust it again. Elections leave this unset, because for them it is normal. */
+  /**
+   * Counts a restarted node as falsely suspected until its peers trust it again. Elections leave this unset, because such a suspicion is normal in an
+   * election.
+   */
   readonly countsRestartSuspicion?: true;
   /** How long a lease lasts at the coordinator, from the moment at which it sends the grant. */
   readonly lease?: Duration | undefined;

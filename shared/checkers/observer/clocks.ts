@@ -19,7 +19,10 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
   const strobing = new Set<NodeId>();
   const pastRates = new Map<NodeId, readonly PastRate[]>();
 
-  /** Returns the change of a clock's rate within the last minute, if it is larger than a steady oscillator can wander. */
+  /**
+   * Returns the change of a clock's rate within the last minute, if the change is too large for a steady oscillator (one whose rate changes only
+   * slowly).
+   */
   function detectRateJump(node: NodeId, rate: Ppm, at: TrueTime): number | undefined {
     const last = rates.get(node);
     rates.set(node, rate);
@@ -39,7 +42,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       const clock = `the raw clock of ${cluster.name(node)}`;
       const by = detectRateJump(node, rate, at);
       tracker.setBroken(segment, 'bounded-drift', [node], Math.abs(rate) > rho, `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`);
-      // Other nodes use their earlier measurements of this clock for this long.
+      // Other nodes keep using their earlier measurements of this clock for `steadyWindow`.
       const until = later(at, steadyWindow);
       if (by !== undefined) tracker.recordBroken(segment, 'steady-rates', [node], `the rate of ${clock} jumped by ${by.toFixed(0)} ppm`, { until });
     },
@@ -53,7 +56,9 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       const description = `the raw clock of ${cluster.name(node)} jumped by ${formatMs(event.fault === 'flip' ? 2 ** event.bit : event.by)}`;
       tracker.recordBroken(event, 'continuous-clocks', [node], description, { until: event.fault === 'strobe' ? forever : at });
     },
-    // A program steps its clock where a built-in algorithm slews. It answers for its own followers' bounds only while it leads.
+    // A user's program makes its clock jump, where a built-in algorithm corrects the clock gradually. The jump breaks an assumption of the nodes that
+    // read this clock. The exception is a member while this node leads: that member runs the same program, so the program is responsible for its
+    // error bound.
     'program.adjusted': (event) => {
       const { node, by } = event;
       if (by === 0) return;

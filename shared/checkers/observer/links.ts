@@ -18,7 +18,7 @@ const duplicateWindow = 1_000;
 export function observeLinks(tracker: AssumptionTracker): EventHandlers {
   const { cluster, limits } = tracker;
   const { maxDelay = forever, isAwaited = () => true, minDelay = none, timeUncertainty, isFairLoss } = limits;
-  /** For each fair-loss link, the Lamport send times of the messages in transit. */
+  /** For each fair-loss link (one that does not retransmit or order messages), the Lamport send times of the messages in transit. */
   const inTransit = new Map<number, Set<number>>();
   /** For fair-loss links, by sender and receiver: the messages received from the sender's current incarnation. */
   const arrived = new Map<NodeId, Map<NodeId, Set<string>>>();
@@ -26,15 +26,15 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
   const consecutiveLosses = new Map<number, number>();
 
   /**
-   * Every loss is a disturbance. It breaks `no-loss` if the message is not retransmitted, as in elections, or if the link delivers nothing. Other
-   * messages are retransmitted, so their loss breaks no assumption.
+   * Every loss is counted as a disturbance of the cluster. A loss also breaks `no-loss` if the message is not retransmitted, as in elections, or if
+   * the link delivers nothing. Other messages are retransmitted, so their loss breaks no assumption.
    */
   function handleLoss(event: EventOf<'message.dropped' | 'message.unanswered'>, outcome: string): void {
     const { node, to, message } = event;
     const link = linkKey(node, to);
     const losses = (consecutiveLosses.get(link) ?? 0) + 1;
     consecutiveLosses.set(link, losses);
-    // The dropped frame is the one that was sent last.
+    // The dropped message is the one that was sent last.
     if (event.kind === 'message.dropped') inTransit.get(link)?.delete([...(inTransit.get(link) ?? [])].reduce((a, b) => Math.max(a, b), 0));
     const isCut = event.kind === 'message.dropped' && event.why === 'cut';
     const description = `${displayNameOf(fullNameOf(message))} from ${cluster.name(node)} ${outcome}`;

@@ -31,7 +31,7 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
       if (entered.node !== node && from !== undefined && from <= at)
         tracker.recordBroken(entered, 'unexpired-lease', [entered.node], description, { from, until: forever });
     }
-    // A coordinator grants its own request without a message.
+    // A coordinator grants its own request without a message, so its lease is recorded when it enters.
     if (token !== null && !leases.has(node)) recordLease(node, at);
   }
 

@@ -14,7 +14,10 @@ import { addProbeReply, type PeerReading, peerReading } from './probes.ts';
 import * as spread from './spread-rounds.ts';
 import { type Berkeley, type Config, ignoreMessage, noPeerAnswered, type State } from './types.ts';
 
-/** Ends the current round if its probes were spread over the period, and starts the next one. */
+/**
+ * Ends the current round if it is a spread round, and starts the next one. A spread round spaces its probes (the polls of the peers) over the whole
+ * period.
+ */
 export function handleRoundTimer(config: Config, state: State, now: Reading): Step<Berkeley> {
   return config.discipline === 'offset' || state.completed === undefined ? startBurstRound(config, state, now) : endRound(config, state, now);
 }
@@ -68,7 +71,10 @@ export function handleReport(config: Config, state: State, from: NodeId, report:
   return isComplete ? endRound(config, updated, now) : { state: updated, effects: [] };
 }
 
-/** Ends a round, because all peers have replied or the timeout has expired. Starts a spread round next, if the discipline allows it. */
+/**
+ * Ends a round, because all peers have replied or the timeout has expired. Then starts a spread round, unless the discipline (the method of
+ * correction) is `offset`, which corrects only the time.
+ */
 export function endRound(config: Config, state: State, now: Reading): Step<Berkeley> {
   const ended = completeRound(config, state, now);
   if (config.discipline === 'offset' || ended.state.completed === undefined) return ended;
@@ -82,7 +88,7 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
   const { lines: fits, held } = spread.readPeers(config, state, now);
   const idle: State = { ...state, gathering: undefined };
   const span = elapsed(gathering.sent.raw, now.raw);
-  // An error that is not positive means that the peer's clock jumped during the round.
+  // A reading whose error bound is zero or negative shows that the peer's clock jumped during the round.
   const readings =
     config.discipline === 'offset'
       ? [...gathering.probed].map(([of, p]) => peerReading(of, p, span, config.rho)).filter((r) => r.error > 0)
@@ -98,7 +104,8 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
   );
   const planned = planCorrection(sync, agreement.average, config.policy);
   if (planned === undefined) return refuseRound(idle, 'the average is beyond the panic limit');
-  // The slew rate and the frequency together must stay within the limit that is announced to the peers.
+  // A slew corrects the clock gradually, by changing its rate. The slew rate and the frequency correction together must stay within the limit that
+  // the coordinator announces to its peers.
   const ownAdjustment =
     planned.how === 'step' ? planned : { ...planned, rate: ppm(ownSlewRate(config, state, planned.by, now) - Math.abs(frequency)) };
 
@@ -137,8 +144,8 @@ function completeRound(config: Config, state: State, now: Reading): Step<Berkele
 
 /**
  * The rate at which the coordinator slews its own clock. Normally this is the leader's slow rate, on which the error bounds of its peers rely. A
- * correction that would take longer than a period may go faster in two cases: the coordinator does not serve its clock yet, or a faster slew is
- * already in progress, so that all current bounds allow for it.
+ * correction that would take longer than a period may go faster in two cases: no peer follows the coordinator's clock yet, or a faster slew is
+ * already in progress, so that all current bounds allow for that rate.
  */
 function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, now: Reading): Ppm {
   const needed = Math.ceil((Math.abs(by + now.pending) * 1e6) / period);
@@ -147,8 +154,8 @@ function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, 
 }
 
 /**
- * Ends the round without a correction. A coordinator that was corrected under an earlier leader still serves its clock, because there is no better
- * one.
+ * Ends the round without a correction. A coordinator that was corrected under an earlier leader still lets other nodes follow its clock, because
+ * there is no better clock.
  */
 function refuseRound(state: State, reason: string): Step<Berkeley> {
   const sync = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? asReference(state.sync) : state.sync;
@@ -202,7 +209,10 @@ function buildAdjustMessage(
   };
 }
 
-/** Updates the outlier records. The plain mean deliberately has no outlier detection. Peers that were not in sync are not assessed yet. */
+/**
+ * Updates the records of which peers are outliers. The plain mean deliberately has no outlier detection. A peer is assessed only if an earlier round
+ * has brought it into sync.
+ */
 function assessPeers(
   config: Config,
   { gathering, trusts, completed }: State,

@@ -27,8 +27,9 @@ export function decideRound(config: Config, state: State, readings: readonly Pee
 }
 
 /**
- * Averages with the configured rule, and falls back to the median in two cases. First, clocks that were never in sync may be so far apart that no
- * majority agrees. Second, enough clocks may have been read while too few have a vote: a group of three would refuse for ever after one restart.
+ * Averages with the configured rule, and falls back to the median in two cases. A clock has a vote if it may be part of the average. First, clocks
+ * that were never in sync may be so far apart that no majority agrees. Second, enough clocks may have been read while too few have a vote: without
+ * the median, a group of three would refuse every round after one restart.
  */
 function averageVotes(config: Config, voters: readonly Voter[], clocksRead: number, isFallback: boolean): Decision {
   const rule = config.average;
@@ -50,12 +51,12 @@ function withGroupVote({ gamma }: Config, { member }: State, voters: readonly Vo
 /** The number of consecutive refused rounds after which clocks that jumped lose their vote. */
 const refusalsUntilRecovery = 2;
 
-/** The extra half period keeps timer jitter from deciding which round is the first to recover. */
+/** The extra half period ensures that a slightly early or late timer does not change the round in which the recovery starts. */
 const isRecoveryDue = (since: RawTime, period: Duration, now: Reading): boolean => elapsed(since, now.raw) >= (refusalsUntilRecovery + 0.5) * period;
 
 /**
  * Whether a new coordinator has had only refused rounds. It cannot know which clocks jumped before its term, so it treats the group as one that was
- * never in sync. The discipline `offset` follows the paper, and keeps refusing.
+ * never in sync. With `discipline: 'offset'`, the coordinator follows the paper and keeps refusing.
  */
 function isStuckSinceElection({ discipline, period }: Config, { completed, holdover }: State, now: Reading): boolean {
   if (discipline === 'offset' || completed !== undefined || holdover === undefined) return false;
@@ -71,15 +72,15 @@ function withoutJumpedClocks(config: Config, { followed, completed }: State, ref
   return decision.agreement.kind === 'agreed' ? decision : refused;
 }
 
-/** The coordinator may lag behind the group by as much as it can slew in this many periods. */
+/** The coordinator may lag behind the group by as much as it can slew (correct gradually) in this many periods. */
 const periodsToCatchUp = 5;
 
 /**
- * Whether a coordinator that already serves its clock should skip its own correction. It may slew only at the slow rate that it has announced. A
- * large correction would take it minutes, while its peers could reach its clock in seconds.
+ * Whether a coordinator whose clock other nodes already follow should skip its own correction. It may slew only at the slow rate that it has
+ * announced. A large correction would take it minutes, while its peers could reach its clock in seconds.
  *
- * It accepts a large correction only in a regular round (its own clock has a vote, and no fallback applies), and only if the readings are precise
- * enough to prove that its clock is wrong. `regular` holds the readings of such a round.
+ * The coordinator accepts a large correction only in a regular round (its own clock has a vote, and no fallback applies), and only if the readings
+ * are precise enough to prove that its clock is wrong. `regular` holds the readings of such a round.
  */
 function wouldLag({ period, policy }: Config, { sync }: State, by: Duration, regular: readonly PeerReading[] | undefined, now: Reading): boolean {
   if (sync.status !== 'synchronized') return false;

@@ -10,6 +10,6 @@ export const berkeley = {
   commands: ['berkeley.poll', 'berkeley.adjust'],
   safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay', 'no-crash', 'guarded-average'],
-  /** A poll and a report for each probe, plus one adjustment for each peer. */
+  /** Each probe (one measurement of a peer's clock) takes a poll and a report. Each peer also gets one adjustment. */
   cost: (others, probes) => 2 * others * probes + others,
 } as const satisfies ClockDescriptor;

@@ -1,4 +1,7 @@
-/** Holdover in Berkeley's algorithm: a new coordinator assumes that the clocks of its peers still agree with each other. */
+/**
+ * Holdover in Berkeley's algorithm. In holdover, clocks keep their time and rate after a change of leader, until the new measurements are good
+ * enough. A new coordinator assumes that the clocks of its peers still agree with each other.
+ */
 import { compareTerms, type Reading } from '../../protocol.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
 import { type ClockEstimate, type Evidence, evidenceOf, medianEstimate, ownEstimate, remoteEstimate } from '../holdover.ts';
@@ -13,12 +16,18 @@ export interface GroupClock {
   readonly adopted: boolean;
 }
 
-/** A coordinator that fails in the middle of a round has adjusted only some peers, and an adjustment may be lost. */
+/**
+ * A clock may miss this many rounds and still count as part of the group. Rounds are missed because an adjustment may be lost, and because a
+ * coordinator that fails during a round has adjusted only some peers.
+ */
 const missedRounds = 3;
 
 const isBehind = (own: Round, other: Round): boolean => (compareTerms(other.term, own.term) || other.round - own.round - missedRounds) > 0;
 
-/** Returns `undefined` if no peer is in holdover. `measured` lists the peers that replied in this round, with their fitted lines. */
+/**
+ * Returns `undefined` if no peer is in holdover. `measured` lists the peers that replied in this round, each with the line that was fitted to the
+ * readings of its clock.
+ */
 export function groupClock(
   { period, probes }: Config,
   { holdover }: State,
@@ -31,7 +40,8 @@ export function groupClock(
   if (own !== undefined && !held.some(({ since }) => isBehind(own.since, since)))
     return { group: ownEstimate(own.clock), evidence: own.evidence, adopted: false };
   const estimates = held.map(({ clock, line }) => remoteEstimate(clock, line));
-  // Peers do not report how long they were measured. If it was only briefly, the readings contradict the prediction and outweigh it.
+  // Peers do not report for how long the previous coordinator measured them, so the longest time is assumed. If the time was short, the new readings
+  // will contradict the predicted group clock, and get more weight than it.
   const evidence = evidenceOf({ period, perPeriod: probes }, Number.POSITIVE_INFINITY, began);
   return { group: medianEstimate(estimates, now.raw), evidence, adopted: true };
 }

@@ -11,7 +11,7 @@ import type { Berkeley, Config, State } from './types.ts';
 export function handleLeader(config: Config, state: State, { leader, term }: Leader, now: Reading): Step<Berkeley> {
   const underLeader = syncUnderLeader(config, state, leader, term, now);
   const sync = underLeader.leading && underLeader.updates > 0 ? becomeCoordinator(config, state, underLeader, now) : underLeader;
-  // A leader that reconnects in the same term continues its round, so the record of our report stays valid.
+  // A leader that reconnects in the same term continues its round, so this node's record of its last report stays valid.
   const isNewTerm = isNewer(state.sync, term);
   const reported = isNewTerm ? undefined : state.reported;
   // If this node is that leader, its next round number must be higher than any that its peers have seen.
@@ -37,8 +37,9 @@ export function handleLeader(config: Config, state: State, { leader, term }: Lea
 const periodsUntilStale = 3;
 
 /**
- * A new leader whose clock was corrected recently serves it at once. Otherwise it first adopts the group's time in its first round: until it serves,
- * no bound depends on its clock, so it can slew quickly. Within one term a leader never stops serving, because peers may still hold bounds from it.
+ * A new leader whose clock was corrected recently serves that clock at once: it lets other nodes follow it. Any other new leader first adopts the
+ * group's time in its first round. Until it serves, no error bound depends on its clock, so it can correct the clock quickly. Within one term a
+ * leader never stops serving, because peers may still have error bounds that depend on its clock.
  */
 function becomeCoordinator({ period }: Config, before: State, underLeader: SyncState, now: Reading): SyncState {
   const isRecent = underLeader.corrected !== undefined && elapsed(underLeader.corrected.asOf, now.raw) <= periodsUntilStale * period;

@@ -1,4 +1,9 @@
-/** The messages between the coordinator and its peers in Berkeley's algorithm. */
+/**
+ * The messages between the coordinator and its peers in Berkeley's algorithm.
+ *
+ * A target clock is the value that a node's clock would show if all its corrections were already applied. An oscillator (a raw clock) is steady if
+ * its rate changes only slowly.
+ */
 import {
   clockTime,
   count,
@@ -51,8 +56,9 @@ export const messages = {
     /** The error bound that assumes steady oscillators, and its growth rate, or `null` if they are unknown. It is narrower than `error`. */
     steady: nullable(record({ error: duration, growth: slewLimit })),
     /**
-     * The coordinator's clock after its own correction: its target minus its raw clock, the part still to be slewed, and the maximum rate at which it
-     * diverges from the peer's clock, in addition to the drift of the raw clocks.
+     * The coordinator's clock after its own correction. `corrected` is its target clock minus its raw clock. `pending` is the part of the correction
+     * that it has not applied yet. `limit` is the maximum rate at which its clock diverges from the peer's, in addition to the drift of the raw
+     * clocks.
      */
     corrected: offset,
     pending: offset,

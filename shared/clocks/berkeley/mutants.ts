@@ -1,4 +1,4 @@
-/** Mutants of Berkeley's algorithm. */
+/** Mutants of Berkeley's algorithm: versions with a deliberate bug, which the checkers must find. */
 import type { Input } from '../../protocol.ts';
 import { minus, none, sum } from '../../time.ts';
 import { alterSentMessages, type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';

@@ -1,8 +1,8 @@
 /**
  * Excludes peers with persistently faulty clocks from the average, like the `timed` daemon of Gusella and Zatti.
  *
- * A clock that is further than gamma from the average in three consecutive rounds is excluded. It is readmitted after five good rounds. A frozen
- * clock is excluded at once. Excluded peers still receive adjustments.
+ * A clock that is further than the tolerance gamma from the average in three consecutive rounds is excluded. It is readmitted after five good rounds.
+ * A frozen clock is excluded at once. Excluded peers still receive adjustments.
  */
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, magnitude, minus } from '../../time.ts';

@@ -80,7 +80,10 @@ export function handleAdjust(config: Config, state: State, from: NodeId, adjust:
   };
 }
 
-/** A correction beyond the panic limit still proves that this clock or the coordinator's is wrong, so the bound is withdrawn. */
+/**
+ * A correction beyond the panic limit is too large to apply. It still proves that this clock or the coordinator's is wrong, so this node stops
+ * reporting an error bound.
+ */
 function refuseAdjustment(state: State, from: NodeId): Step<Berkeley> {
   const sync = { ...markDisrupted(state.sync, beyondPanicLimit), corrected: undefined };
   return { state: { ...state, sync }, effects: [...ignoreMessage(state, 'panic', from).effects, ...statusChange(state.sync, sync)] };
@@ -89,7 +92,7 @@ function refuseAdjustment(state: State, from: NodeId): Step<Berkeley> {
 /** Derives the error bound from the coordinator's reading at `asOf`, unless that reading contradicts the previous one. */
 function updateErrorBound({ rho }: Config, sync: SyncState, adjust: Adjust, now: Reading): SyncState {
   const { round, by, asOf: at, corrected, pending, limit } = adjust;
-  // This clock ran at its old frequency until the adjustment arrived.
+  // Between the coordinator's reading and the arrival of the adjustment, this clock still ran at its old frequency. That adds to the error.
   const frequencyError = maxDriftOver(elapsed(at, now.raw), ppm(Math.abs(adjust.frequency - now.frequency)));
   const error = sum(adjust.error, frequencyError);
   const growth = ppm(maxRelativeDrift(rho) + limit);

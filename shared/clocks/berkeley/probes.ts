@@ -1,8 +1,10 @@
 /**
  * Estimates a peer's clock offset from its m probes (Gusella and Zatti 1989, section 2).
  *
- * Each probe gives an apparent delay for each direction, which includes the offset between the clocks. The minimum is taken separately for each
- * direction, even from different probes. The two minima bound the offset.
+ * A probe is one poll and its report. Each probe gives an apparent delay for each direction, which includes the offset between the clocks. The
+ * minimum is taken separately for each direction, even from different probes. The two minima bound the offset.
+ *
+ * A target clock is the value that a node's clock would show if all its corrections were already applied.
  */
 import type { NodeId } from '../../protocol.ts';
 import { type ClockTime, type Duration, elapsed, half, maxDriftOver, minus, type Ppm, ppm, type RawTime, shortest, sum } from '../../time.ts';
@@ -39,11 +41,11 @@ export interface PeerReading {
   /** The maximum error of `offset` at any instant of the round. */
   readonly error: Duration;
   readonly roundTrip: Duration;
-  /** The time on the peer's raw clock from which the error bound grows. */
+  /** The time on the peer's raw clock at which the error bound is `error`. After that time, the bound grows with the possible drift. */
   readonly asOf: RawTime;
-  /** The estimated rate at which the peer's raw clock gains on ours. */
+  /** The estimated rate at which the peer's raw clock runs faster than ours. */
   readonly rate: Ppm;
-  /** The maximum error of `offset` and the possible range of `rate`, assuming steady oscillators. */
+  /** The maximum error of `offset` and the possible range of `rate`, assuming that the rates of the raw clocks change only slowly. */
   readonly steady?: SteadyReading | undefined;
 }
 
@@ -66,7 +68,7 @@ export function addProbeReply(sent: ProbeDeparture, before: ProbeSummary | undef
   };
 }
 
-/** `span` is the length of the round on our raw clock. During it, the two clocks may have diverged at twice rho. */
+/** `span` is the length of the round on our raw clock. During it, the two clocks may have diverged at twice `rho`, the maximum drift of one clock. */
 export function peerReading(of: NodeId, { forth, back, roundTrip, since }: ProbeSummary, span: Duration, rho: Ppm): PeerReading {
   const rounding = 1 as Duration;
   const error = sum(half(sum(forth, back)), maxDriftOver(span, maxRelativeDrift(rho)), rounding);

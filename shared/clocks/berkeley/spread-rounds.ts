@@ -1,8 +1,10 @@
 /**
- * Spread rounds: the probes are spaced evenly over the period, and a line is fitted to each peer's exchanges of the last minute. A round can then
- * correct each peer's rate as well as its time, so the clocks stay together until the next round.
+ * Spread rounds: the probes (the polls of the peers) are spaced evenly over the period. A line is fitted to each peer's exchanges (polls with their
+ * reports) of the last minute. A round can then correct each peer's rate as well as its time, so the clocks stay together until the next round.
  *
  * A coordinator has no fitted lines in its first round, and sends all probes of that round at once.
+ *
+ * A target clock is the value that a node's clock would show if all its corrections were already applied.
  */
 import { type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, microseconds, minus, none, type Ppm, ppm, type RawTime } from '../../time.ts';
@@ -70,7 +72,10 @@ export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
 const probeSpacing = ({ period, probes }: Config, { member }: State): Duration =>
   Math.floor(period / (probes * peers(member).length + 1)) as Duration;
 
-/** Adds an exchange to the peer's track. A restart resets the track, because the peer may have a different raw clock on another disk or host. */
+/**
+ * Adds an exchange to the peer's track (the record of its recent exchanges). A restart resets the track, because the peer may have a different raw
+ * clock on another disk or host.
+ */
 export function trackReport(config: Config, known: TrackedPeer | undefined, report: Report, departed: RawTime, now: Reading): TrackedPeer {
   const before = known?.incarnation === report.incarnation ? known : undefined;
   const track = before?.track ?? emptyTrack(now.raw, ppm(now.frequency - report.frequency));
@@ -115,7 +120,8 @@ function readPeer(
   const steadyBounds = steady && ageSteadyBounds(steady, bounds);
   const target = microseconds(targetAt(remote, now.raw, ahead));
   const offset = minus(target, (targetOf(now) - now.raw) as Duration);
-  // Use the earliest possible time on the peer's raw clock, because its bound grows from there.
+  // Use the earliest time that the peer's raw clock can show now. The peer widens its error bound for the time since `asOf`, so an early value is
+  // safe.
   const asOf = Math.floor(now.raw + bounds.low) as RawTime;
   const reading = {
     ...{ of, offset, error: maxTargetError(bounds, remote, target), roundTrip, asOf, rate: line.rate },
@@ -135,8 +141,9 @@ export const storeFits = (followed: State['followed'], lines: readonly PeerFit[]
   ]);
 
 /**
- * The group's rate relative to the coordinator's raw clock: the mean rate of the averaged clocks, including its own. Any common rate would work; a
- * moderate one leaves capacity for slewing. During holdover the group keeps its previous rate.
+ * The group's rate relative to the coordinator's raw clock: the mean rate of the averaged clocks, including the coordinator's. Any common rate would
+ * work. But it shares the limit `policy.leader` with the coordinator's slews (gradual corrections), so it may use only half of that limit. During
+ * holdover, which is the time just after a change of leader, the group keeps its previous rate.
  */
 export function commonRate(readings: readonly PeerReading[], averaged: readonly NodeId[], held: GroupClock | undefined, { policy }: Config): Ppm {
   const rates = readings.filter(({ of }) => averaged.includes(of)).map(({ rate }) => rate);
@@ -144,14 +151,20 @@ export function commonRate(readings: readonly PeerReading[], averaged: readonly 
   return ppm(Math.min(Math.max(held?.group.rate ?? mean, -policy.leader / 2), policy.leader / 2));
 }
 
-/** The frequency correction that gives the common rate to a clock whose raw clock gains on the coordinator's at `rate`. */
+/**
+ * A node's raw clock runs faster than the coordinator's by `rate`. Returns the frequency correction that makes the node's clock run at the common
+ * rate.
+ */
 export const frequencyAt = (common: Ppm, rate: Ppm): Ppm => ppm((common - rate) / (1 + rate / 1e6));
 
-/** The maximum rate at which the coordinator's and a peer's clocks diverge, in addition to raw drift, if the coordinator slews at up to `limit`. */
+/**
+ * The maximum rate at which the coordinator's clock and a peer's clock diverge, in addition to the drift of their raw clocks. The coordinator slews
+ * at up to `limit`.
+ */
 export const extraDivergenceRate = (rho: Ppm, common: Ppm, frequency: Ppm, limit: Ppm): Ppm =>
   common === 0 && frequency === 0 ? limit : ppm(growthOf(rho, common, frequency, ppm(limit + Math.abs(common))) - 2 * rho);
 
-/** The peer's error bound on the coordinator's clock, assuming steady oscillators. */
+/** The peer's error bound on the coordinator's clock, assuming that the rates of the raw clocks change only slowly. */
 export function peerSteadyBound({ error, rates }: SteadyReading, common: Ppm, frequency: Ppm, limit: Ppm): SteadyBound {
   const divergences = rates.map((rate) => Math.abs(matchingFrequency(frequency, rate) - common));
   return { error, growth: ppm(Math.max(...divergences) + limit + Math.abs(common) + 1) };

@@ -17,9 +17,12 @@ export interface Config {
   readonly period: Duration;
   /** The wait before the first round of a new coordinator whose clock was never corrected. Any other coordinator starts at once. */
   readonly settle: Duration;
-  /** `offset` corrects only the time. The other disciplines spread the probes over the period, fit a line, and also correct the rate. */
+  /**
+   * The method of correction. `offset` corrects only the time. The other disciplines spread the probes over the period, fit a line to the results,
+   * and also correct the rate.
+   */
   readonly discipline: Discipline;
-  /** The number of probes for each peer in a round. The first round sends them all at once. */
+  /** The number of probes for each peer in a round. A probe is one poll and its report. The first round sends all its probes at once. */
   readonly probes: number;
   /** How long the coordinator waits for reports before it averages what it has. */
   readonly gather: Duration;
@@ -31,7 +34,7 @@ export interface Config {
   readonly policy: CorrectionPolicy;
   /** The error bound is withdrawn after this long without an adjustment. */
   readonly voidAfter: Duration;
-  /** Turns the protocol into a mutant: see `shared/clocks/berkeley/mutants.ts`. */
+  /** Turns the protocol into a mutant (a version with a deliberate bug): see `shared/clocks/berkeley/mutants.ts`. */
   readonly plant?: (protocol: Protocol<Berkeley>) => Protocol<Berkeley>;
 }
 
@@ -80,7 +83,11 @@ export type Event =
   | FittedEvent
   | StatusChanged;
 
-/** The coordinator's record of a peer: the track of its raw clock, and the target clock that it reported in `round`. */
+/**
+ * The coordinator's record of a peer. `track` has the recent exchanges (polls with their reports), which measure the peer's raw clock. `target` is
+ * the target clock that the peer reported in `round`. A target clock is the value that a node's clock would show if all its corrections were already
+ * applied.
+ */
 export interface TrackedPeer {
   readonly track: Track;
   readonly target: TargetClock;
@@ -92,7 +99,10 @@ export interface TrackedPeer {
   readonly fresh: number;
   /** Whether an exchange contradicted the earlier ones since the peer was last adjusted. */
   readonly jumped: boolean;
-  /** During holdover: the peer's target clock as the previous coordinator left it, and the round of that correction. */
+  /**
+   * Set for a while after a change of leader (holdover): the peer's target clock as the previous coordinator left it, and the round of that
+   * correction.
+   */
   readonly held: { readonly clock: TargetClock; readonly since: Round } | undefined;
 }
 
@@ -102,7 +112,7 @@ export interface Gathering {
   readonly incarnations: ReadonlyMap<NodeId, Incarnation>;
   readonly probed: ReadonlyMap<NodeId, ProbeSummary>;
   readonly inStep: ReadonlyMap<NodeId, Round>;
-  /** The number of probes sent so far in a spread round. It stays 0 if all probes are sent at once. */
+  /** The number of probes sent so far in a round that spreads its probes over the period. It stays 0 if all probes are sent at once. */
   readonly spread: number;
 }
 

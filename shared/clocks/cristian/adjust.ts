@@ -1,4 +1,7 @@
-/** Ends a reading: corrects the clock from its samples, or emits the reason for the failure. */
+/**
+ * Ends a reading, which is one measurement of the leader's clock from several requests. Corrects the clock from the reading's samples, or emits the
+ * reason for the failure.
+ */
 import type { NodeId, Reading, Step } from '../../protocol.ts';
 import { type Duration, minus } from '../../time.ts';
 import { beyondPanicLimit, planCorrection, withFrequency } from '../correction.ts';

@@ -1,8 +1,9 @@
 /**
- * A leader that has just started adopts the group's time before it serves its clock.
+ * A leader that has just started adopts the group's time before it serves its clock, that is, before clients may follow that clock.
  *
- * Its own clock was never corrected, so serving it would move every client. It reads the other members as a client would, and steps to their median.
- * One short reading cannot give a rate, so it continues to read them, and slews, until its fits are as good as theirs were.
+ * The leader's own clock was never corrected, so serving it would move every client. The leader reads the other members as a client would, and sets
+ * its clock to their median at once. One short reading cannot give a rate. So the leader continues to read them, and slews (corrects its clock
+ * gradually), until it has as many measurements as a client keeps.
  */
 import { type NodeId, peers, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { type Duration, elapsed, longest, microseconds, minus, none, ppm, type RawTime, shortest, sum } from '../../time.ts';
@@ -18,7 +19,10 @@ import type { Reply } from './messages.ts';
 import { startServing } from './time-server.ts';
 import type { Adoption, Config, Cristian, State } from './types.ts';
 
-/** The first reading is short, because no client is served until it ends. Its requests take one `answerWithin`, and the last replies another. */
+/**
+ * The first reading is short, because no client is served until it ends. It sends its requests during one `answerWithin`, and then waits for another
+ * `answerWithin` for the last replies.
+ */
 const firstReading = ({ answerWithin }: Config): Duration => (2 * answerWithin) as Duration;
 
 /** Schedules the first reading to end after `settle`, when clients that were never corrected start to send requests. */
@@ -33,7 +37,7 @@ export function beginAdoption(config: Config, state: State): Step<Cristian> {
   };
 }
 
-/** Wraps Cristian's client so that its timers and replies go to the adoption while one is in progress. */
+/** Wraps Cristian's client. While the leader is adopting the group's time, this file handles the client's timers and replies. */
 export function withAdoption(config: Config, client: ClockHandlers<Cristian>): ClockHandlers<Cristian> {
   const { timers, receive } = client;
   return {
@@ -96,10 +100,13 @@ function handleMemberReply(
   return unchanged({ ...state, adoption: { ...adoption, sources } });
 }
 
-/** The fraction of the leader's slew limit that its frequency correction may use. The rest is left for slewing. */
+/**
+ * The leader may change its clock's rate by at most `policy.leader`. The frequency correction may use this fraction of that limit, and the rest is
+ * left for slewing.
+ */
 const frequencyShare = 0.9;
 
-/** Corrects the leader's clock to the median of its sources, and begins the next reading. */
+/** Corrects the leader's clock to the median of the members that it has read, and begins the next reading. */
 function finishReading(config: Config, state: State, adoption: Adoption, now: Reading): Step<Cristian> {
   const { discipline, policy, rho, samples } = config;
   const sources = [...adoption.sources].filter(([, { isUsable }]) => isUsable);

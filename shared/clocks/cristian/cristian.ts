@@ -2,7 +2,8 @@
  * The client of Cristian's probabilistic clock synchronisation (Cristian 1989, Distributed Computing 3(3):146-158).
  *
  * Every period the client requests the leader's time k times, and times each round trip on its raw clock from the actual departure. From these
- * samples, or from a line fitted to those of the last minute, it sets its target clock to the server's and computes an error bound.
+ * samples, or from a line fitted to those of the last minute, it corrects its clock to the server's and computes an error bound. The k requests
+ * together are called a reading.
  */
 import { chainTransition, type Protocol, type Reading, type Step, unchanged } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
@@ -15,7 +16,7 @@ import { type Config, type Cristian, defaults, initialState, type State } from '
 
 export { type Config, type Cristian, defaults } from './types.ts';
 
-/** After the first reading, which is done at once, requests are spread evenly over the period to improve the fit. */
+/** The first reading sends its requests without a pause. Later readings spread them evenly over the period, to improve the fitted line. */
 const isSpread = ({ track }: State): boolean => track !== undefined && (track.line !== undefined || track.probation > 0);
 
 export function cristian(config: Config = defaults): Protocol<Cristian> {
@@ -49,7 +50,7 @@ export function cristian(config: Config = defaults): Protocol<Cristian> {
     };
   }
 
-  /** After a reply or a timeout, starts the next attempt. After k attempts, applies the correction by slewing (amortisation, section 5). */
+  /** After a reply or a timeout, starts the next attempt. After k attempts, applies the correction gradually (amortisation, section 5). */
   function endAttempt(state: State, now: Reading): Step<Cristian> {
     if (state.exchanges === undefined) return unchanged(state);
     return isComplete(state) ? completeReading(config, state, state.exchanges, now) : sendRequest(state);

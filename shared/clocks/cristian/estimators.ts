@@ -3,6 +3,8 @@
  *
  * Samples use the raw clock, which no correction can move during an exchange. The estimated value is `correction`: the server's target clock minus
  * our raw clock, at raw time `asOf`.
+ *
+ * A target clock is the value that a node's clock would show if all its corrections were already applied.
  */
 import {
   type ClockTime,
@@ -59,7 +61,7 @@ export function estimateSingle(sample: Sample, { rho, leastDelay }: Assumptions)
   };
 }
 
-/** The estimate from the exchange with the shortest round trip, aged to the time of the newest exchange. */
+/** The estimate from the exchange with the shortest round trip, with its error increased by the possible drift until the newest exchange. */
 export function estimateMinRtt(samples: readonly [Sample, ...Sample[]], assumptions: Assumptions): Estimate {
   const best = samples.reduce((a, b) => (roundTrip(b) < roundTrip(a) ? b : a));
   return ageEstimate(estimateSingle(best, assumptions), lastReceivedAt(samples), assumptions.rho);

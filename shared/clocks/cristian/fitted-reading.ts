@@ -1,7 +1,11 @@
 /**
- * A client that follows a line fitted to the exchanges of the last minute, and so matches the server's rate as well as its time.
+ * A client that follows a line fitted to the exchanges (requests with their replies) of the last minute, and so matches the server's rate as well as
+ * its time.
  *
- * Each exchange narrows the bounds on the server's clock and renews the error bound. Each reading fits a new line and corrects the clock.
+ * Each exchange narrows the bounds on the server's clock and renews the error bound. Each reading (the exchanges of one period) fits a new line and
+ * corrects the clock.
+ *
+ * A target clock is the value that a node's clock would show if all its corrections were already applied.
  */
 import { square } from '../../maths.ts';
 import type { Reading } from '../../protocol.ts';
@@ -40,13 +44,13 @@ function renewErrorBound(
   return { ...sync, status: 'synchronized', why: 'the leader replied', errorBound };
 }
 
-/** The bounds on the server's raw clock: the guaranteed ones, and those that assume steady oscillators. */
+/** The bounds on the server's raw clock: the guaranteed ones, and those that assume that the rates of the raw clocks change only slowly. */
 interface ServerBounds {
   readonly bounds: OffsetBounds;
   readonly steady: SteadyOffsetBounds | undefined;
 }
 
-/** The error bound for a target clock that is `target` ahead of the raw clock, and gains on it at `frequency`. */
+/** The error bound for a target clock that is `target` ahead of the raw clock, and runs faster than the raw clock by `frequency`. */
 function computeErrorBound(
   { rho }: Config,
   { bounds, steady }: ServerBounds,
@@ -57,7 +61,7 @@ function computeErrorBound(
 ): ErrorBound {
   const { pending, limit } = reply;
   const remote = targetClockOf(reply);
-  // The server reported its pending slew when it replied, and may have slewed further since.
+  // The reply says how much correction the server still had to apply. The server may have applied more of it since.
   const slewed = maxDriftOver(elapsed(sample.sent, bounds.at), limit);
   const steadyBound = computeSteadyBound(steady, bounds, remote, target, frequency, limit);
   return {

@@ -35,7 +35,10 @@ export function handleDeposed(state: State): Step<Cristian> {
   return { state: { ...state, sync, exchanges: undefined, track: undefined, adoption: undefined }, effects: statusChange(state.sync, sync) };
 }
 
-/** Handles a reply from a leader that is not synchronised yet. If it has restarted, the error bound from its old term is withdrawn. */
+/**
+ * Handles a reply from a leader that is not synchronised yet. If the leader has restarted, this client drops the error bound from the leader's old
+ * term.
+ */
 export function handleUnsynchronisedReply(config: Config, state: State, from: NodeId, { term }: Reply, now: Reading): Step<Cristian> {
   const next = applyTerm(config, state, from, term, now);
   const after = failReading({ ...next, exchanges: undefined }, 'server-not-synchronized', from);

@@ -1,4 +1,9 @@
-/** The request and the reply of Cristian's algorithm. */
+/**
+ * The request and the reply of Cristian's algorithm.
+ *
+ * A server slews: it applies its corrections gradually. Its disciplined clock has the corrections applied so far. Its target clock is the value that
+ * the clock would show if all of them were already applied.
+ */
 import {
   clockTime,
   count,

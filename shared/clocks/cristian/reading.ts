@@ -1,4 +1,7 @@
-/** Computes the result of one reading of the leader's clock: combines its exchanges, and checks them against the previous reading. */
+/**
+ * Computes the result of one reading of the leader's clock: combines its exchanges (requests with their replies), and checks them against the
+ * previous reading.
+ */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, elapsed, maxDriftOver, minus, none, type Ppm, ppm, shortest, sum } from '../../time.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
@@ -20,14 +23,17 @@ import type { Reply } from './messages.ts';
 
 export type Samples = readonly [Sample, ...Sample[]];
 
-/** `sample` is set if it contradicts the previous reading, and absent if the samples contradict each other. */
+/** `sample` is set if the new reading contradicts the previous one. It is absent if the samples of the new reading contradict each other. */
 export type Contradiction = Extract<Conclusion, { kind: 'contradiction' }>;
 
 export interface AcceptedReading {
   readonly kind: 'accepted';
   readonly errorBound: ErrorBound;
   readonly sample: DriftSample;
-  /** The fitted line, if one was used; the frequency that matches the server's rate; and the bounds that assume steady oscillators. */
+  /**
+   * The fitted line, if one was used; the frequency that matches the server's rate; and the bounds that assume that the rates of the raw clocks
+   * change only slowly.
+   */
   readonly line: FittedLine | undefined;
   readonly frequency: Ppm;
   readonly steady: SteadyOffsetBounds | undefined;
@@ -35,7 +41,7 @@ export interface AcceptedReading {
 
 export type Conclusion = AcceptedReading | { readonly kind: 'contradiction'; readonly why: string; readonly sample?: DriftSample };
 
-/** `newest` is the last reply, which gives the correction that the server still has to slew. */
+/** `newest` is the last reply, which gives the correction that the server still has to slew (apply gradually). */
 export function concludeFromSamples(
   estimator: Estimator,
   samples: Samples,
@@ -66,7 +72,7 @@ export function concludeFromSamples(
 
 function errorBoundOf(result: Estimate, samples: Samples, newest: Reply, { rho }: Assumptions): ErrorBound {
   const last = samples.at(-1) ?? samples[0];
-  // The server reported its pending slew when it replied, and may have slewed further while the reply was in transit.
+  // The reply says how much the server still had to slew. The server may have slewed further while the reply was in transit.
   const slewed = maxDriftOver(elapsed(last.sent, result.asOf), newest.limit);
   return { leaderPending: newest.pending, error: sum(result.error, slewed), asOf: result.asOf, growth: ppm(maxRelativeDrift(rho) + newest.limit) };
 }
@@ -81,7 +87,10 @@ export interface EstimatorComparison {
   readonly intersectionError: Duration;
 }
 
-/** Each estimate is given relative to `target`, our target clock minus our raw clock. */
+/**
+ * Each estimate is given relative to `target`, our target clock minus our raw clock. A target clock is the value that a node's clock would show if
+ * all its corrections were already applied.
+ */
 export function compareEstimators(samples: Samples, target: Duration, assumptions: Assumptions): EstimatorComparison {
   const one = estimateSingle(samples.at(-1) ?? samples[0], assumptions);
   const smallest = estimateMinRtt(samples, assumptions);

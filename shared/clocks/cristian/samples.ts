@@ -1,4 +1,4 @@
-/** Decides which replies become samples of a reading. */
+/** Decides which replies become samples of a reading. A reading is one measurement of the leader's clock from several requests. */
 import { type NodeId, type Reading, type Step, unchanged } from '../../protocol.ts';
 import { none, type RawTime } from '../../time.ts';
 import { isNewer, isStale, statusChange } from '../sync-state.ts';
@@ -50,7 +50,7 @@ function addSample(
   return { state: next, effects: statusChange(state.sync, next.sync) };
 }
 
-/** Drops the assumed minimum delay if the sample disproves it, together with the track that depends on it. */
+/** Drops the assumed minimum delay if the sample disproves it, together with the earlier measurements (`track`), which relied on that delay. */
 function checkMinDelay(state: State, sample: Sample): State {
   return disprovesMinDelay(sample, state.leastDelay) ? { ...state, leastDelay: none, track: undefined } : state;
 }

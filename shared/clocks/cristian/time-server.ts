@@ -2,8 +2,9 @@
  * The server of Cristian's algorithm. The leader answers every request with its time. A follower does too, and adds its own error bound on the
  * leader's clock.
  *
- * The server reports its target clock, which includes all decided corrections, because a slew is far faster than any allowed drift. It also reports
- * the part that remains to be slewed, so the client can compute the disciplined clock.
+ * A node slews: it applies each correction gradually. During a slew, its clock changes far faster than the drift that clients allow for. So the
+ * server reports its target clock, which is the value that its clock would show if all corrections were already applied. It also reports the part
+ * that remains to be slewed, so the client can compute what the server's clock really shows.
  */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, none, type Ppm, ppm, type RawTime } from '../../time.ts';
@@ -43,7 +44,7 @@ export function answerTimeRequest(
   return { ...common, pending: errorBound.leaderPending, bound, limit: errorBound.growth, synchronized: true };
 }
 
-/** The state of a leader that serves its clock. Its error is zero by definition. */
+/** The state of a leader whose clock the clients may follow. The error of that clock is zero by definition. */
 export const startServing = (sync: SyncState, now: Pick<Reading, 'raw'>): SyncState => ({
   ...asReference(sync),
   corrected: { error: none, asOf: now.raw, in: sync.term && { term: sync.term, round: 0 } },

@@ -1,4 +1,8 @@
-/** The types of Cristian's algorithm: configuration, events and state. */
+/**
+ * The types of Cristian's algorithm: configuration, events and state.
+ *
+ * An exchange is one request and its reply. A reading is one measurement of the server's clock from several exchanges.
+ */
 import type { Member, NodeId, Protocol } from '../../protocol.ts';
 import { type ClockTime, type Duration, milliseconds, ppm, seconds } from '../../time.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
@@ -18,7 +22,10 @@ export interface Config extends Assumptions {
   readonly settle: Duration;
   /** The number of exchanges in a reading. */
   readonly samples: number;
-  /** `offset` corrects only the time, using `estimator`. The other disciplines spread the exchanges over the period and fit a line. */
+  /**
+   * The method of correction. `offset` corrects only the time, using `estimator`. The other disciplines spread the exchanges over the period, fit a
+   * line to them, and also correct the rate.
+   */
   readonly discipline: Discipline;
   readonly estimator: Estimator;
   /** How long to wait for each reply. */
@@ -30,7 +37,7 @@ export interface Config extends Assumptions {
   readonly policy: CorrectionPolicy;
   /** The error bound is withdrawn after this long without a sample. */
   readonly voidAfter: Duration;
-  /** Turns the protocol into a mutant: see `shared/clocks/cristian/mutants.ts`. */
+  /** Turns the protocol into a mutant (a version with a deliberate bug): see `shared/clocks/cristian/mutants.ts`. */
   readonly plant?: (protocol: Protocol<Cristian>) => Protocol<Cristian>;
 }
 
@@ -85,14 +92,17 @@ export interface CurrentReading {
   /** The attempt number of the request that has no reply yet. */
   readonly awaited: number | undefined;
   readonly samples: readonly Sample[];
-  /** The newest reply, which gives the correction that the server still has to slew. */
+  /** The newest reply, which gives the correction that the server still has to apply. */
   readonly newest: Reply | undefined;
 }
 
 /** A member whose clock was corrected under an earlier leader. */
 interface Source {
   readonly track: Track;
-  /** Its target clock at its first reply. Later replies include corrections from this leader, which must not follow itself. */
+  /**
+   * The member's target clock (its clock with all corrections applied) at its first reply. Later replies include corrections from this leader, and
+   * the leader must not follow its own corrections.
+   */
   readonly clock: TargetClock;
   /** False once its raw clock has jumped. */
   readonly isUsable: boolean;
@@ -113,7 +123,7 @@ export interface State {
   /** Numbers the requests, so that a late reply is not mistaken for the expected one. */
   readonly attempt: number;
   readonly exchanges: CurrentReading | undefined;
-  /** The track of the server's raw clock, or `undefined` before the first exchange. */
+  /** The recent exchanges, and the bounds that they give on the server's raw clock, or `undefined` before the first exchange. */
   readonly track: Track | undefined;
   /** Our clock at the last change of leader, for as long as that is a better estimate than the measurements of the new leader. */
   readonly holdover: Holdover | undefined;

@@ -1,4 +1,4 @@
-/** The registry of clock disciplines. All other code takes their names from here. */
+/** The registry of clock disciplines. A discipline is a method by which a clock follows another clock. All other code takes their names from here. */
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, microseconds, type Ppm, type RawTime } from '../../time.ts';
 import type { Exchange } from '../estimation/exchange.ts';
@@ -14,8 +14,8 @@ export type Discipline = 'offset' | keyof typeof disciplines;
 export const disciplineNames = ['offset', ...(Object.keys(disciplines) as (keyof typeof disciplines)[])] as const satisfies readonly Discipline[];
 
 /**
- * Event: a line was fitted to the raw clock of node `of`. At `at` on our raw clock, that clock was `ahead` of ours, and it gains at `rate`. `heard`
- * lists the exchanges since the previous fit.
+ * Event: a line was fitted to the raw clock of node `of`. At `at` on our raw clock, that clock was `ahead` of ours, and it runs faster than ours by
+ * `rate`. `heard` lists the exchanges (requests with their replies) since the previous fit.
  */
 export interface FittedEvent {
   readonly kind: 'clock.fitted';

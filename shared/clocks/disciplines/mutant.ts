@@ -1,6 +1,7 @@
 /**
- * A mutant of a discipline. No checker can detect one, because the error bounds come from `shared/clocks/estimation/track.ts` and hold for any fit.
- * Instead, `test/unit/shared/clocks/disciplines/disciplines.test.ts` compares the error of its fit with that of the correct discipline.
+ * A mutant of a discipline: a version of a clock's line fit with a deliberate bug. No checker can detect such a mutant, because the error bounds come
+ * from `shared/clocks/estimation/track.ts` and hold for any fit. Instead, `test/unit/shared/clocks/disciplines/disciplines.test.ts` compares the
+ * error of the mutant's fit with that of the correct fit.
  */
 import type { Exchange } from '../estimation/exchange.ts';
 import type { FitFunction } from './descriptor.ts';
@@ -12,7 +13,7 @@ export interface Mutant {
   readonly plant: (fit: FitFunction) => FitFunction;
 }
 
-/** Builds a mutant that alters the exchanges before the fit. */
+/** Builds a mutant that alters the exchanges (requests with their replies) before the fit. */
 export const alterExchanges =
   (change: (exchanges: readonly Exchange[]) => readonly Exchange[]): Mutant['plant'] =>
   (correctFit) =>

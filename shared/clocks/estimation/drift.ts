@@ -1,18 +1,22 @@
 /**
  * Estimates the drift of a raw clock against the leader by weighted regression over the last few minutes, as in chrony (regress.c and sourcestats.c).
- * More precise samples get more weight, and a runs test drops the samples from before a change of rate.
+ * More precise samples get more weight, and a runs test drops the samples from before a change of rate. That test finds long series of samples on one
+ * side of the line.
  */
 import { square } from '../../maths.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../../time.ts';
 import { isStraight, regress, sumOf } from './regression.ts';
 
-/** At `at` on our raw clock, the leader's target clock was `correction` ± `error` ahead of it, and the leader still had `pending` to slew. */
+/**
+ * At `at` on our raw clock, the leader's target clock was `correction` ± `error` ahead of our raw clock. A target clock is the value that a node's
+ * clock would show if all its corrections were already applied. `pending` is the correction that the leader had not applied yet.
+ */
 export interface DriftSample {
   readonly at: RawTime;
   readonly correction: Duration;
   readonly pending: Duration;
   readonly error: Duration;
-  /** The maximum rate at which the leader's disciplined clock and our raw clock diverge after `at`. */
+  /** The maximum rate at which the leader's corrected clock and our raw clock diverge after `at`. */
   readonly growth: Ppm;
   /** `free` is the leader's raw (free-running) clock minus ours. `apart` is the maximum relative drift of two correct raw clocks. */
   readonly free: Duration;
@@ -50,8 +54,8 @@ export function estimateDrift(samples: readonly DriftSample[]): Drift | undefine
 }
 
 /**
- * Whether a line with a slope below `maxRate` passes within the error of every sample. If so, no estimate can exceed `maxRate` by more than its own
- * `worst`, and the caller can skip `estimateDrift`, which may run one regression per sample.
+ * Whether a line with a slope below `maxRate` passes within the error of every sample. If so, an estimated drift cannot exceed `maxRate` by more than
+ * that estimate's worst-case error. The caller can then skip `estimateDrift`, which may run one regression per sample.
  */
 export function isDriftBelow(samples: readonly DriftSample[], maxRate: Ppm): boolean {
   const [first] = samples;
@@ -91,7 +95,10 @@ function fitDrift(samples: readonly DriftSample[]): DriftFit | undefined {
   };
 }
 
-/** Each weight is 1 / (1 + distance)^2. The distance is the sample's error above the smallest one, in standard deviations of the corrections. */
+/**
+ * Each weight is 1 / (1 + distance)^2. The distance is the sample's error minus the smallest error of all samples, in standard deviations of the
+ * corrections.
+ */
 function weightsOf(samples: readonly DriftSample[]): readonly number[] {
   const minError = Math.min(...samples.map((s) => s.error));
   const mean = sumOf(samples, (s) => s.correction) / samples.length;

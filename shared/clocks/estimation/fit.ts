@@ -1,4 +1,4 @@
-/** Estimates another node's raw clock from a line fitted to the exchanges with it. */
+/** Estimates another node's raw clock from a line fitted to the exchanges (requests with their replies) with that node. */
 import type { Ppm, RawTime } from '../../time.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
 import { type Discipline, disciplines } from '../disciplines/index.ts';
@@ -9,7 +9,7 @@ import type { Track } from './track.ts';
 
 interface FitEstimate {
   readonly line: FittedLine;
-  /** Bounds from the same exchanges that assume steady oscillators. They are narrower than `bounds`. */
+  /** Bounds from the same exchanges that assume that the rates of the raw clocks change only slowly. They are narrower than `bounds`. */
   readonly steady: SteadyOffsetBounds | undefined;
   /** The guaranteed bounds on the offset of the other raw clock, as of now. */
   readonly bounds: OffsetBounds;
@@ -17,12 +17,18 @@ interface FitEstimate {
   readonly ahead: number;
 }
 
-/** Fits a line to the track. Returns `undefined` before the first exchange, and for the `offset` discipline. */
+/**
+ * Fits a line to the recent exchanges. Returns `undefined` before the first exchange, and for the `offset` discipline, which corrects only the time
+ * and uses no line.
+ */
 export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], expected }: Track): FittedLine | undefined {
   return discipline === 'offset' || first === undefined ? undefined : disciplines[discipline].fit([first, ...rest], expected);
 }
 
-/** Evaluates `measured`, a result of `fitLine`, at `now`. During holdover, the line is first combined with the `prediction`. */
+/**
+ * Evaluates `measured`, a result of `fitLine`, at `now`. Just after a change of leader (holdover), the line is first combined with the `prediction`,
+ * which comes from the time under the old leader.
+ */
 export function evaluateFit(
   discipline: Discipline,
   measured: FittedLine,
@@ -34,7 +40,8 @@ export function evaluateFit(
   const line = prediction === undefined || discipline === 'offset' ? measured : withHoldover(disciplines[discipline], measured, track, prediction);
   const bounds = ageBounds(track.bounds, now, rho);
   const fittedOffset = aheadAt(line, now);
-  // Clamp the estimate to the guaranteed bounds, except while the remote clock is settling: then that clock may be wrong, not the line.
+  // Clamp the estimate to the guaranteed bounds, except while the remote node is a new leader that is still learning the group's time. Its clock may
+  // then be wrong while the line is right.
   const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
   const ahead = isSettling ? fittedOffset : Math.min(Math.max(fittedOffset, bounds.low), bounds.high);
   return { line, bounds, ahead, steady: steadyOffsetBounds(track.exchanges, rho) };

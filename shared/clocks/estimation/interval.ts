@@ -13,7 +13,7 @@ export interface Interval {
   readonly latest: ClockTime;
 }
 
-/** The interval that contains the leader's disciplined clock now, or `undefined` if the node has no error bound. */
+/** The interval that contains the leader's corrected clock now, or `undefined` if the node has no error bound. */
 export function leaderInterval(sync: SyncState, now: Pick<Reading, 'clock' | 'raw' | 'pending'>): Interval | undefined {
   const offset = offsetOf(sync, now);
   const bound = boundOf(sync, now);

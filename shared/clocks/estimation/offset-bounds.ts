@@ -1,4 +1,7 @@
-/** Guaranteed bounds on the offset of another raw clock. They widen over time, because two correct clocks diverge at up to twice rho. */
+/**
+ * Guaranteed bounds on the offset of another raw clock. They widen over time, because two correct clocks diverge at up to twice rho. Rho is the
+ * assumed maximum drift of a raw clock.
+ */
 import { type Ppm, ppm, type RawTime } from '../../time.ts';
 
 /** At `at`, the other raw clock is between `low` and `high` microseconds ahead of ours. */

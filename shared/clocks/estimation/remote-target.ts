@@ -1,8 +1,9 @@
 /**
- * Locates another node's target clock from the correction that it reported and the bounds on its raw clock.
+ * Estimates another node's target clock from the correction that it reported and the bounds on its raw clock.
  *
- * A target clock is the raw clock plus a correction that grows at a constant frequency. The node reports both values, so only the offset between the
- * raw clocks must be measured. Corrections on either side do not disturb that offset.
+ * A target clock is the value that a node's clock would show if all its corrections were already applied. It equals the raw clock plus a correction
+ * that grows at a constant rate, the frequency. The node reports the correction and the frequency, so only the offset between the raw clocks must be
+ * measured. Corrections on either side do not disturb that offset.
  */
 import { type ClockTime, type Duration, elapsed, later, type Ppm, ppm, type RawTime } from '../../time.ts';
 import type { SteadyBound } from '../sync-state.ts';
@@ -10,7 +11,7 @@ import type { Exchange } from './exchange.ts';
 import { maxDivergenceRate, type OffsetBounds } from './offset-bounds.ts';
 import { ageSteadyBounds, rateRangeOf, type SteadyOffsetBounds } from './steady-rates.ts';
 
-/** When the other raw clock read `asOf`, its target clock was `corrected` ahead of it, and was gaining on it at `frequency`. */
+/** When the other raw clock read `asOf`, its target clock was `corrected` ahead of that raw clock, and ran faster than it by `frequency`. */
 export interface TargetClock {
   readonly corrected: Duration;
   readonly frequency: Ppm;
@@ -52,20 +53,23 @@ export const targetAt = ({ corrected, frequency, asOf }: TargetClock, at: RawTim
 /** Allowance for rounding: each of the two target clocks is read twice, in whole microseconds. */
 const rounding = 2;
 
-/** The maximum distance between the two target clocks, if ours is `target` ahead of our raw clock. The farther of the two bounds decides. */
+/**
+ * The maximum distance between the two target clocks, if ours is `target` ahead of our raw clock. The distance is computed for the lower and the
+ * upper bound, and the larger result is used.
+ */
 export function maxTargetError(bounds: OffsetBounds, remote: TargetClock, target: Duration): Duration {
   const ends = [bounds.low, bounds.high].map((ahead) => Math.abs(targetAt(remote, bounds.at, ahead) - target));
   return (Math.ceil(Math.max(...ends)) + rounding) as Duration;
 }
 
 /**
- * The maximum rate at which two disciplined clocks diverge. Their raw clocks drift by at most `rho`, their frequency corrections are `theirs` and
- * `ours`, and the other clock may also slew at up to `limit`.
+ * The maximum rate at which two corrected clocks diverge. Their raw clocks drift by at most `rho`, their frequency corrections are `theirs` and
+ * `ours`, and the other clock may also slew (apply a correction gradually) at a rate of up to `limit`.
  */
 export const growthOf = (rho: Ppm, theirs: Ppm, ours: Ppm, limit: Ppm): Ppm =>
   ppm(maxDivergenceRate(rho) * (1 + (Math.abs(theirs) + limit) / 1e6) + Math.abs(theirs - ours) + limit);
 
-/** Like `maxTargetError` and `growthOf`, but assuming steady oscillators, which gives a narrower bound. */
+/** Like `maxTargetError` and `growthOf`, but assuming that the rates of the raw clocks change only slowly. That gives a narrower bound. */
 export function computeSteadyBound(
   steady: SteadyOffsetBounds | undefined,
   bounds: OffsetBounds,
@@ -81,6 +85,7 @@ export function computeSteadyBound(
 }
 
 /**
- * The frequency at which our clock matches another one, given its frequency correction `theirs` and the `rate` at which its raw clock gains on ours.
+ * The frequency correction that makes our clock run as fast as another clock. The other clock has the frequency correction `theirs`, and its raw
+ * clock runs faster than ours by `rate`.
  */
 export const matchingFrequency = (theirs: Ppm, rate: Ppm): Ppm => ppm(theirs + rate + (theirs * rate) / 1e6);

@@ -1,10 +1,11 @@
 /**
  * Narrower bounds on another raw clock, under one more assumption: oscillators are steady, which means that their rates change only slowly.
  *
- * Without that assumption a rate may jump from -rho to +rho, so the guaranteed bounds must widen at twice rho. If the relative rate changes by at
- * most `omega` times the square root of the elapsed seconds, an exchange also constrains later times. Each request gives an upper limit on offset and
- * rate, and each reply a lower limit. Only a small range of rates satisfies all limits, and the bounds widen only by that range. They are computed at
- * its minimum and maximum (Moon, Skelly and Towsley 1999 find the line itself in this way).
+ * Without that assumption a rate may jump from -rho to +rho (the assumed maximum drift), so the guaranteed bounds must widen at twice rho. With the
+ * assumption, the relative rate changes by at most `omega` times the square root of the elapsed seconds. An exchange (a request with its reply) then
+ * also says something about later times. Each request gives an upper limit on offset and rate, and each reply a lower limit. Only a small range of
+ * rates satisfies all limits, and the bounds widen only by that range. The bounds are computed at the lowest and the highest rate of that range
+ * (Moon, Skelly and Towsley 1999 find the line itself in this way).
  */
 import { elapsed, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
 import { findMaximum, lowerEdge, lowerHull, type Point } from '../disciplines/edges.ts';
@@ -18,7 +19,7 @@ const omega = 2 * maxSteadyWander;
 export const steadyWindow = seconds(64);
 
 export interface SteadyOffsetBounds extends OffsetBounds {
-  /** The minimum and maximum rate at which the other raw clock gains on ours. */
+  /** The minimum and maximum rate at which the other raw clock runs faster than ours. */
   readonly slowest: Ppm;
   readonly fastest: Ppm;
 }
@@ -78,7 +79,10 @@ function findRateLimit(gap: (rate: number) => number, from: number, end: number)
   return outside;
 }
 
-/** Ages the steady bounds to `bounds.at`, and intersects them with `bounds`. Returns `undefined` if they have expired or the two do not overlap. */
+/**
+ * Widens the steady bounds so that they hold at `bounds.at`, and intersects them with `bounds`. Returns `undefined` if they have expired or the two
+ * do not overlap.
+ */
 export function ageSteadyBounds({ at: before, low, high, slowest, fastest }: SteadyOffsetBounds, bounds: OffsetBounds): OffsetBounds | undefined {
   const age = elapsed(before, bounds.at) / 1e6;
   if (age * 1e6 > steadyWindow) return undefined;
@@ -90,7 +94,7 @@ export function ageSteadyBounds({ at: before, low, high, slowest, fastest }: Ste
   return result.low <= result.high ? result : undefined;
 }
 
-/** The range of rates at which the other raw clock may gain on ours until the bounds expire. */
+/** The range of rates at which the other raw clock may run faster than ours until the bounds expire. */
 export function rateRangeOf({ slowest, fastest }: SteadyOffsetBounds): readonly [slowest: Ppm, fastest: Ppm] {
   const maxChange = omega * Math.sqrt(steadyWindow / 1e6 + 1);
   return [ppm(slowest - maxChange), ppm(fastest + maxChange)];

@@ -1,10 +1,10 @@
 /**
- * Tracks the exchanges with another node, and the guaranteed bounds on the offset of its raw clock.
+ * A track records the exchanges (requests with their replies) with another node, and the guaranteed bounds on the offset of its raw clock.
  *
  * A request left at T1 on our clock and arrived at T2 on the other, so the offset is at most T2 - T1. The reply left at T3 and arrived at T4, so the
- * offset is at least T3 - T4 (Cristian 1989, section 4). Two correct clocks diverge at up to twice rho, so old bounds stay valid if they are widened
- * with age, and the bounds of several exchanges can be intersected (Marzullo 1984). Corrections do not affect raw clocks, and no statistics are
- * involved. Error bounds are based on this, never on a fitted line.
+ * offset is at least T3 - T4 (Cristian 1989, section 4). Two correct clocks diverge at up to twice rho (the assumed maximum drift), so old bounds
+ * stay valid if they are widened with age, and the bounds of several exchanges can be intersected (Marzullo 1984). Corrections do not affect raw
+ * clocks, and no statistics are involved. Error bounds are based on these bounds, never on a fitted line.
  */
 import type { Ppm, RawTime } from '../../time.ts';
 import type { FittedLine } from '../disciplines/descriptor.ts';
@@ -18,14 +18,17 @@ export interface Track {
   readonly bounds: OffsetBounds;
   /** Whether the last exchange contradicted the earlier ones. */
   readonly contradicted: boolean;
-  /** The number of consistent exchanges still needed before an error bound is reported. A contradiction shows that one of the clocks is faulty. */
+  /**
+   * The number of consistent exchanges still needed before an error bound is reported again. This wait follows a contradiction, which shows that one
+   * of the clocks is faulty.
+   */
   readonly probation: number;
   /** The probation after the next contradiction. It doubles each time, so that a clock with intermittent faults waits longer. */
   readonly nextProbation: number;
   /** The latest fitted line, and the rate that was expected before the first fit. */
   readonly line: FittedLine | undefined;
   readonly expected: Ppm;
-  /** The steady bounds at the time of the latest fit. */
+  /** The narrower bounds at the time of the latest fit. They assume that the rates of the raw clocks change only slowly. */
   readonly steady: SteadyOffsetBounds | undefined;
 }
 
@@ -34,7 +37,7 @@ export const maxExchanges = 256;
 const initialProbation = 8;
 const unbounded = (at: RawTime): OffsetBounds => ({ at, high: Number.POSITIVE_INFINITY, low: Number.NEGATIVE_INFINITY });
 
-/** A track without exchanges. `expected` is the rate at which the other raw clock is expected to gain on ours. */
+/** A track without exchanges. `expected` is the rate at which the other raw clock is expected to run faster than ours. */
 export const emptyTrack = (at: RawTime, expected: Ppm): Track => ({
   exchanges: [],
   bounds: unbounded(at),
@@ -64,6 +67,6 @@ export function addExchange(track: Track, exchange: Exchange, rho: Ppm): Track {
     probation: track.nextProbation,
     nextProbation: Math.min(2 * track.nextProbation, maxExchanges),
   };
-  // An exchange that contradicts itself spans a clock jump, so it is discarded too.
+  // If an exchange contradicts itself, a clock jumped between its request and its reply. So that exchange is discarded too.
   return low > high ? reset : { ...reset, exchanges: [exchange], bounds: { at, high, low } };
 }

@@ -47,5 +47,5 @@ export function completeSurvey(config: Config, state: State, now: Reading): Step
   };
 }
 
-/** The replies arrived at different times during the survey, so each is aged by the whole duration of the survey. */
+/** The replies arrived at different times during the survey. So the error includes the possible drift over the whole duration of the survey. */
 const agingError = (sent: RawTime, now: Reading, growth: Ppm): Duration => sum(maxDriftOver((now.raw - sent) as Duration, growth), 1 as Duration);

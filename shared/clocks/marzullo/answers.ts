@@ -1,4 +1,4 @@
-/** Decides which replies count in a survey, and converts each to an interval. */
+/** Decides which replies count in a survey (one query of all servers), and converts each reply to an interval. */
 import type { Effect, NodeId, Reading, Step } from '../../protocol.ts';
 import { type Duration, maxDriftOver, minus, ppm, sum } from '../../time.ts';
 import { type Estimate, estimateSingle, roundTrip, type Sample } from '../cristian/estimators.ts';
@@ -23,7 +23,7 @@ export function recordReply(config: Config, state: State, from: NodeId, reply: R
   return { state: updated, effects: [sampledEvent(from, sample, estimate, now), ...statusChange(sync, nextSync)] };
 }
 
-/** The interval that contains the leader's disciplined clock minus our raw clock, according to one server's reply. */
+/** The interval that contains the leader's corrected clock minus our raw clock, according to one server's reply. */
 function intervalOf(config: Config, of: NodeId, sample: Sample, { correction: target, error }: Estimate, { pending, bound, limit }: Reply): Answer {
   const middle = minus(target, pending);
   const slewed = maxDriftOver((sample.received - sample.sent) as Duration, limit);

@@ -1,4 +1,4 @@
-/** Mutants of Marzullo's algorithm. */
+/** Mutants of Marzullo's algorithm: versions with a deliberate bug, which the checkers must find. */
 import { type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import type { Marzullo } from './types.ts';
 

@@ -14,7 +14,7 @@ export interface Config {
   readonly rho: Ppm;
   readonly policy: CorrectionPolicy;
   readonly voidAfter: Duration;
-  /** Turns the protocol into a mutant: see `shared/clocks/marzullo/mutants.ts`. */
+  /** Turns the protocol into a mutant (a version with a deliberate bug): see `shared/clocks/marzullo/mutants.ts`. */
   readonly plant?: (protocol: Protocol<Marzullo>) => Protocol<Marzullo>;
 }
 
@@ -36,7 +36,10 @@ export interface Marzullo {
 }
 
 export type Event =
-  /** One reply: the server's target clock minus ours, the maximum error of that offset, and the round trip. */
+  /**
+   * One reply: the server's target clock minus ours, the maximum error of that offset, and the round trip. A target clock is the value that a node's
+   * clock would show if all its corrections were already applied.
+   */
   | {
       readonly kind: 'marzullo.sampled';
       readonly of: NodeId;
@@ -56,7 +59,7 @@ export type Event =
   | { readonly kind: 'marzullo.ignored'; readonly reason: 'unasked' | 'stale-term' | 'not-synchronized'; readonly from: NodeId }
   | StatusChanged;
 
-/** One server's reply: an interval for the leader's disciplined clock minus our raw clock, and the rate at which that interval widens. */
+/** One server's reply: an interval for the leader's corrected clock minus our raw clock, and the rate at which that interval widens. */
 export interface Answer {
   readonly interval: Interval;
   readonly growth: Ppm;

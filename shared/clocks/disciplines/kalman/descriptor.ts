@@ -1,4 +1,4 @@
-/** Descriptor of the Kalman filter discipline. */
+/** Descriptor of the Kalman filter discipline. A discipline is a method by which a clock follows another clock. */
 import type { DisciplineDescriptor } from '../descriptor.ts';
 import { kalman as fit } from './kalman.ts';
 

@@ -1,4 +1,4 @@
-/** Mutants of the weighted regression. */
+/** Mutants of the weighted regression: versions with a deliberate bug, which the tests must find. */
 import { ppm } from '../../../time.ts';
 import { alterExchanges, type Mutant } from '../mutant.ts';
 

@@ -1,4 +1,4 @@
-/** Descriptor of the widest strip discipline. */
+/** Descriptor of the widest strip discipline. A discipline is a method by which a clock follows another clock. */
 import type { DisciplineDescriptor } from '../descriptor.ts';
 import { widestStrip } from './strip.ts';
 

@@ -1,8 +1,9 @@
 /**
  * The likelihood of each slope, and the likelihood-weighted mean of all lines.
  *
- * Strips with nearby slopes are almost as wide as the widest one, but give different lines. Their mean, weighted by likelihood, has a smaller error
- * than the widest strip alone (Pitman 1939, Biometrika 30:391-421).
+ * In a plot of measured clock offsets over time, requests lie above the true offset and replies below it. A strip is an empty band between the two.
+ * Strips with nearby slopes are almost as wide as the widest one, but have different centre lines. The mean of these lines, weighted by likelihood,
+ * has a smaller error than the widest strip alone (Pitman 1939, Biometrika 30:391-421).
  */
 import { exp, square } from '../../../maths.ts';
 import { type Ppm, ppm } from '../../../time.ts';
@@ -14,7 +15,7 @@ const typicalRateError = 100;
 export const maxStripRate = 1_000;
 
 export interface Strip extends FittedLine {
-  /** The mean delay above the minimum, in microseconds. */
+  /** The mean message delay minus the minimum delay, in microseconds. */
   readonly slack: number;
   /** The convex hulls of the requests (above the strip) and of the replies (below it), by age. */
   readonly requests: readonly Point[];

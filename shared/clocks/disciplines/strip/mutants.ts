@@ -1,4 +1,4 @@
-/** Mutants of the widest strip. */
+/** Mutants of the line fit in `shared/clocks/disciplines/strip/strip.ts`: versions with a deliberate bug, which the tests must find. */
 import { microseconds } from '../../../time.ts';
 import { midpointOf } from '../../estimation/exchange.ts';
 import { alterExchanges, type Mutant } from '../mutant.ts';

@@ -4,7 +4,8 @@
  *
  * Delays are never negative, so a request overestimates the other clock's offset by its delay, and a reply underestimates it. Plotted over time,
  * requests lie above the true offset and replies below it. If the delay above the minimum is exponential, the centre of the widest empty strip
- * between them is the maximum-likelihood line. Its error is 1/n of the mean delay, compared with 1/sqrt(n) for an average of n samples.
+ * between them is the maximum-likelihood line. With n exchanges (requests with their replies), its error is 1/n of the mean delay, compared with
+ * 1/sqrt(n) for an average of n samples.
  */
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
 import type { Exchange } from '../../estimation/exchange.ts';
@@ -14,7 +15,10 @@ import { centreLine, logLikelihood, maxStripRate, type Strip, weightedMeanLine }
 
 /** The random walk of an oscillator's rate, in ppm per square root of a second. */
 export const rateWander = 0.5;
-/** The log-likelihood gain at which recent exchanges indicate a change of rate, and the minimum number of exchanges for that test. */
+/**
+ * Recent exchanges indicate a change of rate if a separate line for them raises the log-likelihood by more than the threshold. That test needs at
+ * least `minExchanges`.
+ */
 const rateChangeThreshold = 24;
 const minExchanges = 8;
 
