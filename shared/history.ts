@@ -1,9 +1,9 @@
 /**
- * The history of a run: the events that checkers check, transcripts print and the console collects.
+ * The history of a run: the events that checkers check, the command line prints and the console collects.
  *
  * Simulated and real runs record the same events. Housekeeping messages, such as heartbeats, are not recorded. An event's fields are stored flat,
- * next to those of its header. Protocols emit most events; the runtime adds those that only it can observe, such as a new clock segment or the
- * outcome of a message.
+ * next to those of its header. Protocols emit most events; the runtime adds those that only it can observe, such as a new clock segment (a period in
+ * which a clock's rate is constant) or the outcome of a message.
  */
 import type { ClockFault } from './clocks/oscillator.ts';
 import type { LinkFaultRecord } from './faults/link-event.ts';
@@ -15,7 +15,7 @@ import type { ClockSegment } from './oracle.ts';
 import type { Incarnation, NodeId } from './protocol.ts';
 import type { ClockTime, Duration, TrueTime } from './time.ts';
 
-/** The node of an event, and its time: true time, the disciplined clock and the logical clocks. */
+/** The node of an event, and the event's time: true time, the node's disciplined (corrected) clock and its logical clocks. */
 export interface EventHeader extends Stamp {
   /** Increases by one with each event of a node's incarnation. The console renumbers the events of all nodes in one sequence. */
   readonly seq: number;

@@ -7,7 +7,10 @@
 
 export interface LinePage {
   readonly lines: readonly string[];
-  /** The number of the last line scanned. If there are no newer lines, the requested number, capped at the newest line. */
+  /**
+   * The number of the last line scanned. If no line follows the requested line number, `last` is that number, but at most the number of the newest
+   * line.
+   */
   readonly last: number;
 }
 
@@ -40,8 +43,8 @@ export class LineBuffer {
   }
 
   /**
-   * Returns the first `wanted` lines after line number `since`, up to `count` lines and `characters` in total. The first line may exceed
-   * `characters`.
+   * Returns the lines after line number `since` for which `wanted` is true: at most `count` lines, and at most `characters` characters in total. The
+   * first line is returned even if it alone exceeds `characters`.
    */
   after(since: number, characters: number, count = Number.POSITIVE_INFINITY, wanted: (line: string) => boolean = () => true): LinePage {
     const from = Math.max(since + 1, this.#first) - this.#first;

@@ -1,10 +1,10 @@
 /**
  * Leader discovery for a device, which takes no part in elections. The device asks the members in turn and accepts the newest term that it receives.
- * So it depends on no single member, and members need not know about it.
+ * So the device depends on no single member, and members need not know about the device.
  *
- * If all members lose their disks, terms start again from a low number, and the device would wait for ever for its old term. So it forgets its term
- * after it has asked every member several times and received only older terms. A stale leader cannot cause this: the device keeps its term while any
- * member that knows it answers.
+ * If all members lose their disks, terms start again from a low number, and the device would reject them all as older than its own term. So the
+ * device forgets its term after it has asked every member several times and received only older terms. One stale leader cannot cause this: the device
+ * keeps its term as long as any member answers with that term.
  */
 import { compareTerms, type Member, type NodeId, type Protocol, type Step, type Term, unreachable } from '../protocol.ts';
 import { milliseconds } from '../time.ts';

@@ -1,5 +1,5 @@
 /**
- * The events that all election algorithms emit, so that one checker, one transcript and one web UI serve them all. Every election ends in
+ * The events that all election algorithms emit, so that one checker, one printed log and one web UI work for every algorithm. Every election ends in
  * `election.elected`, from which the other parts of a node learn the leader.
  */
 import type { NodeId, Term } from '../protocol.ts';
@@ -36,7 +36,7 @@ export type ElectionEvent =
   | { readonly kind: 'election.skipped'; readonly past: NodeId }
   /** A ring message was dropped, because the node that should have removed it from the ring has crashed. */
   | { readonly kind: 'election.orphan'; readonly hops: number }
-  /** This node voted for `term`, and will vote for no other node until the grant expires. */
+  /** In safe mode (Bully with majority votes): this node voted for `term`, and will vote for no other node until this vote expires. */
   | { readonly kind: 'election.granted'; readonly term: Term }
   | { readonly kind: 'election.refused'; readonly term: Term; readonly why: string }
   /** This node, the leader of `term`, holds a lease from a majority. `lasts` is the remaining duration of the lease. */

@@ -2,9 +2,10 @@
  * The heartbeat failure detector. Every node sends heartbeats, and suspects a peer that misses three in a row, or more if the peer's heartbeats are
  * often late (`shared/detector/arrivals.ts`).
  *
- * A suspicion may be wrong, because a slow node looks like a crashed one. The next heartbeat withdraws it, and the long interval increases the
- * timeout (Chandra and Toueg 1996, JACM 43(2): eventually no live node is suspected). A connection that cannot be reopened only speeds up detection;
- * a paused node closes no connections. A peer that has sent nothing yet may not have started, so it gets the maximum timeout.
+ * A suspicion may be wrong, because a slow node looks like a crashed one. The next heartbeat withdraws the suspicion, and the long silence increases
+ * that peer's timeout (Chandra and Toueg 1996, JACM 43(2): eventually no live node is suspected). A peer is suspected at once if its connection
+ * cannot be reopened. Heartbeats are still needed, because a paused node closes no connections. A peer that has sent nothing yet may not have
+ * started, so it gets the maximum timeout.
  *
  * A node that was itself paused has received nothing, although its peers may be up. It must detect the pause before it does anything else: see
  * `detectStall` and `shared/detector/stalls.ts`.
@@ -24,7 +25,7 @@ export interface DetectorConfig {
 
 export const detectorDefaults: DetectorConfig = { every: milliseconds(250), missed: 3 };
 
-/** The minimum silence before a peer is suspected. The last heartbeat may be half an interval late. */
+/** The minimum silence before a peer is suspected. The extra half interval allows the last heartbeat to be a little late. */
 export const detectorTimeout = ({ every, missed }: DetectorConfig): Duration => microseconds((missed + 0.5) * every);
 
 export interface Detector {
@@ -44,7 +45,7 @@ export interface PeerRecord {
   readonly peer: NodeId;
   /** The peer's last known incarnation, or `undefined` before its first message. */
   readonly incarnation: Incarnation | undefined;
-  /** Whether that incarnation is known only from an announcement, which another node may have forwarded. */
+  /** Whether that incarnation is known only from the announcement of a new leader, which another node may have forwarded. */
   readonly isOnlyAnnounced: boolean;
   /** The time of the peer's last heartbeat or announcement. `lastHeartbeat` counts heartbeats only. */
   readonly lastSeen: MonoTime;
@@ -55,7 +56,7 @@ export interface PeerRecord {
 
 export interface DetectorState {
   readonly member: Member;
-  /** All other members. There are few, so a list is faster than a map to search and to copy, which every heartbeat does. */
+  /** All other members. Every heartbeat searches and copies this list. There are few members, so a list is faster than a map. */
   readonly peers: readonly PeerRecord[];
   readonly leader: NodeId | null;
   readonly term: Term | null;
@@ -133,7 +134,9 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     };
   }
 
-  /** An announcement counts as a sign of life. The new leader is monitored from now on, because it may crash before its next heartbeat. */
+  /**
+   * The announcement of a new leader shows that the leader is up. It is monitored from this moment, because it may crash before its next heartbeat.
+   */
   function handleLeader(state: DetectorState, leader: NodeId, { incarnation }: Term, now: Reading): Step<Detector> {
     const record = peerRecordOf(state, leader);
     if (record?.suspected === true)
@@ -149,8 +152,8 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     isOnlyAnnounced = false,
   ): Step<Detector> {
     const before = peerRecordOf(state, from);
-    // Ignore an earlier incarnation, unless this node follows it or the later one is known only from an announcement. An announced incarnation may be
-    // false, or numbered by a clock that was set back.
+    // Ignore a heartbeat from an incarnation below the recorded one, with two exceptions: this node follows that lower incarnation as its leader, or
+    // the recorded one is known only from an announcement. An announced incarnation may be false, or numbered by a clock that was set back.
     const isFollowed = from === state.leader && incarnation === state.term?.incarnation;
     if (before === undefined || ((before.incarnation ?? 0) > incarnation && !isFollowed && !before.isOnlyAnnounced)) return { state, effects: [] };
     const isNewIncarnation = before.incarnation !== incarnation;
@@ -171,7 +174,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     return scheduleCheck({ state: next, effects: [{ kind: 'emit', event: { kind: 'heartbeat.trusted', peer: from, start: incarnation } }] }, now);
   }
 
-  /** Suspects every peer whose deadline has passed. If this check is late, it first waits for messages that arrived during the pause. */
+  /** Suspects every peer whose deadline has passed. A late check means that this node was paused, so it first waits for the queued messages. */
   function check(state: DetectorState, now: Reading): Step<Detector> {
     const due = firstDue(state);
     if (due === undefined) return { state, effects: [] };
@@ -225,7 +228,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     return first;
   }
 
-  /** Schedules the next check. A heartbeat only ever moves a deadline later. */
+  /** Schedules the next check, for the earliest deadline. Later heartbeats cannot make this check too late, because they only postpone deadlines. */
   function scheduleCheck({ state, effects }: Step<Detector>, now: Reading): Step<Detector> {
     const due = firstDue(state);
     if (due === undefined) return { state, effects };
@@ -233,7 +236,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   }
 }
 
-/** Restarts the timeout of all peers that have sent nothing yet. A node has just joined, so they may be starting too. */
+/** Restarts the timeout of all peers that have sent nothing yet. Another peer has just joined, so the silent peers may be starting too. */
 const extendStartupWait = (state: DetectorState, now: Reading): DetectorState => ({
   ...state,
   peers: state.peers.map((record) => (record.incarnation === undefined ? { ...record, lastSeen: now.mono } : record)),

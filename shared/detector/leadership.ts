@@ -1,8 +1,8 @@
 /**
  * One node's view of the leader. All election algorithms share this module.
  *
- * Terms are totally ordered, and a node rejects any claim below the highest term that it has seen. This alone makes the views converge, even if
- * several nodes believed for a while that they had won.
+ * Terms are totally ordered, and a node rejects any claim to be leader whose term is below the highest term that the node has seen. This rule alone
+ * makes the views converge, even if several nodes believed for a while that they had won.
  */
 import { compareTerms, incarnation, type Member, type NodeId, type PersistentState, type Term } from '../protocol.ts';
 import { type ElectionEvent, lowerLeaderReason } from './events.ts';
@@ -76,11 +76,12 @@ export function acceptLeader(leadership: Leadership, term: Term): LeadershipStep
 }
 
 /**
- * Makes the highest member leader without an election. Other nodes do not know its incarnation before its first message, so they start with the
- * lowest possible term.
+ * Makes the highest member leader without an election. Other nodes do not know that member's incarnation before its first message, so they use
+ * incarnation 0, which gives the lowest possible term.
  *
- * The node may have persisted a term from an earlier election or from a former member. That term would make every claim of the appointed leader
- * stale, and no election would repair that. So only its number is retained, and the next election gets a higher number.
+ * This node may have persisted a term from an earlier election, or the term of a former member. That term would make every claim of the appointed
+ * leader stale, and no election would repair that. So this node keeps only the number of the persisted term, and the next election gets a higher
+ * number.
  */
 export function appointHighest(leadership: Leadership): LeadershipStep {
   const { self, incarnation: own, members } = leadership.member;
@@ -102,8 +103,8 @@ const stepDownEffects = ({ term }: Leadership, why: string): readonly Leadership
   term === undefined ? [] : [{ kind: 'emit', event: { kind: 'election.stepped-down', term, why } }];
 
 /**
- * Handles a claim to lead in `term`. A stale claim is rejected. A leader with a lower id does not know that this node is up, so this node starts an
- * election instead of following, unless `anyLeads` is set.
+ * Handles a node's claim to be the leader in `term`. A stale claim is rejected. A leader with a lower id does not know that this node is up, so this
+ * node starts an election instead of following. If `anyLeads` is set, the algorithm allows a leader with any id, and this node follows it.
  */
 export function handleClaim(leadership: Leadership, term: Term, message: string, anyLeads = false): LeadershipStep {
   const { self, incarnation } = leadership.member;

@@ -26,11 +26,14 @@ export type ElectionAction<W extends AlgorithmTypes> =
   | { readonly set: W['timer']; readonly after: Duration }
   | { readonly clear: W['timer'] }
   | { readonly says: ElectionEvent }
-  /** This node has won the election with this number. The variant decides what happens next. */
+  /** This node has won the election with this number. In classic mode it becomes leader at once; in safe mode it first needs a majority of votes. */
   | { readonly wins: number }
   /** The election has named the leader of this term, which may be this node. This node now follows that leader. */
   | { readonly elects: Term }
-  /** Another node claims to lead in this term; `by` is the kind of its message. The claim may be stale, or made without knowing of this node. */
+  /**
+   * Another node claims to lead in this term; `by` is the kind of its message. The claim may be stale, or the other node may not know that this node
+   * is up.
+   */
   | { readonly claims: Term; readonly by: string }
   /** The election failed, so this node should start another. The value is the reason. */
   | { readonly calls: string };
@@ -52,6 +55,9 @@ export interface Algorithm<W extends AlgorithmTypes, A = ElectionAction<W>> {
   endElection(state: W['state']): Move<W, A>;
   /** Announces that this node leads in `term`. Required if the algorithm uses the action `wins`. */
   announce?(state: W['state'], term: Term, view: View): Move<W, A>;
-  /** Handles a second leader with a newer term than this node's leader. Without this method, the node follows the newer leader. */
+  /**
+   * Called when this node learns of a second leader, whose term is newer than that of its own leader. Without this method, the node follows the newer
+   * leader.
+   */
   rival?(state: W['state'], view: View): Move<W, A>;
 }

@@ -1,6 +1,6 @@
 /**
- * Exponential backoff with jitter for the elections that one node starts. Without it, a link that works in only one direction would cause an election
- * storm.
+ * Exponential backoff with jitter for the elections that one node starts. Without it, a link that works in only one direction would cause elections
+ * to repeat quickly and without end.
  */
 import type { Reading, Term } from '../protocol.ts';
 import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, shortest } from '../time.ts';
@@ -14,7 +14,10 @@ export interface ElectionBackoff {
 
 interface PostponedElection {
   readonly why: string;
-  /** The term that the node followed when it wanted the election. That leader may be down, so following it does not cancel the election. */
+  /**
+   * The term that the node followed when it wanted the election. That term's leader may be down, so the election is still needed if the node follows
+   * the same term later.
+   */
   readonly followed: Term | undefined;
 }
 
@@ -26,8 +29,8 @@ export const maxElectionBackoff = seconds(10);
 export const initialBackoff: ElectionBackoff = { streak: 0, last: undefined, postponed: undefined };
 
 /**
- * The delay before the next election. The first two in a row have none. The third waits twice `unit`, and each later one twice as long as the one
- * before. Jitter takes off up to half.
+ * The delay before the next election. The first two elections in a row have no delay. The third waits 2 × `unit`, and each later one twice as long as
+ * the one before. Jitter shortens the delay by up to half.
  */
 export function backoffDelay({ streak, last }: ElectionBackoff, unit: Duration, now: Reading): Duration {
   if (last === undefined || elapsed(last, now.mono) >= resetAfter || streak < 2) return none;

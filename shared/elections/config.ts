@@ -19,8 +19,9 @@ export const electionDefaults: ElectionConfig = { ...optionDefaults, algorithm: 
 export const answerTimeoutFor = (delay: Duration): Duration => microseconds(2.5 * delay);
 
 /**
- * Scales the timeouts, all by the same factor, for a one-way delay of up to `delay`. No timeout gets shorter. The lease grows by two answer timeouts,
- * because four messages precede its first renewal: the proposal, the votes, the announcement and the followers' heartbeats.
+ * Scales the two election timeouts by the same factor, for a one-way delay of up to `delay`. No timeout gets shorter. The lease grows by two answer
+ * timeouts, because four messages must travel before the lease is first renewed: the proposal, the votes, the announcement and the followers'
+ * heartbeats.
  */
 export function scaleTimeouts(delay: Duration, config: ElectionConfig): ElectionConfig {
   const factor = Math.max(1, answerTimeoutFor(delay) / config.answerWithin);
@@ -33,7 +34,10 @@ export function scaleTimeouts(delay: Duration, config: ElectionConfig): Election
   };
 }
 
-/** No elections and in effect no heartbeats: the highest node leads for ever. Use it for clocks only, because a lock needs failure detection. */
+/**
+ * No elections, and heartbeats so rare that none is sent in practice: the highest node leads for ever. Use this configuration only for clock
+ * synchronisation, because a lock needs failure detection.
+ */
 export const fixedLeaderConfig: ElectionConfig = { ...electionDefaults, begins: 'when-told', detector: { every: seconds(1_000_000), missed: 3 } };
 /** An election starts only on command. */
 export const manualElectionConfig: ElectionConfig = { ...electionDefaults, begins: 'when-told' };

@@ -8,8 +8,8 @@ import type { ElectionOptions } from './options.ts';
 import type { Variant } from './variant.ts';
 
 /**
- * Safety: two leaders coexist for no longer than an election takes, and never in a safe variant. Liveness: all live nodes eventually follow one
- * leader. Any message may be lost, because heartbeats and terms repair the loss.
+ * The safety property: two leaders coexist for no longer than an election takes, and never in a safe variant (one with majority votes). The liveness
+ * property: all live nodes eventually follow one leader. Any message may be lost, because heartbeats also carry the leader and its term.
  */
 export interface ElectionDescriptor extends Descriptor {
   /** Set if messages are forwarded from node to node, and are returned to the sender if they cannot be delivered. */
@@ -21,14 +21,14 @@ export interface ElectionDescriptor extends Descriptor {
   /** The expected message counts of one election, by kind. */
   readonly cost: (conditions: ElectionConditions, participants: Participants) => ExpectedCounts;
   /**
-   * The worst case on an ascending ring: which nodes start the election, and the cost formula for n nodes. `second` is the node just below the
-   * leader.
+   * The worst case on a ring with ascending ids. `calls` says which nodes start the election; `second` is the node just below the leader. `form` is
+   * the number of messages, as a formula for n nodes.
    */
   readonly worst: { readonly calls: 'lowest' | 'all' | 'second'; readonly form: string };
   readonly timeouts: readonly TimeoutCondition[];
   /** The maximum duration of an election, in laps. A lap is the time that a message needs to pass through all members. */
   readonly laps: number;
-  /** Creates the algorithm, wrapped in the variant that applies its result. */
+  /** Creates the algorithm, wrapped in a `Variant`: the code that applies the algorithm's actions and decides when a winner becomes leader. */
   variant(options: ElectionOptions): Variant<AlgorithmTypes>;
   /** The safe variant of the algorithm, in which the winner needs a majority. */
   readonly safe?: VariantDescriptor;

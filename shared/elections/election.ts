@@ -1,8 +1,8 @@
 /**
  * The part that all election algorithms share: when a node starts an election.
  *
- * A node starts an election if it suspects its leader, or if the leader restarted before it was suspected; if it learns of no leader after a start or
- * a pause; if a lower node leads; and on command. `shared/elections/backoff.ts` limits how often.
+ * A node starts an election if it suspects its leader, or if the leader restarted before it was suspected. It also starts one if it learns of no
+ * leader after a start or a pause, if a node with a lower id leads, and on command. `shared/elections/backoff.ts` limits how often.
  */
 
 import { lowerLeaderReason } from '../detector/events.ts';
@@ -61,7 +61,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
   const descriptor = electionDescriptorOf(config.algorithm, config.mode);
   const variant = descriptor.variant(config) as Variant<AnyElection>;
   const isAutomatic = config.begins === 'by-itself';
-  /** A minority cannot elect a leader. It tries again when a suspected node is trusted again. */
+  /** In safe mode (Bully with majority votes), a node that trusts only a minority starts no election. It tries again when it trusts another node. */
   const mayElect = (leadership: Leadership): boolean => variant.mayElect?.(leadership) !== false;
 
   return {
@@ -127,7 +127,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     return variantStep === undefined ? step : chainTransition(step, (next) => applyStep(next, variantStep, now));
   }
 
-  /** A heartbeat names its sender's leader. This repairs lost announcements and resolves rival leaders. */
+  /** A heartbeat names its sender's leader. So a node learns of a leader whose announcement was lost, and two rival leaders learn of each other. */
   function handleHeartbeat(before: ElectionState, from: NodeId, { leader, term }: Heartbeat, now: Reading): Step<Election> {
     if (term === null) return { state: before, effects: [] };
     const leadership = raiseHighest(before.leadership, term.number);
@@ -140,7 +140,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
       return applyStep(state, applyLeadership(state, handleClaim(leadership, term, 'heartbeat.beat', descriptor.anyLeads), variant.endElection), now);
     }
     if (leadership.leader === from) return listen({ ...state, leadership: { ...leadership, leader: undefined } }, listenTimeout());
-    // In the safe variant, only votes and announcements raise the highest term seen.
+    // In safe mode, only votes and announcements raise the highest term seen; a follower's heartbeat does not.
     if (config.mode === 'safe' || !isLeader(leadership) || !isNewer(leadership, term)) return { state, effects: [] };
     const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} leads by now`);
     const ended: Step<Election> = { state: { ...state, leadership: withoutLeader }, effects };
@@ -195,8 +195,8 @@ export function election(config: ElectionConfig): ElectionProtocol {
   }
 
   /**
-   * After a pause, a leader steps down and listens, because the others may have elected a new leader. The messages that it missed have arrived by
-   * now, unless the pause was so long that its peers closed their connections.
+   * After a pause, a leader steps down and waits for messages that name a leader, because the others may have elected a new one. The wait is short,
+   * because the missed messages are already queued. It is longer if the pause was so long that the peers may have closed their connections.
    */
   function handleStall(state: ElectionState, gap: Duration, now: Reading): Step<Election> {
     if (!isLeader(state.leadership)) return { state, effects: [] };
@@ -207,7 +207,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     return { state: listening.state, effects: [...effects, ...ended.effects, ...listening.effects] };
   }
 
-  /** Resumes the interrupted term, unless a message that arrived during the pause shows a newer leader. */
+  /** Makes this node the leader again in the term that a pause interrupted, unless a message that arrived during the pause shows a newer leader. */
   function resume(before: ElectionState, term: Term, now: Reading): Step<Election> {
     const state = { ...before, interrupted: undefined };
     const { seen } = state.leadership;
@@ -225,7 +225,10 @@ export function election(config: ElectionConfig): ElectionProtocol {
     return { state, effects: [{ kind: 'set-timer', timer: 'election.listen', after }] };
   }
 
-  /** How long to listen after the leader has stepped down. In safe mode its successor may have to wait for grants to expire. */
+  /**
+   * How long to wait for a new leader after the old one has stepped down. In safe mode the new leader may have to wait until the votes for the old
+   * one expire.
+   */
   function listenTimeout(): Duration {
     return config.mode === 'safe' ? ((config.lease + config.coordinatorWithin) as Duration) : config.listen;
   }

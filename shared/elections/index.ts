@@ -25,17 +25,20 @@ export type ElectionKind = KindOf<AnyDescriptor | typeof program>;
 /** A compiler error here names a message kind that has no schema in `shared/elections/messages.ts`. */
 export type ElectionMessage = MessageOf<Pick<typeof electionShapes, ElectionKind>>;
 export type ElectionTimer = TypesOf<AnyDescriptor>['timer'] | (typeof program)['timers'][number];
-/** A program's state is in its own process. */
+/** `undefined` stands for a user's program, which keeps its state in its own process. */
 export type AlgorithmState = TypesOf<AnyDescriptor>['state'] | undefined;
 
 export type BuiltInElection = BuiltInDescriptor['name'];
-/** The elections that run without a user's program. Every list of choices offers these. */
+/** The built-in elections, which need no user's program. These are the choices that Lockstep offers wherever it lists elections. */
 export const electionNames: readonly BuiltInElection[] = builtIn.map(({ name }) => name);
 export const elections = Object.fromEntries<ElectionDescriptor>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<
   Record<Algorithm, ElectionDescriptor>
 >;
 
-/** The descriptor of an algorithm in the given mode. Falls back to the classic variant if there is no safe one. */
+/**
+ * The descriptor of an algorithm in the given mode. In safe mode the winner needs majority votes. An algorithm without that mode gets its classic
+ * descriptor.
+ */
 export const electionDescriptorOf = (algorithm: Algorithm, mode: 'classic' | 'safe'): VariantDescriptor =>
   (mode === 'safe' ? elections[algorithm].safe : undefined) ?? elections[algorithm];
 

@@ -6,24 +6,28 @@ import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../time.ts'
 export interface ElectionOptions {
   /**
    * `by-itself` (auto): nodes start elections when needed. `when-told` (manual): the highest node leads from the start, and only a command starts an
-   * election, as on the lab sheet, where one node detects the crash. In the safe variant a leader always needs votes.
+   * election, as on the lab sheet, where one node detects the crash. In safe mode (Bully with majority votes), no node leads without votes, even at
+   * the start.
    */
   readonly begins: 'by-itself' | 'when-told';
   readonly detector: DetectorConfig;
   /** How long a node listens for a leader after a start or a pause, before it starts an election. */
   readonly listen: Duration;
-  /** T_ok. Must be longer than a round trip. */
+  /** T_ok: how long a node waits for an answer to ELECTION. Must be longer than a round trip. */
   readonly answerWithin: Duration;
-  /** T_coord, counted from the start of the election. Must be longer than T_ok plus a round trip. */
+  /** T_coord: how long a node waits for the winner's announcement, from the start of the election. Must be longer than T_ok plus a round trip. */
   readonly coordinatorWithin: Duration;
-  /** Safe variant: the length of a voter's grant. The leader gives up its lease `leaseMargin` early. */
+  /** In safe mode: how long a vote stays valid. The leader gives up its lease earlier than that, by `leaseMargin`. */
   readonly lease: Duration;
   readonly leaseMargin: Duration;
-  /** The drift bound for leases. It is larger than the one for clock error bounds, because an invalid lease does more harm. */
+  /**
+   * The maximum drift that leases assume. It is larger than the drift that clock error bounds assume, because an invalid lease does more harm than a
+   * wrong error bound.
+   */
   readonly leaseRho: Ppm;
   /** The ring order. The default is ascending ids. */
   readonly ring?: readonly NodeId[];
-  /** Turns the algorithm into a mutant (`shared/elections/mutant.ts`). */
+  /** Adds a deliberate bug, which turns the algorithm into a mutant (`shared/elections/mutant.ts`). */
   readonly plant?: (algorithm: never) => unknown;
 }
 

@@ -1,6 +1,6 @@
 /**
  * A variant applies the actions of an election algorithm and decides what a win means. In the classic variant, defined here, the winner becomes
- * leader at once. The safe variant is in `shared/elections/safe-bully/`.
+ * leader at once. The safe variant, in which the winner first needs the votes of a majority, is in `shared/elections/safe-bully/`.
  *
  * Every change of leader goes through `shared/detector/leadership.ts`.
  */
@@ -31,8 +31,8 @@ export interface VariantStep<W extends AlgorithmTypes> extends Context<W> {
 }
 
 /**
- * A variant of one algorithm. The members use method syntax, so that TypeScript accepts it as a `Variant` of any algorithm. Its descriptor ensures
- * that it gets only its own messages and timers.
+ * A variant of one algorithm. The functions are declared as methods, because TypeScript then accepts this type as a `Variant` of any algorithm. That
+ * is sound only because a variant gets just the messages and timers that its algorithm's descriptor lists.
  */
 export interface Variant<W extends AlgorithmTypes> {
   start(now: Reading, stored: PersistentState | undefined): W['state'];
@@ -44,7 +44,7 @@ export interface Variant<W extends AlgorithmTypes> {
   endElection(context: Context<W>): VariantStep<W>;
   /** Handles a second leader with a newer term. Without this method, the node follows the newer leader. */
   rival?(context: Context<W>): VariantStep<W>;
-  /** Handles a heartbeat or its acknowledgement, in addition to the common handling of the sender's leader. */
+  /** Handles a heartbeat or its acknowledgement. This runs after `election.ts` has handled the leader that the heartbeat names. */
   handleHeartbeat?(context: Context<W>, from: NodeId, beat: Heartbeat | HeartbeatAck, now: Reading): VariantStep<W>;
   /** Whether enough nodes are reachable to elect a leader. Always true without this method. */
   mayElect?(leadership: Leadership): boolean;
@@ -74,7 +74,7 @@ export function applyLeadership<W extends AlgorithmTypes>(
 
 export const isSameTerm = (a: Term | undefined, b: Term): boolean => a !== undefined && compareTerms(a, b) === 0;
 
-/** Applies the actions of a move in order. `wins` handles the action of that name. */
+/** Applies the actions of a move (the result of one step of the algorithm) in order. `wins` handles the action of that name. */
 export function applyMove<W extends AlgorithmTypes>(
   algorithm: Algorithm<W>,
   leadership: Leadership,

@@ -12,7 +12,7 @@ import type { Answer, Exercise } from './types.ts';
 
 const title = "Berkeley's algorithm";
 
-/** The highest id leads, so the master gets it. The clients keep their order. */
+/** The node with the highest id leads, so the master gets the highest id. The clients keep their order. */
 const idOf = (index: number, { clocks }: Clocks): NodeId => nodeId(index === 0 ? clocks.length : index);
 
 export const berkeley: Exercise = {
@@ -28,7 +28,8 @@ export const berkeley: Exercise = {
     const [min, max] = [Math.min(...offsets), Math.max(...offsets)];
     if (isRealTime && max - min > 2 * maxRealOffset)
       throw new InputError('clocks', `the clocks are ${formatLength(max - min)} apart, but real nodes may be at most 2 h apart: use --on simulator`);
-    // True time lies midway between the clocks, so that real nodes can be as far apart as possible.
+    // True time is set midway between the clocks. A real node's offset from true time is limited, so this allows the largest difference between
+    // clocks.
     const middle = Math.round((min + max) / 2);
     return {
       input: { clocks: clocks.map((clock) => `${clock.name}=${clock.text.replaceAll(' ', '')}`).join() },

@@ -51,7 +51,7 @@ export const bully: Exercise = {
 
 function workingOf(election: Election, outcome: Outcome): readonly string[] {
   const { history, winner, counts } = outcome;
-  /** The counts above zero, in the order of the ids. */
+  /** Counts how often each process occurs in `ends`. Returns the counts above zero, in the order of the ids. */
   const perProcess = (ends: readonly number[]): readonly number[] =>
     election.ids.map((id) => ends.filter((end) => end === id).length).filter((count) => count > 0);
   const askers = deliveriesOf(history, 'bully.election').map(({ from }) => from);

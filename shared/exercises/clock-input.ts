@@ -9,7 +9,7 @@ export interface Clock {
   readonly text: string;
   /** The clock minus the master's. */
   readonly offset: Duration;
-  /** True if the time of day counts as one of the day before or after the master's. */
+  /** True if midnight lies between this clock and the master's, so that this time belongs to the day before or the day after. */
   readonly crossesMidnight: boolean;
 }
 
@@ -39,7 +39,7 @@ export function parseClocks(input: string): Clocks {
     if (reading.isTimeOfDay && !isTimeOfDay)
       throw new InputError('clocks', `${name} has a time of day, but the master has an offset: give the master a time of day too`);
     if (!reading.isTimeOfDay) return { name, text, offset: microseconds(isTimeOfDay ? us : us - masterUs), crossesMidnight: false };
-    // Of the two ways around the dial, the shorter one counts: 0:10 is 20 minutes ahead of 23:50.
+    // The shorter difference counts, even across midnight: 0:10 is 20 minutes ahead of 23:50.
     const apart = microseconds(us - masterUs);
     const crossesMidnight = Math.abs(apart) > halfDay;
     return { name, text, offset: crossesMidnight ? minus(apart, microseconds(Math.sign(apart) * dayUs)) : apart, crossesMidnight };

@@ -1,4 +1,4 @@
-/** The parts of a scenario that all exercises share, and the reading of its history. */
+/** The parts of a scenario that all exercises share, and helpers that find events in a run's history. */
 import { constantDelay } from '../faults/delay.ts';
 import type { EventOf, HistoryEvent } from '../history.ts';
 import type { NodeId } from '../protocol.ts';

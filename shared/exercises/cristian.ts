@@ -14,7 +14,7 @@ import type { Answer, Exercise } from './types.ts';
 
 const title = "Cristian's algorithm";
 const server: ScenarioNode = { id: nodeId(1), name: 'server', role: 'member', offset: none, drift: ppm(0) };
-/** The offsets of clients that have none in the input. They are large enough for the correction to be a step. */
+/** The offsets of clients that have none in the input. They are so large that a client corrects its clock at once, not gradually. */
 const defaultOffsetsMs = [480, -310, 750, -620, 260];
 
 interface Client {

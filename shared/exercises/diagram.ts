@@ -16,7 +16,7 @@ const laneHeights = { min: 17, max: 56, total: 310 };
 const minTickDistance = 34;
 const [ink, faint, shade] = ['#1b2330', '#6b7480', '#eceef1'];
 
-/** The line of each kind of message, in the order in which the kinds first appear. */
+/** The line style of each kind of message, in the order in which the kinds first appear. */
 const lineStyles: readonly Attributes[] = [
   ['hue-1', 'none'],
   ['hue-3', '6 3'],
@@ -34,7 +34,7 @@ interface Arrow extends Span {
   readonly isDelivered: boolean;
 }
 
-/** A message to a crashed node ends when its sender learns that it cannot be delivered. */
+/** The arrow of a message to a crashed node ends when the sender learns that the message cannot be delivered. */
 const arrowsOf = ({ events }: Diagram): readonly Arrow[] =>
   events.flatMap((event, i): readonly Arrow[] => {
     const { node, trueUs } = event;
@@ -84,7 +84,7 @@ export function drawDiagram(diagram: Diagram): string {
     const { x1, y1, x2, y2 } = endsOf(arrow);
     const label = labelOf?.(arrow.message, arrow.from) ?? messageName(arrow.message.kind);
     if (x1 - (labelled.get(label) ?? Number.NEGATIVE_INFINITY) < width / 3) return '';
-    // A label lies between two lanes, near the end that fewer arrows share.
+    // A label lies between two lanes (the horizontal lines of the nodes). It is placed near the end of its arrow where fewer other arrows meet.
     const crossed = Math.max(1, Math.round(Math.abs(y2 - y1) / laneHeight));
     const leaving = arrows.filter(({ from, fromUs }) => from === arrow.from && Math.abs(xOf(fromUs) - x1) < 4).length;
     const arriving = arrows.filter(({ to, untilUs }) => to === arrow.to && Math.abs(xOf(untilUs) - x2) < 4).length;
@@ -104,7 +104,7 @@ export function drawDiagram(diagram: Diagram): string {
       : element('rect', { x, y: y - 4, width: Math.max(2, xOf(untilUs) - x), height: 8, fill: ink });
   }
 
-  /** A mark's label goes on the side of its lane with fewer arrows. */
+  /** A mark is a dot or a bar on a node's lane. Its label goes on the side of the lane that has fewer arrows. */
   function labelMark({ node, text: label, fromUs, untilUs = fromUs }: Mark): string {
     const [x, y] = [(xOf(fromUs) + xOf(untilUs)) / 2, yOf(node)];
     const otherEnds = arrows.flatMap((arrow) => {

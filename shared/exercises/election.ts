@@ -20,7 +20,9 @@ export interface Election {
 
 const labSheetInitiator = 5;
 
-/** By default the highest process has crashed, and process 5 notices, or else the lowest process that is running. */
+/**
+ * By default the highest process has crashed, and process 5 starts the election. If process 5 is not running, the lowest running process starts it.
+ */
 export function parseElection(algorithm: Election['algorithm'], ids: readonly NodeId[], input: Input): Election {
   const { down: downText = `${Math.max(...ids)}` } = input;
   const requireKnown = (flag: 'down' | 'initiator', id: number): NodeId => {
@@ -48,7 +50,7 @@ export const describeElection = ({ down, initiator }: Election): Task['given'] =
 ];
 
 export function electionScenario({ algorithm, ids, down, initiator }: Election, title: string, isRealTime: boolean): Scenario {
-  // The election must not start before the last real process or container has ended.
+  // The election must not start before the killed processes or containers have really ended.
   const start = isRealTime ? seconds(2 + down.length / 2) : milliseconds(150);
   const twoLaps = milliseconds((2 * ids.length * linkDelay) / 1_000);
   return {

@@ -9,14 +9,14 @@ export class InputError extends Error {
   }
 }
 
-/** A real cluster on one host has this many members at most, and a diagram with more lanes cannot be read. */
+/** A real cluster on one host has this many members at most, and a diagram with more nodes cannot be read. */
 export const maxNodes = 50;
 
 const quote = (text: string): string => JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}...` : text);
 export const mismatch = (flag: Flag, found: string, expected: string): InputError =>
   new InputError(flag, `found ${found.trim() === '' ? 'nothing' : quote(found)}, expected ${expected}`);
 
-/** Splits at commas, also the full-width ones. */
+/** Splits at commas, including the full-width commas that Chinese and Japanese keyboards type. */
 function splitList(flag: Flag, text: string, noun: string, min: number, max: number): readonly string[] {
   const items = text
     .normalize('NFKC')
@@ -53,7 +53,7 @@ export interface NamedValue {
   readonly value: string | undefined;
 }
 
-/** Parses distinct names, each with an optional value: `MOBILE,LAPTOP=-2s`. Real nodes accept every name that this accepts. */
+/** Parses distinct names, each with an optional value: `MOBILE,LAPTOP=-2s`. Every name that this function accepts is also valid for a real node. */
 export function parseNamedValues(flag: Flag, text: string, noun: string, min: number, max: number): readonly NamedValue[] {
   const items = splitList(flag, text, noun, min, max).map((item) => {
     const [, typed = '', value] = /^([^=]*?)\s*(?:=\s*(.*))?$/s.exec(item) ?? [];
@@ -71,7 +71,7 @@ export function parseNamedValues(flag: Flag, text: string, noun: string, min: nu
 }
 
 export const halfDay = seconds(12 * 3_600);
-/** The limit of the variable OFFSET_MS. */
+/** The largest clock offset that a real node accepts in the environment variable OFFSET_MS. */
 export const maxRealOffset = seconds(3_600);
 
 /** Parses an offset such as `+25min`, `-350ms` or `0`. */

@@ -2,7 +2,7 @@
 import { type Attributes, element, escapeXml } from '../exports/markup.ts';
 
 export const fontSize = 12;
-/** An estimate that is high enough for the usual sans-serif fonts. */
+/** Estimates the width of a text. The estimate is large enough for the usual sans-serif fonts. */
 export const textWidth = (text: string): number =>
   [...text].reduce((width, character) => width + (/[A-Z]/.test(character) ? 8.6 : /[ ,.:[\]()ilt]/.test(character) ? 4.4 : 8), 0);
 
@@ -31,7 +31,8 @@ export class Labels {
     const halo = { stroke: 'white', 'stroke-width': 6.5, 'stroke-linejoin': 'round', 'paint-order': 'stroke' };
     // The width is only an estimate, so a label at the right margin is aligned to that margin.
     const anchor = free.x + width / 2 >= this.#right - 1 ? { x: this.#right, 'text-anchor': 'end' } : { x: free.x, 'text-anchor': 'middle' };
-    // The halo leaves gaps between words, where a line would look like punctuation.
+    // The white outline of the letters (`halo`) does not cover the spaces between words. A line that showed there would look like punctuation, so a
+    // white rectangle hides it.
     const backing = element('rect', { x: free.x - 0.35 * width, y: free.y - 6, width: 0.7 * width, height: 13, fill: 'white' });
     return backing + element('text', { ...anchor, y: free.y + 4, ...halo, ...style }, escapeXml(text));
   }

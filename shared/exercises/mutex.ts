@@ -1,4 +1,7 @@
-/** Mutual exclusion, which the lab sheet has only in its title: some processes request the critical section at the same time, and take turns. */
+/**
+ * The exercise on mutual exclusion, which the lab sheet mentions only in its title. Some processes request the critical section at the same time, and
+ * take turns.
+ */
 import { pluralise } from '../checkers/plural.ts';
 import type { EventOf } from '../history.ts';
 import { kindsOf, lockNames, locks, type MutexAlgorithm } from '../locks/index.ts';
@@ -16,7 +19,7 @@ import type { Answer, Exercise } from './types.ts';
 const title = 'Mutual exclusion';
 const minSize = 5;
 const holdTime = milliseconds(100);
-/** By then, a new coordinator or arbiter has ended its grace period. */
+/** A new coordinator, or a voter in Maekawa's algorithm, grants nothing for a while after it starts. The requests come after that period. */
 const requestsAt = seconds(2);
 
 /** The textbook's cost of one entry among n processes. */
@@ -57,7 +60,7 @@ export const mutex: Exercise = {
         election: { begins: 'when-told' },
         mutex: { algorithm, workload: { think: 'off', shortest: holdTime, longest: holdTime } },
         timeline: requests.map((id) => ({ at: requestsAt, verb: 'enter', node: processName(id) })),
-        // A token may have to pass every process, and to rest at each.
+        // A token may have to visit every process, and to wait a short time at each.
         span: sum(requestsAt, milliseconds(250 * requests.length + 40 * ids.length), seconds(isRealTime ? 3 : 0)),
       },
       answer: (run) => answerOf(algorithm, ids, requests, run),

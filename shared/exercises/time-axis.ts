@@ -12,11 +12,11 @@ export interface TimeAxis {
   readonly gaps: readonly Span[];
 }
 
-/** `spans` are the flights of the messages, and instants that must be on the axis. */
+/** `spans` are the periods in which messages travel, and the instants that must be on the axis. */
 export function timeAxisOf(spans: readonly Span[], width: number): TimeAxis {
   const sorted = spans.toSorted((a, b) => a.fromUs - b.fromUs);
   const lengths = spans.map(({ fromUs, untilUs }) => untilUs - fromUs).filter((length) => length > 0);
-  /** A gap is drawn as wide as the median flight. */
+  /** A shortened period is drawn as wide as the median travel time of a message. */
   const gapUs = lengths.toSorted((a, b) => a - b)[Math.floor(lengths.length / 2)] ?? 1;
   const startUs = sorted[0]?.fromUs ?? 0;
   const gaps: Span[] = [];

@@ -17,7 +17,10 @@ export interface Exercise {
   readonly difference: string;
   /** The assignment of `lockstep new` in which a student writes the algorithm. */
   readonly assignment: string;
-  /** `isRealTime`: real nodes need more time than simulated ones, and have narrower limits. Throws an `InputError`. */
+  /**
+   * `isRealTime` is true for real nodes, which need more time than simulated ones and accept fewer inputs. Throws an `InputError` for an invalid
+   * input.
+   */
   prepare(input: Input, isRealTime: boolean): Task;
 }
 
@@ -57,12 +60,12 @@ export type Message = Extract<HistoryEvent, { kind: 'message.sent' }>['message']
 export interface Lane {
   readonly id: NodeId;
   readonly name: string;
-  /** A word on the node's part, such as `initiator`. */
+  /** A word for the node's role in the exercise, such as `initiator`. */
   readonly note?: string | undefined;
   readonly isDown?: boolean;
 }
 
-/** A labelled instant or interval on a lane, in true time. */
+/** A labelled instant or interval on a lane (a node's horizontal line), in true time. */
 export interface Mark {
   readonly node: NodeId;
   readonly text: string;

@@ -54,7 +54,7 @@ export function activitiesIn(history: readonly HistoryEvent[]): readonly Activit
   const latest = new Map<string, Activity>();
   for (const event of history) {
     const { node, trueUs } = event;
-    // A node reports a stall when it resumes.
+    // A node can report a pause only when it resumes, so the interval ends at the event.
     if (event.kind === 'heartbeat.stalled') activities.push({ kind: 'stalled', node, fromUs: trueUs - event.gap, untilUs: trueUs });
     const { ends = [], starts } = changeOf(event);
     for (const kind of ends) {

@@ -5,7 +5,7 @@ import { type Excerpt, type ExportResult, eventsInSpan, namesIn } from './excerp
 export function exportCsv(excerpt: Excerpt): ExportResult {
   const names = namesIn(excerpt);
   const rows = eventsInSpan(excerpt).map(({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }) =>
-    // `join` writes the `null` clock of a console's note as an empty field.
+    // An event that the console added has `null` as its clock. `join` writes that as an empty field.
     [seq, trueUs, clockUs, textField(nameOf(names, node)), kind, lamport, textField(JSON.stringify(details))].join(),
   );
   return { text: ['seq,trueUs,clockUs,node,kind,lamport,details', ...rows].join('\n') };

@@ -12,7 +12,10 @@ export interface ExportedNode {
 
 /** A history, and the span of true time to export. Both ends belong to the span. */
 export interface Excerpt {
-  /** Ordered by true time, including the console's notes. Events outside the span determine the state at its ends. */
+  /**
+   * Ordered by true time. Includes the console's notes: events that the console added, for example when a node fell silent. Events outside the span
+   * determine the state at the start and the end of the span.
+   */
   readonly events: readonly HistoryEvent[];
   readonly nodes: readonly ExportedNode[];
   readonly fromUs: number;

@@ -1,4 +1,7 @@
-/** The colours of an SVG that the command line writes: the web UI's light theme, by the names of its CSS variables. A test compares the two. */
+/**
+ * The colours of an SVG that the command line writes. They are the web UI's light theme, keyed by the names of its CSS variables. A test compares
+ * this table with the CSS.
+ */
 export const lightPalette: Readonly<Record<string, string>> = {
   ground: '#f2f1ec',
   soft: '#5b6676',

@@ -2,8 +2,8 @@
  * Exports a history as a log for ShiViz, which draws the happened-before relation (Beschastnikh, Wang, Brun and Ernst 2016, "Debugging distributed
  * systems", Communications of the ACM 59), and for TSViz, which adds a time axis (Nunes and others 2017).
  *
- * Both require a host's own vector entry to start at 1 and to increase by one with each of its events. `shared/sim/causality.ts` computes such
- * vectors.
+ * Both tools call a node a host. They require a host's own entry in its vector clock to start at 1, and to increase by one with each of its events.
+ * `shared/sim/causality.ts` computes such vectors.
  */
 import type { HistoryEvent } from '../history.ts';
 import { describeEvent, type Names, nameOf, printable } from '../report/transcript.ts';
@@ -50,8 +50,8 @@ export const formatShivizLog = (history: readonly HistoryEvent[], names: Names):
   formatLog(history, names, 'at', (us) => (us / 1e6).toFixed(6));
 
 /**
- * Times in nanoseconds since the first event, as a 1 and 18 digits. TSViz expects the 19 digits of a Unix time: it compares timestamps as
- * strings, and drops their first three characters before it subtracts them.
+ * Times in nanoseconds since the first event, written as the digit 1 followed by 18 digits. TSViz expects the 19 digits of a Unix time: it compares
+ * timestamps as strings, and drops their first three characters before it subtracts them.
  */
 export const formatTsvizLog = (history: readonly HistoryEvent[], names: Names): readonly string[] =>
   formatLog(history, names, 'timestamp', (us) => `1${String(us).padStart(15, '0')}000`);

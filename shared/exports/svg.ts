@@ -1,4 +1,4 @@
-/** A space-time diagram as SVG, for slides and papers. True time runs to the right, and each node has a lane. */
+/** A space-time diagram as SVG, for slides and papers. True time runs to the right, and each node has a lane (a horizontal line). */
 
 import type { HistoryEvent } from '../history.ts';
 import { displayNameOf, fullNameOf, programFamilyOf } from '../model/message-names.ts';
@@ -41,7 +41,7 @@ const families = ['clock', 'election', 'lock', 'ledger'] as const;
 const familyByKind = new Map(Object.values(catalogue).flatMap(({ family, purposes }) => Object.keys(purposes).map((kind) => [kind, family])));
 const familyOf = (kind: string) => programFamilyOf(kind) ?? familyByKind.get(kind) ?? 'ledger';
 
-/** `top` is relative to the lane's line. A bar without a colour has that of its node. */
+/** The bar that shows each activity on a lane. `top` is relative to the lane's line. A bar without a `colour` has its node's colour. */
 const bars: Readonly<Record<ActivityKind, { readonly title: string; readonly colour?: string; readonly top: number; readonly height: number }>> = {
   up: { title: 'running', top: -1.5, height: 3 },
   stalled: { title: 'paused', colour: 'ground', top: -1.5, height: 3 },

@@ -1,4 +1,4 @@
-/** Distributions of one-way link delay. A delay is sampled for each frame and direction. */
+/** Distributions of one-way link delay. A delay is sampled for each frame (one transmission of a message) and direction. */
 import { log, power } from '../maths.ts';
 import { between, normal, type Random } from '../random.ts';
 import { type Duration, microseconds, none, parseDuration, seconds } from '../time.ts';
@@ -10,7 +10,7 @@ export type Delay =
   | { readonly distribution: 'exponential'; readonly mean: Duration }
   /** The minimum delay `least`, plus an exponential delay with the mean `mean`. */
   | { readonly distribution: 'shifted'; readonly least: Duration; readonly mean: Duration }
-  /** A heavy tail: P(delay > d) = (least / d) ** shape. The variance is infinite below a shape of 2, and the mean below a shape of 1. */
+  /** A heavy tail: P(delay > d) = (least / d) ** shape. The variance is infinite if `shape` is below 2, and the mean is infinite if it is below 1. */
   | { readonly distribution: 'pareto'; readonly least: Duration; readonly shape: number }
   /** Delays recorded on a real link, one per frame. The trace repeats when it ends. */
   | { readonly distribution: 'trace'; readonly delays: readonly Duration[] };
@@ -66,8 +66,8 @@ export function formatDelay(delay: Delay): string {
 }
 
 /**
- * One quantile, expressed for each distribution: as a fraction of the range (`share`), in standard deviations, in multiples of the mean, and as the
- * delay that one frame in `oneIn` exceeds.
+ * One quantile, in the form that each distribution needs. Uniform and trace: a fraction of the range (`share`). Normal: standard `deviations` above
+ * the mean. Exponential: a multiple of the mean (`means`). Pareto: the delay that one frame in `oneIn` exceeds.
  */
 interface Quantile {
   readonly share: number;

@@ -1,6 +1,6 @@
 /**
- * Byzantine clock faults: a lying node sends a time that differs from its clock. The lie is applied between the driver and the link, so the node's
- * algorithms do not see it, and a two-faced node can send each peer a different time.
+ * Byzantine clock faults: a lying node sends a time that differs from its clock. The lie is applied after the node's algorithm has sent the message,
+ * just before the link. So the node's algorithms do not see the lie, and a node can send each peer a different time.
  */
 import type { NodeId } from '../protocol.ts';
 import { type Duration, none, sum } from '../time.ts';

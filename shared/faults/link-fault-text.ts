@@ -1,5 +1,6 @@
 /**
- * Parses and formats link faults. Users type this syntax, and nodes receive it: a command, the ends of the links, values and a duration.
+ * Parses and formats link faults. Users type this syntax, and nodes receive faults in it too. A fault consists of a command, the ends of the links,
+ * values and a duration.
  *
  * Between nodes, `/` means both directions and `>` means one (`:` does too, and needs no quoting in a shell). `all` means every node, and a single
  * node means all of its links: `partition kmc,mit/sols 30s`, `delay kmc:mit uniform:5ms:9ms`, `lose kmc 0.2`, `heal`. A message filter may appear
@@ -24,7 +25,9 @@ export interface NameResolver {
   readonly nodes?: readonly string[];
   /** The kinds of message. If this is omitted, any kind is accepted. */
   readonly messages?: readonly string[];
-  /** The part that a user's program fills. A name without a dot is then one of the program's message types. */
+  /**
+   * Which algorithm a user's program provides: the clock, the election or the lock. A name without a dot is then one of the program's message types.
+   */
   readonly program?: Workload | undefined;
 }
 
@@ -161,7 +164,7 @@ function parseFilter(rawArgs: readonly string[], names: NameResolver): Pick<Fram
   return message === undefined ? '--nth needs the kind of message to count, such as --message bully.ok' : { message, nth: Number(nth) };
 }
 
-/** The types of a program are not known in advance, so any type is accepted. */
+/** The message types of a user's program are not known in advance, so any type is accepted. */
 function resolveMessage(typed: string, { messages, program }: NameResolver): string | undefined {
   if (parseProgramName(typed) !== undefined) return typed;
   if (program !== undefined && typed !== '' && !typed.includes('.')) return fullNameOf({ kind: `program.${program}`, type: typed });

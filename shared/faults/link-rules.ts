@@ -1,8 +1,9 @@
 /**
- * Link rules decide the outcome of each frame, between the driver and the transport. The simulator and real links use the same rules.
+ * Link rules decide the outcome of each frame (one transmission of a message), after a node has sent it and before the network carries it. The
+ * simulator and real links use the same rules.
  *
- * Every matching rule applies, in any order, except that only the first delay applies. A cut takes precedence over a loss, and a loss over
- * corruption. Each copy of a duplicated frame samples its own delay. A frame that matches no rule is delivered at once.
+ * Every matching rule applies, in any order, except that only the first delay applies. A cut (a partition) takes precedence over a loss, and a loss
+ * over corruption. Each copy of a duplicated frame samples its own delay. A frame that matches no rule is delivered at once.
  */
 import { selectsMessage } from '../model/message-names.ts';
 import type { NodeId } from '../protocol.ts';
@@ -40,7 +41,7 @@ export type LinkRule = FrameFilter &
     | { readonly does: 'lose' | 'duplicate' | 'reorder' | 'corrupt'; readonly probability: number }
     /** Drops every frame during a burst. `begins` and `ends` are the probabilities that a frame starts or ends a burst (Gilbert 1960). */
     | { readonly does: 'burst'; readonly begins: number; readonly ends: number }
-    /** Holds back every frame until `until`. TCP does the same with later data while it waits for the retransmission of a lost segment. */
+    /** Holds back every frame until `until`. TCP holds back later data in the same way while it waits for a lost packet to be retransmitted. */
     | { readonly does: 'hold'; readonly until: TrueTime }
     | { readonly does: 'cut' }
   );

@@ -1,6 +1,6 @@
 /**
- * Applies the active link rules to each frame. A live node holds its own links, and the simulator holds all links. The rules can change while the
- * cluster runs.
+ * Applies the active link rules (delay, loss, partitions and so on) to each frame, which is one transmission of a message. In a real cluster, each
+ * node has a `Links` object for its own links. The simulator has one `Links` object for all links. The rules can change while the cluster runs.
  */
 import type { NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
@@ -26,14 +26,14 @@ export class Links {
   /** The configured rules, and the active faults, oldest first. */
   #configured: readonly LinkRule[];
   #faults: readonly ActiveLinkFault[] = [];
-  /** The rules of the active faults and the configured rules. Valid until the first fault expires, at `#until`. */
+  /** The rules of the active faults and the configured rules. This list is valid until the first fault expires, at `#until`. */
   #rules: readonly LinkRule[];
   #until = Number.POSITIVE_INFINITY;
   #lies: readonly Lie[] = [];
   /** Connection breaks, newest first. */
   #breaks: readonly { readonly ends: readonly Pick<LinkRule, 'from' | 'to'>[]; readonly at: TrueTime }[] = [];
 
-  /** Each directed link has its own random stream. */
+  /** Each directed link has its own stream of random numbers. */
   constructor(seed: number, rules: readonly LinkRule[], intervene?: OutcomeOverride) {
     this.#seed = seed;
     this.#intervene = intervene;
@@ -92,7 +92,7 @@ export class Links {
     return after.length === 1 ? [arrival(after[0] as Duration)] : after.map(arrival);
   }
 
-  /** Whether the connection broke after `sent`. If so, the frame was lost with it. */
+  /** Whether the connection broke after `sent`. If so, the frame was lost when the connection broke. */
   hasBrokenSince({ from, to }: Pick<Packet, 'from' | 'to'>, sent: TrueTime): boolean {
     return this.#breaks.some(({ ends, at }) => at > sent && ends.some((end) => (end.from?.includes(from) ?? true) && (end.to?.includes(to) ?? true)));
   }
@@ -119,7 +119,7 @@ export class Links {
   }
 }
 
-/** The number of breaks to retain. Frames in flight arrive long before more breaks than this occur. */
+/** How many connection breaks are remembered. Older ones do not matter: a frame in flight arrives long before this many more breaks occur. */
 const maxBreaks = 64;
 
 interface ActiveLinkFault extends ActiveFault {

@@ -26,7 +26,7 @@ interface GeneratorInput {
   readonly other: string;
   /** The fault's duration. Half of the durations are short, so that the fault may go undetected. */
   readonly lasts: Duration;
-  /** A duration that covers several Berkeley rounds, if the plan has that much time left. */
+  /** A duration that covers several rounds of Berkeley's algorithm, if the plan has that much time left. */
   readonly rounds: Duration;
 }
 
@@ -84,7 +84,7 @@ const generators = {
   break: ({ one }) => ({ verb: 'break', links: { from: [one], both: true } }),
   clock: ({ one, lasts, random }) => {
     const fault = randomClockFault(random);
-    // A step or a bit flip is permanent, so it has no duration.
+    // A clock jump (`step`) or a bit flip is permanent, so it has no duration.
     return { verb: 'clock', node: one, fault, ...(fault.fault === 'step' || fault.fault === 'flip' ? {} : { lasts }) };
   },
   lie: ({ one, other, rounds, random }) => {

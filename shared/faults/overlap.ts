@@ -1,6 +1,7 @@
 /**
  * How overlapping faults combine. A fault is active from its start until its own end, or until a command undoes it; the end of one fault never
- * ends another. Faults with different keys all apply. Of those with the same key, the newest one applies.
+ * ends another. A fault's key identifies its kind and its target. Faults with different keys all apply. Of the faults with the same key, the newest
+ * one applies.
  */
 import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type NodeFault } from './types.ts';
 
@@ -8,9 +9,12 @@ import { type FaultAction, isLinkFault, type LinkEnds, type LinkFault, type Node
 export type FaultGroup = 'down' | 'pause' | 'slow' | 'freeze' | 'wobble' | 'lie';
 
 export interface Overlap {
-  /** Equal for faults of the same kind on the same target. `undefined` for a fault that adds to any other, even to an equal one. */
+  /**
+   * Equal for faults of the same kind on the same target. `undefined` for a fault whose effect always adds to that of other faults, even identical
+   * ones.
+   */
   readonly key: string | undefined;
-  /** Whether the fault has a value, such as a probability, that takes the place of an older fault's. */
+  /** Whether the fault has a value, such as a probability, that replaces the value of an older fault with the same key. */
   readonly overrides: boolean;
 }
 
@@ -55,7 +59,7 @@ export interface ActiveFault extends Overlap {
   readonly until: number;
 }
 
-/** Appends a fault to a list, oldest first, and drops the older faults of its key that cannot outlast it. */
+/** Appends a fault to a list that is ordered oldest first. Drops the older faults with the same key that end no later than the new one. */
 export const addFault = <F extends ActiveFault>(faults: readonly F[], added: F): readonly F[] => [
   ...faults.filter(({ key, until }) => key === undefined || key !== added.key || until > added.until),
   added,

@@ -1,4 +1,7 @@
-/** Chooses the clock steps of `scramble`, which sets the clocks of a running cluster apart so that a user can watch them synchronise. */
+/**
+ * Chooses the clock steps (jumps) of the command `scramble`. The command makes the clocks of a running cluster differ, so that a user can watch them
+ * synchronise.
+ */
 import { type Duration, milliseconds } from '../time.ts';
 
 export interface ClockStep<N> {
@@ -12,8 +15,9 @@ const sizesMs = [480, 240, 360, 120, 420, 180, 300, 60];
 const stepAt = (index: number): Duration => milliseconds((index % 2 === 0 ? 1 : -1) * (sizesMs[Math.floor(index / 2) % sizesMs.length] ?? 0));
 
 /**
- * One step for each running member and device, members first. The leader gets none: a leader that others follow slews by only 0.5 ms/s.
- * Berkeley with the discipline `offset` recovers only while a majority of the members agrees, so there only a minority is stepped.
+ * One step for each running member and device, members first. The leader gets no step, because a leader that others follow corrects its clock by only
+ * 0.5 ms per second. With the discipline `offset` (which corrects a clock's time but not its rate), Berkeley recovers only while a majority of the
+ * members agrees. In that case only a minority of the members gets a step.
  */
 export function scrambleSteps<N extends { readonly id: number; readonly role: string }>(
   running: readonly N[],

@@ -1,6 +1,6 @@
 /**
- * Shrinks a failing plan by delta debugging (Zeller and Hildebrandt 2002, "Simplifying and isolating failure-inducing input"). It removes halves,
- * then quarters, down to single faults, until any further removal makes the failure disappear.
+ * Shrinks a list of faults that makes a run fail, by delta debugging (Zeller and Hildebrandt 2002, "Simplifying and isolating failure-inducing
+ * input"). It removes halves, then quarters, down to single faults, until any further removal makes the failure disappear.
  */
 export function shrinkPlan<T>(plan: readonly T[], fails: (part: readonly T[]) => boolean): readonly T[] {
   let current = plan;

@@ -4,7 +4,10 @@ import { isTimeUnit } from '../time.ts';
 const endsInNumber = /(?:^|[:=])[+\-−–]?[\d.,]*\d$/;
 const startsWithUnit = (word: string): boolean => isTimeUnit(word.split(':')[0] ?? '') || /^ppm$/i.test(word);
 
-/** `isNode` is for the receivers of `lie`: it prevents a node id and a node named like a unit, such as `1 h`, from being joined into a duration. */
+/**
+ * `isNode` is needed for the list of receivers of the command `lie`. There, `1 h` may be the node with id 1 and a node named `h`, and must not be
+ * joined into a duration.
+ */
 export function tokenise(parts: readonly string[], isNode: (word: string) => boolean = () => false): readonly string[] {
   const words: string[] = [];
   for (const part of parts.flatMap((text) => text.split(/\s+/)).filter((text) => text !== '')) {

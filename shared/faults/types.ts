@@ -1,5 +1,6 @@
 /**
- * The faults that can be injected into a cluster. Scenarios, swarms, the command line and the console share these types in every runtime.
+ * The faults that can be injected into a cluster. Scenarios, tests with random clusters, the command line and the console share these types in every
+ * runtime.
  *
  * A link fault affects the messages between its ends; `heal` reverts all link faults and restores the configured links. A node fault affects a
  * process or its raw clock, and ends when the process ends. `shared/faults/overlap.ts` defines how faults combine.
@@ -78,7 +79,7 @@ export const isLinkCommandName = (commandName: string): commandName is LinkComma
   (linkCommandNames as readonly string[]).includes(commandName);
 export const isLinkFault = <N>(fault: { readonly verb: string } | LinkFault<N>): fault is LinkFault<N> => isLinkCommandName(fault.verb);
 
-/** Maximum duration of a live fault, so that a forgotten one expires. */
+/** The maximum duration of a fault in a running cluster, so that a fault that the user has forgotten expires. */
 export const maxFaultDuration = seconds(600);
 
 /** The link rules for a fault injected at `now`. `heal` and `break` add no rules. */

@@ -33,7 +33,7 @@ const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ cloc
 const schemas: ReadonlyMap<unknown, z.ZodType> = new Map<string, z.ZodType>([...Object.entries(events), ...notes]);
 const schemasOfVersion1: ReadonlyMap<unknown, z.ZodType> = new Map([...schemas, ...Object.entries(version1Schemas)]);
 
-/** `source` names the text in error messages. `isForLabView` adds the limits of the Lab view. */
+/** `source` names the text in error messages. `isForLabView` also applies the size limits of the web UI's Lab view. */
 export function readHistory(text: string, source: string, { isForLabView = false } = {}): HistoryRead {
   const tooLong = lineCountError(text, source);
   if (tooLong !== undefined) return { ok: false, error: tooLong };
@@ -61,7 +61,7 @@ function parseLines(text: string): readonly Line[] {
     const fields = parseJson(line);
     if (isNestedTooDeeply(fields)) throw notAnEvent(i + 1, `it is nested more than ${maxNesting} levels deep`);
     if (!isObject(fields)) throw notAnEvent(i + 1, fields === undefined ? 'it is not JSON' : 'expected a JSON object');
-    // The marker is checked at once: the lines after it may have any syntax in a later version.
+    // The marker (the keys `format` and `version`) is checked at once, because in a later version the lines after it may have any syntax.
     const error = markerError(fields);
     if (error !== undefined) throw new LineError(i + 1, error);
     return [{ number: i + 1, fields }];
@@ -75,7 +75,7 @@ function markerError({ format, version, edits }: Fields): string | undefined {
   return versionError(historyFormat, version);
 }
 
-/** The marker may be on any line, so that a file can be sorted. */
+/** The marker may be on any line, so that a user can sort the lines of a file. */
 function readHeader(lines: readonly Line[]): HistoryHeader {
   const [marked, second] = lines.filter(({ fields }) => fields.format !== undefined);
   if (second !== undefined) throw new LineError(second.number, 'a second history begins here. A file can hold only one.');
@@ -116,8 +116,8 @@ function readEvent({ number, fields }: Line, fileVersion: number): HistoryEvent 
 }
 
 /**
- * The wire protocol limits sizes and values. The simulator does not, so a scenario with 100 nodes or an extreme drift writes events beyond these
- * limits.
+ * The protocol between real nodes limits sizes and values. The simulator has no such limits, so a scenario with 100 nodes or an extreme drift writes
+ * events that exceed them.
  */
 const isWireLimit = ({ code, path: [key] }: z.core.$ZodIssue): boolean =>
   (code === 'too_big' || code === 'too_small') && key !== 'node' && key !== 'trueUs';

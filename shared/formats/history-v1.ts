@@ -1,6 +1,6 @@
 /**
- * Migrates version 1 events. It copies recorded values to their current fields and removes nothing. A value that version 1 did not record stays
- * absent. The migration is idempotent.
+ * Converts the events of a version 1 history file to the current format. The migration copies recorded values to their current fields and removes
+ * nothing. A value that version 1 did not record stays absent. The migration is idempotent.
  */
 import { z } from 'zod';
 import { count, id } from '../model/schema.ts';
@@ -11,7 +11,7 @@ import { messages } from '../wire/messages.ts';
 export type Fields = Readonly<Record<string, unknown>>;
 export const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Version 1 has no marker, and its clock segments have no frequency correction. */
+/** A version 1 file has no version marker. It is recognised by its `clock.line` events, which have no frequency correction. */
 export function looksLikeVersion1(lines: readonly Fields[]): boolean {
   const segments = lines.filter(({ kind }) => kind === 'clock.line');
   return segments.length > 0 && segments.every((segment) => !('frequencyPpm' in segment));
@@ -57,7 +57,7 @@ const migrations: ReadonlyMap<unknown, Migration> = new Map(
   } satisfies Readonly<Record<string, Migration>>),
 );
 
-/** Version 1 clocks were only ever corrected by offset: the discipline `offset`, with no frequency correction. */
+/** Version 1 corrected only the time of a clock, never its rate. In current terms, that is the discipline `offset`, with no frequency correction. */
 export function migrateVersion1(event: Fields): Fields {
   const { kind, message } = event;
   if (kind === 'clock.line') return { ...event, frequencyPpm: 0 };

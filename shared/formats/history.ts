@@ -1,8 +1,8 @@
 /**
  * The history file: its contents and its writer. docs/reference/formats.md describes the format.
  *
- * The marker and the run record are extra keys of the first event, not a line of their own. Every line is therefore an event, as programs
- * written for versions 1 and 2 expect.
+ * The marker (`format` and `version`) and the run record (the configuration of the run) are extra keys of the first event, not a line of their own.
+ * Every line is therefore an event, as programs written for versions 1 and 2 expect.
  */
 import type { HistoryEvent } from '../history.ts';
 import type { RunInfo, RunRecord } from './run-record.ts';
@@ -14,7 +14,7 @@ export type HistoryHeader<Run extends RunInfo = RunRecord> =
   | { readonly version: 1 | 2; readonly run?: undefined };
 
 export type HistoryFile = HistoryHeader & {
-  /** Every line of the file, in the file's order, including the console's notes and kinds that only version 1 has. */
+  /** Every line of the file, in the file's order. This includes the events that the console added, and the kinds of event that only version 1 has. */
   readonly events: readonly HistoryEvent[];
 };
 
@@ -27,7 +27,7 @@ export function writeHistory({ version, run }: HistoryHeader, events: readonly o
   return events.map((event, i) => `${JSON.stringify(i === 0 ? { ...header, ...event } : event)}\n`).join('');
 }
 
-/** A span of a run, from its first event. It must have every node's events up to `untilUs`. */
+/** The part of a run from the first of `events` to `untilUs`. It must have every node's events up to `untilUs`. */
 export interface HistorySpan {
   readonly header: HistoryHeader<RunInfo>;
   /** Ordered by true time. */
@@ -40,5 +40,5 @@ export function writeHistorySpan({ header, events, untilUs }: HistorySpan): stri
   return writeHistory(header.run === undefined ? header : { ...header, run: { ...header.run, fromUs, untilUs } }, events);
 }
 
-/** A console of release 0.1.0 reports no configuration, which makes its history one of version 2. */
+/** A console of release 0.1.0 reports no configuration, so its history is written as version 2. */
 export const headerOf = (run: RunInfo | undefined): HistoryHeader<RunInfo> => (run === undefined ? { version: 2 } : { version: 3, run });

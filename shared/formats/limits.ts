@@ -4,12 +4,15 @@ const mebibyte = 1024 * 1024;
 
 export const maxHistoryBytes = 256 * mebibyte;
 export const maxHistoryLines = 500_000;
-/** In characters. The first line is the longest, because it holds the run record. */
+/** In characters. The first line is the longest, because it also holds the configuration of the run. */
 export const maxLineLength = 4 * mebibyte;
 /** The nesting depth of objects and arrays. It is limited because the code that copies or writes a value is recursive. */
 export const maxNesting = 64;
 
-/** The Lab view computes the state of every node for every 100 ms of a history. The command line has neither of these limits. */
+/**
+ * The web UI's Lab view computes the state of every node for every 100 ms of a history, so it limits the nodes and the hours. The command line has
+ * neither limit.
+ */
 export const maxViewedNodes = 256;
 export const maxViewedHours = 24;
 

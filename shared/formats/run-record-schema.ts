@@ -1,6 +1,7 @@
 /**
- * The run record of history format version 3. Stored files have these keys, so renaming a configuration field needs a migration or a new
- * version. The compiler compares the schema with the type and reports such a rename.
+ * The schema of the run record: the configuration and other data that a history file of version 3 stores in addition to its events. Stored files have
+ * these keys, so renaming a configuration field needs a migration or a new version. The compiler compares the schema with the type and reports such a
+ * rename.
  */
 import { z } from 'zod';
 import { averages } from '../clocks/agreement.ts';
@@ -12,7 +13,7 @@ import { type Ppm, ppm, type TrueTime } from '../time.ts';
 import { setup } from '../wire/node-events.ts';
 import type { RunRecord } from './run-record.ts';
 
-/** A scenario file accepts negative durations, and the history of its run must open too. */
+/** Negative durations are valid here, because a scenario file accepts them, and the history of that scenario's run must be readable. */
 const duration = offset;
 const rho = z.number().transform((value): Ppm => ppm(value));
 const clockSettings = { period: duration, settle: duration, discipline: setup.discipline, rho, voidAfter: duration };

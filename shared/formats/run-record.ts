@@ -1,6 +1,6 @@
 /**
- * The run record: the data that a history file stores in addition to its events, so that it can be checked again without its scenario. Times are in
- * microseconds.
+ * The run record: the data that a history file stores in addition to its events, so that the history can be checked again without its scenario. Times
+ * are in microseconds.
  */
 import type { VerdictKind } from '../checkers/verdict.ts';
 import type { ElectionConfig } from '../elections/config.ts';
@@ -25,10 +25,10 @@ export interface ClusterConfig {
   readonly election: Settings<ElectionConfig> | null;
   readonly mutex: Settings<MutexConfig> | null;
   readonly fencing: boolean;
-  /** In the syntax of LINK_DELAY; `null` if links add no delay. */
+  /** In the syntax of the environment variable LINK_DELAY; `null` if links add no delay. */
   readonly delay: string | null;
   readonly loss: number;
-  /** The faults of LINKS on a live cluster, as lines of a scenario file. */
+  /** The link faults that the environment variable LINKS sets on a live cluster, as lines of a scenario file. */
   readonly links?: readonly string[];
   /** Present if the nodes wait for Prometheus: how long after its start a node may delay its first clock reading. */
   readonly prometheusWait?: Duration;
@@ -37,9 +37,9 @@ export interface ClusterConfig {
 /** A change of algorithms, at the time when the first node applied it. */
 export type Switch = Pick<EventOf<'node.switched'>, 'trueUs' | 'number' | 'generation' | 'election' | 'mode' | 'clock' | 'discipline' | 'mutex'>;
 
-/** The part of the record that is the same for every span of a run. */
+/** The part of the record that stays the same, whichever period of the run a file holds. */
 export interface RunInfo {
-  /** The version of Lockstep that ran it. */
+  /** The version of Lockstep that made the run. */
   readonly release: string;
   readonly runtime: string;
   readonly config: ClusterConfig;

@@ -1,6 +1,6 @@
 /**
  * Commit wait (Corbett and others 2012, "Spanner", section 4.1.2). A transaction takes the latest possible current time as its timestamp. It commits
- * once the earliest possible current time is later than that, so the timestamp is in the past on every clock.
+ * once the earliest possible current time is later than the timestamp, so the timestamp is in the past on every clock.
  */
 import { isPast, leaderInterval } from '../clocks/estimation/interval.ts';
 import type { EventBody } from '../history.ts';
@@ -23,7 +23,10 @@ export const commitPollInterval = milliseconds(0.05);
 export const timeIntervalOf = (host: TransactionHost): ReturnType<typeof leaderInterval> =>
   host.state && leaderInterval(syncStateOf(host.state), host.reading());
 
-/** Starts a transaction, and records an event at its timestamp and at its commit. Returns false, and starts none, if the node has no error bound. */
+/**
+ * Starts a transaction. Records one event when the transaction gets its timestamp, and one when it commits. Returns false, and starts no transaction,
+ * if the node's clock has no error bound.
+ */
 export function commit(host: TransactionHost, ports: Pick<Ports, 'now' | 'wakeAt'>): boolean {
   const began = ports.now();
   const first = timeIntervalOf(host);

@@ -2,8 +2,9 @@
  * Runs one incarnation of one node in any runtime. A `Host` is an object, not a machine: it reads the clock, sets timers, passes
  * messages to the links, counts them, and records the history. A runtime only implements the five methods of `Ports`.
  *
- * Inputs are handled one at a time, and all effects of an input happen at its instant. The clock's rate can also change without an input (a
- * breakpoint). The host then records a new clock segment for the oracle, with the exact instant of the breakpoint.
+ * Inputs are handled one at a time, and all effects of an input happen at the instant of that input. The clock's rate can also change without an
+ * input; such an instant is a breakpoint. The host then records a new clock segment (a period in which the rate is constant), which starts exactly at
+ * the breakpoint. The oracle, the code that computes each clock's true error, reads these segments.
  */
 
 import type { ClockFault } from '../clocks/oscillator.ts';
@@ -29,7 +30,7 @@ export class Host implements DriverContext<Node>, Sender {
   readonly #driver: Driver<Node>;
   readonly #clocks: NodeClocks;
   readonly #recorder: Recorder;
-  /** The token of each timer's current wake-up. A wake-up with another token is out of date. */
+  /** For each timer, an object that identifies its current wake-up. A wake-up that holds another object is out of date. */
   readonly #timers = new Map<Node['timer'], object>();
   readonly #queuedInputs: (() => void)[] = [];
   #paused = false;
@@ -126,7 +127,7 @@ export class Host implements DriverContext<Node>, Sender {
     this.#publishClockChange();
   }
 
-  /** Delivers a command, a failure hint, or one of this node's messages that could not be delivered. */
+  /** Delivers a command, a report that a peer is unreachable, or one of this node's messages that could not be delivered. */
   deliver(input: Input<Node>): void {
     this.handleInput(() => this.#driver.deliver(input));
   }
@@ -143,8 +144,8 @@ export class Host implements DriverContext<Node>, Sender {
   }
 
   /**
-   * Records whether the receiver accepted a message. The history shows this, but the protocol learns of a failure only for a message that it must
-   * forward.
+   * Records whether the receiver accepted a message. The history shows every failed delivery. The protocol learns of a failed delivery only if the
+   * message is forwarded from node to node, as in a ring election.
    */
   reportDelivery({ to, message, recorded, repeated }: Envelope, accepted: boolean): void {
     if (repeated) return;
@@ -184,7 +185,7 @@ export class Host implements DriverContext<Node>, Sender {
     return this.now();
   }
 
-  /** The oracle's clock segment at `at`. All earlier events of this node have been recorded when it returns. */
+  /** The clock segment at `at`, for the oracle. When this method returns, all earlier events of this node have been recorded. */
   segment(at?: TrueTime): ClockSegment {
     this.#clocks.advanceTo(at);
     return this.#setup.clock.segment(this.#clocks.now, syncStateOf(this.state));

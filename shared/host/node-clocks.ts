@@ -1,8 +1,9 @@
 /**
  * Advances a node's clocks from instant to instant, and reports their breakpoints.
  *
- * Time never goes back: an input that arrived before the previous one was handled gets that one's instant. A breakpoint is an instant at which the
- * clock's rate changes without an input. Each is reported with its exact instant, even if nothing else happens then.
+ * Time never goes back: if an input arrived before the instant at which the previous input was handled, it counts as arriving at that instant. A
+ * breakpoint is an instant at which the clock's rate changes without an input. Each breakpoint is reported with its exact instant, even if nothing
+ * else happens then.
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
 import type { Adjustment, ClockReadings } from '../protocol.ts';
@@ -25,7 +26,7 @@ export class NodeClocks {
   /** Called for each breakpoint, in order. */
   readonly #onBreakpoint: (at: TrueTime) => void;
   #now: TrueTime;
-  /** The disciplined clock at `#cachedAt`. It is cached because every event of an instant reads it. */
+  /** The disciplined (corrected) clock at `#cachedAt`. It is cached because every event of an instant reads it. */
   #cachedTime = 0 as ClockTime;
   #cachedAt = Number.NaN;
   #nextBreakpoint: TrueTime | undefined;

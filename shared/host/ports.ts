@@ -37,9 +37,9 @@ export interface Envelope {
   /** The message as the history records it; `null` if it is not recorded. */
   readonly recorded: Node['message'] | null;
   readonly stamp: Stamp;
-  /** The sender's raw clock at the send. A runtime in which sending takes time substitutes the actual departure time. */
+  /** The sender's raw clock at the send. If sending takes time in a runtime, that runtime replaces this value with the actual departure time. */
   readonly departed: RawTime;
-  /** The true time of the send. Only the oracle uses it. */
+  /** The true time of the send. It is used only to measure and check the run; no algorithm reads it. */
   readonly sent: TrueTime;
   /** True for a duplicate of a message in transit, and for a corrupted copy. The outcome of such a copy is not counted. */
   readonly repeated: boolean;

@@ -1,5 +1,6 @@
 /**
- * Records the events of one incarnation of a node. Each event gets a sequence number and a timestamp on every timescale.
+ * Records the events of one incarnation of a node. Each event gets a sequence number and timestamps: true time, the node's clock and its logical
+ * clocks.
  *
  * Three in four events are about messages. Those are built as one object literal, which is much faster than spreading their fields.
  */
@@ -31,7 +32,7 @@ export class Recorder {
     this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...event });
   }
 
-  /** Records a clock segment. The event gets the segment's start time. */
+  /** Records a clock segment (a period in which the clock's rate is constant). The event gets the segment's start time. */
   recordSegment(segment: ClockSegment, stamp: Stamp): void {
     this.record({ kind: 'clock.line', ...segment }, stamp, segment.trueUs);
   }

@@ -1,4 +1,4 @@
-/** The inputs of a host: the node to run, and the objects that are shared with other nodes or survive a restart. */
+/** The inputs of a `Host`, the object that runs one node: the node to run, and the objects that are shared with other nodes or survive a restart. */
 import type { Links } from '../faults/links.ts';
 import type { Node } from '../node.ts';
 import type { Member, PersistentState, Protocol } from '../protocol.ts';
@@ -16,6 +16,6 @@ export interface HostSetup extends ClockSetup {
   readonly numbers: { next: number };
   /** The state that an earlier incarnation persisted. */
   readonly stored: PersistentState | undefined;
-  /** Whether to maintain vector clocks for the history. If false, every stamp has an empty one. */
+  /** Whether to maintain vector clocks for the history. If false, every message and event has an empty vector clock. */
   readonly vectors: boolean;
 }

@@ -7,7 +7,10 @@ export abstract class ScheduledTask {
   /** The due time. The queue sets it, and `order`, which breaks ties. */
   at = 0 as TrueTime;
   order = 0;
-  /** The task that was added next, if it is due at the same instant. Chaining keeps a broadcast from filling the heap. */
+  /**
+   * The task that was added next, if it is due at the same instant. Such tasks form a chain, so the many messages of a broadcast need only one heap
+   * entry.
+   */
   next: ScheduledTask | undefined = undefined;
 
   abstract run(): void;

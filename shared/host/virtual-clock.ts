@@ -1,8 +1,9 @@
 /**
- * The clock of one node: a simulated oscillator, the corrections on top of it, and the oracle's description of both.
+ * The clock of one node: a simulated oscillator, and the corrections on top of it. The corrected value is the disciplined clock. The class also
+ * describes the clock to the oracle (the code that computes true errors) as clock segments: periods in which the rate is constant.
  *
  * Simulated and real runtimes use it in the same way; only their source of true time differs. Before a runtime reads the clock at an instant, it must
- * advance it past all earlier breakpoints (changes of rate). To record each clock segment, it advances one breakpoint at a time.
+ * advance the clock past all earlier breakpoints (changes of rate). To record each clock segment, the runtime advances one breakpoint at a time.
  */
 import * as disciplined from '../clocks/disciplined.ts';
 import * as oscillators from '../clocks/oscillator.ts';
@@ -45,7 +46,7 @@ export class VirtualClock {
     return disciplined.readDisciplined(this.#discipline, this.#raw(at));
   }
 
-  /** The raw clock at `at`, or at its next breakpoint if that is earlier. The result is never more than the real value at `at`. */
+  /** The raw clock at `at`, or at its next breakpoint if that is earlier. So the result is never more than the raw clock will really show at `at`. */
   raw(at: TrueTime): RawTime {
     return this.#raw(Math.min(at, this.#oscillator.nextBreakpoint ?? at) as TrueTime);
   }
@@ -61,7 +62,10 @@ export class VirtualClock {
     this.#discipline = disciplined.carryOverJump(this.#discipline, before, this.#raw(at));
   }
 
-  /** The next instant at which the disciplined clock's rate changes without an input: a breakpoint of the oscillator, or the end of a slew. */
+  /**
+   * The next instant at which the disciplined clock's rate changes without an input: a breakpoint of the oscillator, or the end of a slew (a gradual
+   * correction).
+   */
   nextBreakpoint(): TrueTime | undefined {
     const slewEndRaw = disciplined.slewEndsAt(this.#discipline, this.#raw(this.#advancedTo));
     const slewEnd = slewEndRaw === undefined ? undefined : oscillators.timeOfReading(this.#oscillator, slewEndRaw);

@@ -1,9 +1,10 @@
 /**
  * Fair-loss links: they may lose, duplicate and reorder messages (Cachin, Guerraoui and Rodrigues 2011, section 2.4.2). Running a lock over them
- * shows why it needs perfect links.
+ * shows why the lock needs perfect links, which deliver each message once and in order.
  *
- * When a session with a peer starts, a lock resets its state for that peer and repeats its request. So no message may pass before then. A node sends
- * nothing to a peer without a session, and the session starts with the peer's first heartbeat or first message, whichever arrives first.
+ * A session is the contact with one incarnation of a peer. When a session starts, a lock resets its state for that peer and repeats its request. So
+ * no message may pass before the session has started. A node sends nothing to a peer without a session, and the session starts with the peer's first
+ * heartbeat or first message, whichever arrives first.
  */
 import { type Incarnation, incarnation, type NodeId } from '../protocol.ts';
 import { type Frame, findSession, type Links, newSession, putSession, type Sessions } from './types.ts';

@@ -1,4 +1,7 @@
-/** Schemas of the session header and the session messages. Session messages do not count towards a protocol's message cost. */
+/**
+ * Schemas of the header and the messages of a session, a reliable and ordered channel between two nodes. Session messages do not count towards a
+ * protocol's message cost.
+ */
 import { z } from 'zod';
 import { count, type Shapes, senderIncarnation } from '../model/schema.ts';
 

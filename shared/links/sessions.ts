@@ -3,10 +3,10 @@
  * delivered once, in FIFO order (stubborn and perfect links: Cachin, Guerraoui and Rodrigues 2011, sections 2.4.3 to 2.4.5).
  *
  * A session connects one incarnation of a node with one incarnation of a peer. If either restarts, a new session starts, the messages of the old one
- * are discarded, and both protocols are notified of how the new one started. A session therefore opens with a handshake, and carries no message until
- * the peer has answered. Only then is it known which side knew an earlier incarnation of the other.
+ * are discarded, and the protocol on each side is told which node restarted. A session therefore opens with a handshake, and carries no message until
+ * the peer has answered. Only the handshake shows which side knew an earlier incarnation of the other.
  *
- * Acknowledgements are piggybacked on messages in the other direction. If there is none, the acknowledgement is sent alone after a delay.
+ * Acknowledgements are piggybacked on messages in the other direction. If there is no such message, the acknowledgement is sent alone after a delay.
  */
 import type { Effect, Incarnation, NodeId } from '../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest } from '../time.ts';
@@ -60,7 +60,8 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
       const previous = known?.established ? { start: known.start, number: known.number } : known?.previous;
       return { ...sendHello(state, newSession(peer, peerIncarnation, 0, hasKnown(known), previous), now), notifications: [] };
     }
-    // The later incarnation never answered, and this one is alive. Messages sent in between are lost, so start a new session.
+    // A later incarnation of the peer was announced but never answered, and this earlier one is alive. Messages sent meanwhile are lost, so start a
+    // new session.
     if (known.start > peerIncarnation && !known.established) {
       const number = known.previous?.start === peerIncarnation ? known.previous.number + 1 : 0;
       return { ...sendHello(state, newSession(peer, peerIncarnation, number, hasKnown(known)), now), notifications: [] };
@@ -133,7 +134,7 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
 
   function armTimers(state: Sessions<M>, now: MonoTime): LinkStep<M> {
     const oldest = earliestResendTime(state);
-    // Reset the timer if a frame is due before it fires, so that the frame does not wait for the long backoff of a silent peer.
+    // Set the timer again if a frame is due before the timer fires. Otherwise the frame would wait for the long backoff of another, silent peer.
     const first = oldest !== undefined && oldest < (state.resendAt ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
     const needsAckTimer = !state.ackTimerSet && state.peers.some((session) => session.ackDue);
     if (first === undefined && !needsAckTimer) return { sessions: state, effects: [] };

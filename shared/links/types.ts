@@ -1,6 +1,7 @@
 /**
  * Types and state shared by the two link implementations: perfect links (`shared/links/sessions.ts`) and fair-loss links
- * (`shared/links/fair-loss.ts`).
+ * (`shared/links/fair-loss.ts`). A session is a channel between one incarnation of this node and one of a peer. A frame is what a link transmits: a
+ * message, a retransmission, a hello (which opens a session) or an acknowledgement.
  */
 import type { Effect, Incarnation, NodeId } from '../protocol.ts';
 import type { MonoTime } from '../time.ts';
@@ -47,8 +48,8 @@ export interface Session<M> {
   /** True once the peer has sent a frame in this session. */
   readonly established: boolean;
   /**
-   * The session with an earlier incarnation of the peer. Its numbering continues if the later incarnation, known only from other nodes, never
-   * answers.
+   * The session with an earlier incarnation of the peer. The later incarnation may be known only from other nodes, and may never answer. The next
+   * session with the earlier incarnation then gets the number after this one's.
    */
   readonly previous: Pick<Session<M>, 'start' | 'number'> | undefined;
   readonly sent: number;
@@ -74,7 +75,7 @@ export interface Sessions<M> {
  * knew an earlier incarnation of this node.
  */
 export type SessionStart = 'first' | 'survivor' | 'newcomer';
-/** A message delivered to the protocol. `late`: a lost frame delayed it. `resent`: the lost frame was its own. */
+/** A message delivered to the protocol. `late`: the loss of a frame delayed this message. `resent`: this message itself had to be retransmitted. */
 export interface LinkDelivery<M> {
   readonly message: M;
   readonly late: boolean;
@@ -103,7 +104,7 @@ export interface LinkReceipt<M extends Message> extends LinkStep<M> {
 
 /** The links between one protocol instance and its peers. */
 export interface Links<M extends Message> {
-  /** Drops the message if the session has not started. The protocol must send the peer what it needs when the session starts. */
+  /** Drops the message if the session has not started. So when a session starts, the protocol must send again whatever the peer still needs. */
   send(state: Sessions<M>, to: NodeId, message: M, now: MonoTime, isSuspected: boolean): LinkStep<M>;
   receive(state: Sessions<M>, from: NodeId, frame: Frame<M>, now: MonoTime): LinkReceipt<M>;
   /** Called when the failure detector trusts this incarnation of the peer, for the first time or again. */

@@ -17,7 +17,7 @@ export interface Workload {
 
 export interface MutexConfig extends LockOptions {
   readonly algorithm: MutexAlgorithm;
-  /** Increases when the algorithm is switched, so that the new lock's fencing tokens rank above all earlier ones. */
+  /** Increases when the cluster switches to another algorithm, so that the new lock's fencing tokens count as higher than all earlier ones. */
   readonly generation: number;
   readonly workload: Workload;
   /**
@@ -25,9 +25,12 @@ export interface MutexConfig extends LockOptions {
    * safety then depends on the failure detector.
    */
   readonly onCrash: 'block' | 'suspect';
-  /** The locks assume perfect links. `fair-loss` shows what goes wrong without them. */
+  /**
+   * The locks assume perfect links, which deliver each message once and in order. `fair-loss` links may lose, duplicate and reorder messages, to show
+   * what goes wrong.
+   */
   readonly links: 'perfect' | 'fair-loss';
-  /** The node that hosts the register. Without it, critical sections write nothing. */
+  /** The ledger, which holds the register that critical sections write to. Without a ledger, critical sections write nothing. */
   readonly ledger?: NodeId;
 }
 

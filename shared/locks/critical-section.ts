@@ -1,7 +1,9 @@
 /**
- * What a node does in the critical section: it reads the register with an `open` write, stays for a while, and stores the value plus one with a
- * `close` write. The node does not check its lease before it writes. It could be paused between the check and the write, so the ledger must refuse
- * stale writes.
+ * What a node does in the critical section. It sends the ledger two write messages. The first, `open`, reads the value of the ledger's
+ * register. The node then stays for a while (the hold time). The second, `close`, stores that value plus one.
+ *
+ * The node does not check its lease before it writes. A check would not help, because the node could be paused between the check and the write. So
+ * the ledger must refuse stale writes.
  */
 import type { Effect, FencingToken, NodeId } from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';

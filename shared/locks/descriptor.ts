@@ -4,7 +4,10 @@ import type { Descriptor } from '../model/descriptor.ts';
 import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
-/** For a lock, safety is mutual exclusion over perfect links, and liveness is no starvation: every request eventually leads to an entry. */
+/**
+ * For a lock, safety is mutual exclusion over links that deliver each message once and in order. Liveness is no starvation: every request eventually
+ * leads to an entry.
+ */
 export interface LockDescriptor extends Descriptor {
   /** The idea of the algorithm in half a sentence, used in scenario titles. */
   readonly idea: string;
@@ -24,11 +27,14 @@ export interface LockDescriptor extends Descriptor {
   readonly fairness?: 'request-order' | 'bounded-bypass';
   /** The lock can skip a suspected peer if `onCrash` is `suspect`. */
   readonly maySkipSuspects?: true;
-  /** Creates the lock: the published algorithm, wrapped in the code that handles a new coordinator, arbiter or token. */
+  /** Creates the lock: the published algorithm, wrapped in the code that handles a new coordinator, a restarted voter or a lost token. */
   lock(options: LockOptions): Lock<unknown, { readonly kind: string }>;
 }
 
-/** The liveness assumptions of every lock. Any of these disturbances may delay a node until the cluster has recovered. */
+/**
+ * The liveness assumptions of every lock. If one is broken, for example by a pause or a lost message, a node may have to wait until the cluster has
+ * recovered.
+ */
 export const stableCluster = [
   'no-long-pause',
   'accurate-detector',
@@ -55,7 +61,7 @@ export interface Cost {
   readonly each: boolean;
   /** The only possible costs of an entry, if there are just one or two. */
   readonly exactly?: readonly number[];
-  /** The mean over all nodes, if a formula is known. `light`: requests rarely overlap. `saturated`: all nodes are always requesting. */
+  /** The mean cost over all nodes, if a formula is known. `light`: requests rarely overlap. `saturated`: all nodes are always requesting. */
   readonly light?: number;
   readonly saturated?: number;
 }

@@ -1,6 +1,6 @@
 /**
- * Runs a lock in epochs. An algorithm with a coordinator or a token restarts from its initial state with each new coordinator or token. Every message
- * carries its epoch. A message of an earlier epoch is refused. A message of a later epoch is buffered until this node enters that epoch.
+ * Runs a lock in epochs. An epoch is the lifetime of one coordinator or one token. The algorithm restarts from its initial state in each epoch. Every
+ * message carries its epoch. A message of an earlier epoch is refused. A message of a later epoch is buffered until this node enters that epoch.
  */
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
 import { appendDeferred } from './deferred-inputs.ts';
@@ -60,7 +60,7 @@ export function withEpochs<S, M extends Message, T extends string = never>(lock:
     };
     apply(runInEpoch(next, (inner) => lock.start?.(inner) ?? [inner]));
     if (context.phase === 'wanted') apply(runInEpoch(next, (inner) => lock.request(inner, context.time, context)));
-    // The node entered in an earlier epoch, and must report that to the new coordinator.
+    // The node entered the critical section in an earlier epoch, and must report that to the new coordinator.
     if (context.phase === 'held') apply(runInEpoch(next, (inner) => lock.onSessionStart(inner, root, 'survivor', context)));
     const { early } = next;
     next = { ...next, early: [] };

@@ -22,11 +22,13 @@ export type MutexEvent =
   | { readonly kind: 'mutex.lapsed'; readonly request: number; readonly token: FencingToken }
   /** The coordinator revokes the grant of a node that has crashed, or whose lease has expired. */
   | { readonly kind: 'mutex.reclaimed'; readonly from: NodeId; readonly why: 'crashed' | 'lapsed' }
-  /** The token was lost with its holder, and the leader has created one with a higher term. `instead` is the term of the lost token. */
+  /**
+   * The token was lost when its holder crashed, and the leader has created a new token with a higher term. `instead` is the term of the lost token.
+   */
   | { readonly kind: 'mutex.regenerated'; readonly term: Term; readonly instead: Term | null }
-  /** A message was discarded: it has an older term, is a duplicate, or belongs to a session that has ended. */
+  /** A message was discarded: it has an older term, is a duplicate, or belongs to a session (a channel between two incarnations) that has ended. */
   | { readonly kind: 'mutex.refused'; readonly message: string; readonly from: NodeId; readonly why: 'stale-term' | 'duplicate' | 'outdated' }
-  /** The outcome of the section's write: the ledger accepted it (`written`), refused it (`fenced`), or never replied (`unwritten`). */
+  /** The outcome of the critical section's write: the ledger accepted it (`written`), refused it (`fenced`), or never replied (`unwritten`). */
   | { readonly kind: 'mutex.written'; readonly request: number; readonly value: number }
   | { readonly kind: 'mutex.fenced'; readonly request: number; readonly token: FencingToken | null; readonly highest: FencingToken | null }
   | { readonly kind: 'mutex.unwritten'; readonly request: number };

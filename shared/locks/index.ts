@@ -27,7 +27,7 @@ export type LockMessage = MessageOf<Pick<typeof lockMessages, KindOf<Locks> | Up
 export type LockTimer = Locks['timers'][number];
 
 export type BuiltInLock = (typeof builtIn)[number]['name'];
-/** The locks that run without a user's program. Every list of choices offers these. */
+/** The built-in locks, which need no user's program. These are the choices that Lockstep offers wherever it lists locks. */
 export const lockNames: readonly BuiltInLock[] = builtIn.map(({ name }) => name);
 export const locks = Object.fromEntries<LockDescriptor>(all.map((descriptor) => [descriptor.name, descriptor])) as Readonly<
   Record<MutexAlgorithm, LockDescriptor>
@@ -47,7 +47,7 @@ const leaseKinds = new Set(all.map((descriptor) => kindFor(descriptor, 'lease'))
 /** Whether this message kind grants a lease, in any lock. */
 export const isLease = (kind: string): boolean => leaseKinds.has(kind);
 
-/** The message kinds that maintain a token or a session. They are not part of the published algorithms. */
+/** The message kinds that find and replace a lost token, or that make links reliable (sessions). They are not part of the published algorithms. */
 export const upkeepKinds: readonly string[] = [...all.flatMap((descriptor) => ('upkeep' in descriptor ? descriptor.upkeep : [])), ...sessionKinds];
 
 const kindsByLock = new Map(all.map(({ name }) => [name, new Set([...kindsOf(name), ...(locks[name].upkeep ?? [])])]));
@@ -56,5 +56,5 @@ const commonTimers: readonly string[] = ['mutex.want', 'mutex.hold', 'mutex.writ
 export const lockTimersOf = (name: MutexAlgorithm): readonly string[] => [...commonTimers, ...locks[name].timers];
 export const isTimerOf = (name: MutexAlgorithm, timer: string): boolean => commonTimers.includes(timer) || locks[name].timers.includes(timer);
 
-/** Whether this lock uses the message kind, including token upkeep and session messages. */
+/** Whether this lock uses the message kind. The kinds in `upkeepKinds` count too, if the lock sends them. */
 export const isKindOfLock = (name: MutexAlgorithm, kind: string): boolean => kindsByLock.get(name)?.has(kind) === true || sessionKinds.includes(kind);

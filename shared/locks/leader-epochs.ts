@@ -1,6 +1,6 @@
 /**
- * Runs a lock whose coordinator is the leader, with one epoch per term. A deposed leader grants nothing, and a node without a leader sends no
- * request. Inputs that arrive while there is no leader are deferred.
+ * Runs a lock whose coordinator is the leader, with one epoch (one run of the algorithm from its initial state) per term. A node that has lost the
+ * leadership grants nothing, and a node without a leader sends no request. Inputs that arrive while there is no leader are deferred.
  *
  * A leader that was paused may continue in the same term. No other node has granted anything in that case, so the deferred inputs are replayed. With
  * a later term, the lock restarts.
@@ -69,7 +69,7 @@ export function withLeaderEpochs<S, M extends Message, T extends string>(lock: L
     const isSameTerm = s.epochState.epoch !== undefined && compareTerms(leader.term, s.epochState.epoch) === 0;
     let next: Next = [{ ...s, deferred: undefined }];
     if (!isSameTerm) next = withEpochState({ ...s, deferred: undefined }, epochs.begin(s.epochState, leader.term, leader.id, context));
-    // If the epoch has ended, replay only the messages, because some may belong to the new epoch.
+    // If the epoch has ended, replay only the received messages, because some may belong to the new epoch. Drop the other inputs.
     for (const input of isSameTerm ? deferred : deferred.filter(({ kind }) => kind === 'receive')) {
       const [before, ...effects] = next;
       // The age of a deferred grant is unknown, so mark it as late.

@@ -1,6 +1,6 @@
 /**
- * Connects a lock to its links. It sends the lock's messages, delivers received messages to the lock, and notifies the lock when a session starts. A
- * message from a node to itself bypasses the links and is delivered immediately.
+ * Connects a lock to its links. It sends the lock's messages, delivers received messages to the lock, and notifies the lock when a session (a channel
+ * to one incarnation of a peer) starts. A message from a node to itself bypasses the links and is delivered immediately.
  */
 import { fairLoss } from '../links/fair-loss.ts';
 import { perfectLinks } from '../links/sessions.ts';
@@ -71,11 +71,14 @@ export interface LinkedLock {
   run<S extends LockState>(state: S, now: Reading, call: LockCall): LockStep<S>;
   receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep<S>;
   expire<S extends LockState>(state: S, timer: LockTimer | SessionTimer, now: Reading): LockStep<S>;
-  /** The caller must already have applied the signal to `state.contender`. */
+  /** Passes a signal of the election or the failure detector to the lock. The caller must already have applied the signal to `state.contender`. */
   signal<S extends LockState>(state: S, signal: Signal, now: Reading): LockStep<S>;
   /** The peers that a requesting node is waiting for. */
   waitingFor(state: LockState): readonly NodeId[];
-  /** Enters the critical section if the lock allows it. Returns the fencing token, and the peers that were skipped as `maySkip` permits. */
+  /**
+   * Enters the critical section if the lock allows it. Returns the fencing token, and the peers whose permission is missing but for which `maySkip`
+   * is true.
+   */
   enter<S extends LockState>(state: S, now: Reading, maySkip: (id: NodeId) => boolean): Entry<S> | undefined;
   /** The term of the current fencing tokens, as far as this node knows. */
   term(state: LockState): Term | undefined;
@@ -114,7 +117,7 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
     armTimers: (state, now) => applyLinkStep(state, links.armTimers(state.sessions, now.mono)),
   };
 
-  /** One frame may deliver several messages, or none. */
+  /** One frame (one transmission on a link) may deliver no message or several, because messages that arrive out of order are buffered. */
   function receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep<S> {
     const isOtherProtocol = (frame.kind === 'session.hello' || frame.kind === 'session.ack') && frame.of !== algorithm;
     if (isOtherProtocol) return unchanged(state);

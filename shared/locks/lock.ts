@@ -29,8 +29,8 @@ export type LockEffect<M, T extends string = string> =
 export type Move<S, M, T extends string = string> = readonly [state: S, ...effects: readonly LockEffect<M, T>[]];
 
 /**
- * How a session starts. `first`: the nodes are new to each other. `survivor`: this node knew an earlier incarnation of the peer. `newcomer`: the peer
- * knew an earlier incarnation of this node.
+ * How a session (a channel between one incarnation of this node and one of a peer) starts. `first`: the nodes are new to each other. `survivor`: this
+ * node knew an earlier incarnation of the peer. `newcomer`: the peer knew an earlier incarnation of this node.
  */
 export type SessionStart = 'first' | 'survivor' | 'newcomer';
 
@@ -45,18 +45,21 @@ export interface Context {
   /** `now` is the node's monotonic clock, and `time` is its Lamport time. */
   readonly now: MonoTime;
   readonly time: number;
-  /** True if the received message was delayed, for example because a frame was lost and retransmitted. */
+  /** True if the received message was delayed, for example because it or an earlier message was lost and retransmitted. */
   readonly late: boolean;
   /** Whether a message sent to the peer now is expected to arrive: the session is established and the peer is not suspected. */
   readonly isReachable: (peer: NodeId) => boolean;
 }
 
 /**
- * A lock algorithm. The members use method syntax, so that TypeScript accepts a lock with its own message type as a general one. A lock never
- * receives another lock's messages.
+ * A lock algorithm. The functions are declared as methods, because TypeScript then accepts a lock with its own message type where a lock of any
+ * message type is expected. That is sound only because a lock never receives another lock's messages.
  */
 export interface Lock<S, M, T extends string = string> {
-  /** `root` is the coordinator or the first token holder; other locks ignore it. `previous` is the final state of the previous epoch. */
+  /**
+   * `root` is the coordinator or the first token holder; other locks ignore it. `previous` is the final state of the previous epoch (the lifetime of
+   * one coordinator or token).
+   */
   init(self: NodeId, others: readonly NodeId[], root: NodeId, previous?: S): S;
   /** The node requests the critical section at Lamport time `time`. */
   request(state: S, time: number, context: Context): Move<S, M, T>;
@@ -65,7 +68,7 @@ export interface Lock<S, M, T extends string = string> {
   release(state: S, context: Context): Move<S, M, T>;
   /** The peers that this node is waiting for. If the lock has no `enter` method, the node enters when this list is empty. */
   waitingFor(state: S, context: Context): readonly NodeId[];
-  /** Not in the papers: a session with the peer has started, and all earlier messages to and from it are void. */
+  /** Not in the papers: a session with the peer has started. No earlier message to or from the peer counts any more. */
   onSessionStart(state: S, peer: NodeId, how: SessionStart, context: Context): Move<S, M, T>;
   /** Enters the critical section and returns the fencing token. Returns undefined if the node may not enter yet. */
   enter?(state: S, context: Context): readonly [state: S, token: FencingToken | null] | undefined;
@@ -90,7 +93,10 @@ export interface Mutant<S, M, T extends string = string> {
   readonly name: string;
   readonly description: string;
   readonly rule: string;
-  /** The workload and quorums that expose the bug. The default is five nodes under saturated load, where a new request can hide a forgotten one. */
+  /**
+   * The workload and quorums that expose the bug. The default is five nodes that request again as soon as they exit. That default can hide a bug that
+   * forgets a request, because a new request follows.
+   */
   readonly where?: { readonly wants?: 'now-and-then' | 'once'; readonly quorums?: readonly (readonly number[])[] };
   plant(algorithm: Lock<S, M, T>): Partial<Lock<S, M, T>>;
 }

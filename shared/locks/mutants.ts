@@ -1,4 +1,4 @@
-/** The mutants of all locks, by algorithm. */
+/** The mutants of all locks, by algorithm. A mutant is a version with a deliberate bug that a checker must find. */
 import { mutants as central } from './central/mutants.ts';
 import { mutants as centralLease } from './central-lease/mutants.ts';
 import type { BuiltInLock } from './index.ts';

@@ -40,7 +40,7 @@ export interface MutexProtocol extends Protocol<MutexTypes> {
 
 type MutexStep = Step<MutexTypes>;
 
-/** `implementation` replaces the configured lock's own. */
+/** If `implementation` is given, it runs instead of the lock that `config` names. */
 export function mutex(config: MutexConfig, implementation?: Lock<unknown, { readonly kind: string }>): MutexProtocol {
   const { workload, resend, generation, algorithm, onCrash } = config;
   const maySkipSuspects = locks[algorithm].maySkipSuspects === true && onCrash === 'suspect';

@@ -1,8 +1,8 @@
 /**
  * The Bully algorithm (Garcia-Molina 1982, IEEE ToC C-31(1):48-59): the highest live node leads. Step numbers are Tanenbaum's.
  *
- * Elections are numbered. A node joins each election at most once, and never one whose result it knows. A flag would not be enough: COORDINATOR can
- * overtake an ELECTION message, which would then restart the election.
+ * Elections are numbered. A node joins each election at most once, and never one whose result it knows. A "busy" flag would not be enough:
+ * COORDINATOR can overtake an ELECTION message, which would then restart the election.
  */
 import { compareTerms } from '../../protocol.ts';
 import type { Algorithm, ElectionAction, Move, View } from '../algorithm.ts';
@@ -67,7 +67,7 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTim
 
     endElection,
 
-    /** Sends COORDINATOR to all members, up or down. Until T_ok expires, an ELECTION still in flight is answered with COORDINATOR. */
+    /** Sends COORDINATOR to all members, up or down. Until T_ok (`answerWithin`) expires, a late ELECTION is answered with COORDINATOR. */
     announce(s, term, { member }) {
       const others = member.members.filter((id) => id !== member.self);
       const sends = others.map((to): ElectionAction<Bully> => ({ to, message: { kind: 'bully.coordinator', term } }));

@@ -5,9 +5,9 @@ import type { ElectionOptions } from '../options.ts';
 import type { BullyTimeouts } from './messages.ts';
 
 /**
- * Every live node from the lowest initiator upwards sends ELECTION once to all higher nodes, and each live one answers. With unequal delays, a live
- * highest node may announce itself before every ELECTION has arrived; the formulas are then upper bounds. `silent` is a leader that only confirms its
- * term and sends no ELECTION.
+ * Every live node from the lowest initiator upwards sends ELECTION once to all higher nodes, and each live receiver answers. With unequal delays, a
+ * live highest node may announce itself before every ELECTION has arrived; the formulas are then upper bounds. `silent` is the id of a live leader
+ * that stays leader: it only repeats its announcement and sends no ELECTION.
  */
 export function cost({ ids, equalDelays, together = true }: ElectionConditions, { alive, first }: Participants, silent?: number): ExpectedCounts {
   const senders = alive.filter((id) => id >= first && id !== silent);
@@ -18,7 +18,7 @@ export function cost({ ids, equalDelays, together = true }: ElectionConditions, 
   return {
     'bully.election': { attempted: limitsOf(requests), delivered: limitsOf(answers) },
     'bully.ok': { attempted: limitsOf(answers), delivered: limitsOf(answers) },
-    // A live leader that confirms its term sends COORDINATOR only to the nodes that sent ELECTION.
+    // A live leader that stays leader sends COORDINATOR only to the nodes that sent ELECTION.
     'bully.coordinator':
       silent === undefined
         ? { attempted: exactly(ids.length - 1), delivered: exactly(alive.length - 1) }

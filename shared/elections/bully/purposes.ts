@@ -1,2 +1,2 @@
-/** The message kinds that both variants of Bully send, and the purpose of each. */
+/** The message kinds that Bully sends both with and without majority votes, and the purpose of each. */
 export const purposes = { 'bully.election': 'request', 'bully.ok': 'reply', 'bully.coordinator': 'announcement' } as const;

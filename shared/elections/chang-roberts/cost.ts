@@ -23,7 +23,7 @@ export function cost({ ring: order, initiators, together, equalDelays }: Electio
   return { 'chang-roberts.election': forwardedCount(max, min), 'chang-roberts.elected': forwardedCount(n) };
 }
 
-/** The first node after `id` whose id is at least as high, and the hops to it. */
+/** The first node after `id` on the ring whose id is at least as high, and the number of hops to that node. */
 function journeyOf(id: number, ring: readonly number[]): { readonly end: number; readonly hops: number } {
   const start = ring.indexOf(id);
   const ahead = [...ring.slice(start + 1), ...ring.slice(0, start + 1)];

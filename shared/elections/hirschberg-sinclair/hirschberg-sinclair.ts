@@ -1,7 +1,7 @@
 /**
  * The ring election of Hirschberg and Sinclair 1980 (CACM 23(11):627-628): candidates probe growing neighbourhoods in both directions.
  *
- * In phase k a probe travels 2^k hops each way. A higher node discards it and becomes a candidate; otherwise the last node replies. With both
+ * In phase k a probe travels 2^k hops each way. A higher node discards the probe and becomes a candidate; otherwise the last node replies. With both
  * replies, a candidate starts the next phase. A candidate that receives its own probe becomes leader, and ELECTED travels around once. At most about
  * n / 2^k candidates survive phase k, so O(n log n) messages are enough.
  */

@@ -3,7 +3,7 @@
  * appends its id. The initiator then picks the highest id as leader and sends COORDINATOR around once. Several initiators may run at the same time;
  * each list names the same leader.
  *
- * Each node raises the election number above every term that it knows, so the result is newer than any term that it replaces.
+ * Each node raises the election number above every term that it knows, so the winner's term is newer than any term that these nodes followed before.
  */
 import { isStale } from '../../detector/leadership.ts';
 import type { NodeId, Term } from '../../protocol.ts';
@@ -30,7 +30,7 @@ function electHighest(s: State, { list, incarnations, attempt, number }: RingEle
   const leaderIncarnation = incarnations[list.indexOf(node)];
   if (leaderIncarnation === undefined) return [s];
   const named: Term = { number, node, incarnation: leaderIncarnation };
-  // A node may have announced a leader after the list passed it.
+  // Another node may have announced a leader after the list passed that node. The new term must then get a higher number.
   const term = isStale(view, named) ? { ...named, number: view.highest + 1 } : named;
   const outcome: Message = { kind: 'ring.coordinator', initiator: self, incarnation, attempt, term, list, hops: 0 };
   return [{ ...s, gathering: undefined }, { clear: 'ring.lap' }, { elects: term }, { passes: outcome }];

@@ -1,4 +1,4 @@
-/** Adapts plain Bully to the state of safe Bully. The steps of plain Bully never read the votes. */
+/** Adapts plain Bully to the state of safe Bully (Bully with majority votes). The steps of plain Bully never read the votes. */
 import { isLeader } from '../../detector/leadership.ts';
 import type { NodeId, Reading } from '../../protocol.ts';
 import { elapsed, type MonoTime, sum } from '../../time.ts';
@@ -26,8 +26,9 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
 }
 
 /**
- * Answers ELECTION without starting an election, or returns `undefined` to let plain Bully handle it. A candidate is already in the election, so it
- * only sends OK. A leader that has missed no term also sends COORDINATOR: its lease is still valid, although the sender suspects it.
+ * Answers ELECTION without starting an election, or returns `undefined` to let plain Bully handle the message. A candidate is already in the
+ * election, so it only sends OK. A leader that has missed no term also sends COORDINATOR: the sender suspects the leader, but the leader's lease is
+ * still valid.
  */
 export function answerElection({ leadership, progress }: Context, from: NodeId, number: number): SafeBullyStep | undefined {
   const { term, highest } = leadership;
@@ -44,12 +45,13 @@ export const resetToIdle = ({ leadership, progress }: Context): Context => ({
 });
 
 /**
- * Handles the expiry of T_coord if the votes explain why no winner has announced itself. Otherwise returns `undefined`, and plain Bully handles it.
+ * Called when T_coord, the wait for COORDINATOR, expires. Keeps waiting if the winner may still be collecting votes. Otherwise returns `undefined`,
+ * and plain Bully handles the timeout.
  */
 export function awaitVotes(config: ElectionOptions, context: Context, now: Reading): SafeBullyStep | undefined {
   const { bully, votes } = context.progress;
   if (votes.seeking !== undefined) return noEffects(context);
-  // A node without persisted state may not vote yet, and after a cold start no node has any. So wait longer.
+  // A node that starts without persisted state may not vote for a while. When a new cluster starts, that is true of every node, so wait longer.
   if (bully.phase !== 'answered' || votes.barred <= now.mono) return undefined;
   const after = sum(elapsed(now.mono, votes.barred), config.coordinatorWithin);
   return { ...context, effects: [{ kind: 'set-timer', timer: 'bully.coordinator', after }] };

@@ -1,4 +1,7 @@
-/** The candidate role in safe Bully: the winner requests votes, counts them, and waits if grants to another node are still valid. */
+/**
+ * The candidate role in safe Bully (Bully with majority votes). The winner requests votes and counts them. Each vote is a grant: for the length of
+ * one lease, the voter votes for no other node. The candidate waits if grants to another node are still valid.
+ */
 import { isLeader, observeTerm, ownTerm, stepDown } from '../../detector/leadership.ts';
 import { type NodeId, peers, type Reading, type Term } from '../../protocol.ts';
 import { elapsed, later, type MonoTime, microseconds, shortest } from '../../time.ts';
@@ -9,7 +12,7 @@ import type { Refusal } from './messages.ts';
 import type { Context, SafeBully, SafeBullyStep } from './types.ts';
 import { findRefusal, grantVote, leaseEnd, majority, recordVote, type Votes } from './votes.ts';
 
-/** Jitter as a fraction of T_ok, so that candidates that wait for the same grants do not propose at the same moment. */
+/** Jitter as a fraction of the answer timeout T_ok. It keeps candidates that wait for the same grants from proposing at the same moment. */
 const jitterFraction = 0.5;
 
 /** `becomeLeader` is called when the candidate has the votes of a majority. */
@@ -91,8 +94,8 @@ export function createCandidate(config: ElectionOptions, becomeLeader: (context:
 }
 
 /**
- * Whether this node has only waited for its own grant to expire, has not proposed yet, and suspects all higher nodes. It then need not wait for their
- * answers a second time.
+ * Whether this node may propose without a new election. It may if it has only waited for its own vote for another node to expire, has not proposed
+ * yet, and suspects all higher nodes. It then need not wait a second time for the higher nodes to answer.
  */
 function canProposeDirectly({ leadership: { member, suspects }, progress: { votes } }: Context): boolean {
   if (votes.seeking?.phase !== 'waiting' || votes.asked?.term.number === votes.seeking.number) return false;

@@ -14,7 +14,7 @@ export const safeBully = {
   commands: ['bully.coordinator'],
   timers: ['bully.answer', 'bully.coordinator', 'bully.votes', 'bully.propose', 'bully.lease'],
   joinKind: 'bully.election',
-  // With bounded drift, no voter's grant expires before the leader's lease does.
+  // With bounded drift, no vote expires at its voter before the leader's lease expires at the leader.
   safety: ['bounded-drift'],
   liveness: synchronousModel,
   cost(conditions, participants) {

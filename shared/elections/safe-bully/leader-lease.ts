@@ -1,4 +1,7 @@
-/** The leader's lease. It lasts as long as the grants of a majority, which voters renew by acknowledging heartbeats. */
+/**
+ * The leader's lease in Bully with majority votes. A vote is valid for a limited time, and is called a grant. The lease lasts as long as a majority
+ * of grants are valid. A voter renews its grant by acknowledging a heartbeat.
+ */
 import { isLeader, stepDown } from '../../detector/leadership.ts';
 import type { HeartbeatAck } from '../../detector/messages.ts';
 import type { NodeId, Reading } from '../../protocol.ts';

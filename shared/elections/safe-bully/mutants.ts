@@ -1,4 +1,4 @@
-/** Mutants of safe Bully. They change the votes and leases, not the underlying Bully algorithm. */
+/** Mutants (versions with a deliberate bug) of Bully with majority votes. They change the votes and leases, not the underlying Bully algorithm. */
 import type { Mutant } from '../mutant.ts';
 import type { Variant } from '../variant.ts';
 import type { SafeBully } from './types.ts';

@@ -1,6 +1,6 @@
 /**
  * Safe Bully (Lockstep's own variant). The winner requests votes from all members, and announces itself only with a majority. It then
- * acts only while it holds a lease from a majority, which heartbeats renew.
+ * acts only while it holds a lease from a majority, which heartbeats renew. A grant is a vote that stays valid for the length of one lease.
  *
  *     wins --no unexpired own grant----> proposing --majority--> leads --lease expired, or newer term--> no leader
  *          --otherwise--> waiting -------^     |--timeout--> waiting

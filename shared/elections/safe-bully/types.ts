@@ -1,4 +1,4 @@
-/** The state, message and timer types of safe Bully. */
+/** The state, message and timer types of safe Bully (Bully with majority votes). */
 import type { MonoTime } from '../../time.ts';
 import type { Bully, State as BullyState } from '../bully/bully.ts';
 import type { Context as AnyContext, VariantStep as AnyVariantStep } from '../variant.ts';

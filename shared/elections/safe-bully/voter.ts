@@ -1,4 +1,7 @@
-/** The voter role in safe Bully: grants votes to candidates and renews the leader's grant. */
+/**
+ * The voter role in safe Bully (Bully with majority votes): votes for candidates, and renews the leader's grant. A grant is a vote that stays valid
+ * for the length of one lease.
+ */
 
 import { isLeader, isStale, observeTerm, raiseHighest, stepDown } from '../../detector/leadership.ts';
 import type { Heartbeat } from '../../detector/messages.ts';
@@ -23,7 +26,7 @@ export function createVoter(config: ElectionOptions, endElection: (context: Cont
       return { ...context, leadership, effects: [emitRefusal, { kind: 'send', to: from, message }] };
     }
     const { leadership, effects } = stepDown(observeTerm(context.leadership, term), `${from} asks for a later term`);
-    // The candidate has already waited for all higher nodes, so this node ends its own election. It starts another if the vote fails.
+    // The candidate has already waited for all higher nodes, so this node ends its own election. It starts another if no leader is announced.
     const ended = endElection({ leadership: { ...leadership, leader: undefined }, progress: context.progress }, now);
     const votes = grantVote(ended.progress.votes, config, term, leadership.member.self, now);
     // A leader that has just stepped down waits longer, because the candidate must wait for the grants to that leader to expire.
@@ -42,7 +45,7 @@ export function createVoter(config: ElectionOptions, endElection: (context: Cont
     };
   }
 
-  /** Why this node refuses to vote for `term`, if it does. A leader with a valid lease yields only to higher nodes. */
+  /** Why this node refuses to vote for `term`, if it does. A leader with a valid lease votes only for nodes with higher ids. */
   function refusalOf({ leadership, progress: { votes } }: Context, term: Term, now: Reading): RefusalReason | undefined {
     if (isStale(leadership, term)) return staleTermRefusal;
     const { self, members } = leadership.member;

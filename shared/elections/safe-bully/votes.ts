@@ -1,12 +1,12 @@
 /**
  * Votes, grants and the lease of safe Bully (Lockstep's own variant, after Stoller 1997 and the leases of Gray and Cheriton 1989).
  *
- * A voter grants one candidate at a time the right to act, for a full lease from the moment it answers. The leader counts the same lease from the
- * moment *before* it asked, subtracts the maximum drift between two clocks, and needs grants from a majority. So two leaders never hold a lease at
- * the same time.
+ * A vote is a grant: it gives one candidate at a time the right to act, for a full lease from the moment the voter answers. The leader counts the
+ * same lease from the moment *before* it asked, subtracts the maximum drift between two clocks, and needs grants from a majority. So two leaders
+ * never hold a lease at the same time.
  *
- * A voter that has lost its persisted state may have made any grant, so it votes again only after that grant must have expired. Learning the term
- * from other nodes is not enough, because the term does not show which of its own grants are still valid.
+ * A voter that has lost its persisted state does not know which grant it made last, so it votes again only after any such grant must have expired.
+ * Learning the term from other nodes is not enough, because the term does not show which of this voter's grants are still valid.
  */
 
 import { detectorTimeout } from '../../detector/heartbeat.ts';
@@ -66,7 +66,9 @@ export const grantVote = (v: Votes, config: ElectionOptions, term: Term, self: N
   until: term.node === self ? now.mono : later(now.mono, config.lease),
 });
 
-/** Records a grant from `voter`. It counts from `asked`, the time of the request, and is shortened for drift and by the margin. */
+/**
+ * Records a grant from `voter`. The grant counts from `asked`, the time of the request, and is shortened by the maximum drift and by `leaseMargin`.
+ */
 export function recordVote(v: Votes, config: ElectionOptions, voter: NodeId, asked: MonoTime): Votes {
   const usable = minus(minus(config.lease, maxDriftOver(config.lease, ppm(2 * config.leaseRho))), config.leaseMargin);
   const until = later(asked, usable);
@@ -76,7 +78,7 @@ export function recordVote(v: Votes, config: ElectionOptions, voter: NodeId, ask
 
 export const majority = (size: number): number => Math.floor(size / 2) + 1;
 
-/** When the grants from a majority of `size` voters, including this node, expire. Negative infinity if there is no majority. */
+/** The time until which this node holds grants from a majority of the `size` members, counting its own. Negative infinity if there is no majority. */
 export function leaseEnd({ grants }: Votes, size: number): MonoTime {
   const needed = majority(size) - 1;
   if (needed === 0) return Number.POSITIVE_INFINITY as MonoTime;

@@ -1,6 +1,7 @@
 /**
- * Resolves two leaders after a partition has healed (Time Synchronization Protocol). A node that learns of a newer leader sends CONFLICT to its own
- * leader. That leader broadcasts RESOLVE, takes a term above that of each leader that answers, and sends it QUIT.
+ * Leaves only one of two leaders after a partition has healed, as in the Time Synchronization Protocol of BSD `timed`. A node that learns of a newer
+ * leader sends CONFLICT to its own leader. Its own leader broadcasts RESOLVE. When a rival leader answers, the sender of RESOLVE takes a term above
+ * the rival's and sends QUIT to the rival.
  */
 import { isLeader, isNewer, ownTerm } from '../../detector/leadership.ts';
 import type { NodeId } from '../../protocol.ts';

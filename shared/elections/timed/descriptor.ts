@@ -51,7 +51,10 @@ export const timed = {
       longerThan: (delay, { answerWithin }) => answerWithin + 2 * delay,
     },
   ],
-  /** A node waits for up to the time of two laps, and does so several times if two candidates collide. */
+  /**
+   * A lap is the time that a message needs to pass through all members. A node waits for up to two laps before it becomes a candidate, and waits
+   * again whenever two candidates refuse each other.
+   */
   laps: 8,
   variant: (options) =>
     classic(

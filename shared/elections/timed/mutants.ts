@@ -1,4 +1,4 @@
-/** Mutants of the timed election. */
+/** Mutants of the election of the BSD daemon `timed`: versions with a deliberate bug that a checker must find. */
 import type { Algorithm } from '../algorithm.ts';
 import type { Mutant } from '../mutant.ts';
 import type { Timed } from './types.ts';
@@ -40,7 +40,7 @@ export const mutants: readonly Mutant<Algorithm<Timed>>[] = [
     plant: (algorithm) => ({
       ...algorithm,
       startElection: (s, view, why) => algorithm.startElection(s, view, why, 0),
-      // A repeated election would get a random backoff, which would break the tie.
+      // Skip the random backoff before a repeated election too. With that backoff, one candidate would start first and win.
       expire: (s, timer, view) =>
         s.phase === 'yielding' ? algorithm.startElection({ ...s, accepted: undefined }, view, s.why, 0) : algorithm.expire(s, timer, view),
     }),

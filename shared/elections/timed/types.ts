@@ -1,4 +1,4 @@
-/** The state and timeouts of the timed election. */
+/** The state and timeouts of the election of the BSD time daemon, `timed`. */
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { Message } from './messages.ts';
@@ -22,7 +22,7 @@ export interface State {
 export interface TimedTimeouts {
   /** Must be longer than a round trip. */
   readonly answerWithin: Duration;
-  /** How long an acceptance is valid. Must be longer than `answerWithin` plus a round trip. */
+  /** How long a node that has accepted one candidate refuses all others. Must be longer than `answerWithin` plus a round trip. */
   readonly yieldsFor: Duration;
   /** The maximum random wait before a candidacy, given the number of members. */
   readonly maxCandidacyDelay: (members: number) => Duration;

@@ -4,7 +4,7 @@ import type { LockEffect } from '../lock.ts';
 import type { Message } from './messages.ts';
 import { type LeaseTiming, leaseTimeout, type Next, type State, type Timer } from './types.ts';
 
-/** Sends a grant or a renewal. In both cases the coordinator waits for the lease duration plus the margin from now. */
+/** Sends a grant or a renewal. In both cases the coordinator takes the lock back after the lease duration plus `leaseMargin`, counted from now. */
 export const sendGrant = (timing: LeaseTiming, s: State, to: NodeId): Next => [
   s,
   { set: 'central-lease.reclaim', after: leaseTimeout(timing) },

@@ -26,7 +26,7 @@ export function handleGrant({ lease: length, leaseRho }: LeaseTiming, s: State, 
   ];
 }
 
-/** Marks the lease as expired. The node still sends its write; the ledger must refuse it if it is stale. */
+/** Marks the lease as expired. The node still sends its write to the ledger, and the ledger must refuse the write if its fencing token is stale. */
 export function expireLease(s: State, { phase, request }: Context): Next {
   if (phase !== 'held' || s.lease === undefined || s.lease.lapsed) return [s];
   return [

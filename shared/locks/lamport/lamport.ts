@@ -11,7 +11,7 @@ export interface State {
   readonly others: readonly NodeId[];
   /** The paper's request queue. */
   readonly queue: ReadonlyMap<NodeId, RequestStamp>;
-  /** The peers that have acknowledged this node's request. The acknowledgement is the later message that rule 5 requires. */
+  /** The peers that have acknowledged this node's request. The acknowledgement is the later message that the paper's rule 5 requires. */
   readonly acks: ReadonlySet<NodeId>;
   /** Not in the paper: the peers that have started since this node's request. They may request with an earlier timestamp. */
   readonly late: ReadonlySet<NodeId>;
@@ -43,7 +43,8 @@ export const lamport: Lock<State, Message> = {
         // Rule 2: queue the request and acknowledge it.
         const theirs: RequestStamp = { time: message.time, node: from };
         const next = { ...s, queue: enqueue(s.queue, theirs) };
-        // Over FIFO links, only a restarted peer can send an earlier request to a node in the critical section. Defer its acknowledgement.
+        // Over FIFO links, only a restarted peer can send an earlier request to a node in the critical section. Acknowledge that request only on
+        // exit.
         return phase === 'held' && isEarlier(next, from) && s.late.has(from) ? [next] : [next, ack(from)];
       }
       case 'lamport.ack':

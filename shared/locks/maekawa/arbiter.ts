@@ -1,8 +1,8 @@
 /**
  * The arbiter of Maekawa's lock, which some textbooks call a voter. It has one grant (its vote), which goes to the earliest request (Maekawa 1985,
- * section 3). If an earlier request arrives after a later one was granted, the arbiter sends INQUIRE to the holder, which yields the grant if it
- * cannot enter yet. Every node that may have to wait is sent FAILED, so that holders know whether they can enter. The 1985 version omits one of these
- * FAILED messages and can deadlock (Sanders 1987, ACM TOCS 5(3):284-299).
+ * section 3). If an earlier request arrives after a later one was granted, the arbiter sends INQUIRE to the holder, which returns (yields) the grant
+ * if it cannot enter yet. Every node that may have to wait is sent FAILED. That is how a holder learns that it cannot enter yet. The 1985 version
+ * omits one of these FAILED messages and can deadlock (Sanders 1987, ACM TOCS 5(3):284-299).
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, noNodes, precedes, type RequestStamp, type Send } from '../lock.ts';

@@ -25,7 +25,7 @@ export const maekawa = {
   timers: ['maekawa.open'],
   safety: ['no-restart'],
   liveness: ['inquiry', 'no-crash', ...stableCluster],
-  // At saturation, an arbiter answers most requests with FAILED before it grants them.
+  // When all nodes are always requesting, an arbiter (a voter) answers most requests with FAILED before it grants them.
   cost: (_, { quorum }) => ({ least: 3 * (quorum - 1), most: 5 * (quorum - 1), each: false, light: 3 * (quorum - 1), saturated: 4 * (quorum - 1) }),
   lock: ({ quorums, yields, grace, plant = noMutation }) => {
     const quorumOf = (self: NodeId, others: readonly NodeId[]): readonly NodeId[] => {

@@ -1,7 +1,7 @@
 /**
  * Maekawa's lock (1985, ACM TOCS 3(2):145-159) with Sanders' correction (1987). A node sends its request only to its quorum, and any two quorums
- * intersect. Each member is an arbiter with one grant (`shared/locks/maekawa/arbiter.ts`). With a quorum of K nodes, including the node itself, an
- * entry costs 3(K - 1) messages without contention and up to 5(K - 1) with it.
+ * intersect. Each member is an arbiter (a voter) with one vote to grant (`shared/locks/maekawa/arbiter.ts`). With a quorum of K nodes, including the
+ * node itself, an entry costs 3(K - 1) messages without contention and up to 5(K - 1) with it.
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, type Lock, type Move, noNodes, type RequestStamp, type Send } from '../lock.ts';
@@ -14,7 +14,7 @@ export interface State {
   /** This node's request. Set from the request until the release. */
   readonly own: RequestStamp | undefined;
   readonly granted: ReadonlySet<NodeId>;
-  /** The arbiters that sent FAILED, or that this node yielded to. While there is one, the node cannot enter soon. */
+  /** The arbiters that sent FAILED, or whose grant this node returned (yielded). While there is one, the node cannot enter soon. */
   readonly failed: ReadonlySet<NodeId>;
   /** The arbiters that sent INQUIRE and have not been answered. */
   readonly inquired: ReadonlySet<NodeId>;

@@ -1,4 +1,4 @@
-/** Mutants of Maekawa's lock. */
+/** Mutants of Maekawa's lock: versions with a deliberate bug that a checker must find. */
 import type { Mutant } from '../lock.ts';
 import { idleArbiter } from './arbiter.ts';
 import type { State } from './maekawa.ts';
@@ -24,7 +24,8 @@ export const mutants: readonly Mutant<State, Message>[] = [
   },
   {
     name: 'leaves-out-the-displaced',
-    // Arbiter 3 has granted the latest of three requests. The second one waits, and then the earliest displaces it.
+    // The bug needs three requests at node 3. Node 3 has voted for the latest one. The middle one waits at the head of the queue, until the earliest
+    // one takes its place.
     where: { quorums: [[1, 2, 3], [2, 3], [3], [3, 4], [3, 5], [3, 6]] },
     description: 'omits Sanders’ correction, as in 1985: a request displaced from the head of the queue gets no FAILED',
     rule: 'mutex.progress',

@@ -2,7 +2,7 @@
  * Maekawa's quorums. Any two quorums intersect, and the common member lets only one of the two nodes enter at a time.
  *
  * A grid has width ceil(sqrt(n)) and is filled row by row; a quorum is a row plus a column. The last row may be short, but two quorums still
- * intersect: if one node's row is too short to reach the other's column, the other node's row is full.
+ * intersect: if node A's row is too short to reach node B's column, then B's row is full and crosses A's column.
  *
  * A finite projective plane of order q has n = q(q + 1) + 1 points. Each line has q + 1 points, and any two lines meet in one point. These are the
  * smallest possible quorums (Maekawa 1985).

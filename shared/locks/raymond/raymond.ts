@@ -1,9 +1,10 @@
 /**
  * Raymond's lock (1989, ACM TOCS 7(1):61-77). The nodes form a tree, and each knows only which neighbour leads to the token. A node queues its own
- * request and those of its neighbours, and sends one request towards the token for all of them. The token returns along the same path and reverses
- * the pointers. An entry costs at most twice the diameter of the tree.
+ * request and those of its neighbours, and sends one request towards the token for all of them. The token returns along the same path and each node
+ * that passes it on then points to the neighbour that received it. An entry costs at most twice the diameter of the tree.
  *
- * A crashed node splits the tree. The nodes behind it wait until it restarts or, if it held the token, until the token is regenerated.
+ * A crashed node splits the tree. The nodes that are cut off from the token wait until the crashed node restarts. If it held the token, they wait
+ * until the leader creates a new one.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, LockEffect, Move } from '../lock.ts';
@@ -16,7 +17,7 @@ export interface State {
   readonly holder: NodeId;
   /** The paper's REQUEST_Q: the requesting neighbours, and possibly this node. */
   readonly queue: readonly NodeId[];
-  /** The paper's ASKED. */
+  /** The paper's ASKED: whether this node has sent a request to `holder` and has not received the token since. */
   readonly asked: boolean;
 }
 
@@ -25,7 +26,7 @@ const firstReachable = ({ self, queue }: State, { isReachable }: Context): NodeI
 const enqueue = (s: State, node: NodeId): State => (s.queue.includes(node) ? s : { ...s, queue: [...s.queue, node] });
 const dequeue = (s: State, node: NodeId): State => ({ ...s, queue: s.queue.filter((id) => id !== node) });
 
-/** ASSIGN_PRIVILEGE, then MAKE_REQUEST. */
+/** The paper's routines ASSIGN_PRIVILEGE (pass the token on), then MAKE_REQUEST (ask for the token). */
 function assignPrivilege(s: State, context: Context): Move<State, Message> {
   const to = firstReachable(s, context);
   if (s.holder !== s.self || to === undefined || to === s.self || context.phase === 'held') return makeRequest(s, context);

@@ -1,6 +1,6 @@
 /**
  * The static trees of Raymond's lock, defined on the nodes' positions in id order. The centre of the star is the highest id, which is the first
- * leader. The binary tree is laid out like a heap, and the line follows the ids.
+ * leader. The binary tree is laid out like a heap, and the line connects the nodes in id order.
  */
 import { type NodeId, nodeId } from '../../protocol.ts';
 

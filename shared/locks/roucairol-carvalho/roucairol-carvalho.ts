@@ -1,6 +1,6 @@
 /**
  * Carvalho and Roucairol's optimisation of Ricart and Agrawala's lock (1983, CACM 26(2):146-147). A permission stays valid until the other node
- * requests it back. Each pair of nodes shares one permission, which the lower id holds at first. An entry costs 0 to 2(n - 1) messages.
+ * requests it back. Each pair of nodes shares one permission, which the node with the lower id holds at first. An entry costs 0 to 2(n - 1) messages.
  */
 import type { NodeId } from '../../protocol.ts';
 import { excluding, including, type Lock, noNodes, precedes, type RequestStamp, type Send } from '../lock.ts';

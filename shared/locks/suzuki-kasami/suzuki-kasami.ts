@@ -3,7 +3,8 @@
  * token. A node that already holds the token enters without any message.
  *
  * The token carries the number of each node's last served request (the paper's LN) and the queue of waiting nodes. The queue is FIFO, because with a
- * LIFO queue a node can starve. Requests are numbered by Lamport time, which continues after a restart; a separate counter would not.
+ * LIFO queue a node can starve. Requests are numbered by Lamport time, which keeps growing after a restart; a separate counter would start again from
+ * zero.
  */
 import type { NodeId } from '../../protocol.ts';
 import type { Context, Lock, Move, Send } from '../lock.ts';
