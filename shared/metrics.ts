@@ -55,10 +55,10 @@ export const mutexStates = ['idle', 'wanted', 'held'] as const;
 const faults = ['drift', 'freeze', 'strobe', 'wander', 'sine', 'lie', 'loss'] as const;
 export type ActiveFaultLabel = (typeof faults)[number];
 
-/** The faults of a raw clock, counted when they are injected. A step is instantaneous, so no scrape would see it as active. */
+/** The faults of a raw clock, counted when they are injected. A step takes no time, so Prometheus would never see it as an active fault. */
 const clockFaults = ['step', 'flip', 'drift', 'freeze', 'strobe', 'wander', 'sine'] as const;
 
-/** The values of the message cost formula for one entry: minimum, maximum, and the means under light and saturated load. */
+/** The values that a lock's formula gives for the messages per entry: minimum, maximum, and the means under light and saturated load. */
 const costStatistics = ['least', 'most', 'light', 'saturated'] as const;
 export type CostEdge = (typeof costStatistics)[number];
 

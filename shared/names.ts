@@ -4,8 +4,8 @@
 export const foldName = (text: string): string => text.normalize('NFKC').trim().toLowerCase().replaceAll('_', '-');
 
 /**
- * Finds the name that `text` stands for, ignoring letter case and accepting `_` for `-`. An exact match wins, so two names that differ only in this
- * way can both be selected. Returns `undefined` if several names match and none exactly.
+ * Finds the name that `text` stands for, ignoring letter case and accepting `_` for `-`. An exact match wins, so a user can still select either of
+ * two names that differ only in case or in `_` and `-`. Returns `undefined` if several names match and none exactly.
  */
 export function matchName<T extends string>(text: string, names: readonly T[]): T | undefined {
   if (names.includes(text as T)) return text as T;

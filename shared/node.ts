@@ -46,7 +46,7 @@ function inRole<R extends State['role']>(role: R, { start, step }: RoleProtocol<
 /** The node's synchronisation state. A ledger does not synchronise, and always has the initial state. */
 export const syncStateOf = (state: State): SyncState => (state.role === 'ledger' ? initialSyncState : state.clock.state.sync);
 
-/** Whether a message is forwarded from node to node, and returned to its sender if it cannot be delivered. */
+/** Whether messages of this kind are forwarded from node to node, as on a ring. Such a message returns to its sender if it cannot be delivered. */
 export const isForwarded = ({ kind }: Node['message']): boolean => isForwardedKind(kind);
 
 /** The full name of a message, for matching link rules. A resent message has the name of the original. */
@@ -59,6 +59,9 @@ function stripLinkField(message: Node['message']): Node['message'] {
   return bare as Node['message'];
 }
 
-/** The form in which a history records a message. Returns `null` for housekeeping messages, which are too frequent to record or count. */
+/**
+ * The form in which a history records a message. Returns `null` for background messages such as heartbeats, which are too frequent to record or
+ * count.
+ */
 export const toRecordedMessage = (message: Node['message']): Node['message'] | null =>
   isHousekeeping(message.kind) ? null : stripLinkField(message);

@@ -1,8 +1,8 @@
 /**
- * The oracle: the true error of every clock at every instant.
+ * The oracle computes the true error of every clock at every instant.
  *
- * A node's clock is linear between breakpoints. The runtime publishes a clock segment at each breakpoint, and the oracle evaluates it at any time.
- * Algorithms must not import this file; a test enforces that.
+ * A clock segment is a period in which a node's clock runs at a constant rate. The runtime publishes each segment when it begins, and the oracle
+ * computes the clock at any time within it. Algorithms must not import this file; a test enforces that.
  */
 import type { Status } from './clocks/sync-state.ts';
 import type { NodeId } from './protocol.ts';
@@ -11,12 +11,14 @@ import { type Duration, driftOver, elapsed, type Ppm, ppm, type TrueTime } from 
 /** One node's clock from `trueUs` until its next segment. Times are in microseconds, and rates are relative to true time. */
 export interface ClockSegment {
   readonly trueUs: TrueTime;
-  /** The disciplined clock minus true time. Positive means that the clock is ahead. */
+  /** The disciplined clock (the raw clock plus all corrections) minus true time. Positive means that the clock is ahead. */
   readonly errorUs: Duration;
   readonly ratePpm: Ppm;
   /** The drift of the raw clock. Positive means fast. */
   readonly driftPpm: Ppm;
-  /** The frequency correction: how fast the disciplined clock gains on the raw one, not counting slews. */
+  /**
+   * The frequency correction: how much faster the disciplined clock runs than the raw one, not counting slews (gradual corrections of the offset).
+   */
   readonly frequencyPpm: Ppm;
   /** The correction that remains to be slewed. */
   readonly pendingUs: Duration;
@@ -27,7 +29,7 @@ export interface ClockSegment {
   /** The error bound that the node reports for `offsetUs`. */
   readonly boundUs: Duration | null;
   readonly boundPpm: Ppm;
-  /** A narrower error bound that also assumes steady oscillators, if the node has one. */
+  /** A narrower error bound that also assumes steady rates of the raw clocks, if the node has such a bound. */
   readonly steadyUs?: Duration | undefined;
   readonly steadyPpm?: Ppm | undefined;
   readonly status: Status;

@@ -37,7 +37,8 @@ export function parseTerm(text: string): Term | undefined {
 }
 
 /**
- * Increases with each grant of a lock, even across leaders: by term, then by count. The resource rejects a token below the highest that it has seen.
+ * A fencing token increases each time a lock is granted, even across leaders. Tokens are ordered by term, then by count. The protected resource
+ * rejects a token below the highest that it has seen.
  */
 export interface FencingToken {
   readonly term: Term;
@@ -61,13 +62,13 @@ export interface ProtocolTypes {
 export interface ClockReadings {
   readonly mono: MonoTime;
   readonly raw: RawTime;
-  /** The disciplined clock. */
+  /** The disciplined clock: the raw clock plus all corrections. */
   readonly clock: ClockTime;
-  /** The correction that remains to be slewed. Positive means that the clock still has to move forward. */
+  /** The correction that remains to be slewed (applied gradually). Positive means that the clock still has to move forward. */
   readonly pending: Duration;
   /** The maximum rate at which `pending` is being slewed, or 0 if nothing is pending. */
   readonly slewing: Ppm;
-  /** The frequency correction: how fast the disciplined clock gains on the raw one, not counting slews. */
+  /** The frequency correction: how much faster the disciplined clock runs than the raw one, not counting slews. */
   readonly frequency: Ppm;
   /** A number drawn uniformly from [0, 1) for this input. It is a protocol's only source of randomness. */
   readonly random: number;
@@ -122,8 +123,8 @@ export type Signal =
   /** This node has stepped down, and knows no other leader yet. */
   | { readonly kind: 'deposed' }
   /**
-   * From the failure detector. `trusted`: this incarnation of the peer is alive, and may have missed messages. `suspected`: it was silent for too
-   * long.
+   * From the failure detector. `trusted`: this incarnation of the peer is alive, and may have missed messages. `suspected`: the peer was silent for
+   * too long.
    */
   | { readonly kind: 'trusted'; readonly peer: NodeId; readonly incarnation: Incarnation }
   | { readonly kind: 'suspected'; readonly peer: NodeId }
@@ -140,8 +141,8 @@ export interface Undelivered<P extends ProtocolTypes> {
 }
 
 /**
- * A correction of the disciplined clock. A positive `by` moves it forward. `frequency` sets how fast it gains on the raw clock from now on; if
- * omitted, the frequency is unchanged.
+ * A correction of the disciplined clock. A positive `by` moves the clock forward. `frequency` sets how much faster it runs than the raw clock from
+ * now on; if omitted, the frequency is unchanged.
  */
 export type Adjustment = { readonly by: Duration; readonly frequency?: Ppm } & (
   | { readonly how: 'step' }
@@ -172,7 +173,10 @@ export interface Transition<S, E> {
 /** A transition to `state` without effects. */
 export const unchanged = <S>(state: S): Transition<S, never> => ({ state, effects: [] });
 
-/** Applies `next` to the state after `first`, and concatenates the effects. Most transitions have no effects, so it avoids allocating a list. */
+/**
+ * Applies `next` to the state after `first`, and concatenates the effects. Most transitions have no effects, so a new list is made only if both have
+ * some.
+ */
 export function chainTransition<S, E>(first: Transition<S, E>, next: (state: S) => Transition<S, E>): Transition<S, E> {
   const after = next(first.state);
   if (first.effects.length === 0) return after;

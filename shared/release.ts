@@ -1,2 +1,5 @@
-/** The version of Lockstep that saved runs and histories record. A test keeps it equal to the one in package.json, which a browser cannot read. */
+/**
+ * The version of Lockstep, as recorded in saved runs and histories. A browser cannot read package.json, so this is a copy, and a test keeps the two
+ * equal.
+ */
 export const release = '0.2.0';

@@ -19,7 +19,7 @@ export interface Tuning {
   readonly servers?: 'leader' | 'all';
 }
 
-/** Scenarios use the same defaults as a live cluster, so that their results apply to it. */
+/** Scenarios use the same defaults as a real cluster, so that their results also apply to a real cluster. */
 export const nodeConfig = (
   role: Role,
   clock: ClockAlgorithmName,
@@ -82,7 +82,8 @@ export function electionConfigOf({ election, ...network }: Network & { readonly 
 }
 
 /**
- * The lock configuration. The lease margin must exceed the longest delay, or a late grant would stay valid after the coordinator reclaims the lock.
+ * The lock configuration. `leaseMargin` is the coordinator's extra wait before it takes back an expired lease. It must exceed the longest delay.
+ * Otherwise a lease that arrived late would still be valid after the coordinator has taken back the lock.
  */
 export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
   const margin = microseconds(1.25 * maxDelay(delays, maxDelayOf));
@@ -91,7 +92,7 @@ export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []):
 
 const electionStarts = { auto: 'by-itself', manual: 'when-told', 'by-itself': 'by-itself', 'when-told': 'when-told' } as const;
 
-/** Parses `auto` or `manual`, in any letter case. Histories store the old names, which are accepted too. */
+/** Parses `auto` or `manual`, in any letter case. The old names `by-itself` and `when-told` are accepted too, because histories store them. */
 export function parseElectionStart(text: string): ElectionConfig['begins'] | undefined {
   const name = matchName(text, Object.keys(electionStarts) as (keyof typeof electionStarts)[]);
   return name && electionStarts[name];

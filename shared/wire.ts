@@ -2,8 +2,8 @@
  * Encodes and decodes the frames between nodes. This is the only place where bytes become messages.
  *
  * A frame is one JSON object in one WebSocket message. Every incoming frame is validated strictly against the schema of its kind. The decoder never
- * throws, and distinguishes a malformed frame from one of a kind that this version does not know. The oracle's fields travel next to the message;
- * drivers strip them, so protocols never see them.
+ * throws, and distinguishes a malformed frame from one of a kind that this version does not know. A frame also has fields for the oracle, the code
+ * that computes the true error of every clock. They are removed before a protocol gets the message, so protocols never see them.
  */
 import { z } from 'zod';
 import type { Stamp } from './logical/stamp.ts';
@@ -27,7 +27,10 @@ export type Frame =
       readonly departed: RawTime;
       readonly oracle: { readonly sentUs: TrueTime };
     }
-  /** The sender's clock segment for the oracle, sent at every breakpoint. On the wire a segment is called `line`. */
+  /**
+   * For the oracle: the sender's clock segment (a period in which its clock's rate is constant), sent when the segment begins. On the wire a segment
+   * is called `line`.
+   */
   | { readonly type: 'line'; readonly line: ClockSegment };
 
 export type Decoded =

@@ -14,7 +14,8 @@ export interface HybridTime {
 
 /**
  * A received timestamp that is further ahead than this is ignored, and the receipt counts as a local event. Clocks in Lockstep start at most two
- * hours apart, so it cannot be valid. Adopting it would hold `l` at that value until the physical clock caught up, and would spread to all peers.
+ * hours apart, so such a timestamp cannot be valid. If a node adopted it, `l` would stay at that value until the physical clock caught up, and the
+ * value would spread to all peers.
  */
 export const maxHybridLead = seconds(24 * 3_600);
 

@@ -1,5 +1,6 @@
 /**
- * The message kinds that each program exports metrics for. Kinds of inactive algorithms and housekeeping messages, such as heartbeats, are left out.
+ * The message kinds for which each member, device, ledger or console exports metrics. Kinds of algorithms that are not running are left out, and so
+ * are background messages such as heartbeats.
  */
 import { clockAlgorithms } from '../clocks/index.ts';
 import type { ElectionConfig } from '../elections/config.ts';

@@ -1,7 +1,7 @@
 /**
  * A model of an election among a few nodes, of which the highest has crashed. Each live node may detect the crash once. Links are FIFO, and
- * deliveries on different links interleave in any order. A timeout normally expires only when no message is in flight. If the bounds allow early
- * timeouts, a timeout can beat a message, and plain Bully elects two leaders.
+ * deliveries on different links interleave in any order. A timeout normally expires only when no message is in flight. If `ElectionBounds` allows
+ * early timeouts, a timeout can expire before a message arrives, and textbook Bully then elects two leaders.
  */
 import { isLeader } from '../detector/leadership.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../elections/config.ts';

@@ -25,7 +25,7 @@ export type ModelTransition<W> = readonly [by: ModelStep, state: W];
 
 export interface SearchResult {
   readonly states: number;
-  /** Whether the search visited every state or stopped at a violation, instead of reaching the state limit. */
+  /** True if the search visited every state or stopped at a violation. False if it reached the state limit. */
   readonly complete: boolean;
   readonly violation: null | { readonly rule: string; readonly steps: readonly string[] };
 }

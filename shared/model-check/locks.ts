@@ -43,7 +43,7 @@ export interface LockBounds {
   readonly timers?: number;
   /** Whether a message may overtake others on its link. */
   readonly reorder?: boolean;
-  /** Whether Maekawa's arbiters recall grants. */
+  /** Whether a voting node in Maekawa's algorithm may ask for its vote back. */
   readonly yields?: boolean;
   /** The quorums of Maekawa's lock. */
   readonly quorums?: QuorumChoice;
@@ -78,7 +78,7 @@ function search(
   { nodes, entries, crashes, losses, timers = 0, reorder = false, hold = milliseconds(500), mostStates }: LockBounds,
 ): ReturnType<typeof modelCheckLock> {
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
-  /** In a run, leaving is scheduled like a timer. */
+  /** When a counterexample is replayed, a node leaves the critical section after `hold`. So leaving is scheduled like a timer. */
   const leaveTimer: Timer = { timer: 'leave', after: hold };
   const root = ids.at(-1) ?? nodeId(1);
   const others = (id: NodeId): readonly NodeId[] => ids.filter((other) => other !== id);
@@ -162,7 +162,7 @@ function search(
     );
   }
 
-  /** Restarts a node. Messages in flight to or from it are lost, and both ends of each session start a new one. */
+  /** Restarts a node. Messages in flight to or from it are lost, and it starts a new session (a reliable channel) with each peer. */
   function restartNode(current: ModelState, id: NodeId): ModelState {
     const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !endsOf(link).includes(id)));
     const { left, clock } = nodeOf(current, id);

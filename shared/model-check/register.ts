@@ -1,7 +1,7 @@
 /**
- * A model of writes to the fenced register. Nodes get the lock one after the other, each with a higher fencing token. All may believe that they hold
- * it, because a node that is paused past its lease cannot know. The register may crash and restart from its disk. The invariant is that no
- * acknowledged update is lost, which only the register can ensure.
+ * A model of writes to the ledger's register, which checks fencing tokens. Nodes get the lock one after the other, each with a higher fencing token.
+ * All may believe that they hold the lock, because a node that is paused past the end of its lease does not notice that. The register may crash and
+ * restart from its disk. The invariant is that no acknowledged update is lost, which only the register can ensure.
  */
 import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../protocol.ts';
 import { type Accepted, type LedgerState, ledger, type Refused, type Write } from '../register/fenced-register.ts';

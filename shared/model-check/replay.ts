@@ -27,14 +27,14 @@ function linksOf(link: string) {
   return { from: [`p${from}`], to: [`p${to}`] };
 }
 
-/** The candidates, the simplest first. There is none if the timers cannot expire in the order of the counterexample. */
+/** The candidate timelines, the simplest first. There is none if the timers cannot expire in the order of the counterexample. */
 export function timelinesOf<W>(path: readonly ModelTransition<W>[], command: 'elect' | 'enter', inspector: Inspector<W>): readonly Timeline[] {
   const trace = traceOf(path, inspector);
   const inOrder = path.slice(1).map((_, step) => ({ earlier: step, later: step + 1, gap: tick }));
   // Steps of different nodes that do not depend on each other may be swapped.
   const schedules = [[...trace.constraints, ...inOrder], trace.constraints].map((constraints) => schedule(path.length, constraints, startTime));
   const timelines = schedules.flatMap((times) => (times === undefined ? [] : [timelineOf(path, command, trace, times)]));
-  // The model has no heartbeats. In a run they spread the leader's term and advance Lamport clocks.
+  // The model has no heartbeats. In a run they spread the leader's term and advance Lamport clocks, so each timeline is also tried without them.
   const silence = faultLine(startTime - tick, { verb: 'lose', links: {}, probability: 1, message: 'heartbeat.beat', lasts: longDelay });
   return [...timelines, ...timelines.map((timeline) => [...timeline, silence])];
 }
@@ -55,7 +55,7 @@ function timelineOf<W>(path: readonly ModelTransition<W>[], command: string, { m
     ...(acts === undefined ? [] : [`${timeOf(step)}us ${command} p${acts}`]),
     ...(crashes === undefined ? [] : ['kill', 'restart'].map((commandName) => `${timeOf(step)}us ${commandName} p${crashes}`)),
   ]);
-  // A node whose timer is due before the end, and does not expire in the counterexample, is paused.
+  // A timer may be due before the last step although it does not expire in the counterexample. Its node is paused, so that the timer cannot fire.
   const pauses = [...nodes].flatMap(([node, { last, timers }]) =>
     [...timers].some(([{ after }, setAtStep]) => timeOf(setAtStep) + after <= end)
       ? [`${timeOf(last) + tick / 2}us pause p${node} ${longDelay}us`]

@@ -1,10 +1,10 @@
-/** Runs the candidate timelines of a counterexample until one violates the same invariant. */
+/** Runs the candidate timelines of a model checker's counterexample in the simulator, until one violates the same invariant as the counterexample. */
 import type { Verdict } from '../checkers/verdict.ts';
 import { checkRun, type Scenario } from '../scenario/scenario.ts';
 import { runScenario } from '../sim/run-scenario.ts';
 import type { Timeline } from './replay.ts';
 
-/** The timed election draws its waits at random, and the seed decides them. */
+/** The BSD `timed` election waits for random times, which depend on the seed. So this many seeds are tried for it. */
 const seeds = 20;
 
 export interface Reproduction {

@@ -1,12 +1,12 @@
 /**
  * Assigns times to the steps of a counterexample.
  *
- * A model has no time: it lets timers expire in any order. In a run each timer expires after exactly its length. These conditions are
- * difference constraints, which the Bellman-Ford algorithm solves.
+ * A model has no time: it lets timers expire in any order. In a run each timer expires after exactly its length. Each such condition limits the
+ * difference between the times of two steps. The Bellman-Ford algorithm solves a system of such difference constraints.
  */
 import { type Duration, milliseconds } from '../time.ts';
 
-/** Step `later` happens at least `gap` after step `earlier`. A negative gap is an upper bound in the other direction. */
+/** Step `later` happens at least `gap` after step `earlier`. A negative gap means that `earlier` happens at most `-gap` after `later`. */
 export interface Constraint {
   readonly earlier: number;
   readonly later: number;

@@ -1,8 +1,8 @@
-/** Follows every message and timer through the steps of a counterexample, and derives which step must come how long after which. */
+/** Follows every message and timer through the steps of a counterexample, and derives the constraints on the time between steps. */
 import { endsOf, type InFlight, type ModelTransition } from './explore.ts';
 import { type Constraint, tick } from './schedule.ts';
 
-/** A timer that is set again must be a new object: its identity shows that it was restarted. */
+/** A timer that is set again must be a new object, because `traceOf` detects the restart of a timer by comparing object identities. */
 export interface Timer {
   readonly timer: string;
   readonly after: number;

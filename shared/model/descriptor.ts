@@ -11,7 +11,7 @@ export type Purpose =
   | 'refusal'
   /** Announces a result and needs no answer. */
   | 'announcement'
-  /** The permission of a coordinator or an arbiter, which is held until it is released. */
+  /** The permission of a coordinator, or a vote in Maekawa's algorithm. The receiver holds it until it releases it. */
   | 'grant'
   /** A grant that expires. It carries a `count`. */
   | 'lease'
@@ -21,7 +21,7 @@ export type Purpose =
   | 'inquiry'
   /** Returns a grant, or withdraws a request. */
   | 'release'
-  /** Passes the token. It carries an `epoch` and a `hop`. */
+  /** Passes the token. The message carries an `epoch`, which identifies the token, and a `hop`, which counts its transfers. */
   | 'token';
 
 export interface Descriptor {
@@ -36,8 +36,8 @@ export interface Descriptor {
   readonly commands?: readonly string[];
   readonly timers: readonly string[];
   /**
-   * The assumptions that safety and liveness need. Only these can explain a violation. If several are broken, a verdict names the first in this
-   * order.
+   * The assumptions that safety and liveness need. Only these can explain a violation. If several are broken, a verdict names the one that comes
+   * first in the list.
    */
   readonly safety: readonly Assumption[];
   readonly liveness: readonly Assumption[];

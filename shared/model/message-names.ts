@@ -10,7 +10,10 @@ import { maxTypeLength, type Workload, workloads } from './program.ts';
 const programKind = /^program\.(clock|election|mutex)$/;
 const programName = /^program\.(clock|election|mutex)(?:\.([\p{L}\p{N}_.-]{1,32}))?$/u;
 
-/** A program can invent types without end. Counts and metrics distinguish this many, and add the others to the kind. */
+/**
+ * A program can use any number of message types. Counts and metrics distinguish this many types, and count all further types under the message's
+ * kind.
+ */
 export const maxCountedTypes = 16;
 
 /** Any character of a type other than a letter, a digit, `.` and `-` becomes `_`, so a name is one word that needs no quotes or escapes. */
@@ -20,7 +23,7 @@ export function fullNameOf(message: { readonly kind: string; readonly type?: unk
   return `${kind}.${type.slice(0, maxTypeLength).replaceAll(/[^\p{L}\p{N}.-]/gu, '_') || '_'}`;
 }
 
-/** Returns the part that a program fills in a choice of algorithms, if there is one. */
+/** Returns the part (clock, election or mutex) whose chosen algorithm is a user's program, if there is one. */
 export const programPartOf = (choice: Readonly<Partial<Record<Workload, string | null | undefined>>> | null): Workload | undefined =>
   workloads.find((part) => choice?.[part] === 'program');
 
@@ -46,7 +49,7 @@ export function selectsMessage(filter: string, name: string): boolean {
   return parsed !== undefined && (filter === parsed.kind || filter.toLowerCase() === name.toLowerCase());
 }
 
-/** Returns the name under which to count a message, given the names that have a count already. */
+/** Returns the name under which to count a message. `counted` lists the names that already have a count. */
 export function countedNameOf(name: string, counted: Iterable<string>): string {
   const parsed = parseProgramName(name);
   if (parsed?.type === undefined) return name;

@@ -1,7 +1,7 @@
-/** What the three families of algorithms know about a user's program. `shared/program/` runs it. */
+/** What the clock, election and lock code needs to know about a user's program. `shared/program/` runs the program. */
 import type { Descriptor } from './descriptor.ts';
 
-/** The part of a member that a program fills. */
+/** The parts of a member that a user's program can replace. The program protocol calls such a part a workload. */
 export const workloads = ['clock', 'election', 'mutex'] as const;
 export type Workload = (typeof workloads)[number];
 
@@ -12,7 +12,7 @@ export interface ProgramMessage<W extends Workload = Workload> {
   readonly body: string;
 }
 
-/** One timer of the host serves all timers of a program. */
+/** The node uses a single timer of its own for all timers of a program. */
 export type ProgramTimer<W extends Workload = Workload> = `program.${W}-timer`;
 
 /** The maximum number of characters of a message's `type` and `body`. */

@@ -7,7 +7,10 @@ import { type Incarnation, maxMembers, type NodeId, type Term } from '../protoco
 import type { ClockTime, Duration, MonoTime, Ppm, RawTime } from '../time.ts';
 import { maxBodyLength, maxTypeLength } from './program.ts';
 
-/** Zod would otherwise probe for `eval`, which a browser reports under a content security policy. It probes when the first schema is built. */
+/**
+ * Without `jitless`, Zod tests whether `eval` works when the first schema is built. A browser reports that test as a violation of its content
+ * security policy.
+ */
 z.config({ jitless: true });
 
 /** Narrows a number schema to a branded number. A brand exists only at compile time, so the result is the same schema object. */
@@ -29,12 +32,12 @@ export const incarnation = branded<Incarnation>(count);
 export const duration = branded<Duration>(count);
 /** A duration that may be negative: how far one clock is ahead of another. */
 export const offset = branded<Duration>(integer);
-/** A reading of a disciplined clock. */
+/** A reading of a disciplined clock: the raw clock plus all corrections. */
 export const clockTime = branded<ClockTime>(integer);
 /** A reading of a raw clock: the sender's, unless stated otherwise. */
 export const rawTime = branded<RawTime>(integer);
 export const ratePpm = branded<Ppm>(rate);
-/** The maximum slew rate of a clock. */
+/** The maximum rate at which a clock is slewed (corrected gradually). */
 export const slewLimit = branded<Ppm>(z.number().min(0).max(1_000_000));
 /** A reading of the sender's monotonic clock. */
 export const mono = branded<MonoTime>(integer);
@@ -52,7 +55,10 @@ export const way = z.union([z.literal(1), z.literal(-1)]);
 /** A list with at most one element per member. */
 export const memberList = <T extends z.ZodType>(type: T): z.ZodType<readonly z.output<T>[]> => z.array(type).max(maxMembers);
 
-/** The schema of one message kind, with the number of the sender's setup. Unknown fields are rejected. */
+/**
+ * The schema of one message kind. `setup` is the number of the algorithm switch under which the message was sent (`shared/node/setup.ts`). Unknown
+ * fields are rejected.
+ */
 export const messageSchema = <K extends string, S extends z.core.$ZodLooseShape>(kind: K, shape: S) =>
   z.strictObject({ kind: z.literal(kind), setup: count.optional(), ...shape });
 

@@ -17,7 +17,7 @@ export interface Entry {
   readonly purposes: Lock['purposes'];
   readonly topology?: Lock['topology'];
   readonly anyLeads?: Election['anyLeads'];
-  /** Whether an election has a safe variant. */
+  /** Whether an election can run in safe mode, in which a leader needs the votes of a majority. */
   readonly safe?: boolean;
   /** The worst case of an election. `messages[n - 1]` is the number of messages delivered among n members. */
   readonly worst?: Election['worst'] & { readonly messages: readonly number[] };

@@ -19,13 +19,13 @@ export interface Clocks {
   start(algorithm: Clock['rule'], member: Member, now: Reading): ClockPartStep;
   /** Switches to another algorithm. The clock is not changed, and its count of corrections continues. */
   switchAlgorithm(clock: Clock, algorithm: Clock['rule'], member: Member, now: Reading): ClockPartStep;
-  /** Returns `undefined` if the input belongs to another algorithm than the running one. */
+  /** Returns `undefined` if the input belongs to an algorithm that is not running. */
   step(clock: Clock, input: Input<Node>, now: Reading): ClockPartStep | undefined;
 }
 
 type Configured = Pick<NodeConfig, 'cristian' | 'berkeley' | 'marzullo'>;
 
-/** Applies the mutant, if there is one. */
+/** Applies the mutant (a deliberate bug that tests the checkers), if there is one. */
 const applyMutant = <R>(plant: ((algorithm: R) => R) | undefined, algorithm: R): R => plant?.(algorithm) ?? algorithm;
 
 function refuseToRun(): never {
@@ -33,7 +33,10 @@ function refuseToRun(): never {
 }
 const withoutProgram: Protocol<ProgramClock> = { start: refuseToRun, step: refuseToRun };
 
-/** Returns a cached lookup of the clock algorithms for each discipline. */
+/**
+ * Returns a function that gives the clock algorithms for a discipline (the method by which a clock follows another's time and rate). The results are
+ * cached.
+ */
 export function clocksByDiscipline(config: Configured, program: Protocol<ProgramClock> = withoutProgram): (discipline: Discipline) => Clocks {
   const cache = new Map<Discipline, Clocks>();
   return (discipline) => {

@@ -45,9 +45,9 @@ export function device(config: NodeConfig): Device {
   };
 
   /**
-   * Ignores replies whose setup number (`shared/node/setup.ts`) differs from the device's. The device takes the number from the leader's
-   * `node.switch` message even if it is lower, because it returns to zero when all members restart. If that message was stale, the leader corrects
-   * the number on the next request.
+   * Ignores replies whose setup number differs from the device's. That number identifies the latest switch of the clock algorithm
+   * (`shared/node/setup.ts`). The device takes the number from the leader's `node.switch` message even if the new number is lower, because numbering
+   * starts again at zero when all members restart. If that message was stale, the leader corrects the number on the next request.
    */
   function receive(state: DeviceState, input: Message, now: Reading): DeviceStep {
     const { from, message } = input;
@@ -61,8 +61,8 @@ export function device(config: NodeConfig): Device {
   }
 
   /**
-   * Switches the discipline. The clock continues without the old discipline's rate estimate, and has no error bound until it has read the leader
-   * again.
+   * Switches the discipline: the method by which the clock follows the leader's time and rate. The clock continues without the old discipline's rate
+   * estimate, and has no error bound until the device has read the leader's clock again.
    */
   function switchDiscipline(state: DeviceState, to: DeviceState['discipline'], now: Reading): DeviceStep {
     const { leader, term } = state.clock.state.sync;
@@ -73,7 +73,7 @@ export function device(config: NodeConfig): Device {
       : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
   }
 
-  /** Passes an input to the part that owns `name`. A device answers no requests. */
+  /** Passes an input to the part that handles `name`, a message kind or a timer. A device answers no requests. */
   function route(state: DeviceState, input: Input<Node>, name: string, now: Reading): DeviceStep {
     if (name === 'node.leader' || name === 'node.discover') return stepDiscovery(state, input, now);
     return partOf(name) === 'clock' && !isRequest(input) ? stepClock(state, input, now) : ignoreInput(state, input);

@@ -70,7 +70,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
             andThen(clearTimers(next, timersOf(state.setup.election)), (cleared) => switchElection(cleared, electionPart, now)),
           )
         : stopped;
-      // A program has no discipline, so a new one concerns only the devices.
+      // The discipline (how a clock follows another's time and rate) does not apply to a user's program. Changing it then affects only the devices.
       return setup.clock === 'program' || isSameClock(setup, state.setup)
         ? elected
         : andThen(elected, (next) => andThen(clearTimers(next, timersOf(state.setup.clock)), (cleared) => switchClock(cleared, now)));
@@ -112,7 +112,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
       : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
   }
 
-  /** Handles a pause of this node and then an expired lease, if there is either. */
+  /** Checks whether this node was paused, and then whether its lease as the leader has expired. Handles each case that applies. */
   function checkPauseAndLease(state: MemberState, now: Reading): MemberStep {
     const gap = detectStall(electionConfig.detector, state.detector, now);
     const checked = gap === undefined ? unchanged(state) : handleStall(state, gap, now);
@@ -167,7 +167,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
     return reply === undefined ? ignoreInput(state, input) : sendTo(state, from, reply);
   }
 
-  /** Passes an input to the part that owns `name`. */
+  /** Passes an input to the part that handles `name`, which is the kind of a message or a command, or a timer. */
   function route(state: MemberState, input: Input<Node>, name: string, now: Reading): MemberStep {
     const part = partOf(name);
     if (part === 'clock') return stepClock(state, input, now);
@@ -178,7 +178,10 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
     return part === 'ledger' || isOfLock(state.setup, input, name) ? stepMutex(state, input, now) : ignoreInput(state, input);
   }
 
-  /** How fast the clock algorithm may slew the leader's own clock. Cristian's server slews only while it adopts the group's time. */
+  /**
+   * How fast the clock algorithm may slew (gradually correct) the leader's own clock. With Cristian's algorithm, the leader slews only while it
+   * adopts the group's time.
+   */
   function selfSlew({ setup, clock }: MemberState, now: Reading): Ppm {
     const slews = clock.rule === 'berkeley' || (clock.rule === 'cristian' && clock.state.adoption !== undefined);
     return slews ? ppm(Math.max(config[settingsOf(setup.clock)].policy.leader, now.slewing) + Math.abs(now.frequency)) : ppm(0);

@@ -1,8 +1,9 @@
 /**
  * The parts of a member (failure detector, election, clock algorithm and lock) and the signals between them.
  *
- * The other parts learn of a new leader in the same step as the election, so no input comes in between: a leader serves from the moment it wins until
- * the moment it steps down. The detector reports suspicions, and its heartbeats name the leader. Nothing else passes between the parts.
+ * The other parts learn of a new leader in the same step as the election does, so no input comes in between. A node therefore acts as the leader from
+ * the moment it wins until the moment it steps down. The detector reports suspicions, and its heartbeats name the leader. Nothing else passes between
+ * the parts.
  */
 import { type Detector, failureDetector } from '../detector/heartbeat.ts';
 import { type ElectionConfig, fixedLeaderConfig, manualElectionConfig } from '../elections/config.ts';
@@ -85,8 +86,8 @@ export function partsOf(config: NodeConfig, program: ProgramParts) {
 }
 
 /**
- * Memoises `make` per setup object. It is called for every input, and a node keeps the same setup object until a switch. Simulated nodes may share a
- * protocol, so several setups can alternate.
+ * Caches the result of `make` for each setup object (the algorithms that a node runs). The result is needed for every input, and a node keeps the
+ * same setup object until a switch. Simulated nodes may share a protocol, so calls with different setups can alternate.
  */
 function memoise<S extends object, P>(make: (setup: S) => P): (setup: S) => P {
   const cache = new WeakMap<S, typeof last>();

@@ -1,6 +1,6 @@
 /**
- * Maps each message kind and timer to a part of a member, using the algorithms' descriptors. Any other name belongs to the lock, which has its own
- * descriptors.
+ * Maps each message kind and timer to a part of a member, using the descriptors of the clock and election algorithms. A name that is not found here
+ * belongs to the lock, which has its own descriptors.
  */
 
 import { clockAlgorithms } from '../clocks/index.ts';
@@ -37,13 +37,16 @@ export function switchedPartOf(kind: string): keyof Since | undefined {
   return part === 'clock' || part === 'election' || part === 'mutex' ? part : undefined;
 }
 
-/** Whether `name` belongs to the running election variant or is common to all elections. The classic variant has no voting messages. */
+/**
+ * Whether `name` belongs to the running election in its current mode, or is common to all elections. Only safe mode, in which a leader needs a
+ * majority, has voting messages.
+ */
 export const isOfElection = (name: string, { election, mode }: Pick<Choice, 'election' | 'mode'>): boolean => {
   const { purposes, timers } = electionDescriptorOf(election, mode);
   return electionOfName(name) === undefined || Object.hasOwn(purposes, name) || timers.includes(name as (typeof timers)[number]);
 };
 
-/** The timers of a clock algorithm, or of both variants of an election. */
+/** The timers of a clock algorithm, or of an election in both its modes, classic and safe. */
 export const timersOf = (name: keyof typeof clockAlgorithms | Algorithm): readonly string[] =>
   name in clockAlgorithms
     ? clockAlgorithms[name as keyof typeof clockAlgorithms].timers
@@ -53,6 +56,6 @@ export const timersOf = (name: keyof typeof clockAlgorithms | Algorithm): readon
 const commands: ReadonlySet<string> = new Set(clockDescriptors.flatMap(({ commands: kinds }) => kinds));
 export const isCommand = (kind: string): boolean => commands.has(kind);
 
-/** Background messages: heartbeats, node messages, and those that maintain a token or a session. */
+/** Background messages: heartbeats, node messages, and those that maintain a token or a session (a reliable channel between two nodes). */
 const housekeeping: ReadonlySet<string> = new Set([...detectorKinds, ...nodeKinds, ...upkeepKinds]);
 export const isHousekeeping = (kind: string): boolean => housekeeping.has(kind);

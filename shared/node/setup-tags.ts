@@ -7,7 +7,10 @@ import type { MemberState, Node } from './types.ts';
 /** The newest setup that this member knows, whether running or pending. */
 export const newestSetup = ({ setup, switchProgress: { due } }: MemberState): Setup => due ?? setup;
 
-/** A heartbeat gets the number of the newest setup. Any other message gets the number at which its part last changed. */
+/**
+ * A heartbeat gets the number of the newest setup. Any other message gets the number of the setup that last changed its part (election, clock or
+ * lock).
+ */
 export function tagOutgoing(step: NodeStep<MemberState>): NodeStep<MemberState> {
   const { state, effects } = step;
   const { number, term } = newestSetup(state);

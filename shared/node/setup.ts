@@ -1,5 +1,6 @@
 /**
- * A setup is the set of algorithms that a cluster runs. This file has the types for switching it at run time.
+ * A setup is the set of algorithms that a cluster runs, one for each part: election, clock and lock. This file has the types for switching the setup
+ * at run time.
  *
  * Each switch has a number, which the messages of the changed parts carry from then on. A message with another number was meant for another algorithm
  * and is ignored.
@@ -17,7 +18,10 @@ import { compareTerms, type FencingToken, type NodeId, type Term } from '../prot
 export type BuiltInClock = 'cristian' | 'berkeley';
 export type ClockAlgorithmName = BuiltInClock | 'program';
 
-/** The built-in algorithm whose settings apply, such as rho and the period. Beside a program, devices still run Cristian's algorithm. */
+/**
+ * The built-in algorithm whose settings apply, such as the drift limit rho and the period. If the members run a user's program, devices still run
+ * Cristian's algorithm.
+ */
 export const settingsOf = (clock: ClockAlgorithmName): BuiltInClock => (clock === 'program' ? 'cristian' : clock);
 
 /** The algorithms that a cluster runs. */
@@ -25,7 +29,7 @@ export interface Choice {
   readonly election: Algorithm;
   readonly mode: Mode;
   readonly clock: ClockAlgorithmName;
-  /** The discipline that steers the clocks. */
+  /** The method by which a clock follows the time and rate of another. */
   readonly discipline: Discipline;
   /** `null` if the cluster runs no lock. */
   readonly mutex: MutexAlgorithm | null;
@@ -47,11 +51,13 @@ export interface SetupVersion {
 }
 
 export interface Setup extends Choice, SetupVersion {
-  /** The number of the switch that last changed each part. The lock's number is the generation of its fencing tokens. */
+  /**
+   * The number of the switch that last changed each part. The lock's number is also its generation: fencing tokens of a later generation rank higher.
+   */
   readonly since: Since;
 }
 
-/** Setup tags on a message. Zero and `null` are omitted. */
+/** The fields of a message that identify the sender's setup. A field whose value is zero or `null` is omitted. */
 export interface SetupTags {
   /** The number of the switch that last changed the sending part. In a heartbeat: the newest switch that the sender knows. */
   readonly setup?: number;
@@ -126,6 +132,9 @@ export const updateSince = (from: Setup, to: Choice, number: number): Since => (
   mutex: to.mutex === from.mutex ? from.since.mutex : number,
 });
 
-/** The part that only one of the two choices leaves to a program. No switch can change that, because a program comes with a node's start. */
+/**
+ * Finds a part that is a user's program in one choice but not in the other. No switch can make that change, because a node is given its program when
+ * it starts.
+ */
 export const findProgramChange = (a: Choice, b: Choice): Workload | undefined =>
   workloads.find((part) => (a[part] === 'program') !== (b[part] === 'program'));

@@ -17,7 +17,10 @@ export const choices = {
   mutex: lockNames,
 } as const;
 
-/** The algorithms that a node can run. `program` needs a command at the node's start, so it is no choice of a switch. */
+/**
+ * The algorithms that a node can run. A switch cannot choose `program`, because the command that runs a user's program must be given when the node
+ * starts.
+ */
 export const runnable = {
   election: [...choices.election, 'program'],
   clock: [...choices.clock, 'program'],

@@ -1,13 +1,14 @@
 /**
- * Switches the election, the clock algorithm or the lock of a running cluster.
+ * Switches the election, the clock algorithm or the lock of a running cluster. The set of running algorithms is called the setup.
  *
  * The leader numbers the switch and broadcasts it. Each member stops the old part and starts the new one, whose messages carry that number. A lock is
- * switched in two phases, because two locks at once would break mutual exclusion. First each member leaves the critical section and reports that. The
- * new lock opens when all unsuspected members have reported.
+ * switched in two phases, because two locks at once would break mutual exclusion. First each member leaves the critical section and reports that.
+ * When all unsuspected members have reported, the new lock opens: members may use it.
  *
- * Every heartbeat names the newest switch that its sender knows. Any member, leader or not, sends its setup to a peer that is behind, because the two
- * may not understand each other's election messages. Switches are totally ordered and no member goes back, so all converge on the latest one if some
- * heartbeats and replies arrive. Only the member that is behind gets a reply, so replies cannot loop.
+ * Every heartbeat names the newest switch that its sender knows. A peer that knows only an older switch is behind. Any member, leader or not, sends
+ * its setup to such a peer, because the two may not understand each other's election messages. Switches are totally ordered and no member returns to
+ * an older one, so all members reach the latest switch if some heartbeats and replies arrive. Only the member that is behind gets a reply, so replies
+ * cannot loop.
  */
 import { safeVariantHint, supportsMode } from '../elections/index.ts';
 import { including } from '../model/sets.ts';
@@ -102,8 +103,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
   }
 
   /**
-   * Handles a message from another setup by replying with the running one. A member with a newer setup ignores the reply. A device needs it, because
-   * it sends no heartbeats that would show that it is behind.
+   * Handles a message from another setup by replying with the running setup. A member with a newer setup ignores the reply. A device needs the reply,
+   * because a device sends no heartbeats that would show that it is behind.
    */
   function handleOtherSetup(state: MemberState, { from, message }: Message): MemberStep {
     const ignored = emitEvent<MemberState>(state, { kind: 'node.ignored', message: message.kind, from });
@@ -134,8 +135,11 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   /**
    * Handles a ledger that has seen a newer fencing token than this lock issues. The members may have lost their state, the token may be forged, or
-   * the only nodes that knew it may have crashed. The leader restarts the lock with a higher generation. It does so only if it trusts a majority:
-   * another leader may serve the missing nodes with newer tokens, and only one of two leaders can have a majority.
+   * the only nodes that knew the token may have crashed. The leader restarts the lock with a higher generation, whose tokens rank above all earlier
+   * ones.
+   *
+   * The leader does so only if its failure detector trusts a majority. Otherwise another leader may be giving newer tokens to the missing nodes. Only
+   * one of two leaders can have a majority.
    */
   function handleNewerToken(
     state: MemberState,
@@ -220,7 +224,10 @@ export function switchable(inner: SwitchableMember): MemberNode {
     return andThen({ state, effects: [...asked, reminderTimer] }, (next) => openIfAllReported(next, now));
   }
 
-  /** Opens a lock that the others already use. Their messages to this member were lost, so its report makes them resend. */
+  /**
+   * Opens a lock that the other members already use. Their lock messages to this member were lost, so it sends them its report, which makes them
+   * resend.
+   */
   function openLate(state: MemberState, now: Reading): MemberStep {
     const opened = open(state, now);
     return { state: opened.state, effects: [...opened.effects, ...broadcast(opened.state, reportOf(opened.state))] };
@@ -236,7 +243,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
 }
 
 const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase === 'held';
-/** Whether the new lock may not be used yet, as far as this member knows. A message of the new lock shows that it is open. */
+/** True while the new lock may not be used yet, as far as this member knows. A message of the new lock shows that the lock is open. */
 const isClosed = ({ switchProgress: { open, due } }: MemberState): boolean => !open && due === undefined;
 const isLeading = ({ election: { leadership } }: MemberState): boolean => leadership.leader === leadership.member.self;
 const reportOf = ({ setup: { number, term }, switchProgress: { open } }: MemberState): Switched => ({ kind: 'node.switched', number, term, open });

@@ -1,4 +1,7 @@
-/** Validates a program's answer. The errors are sentences for the program's author, and the browser's worker loads no schema library. */
+/**
+ * Validates the answer of a user's program. It uses no schema library, because the errors must be sentences for the program's author, and the
+ * browser's worker loads no such library.
+ */
 import { ProgramError } from './process.ts';
 import { type InputLine, type ProgramAction, programLimits, type Workload } from './protocol.ts';
 
@@ -45,7 +48,7 @@ export function parseAnswer(answer: unknown, expected: Expected): readonly Progr
   const actions = answer.do;
   if (!Array.isArray(actions)) reject(`gave an answer whose "do" is ${show(actions)}, but it must be a list of actions, such as []`);
   const parsed = actions.map((action) => parseAction(action, expected));
-  // Printing must never fail a run.
+  // `log` actions do not count towards the limit, because printing must never fail a run.
   const count = parsed.filter(({ type }) => type !== 'log').length;
   if (count > programLimits.actionsPerStep) reject(`asked for ${count} actions in one step; the limit is ${programLimits.actionsPerStep}`);
   return parsed;

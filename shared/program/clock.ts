@@ -7,7 +7,7 @@ import type { AdapterAction, Conversation } from './conversation.ts';
 
 type State = ProgramClock['state'];
 
-/** A claimed error bound grows at twice `rho`, as the bounds of the built-in algorithms do. */
+/** An error bound that the program reports grows at twice `rho` (the assumed maximum drift), as the bounds of the built-in algorithms do. */
 export function programClock(current: () => Conversation<'clock'>, rho: Ppm): Protocol<ProgramClock> {
   function afterAdjustment(sync: SyncState, bound: Duration | null, now: Reading): SyncState {
     const counted = { ...sync, updates: sync.updates + 1 };
@@ -46,7 +46,7 @@ export function programClock(current: () => Conversation<'clock'>, rho: Ppm): Pr
           return apply(state, withoutLeader(sync), current().ask({ type: 'leader', id: null }), now);
         case 'leader': {
           const led = withLeader(sync, input.leader, input.term, member.self);
-          // The program knows no terms, so a new term of the same leader is no input for it.
+          // The program knows nothing about terms, so it is not told when the same leader starts a new term.
           const actions = input.leader === sync.leader ? [] : current().ask({ type: 'leader', id: input.leader });
           return apply(state, led.leading ? asReference(led) : led, actions, now);
         }

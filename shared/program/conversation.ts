@@ -1,6 +1,7 @@
 /**
- * The line protocol with the program of one node. It handles what all workloads share: timers, messages to the node itself, the stored value and
- * printed text. The other actions go to the adapter of the workload.
+ * Exchanges lines of JSON with the user's program of one node. A workload is the part that the program replaces: clock, election or mutex. This file
+ * handles what all workloads share: timers, messages to the node itself, the stored value and printed text. The other actions go to the workload's
+ * adapter (`clock.ts`, `election.ts` or `lock.ts`).
  */
 import type { ProgramMessage } from '../model/program.ts';
 import type { Member, NodeId, Reading } from '../protocol.ts';
@@ -28,7 +29,7 @@ interface Pending {
 /** One conversation lasts for one start of the program. */
 export class Conversation<W extends Workload> {
   readonly member: Member;
-  /** The readings of the step that the node is taking. */
+  /** The clock readings of the step that the node is taking. */
   now: Reading;
   stored: unknown;
   readonly #workload: W;
@@ -68,7 +69,7 @@ export class Conversation<W extends Workload> {
   }
 
   deliver(type: 'message' | 'undelivered', peer: NodeId, message: ProgramMessage): readonly AdapterAction<W>[] {
-    // The second spread keeps a field `type` in the body from replacing the message's own.
+    // `envelope` is spread first and last, so that a field `type` in the body cannot replace the message's own type.
     const envelope = { type: message.type };
     return this.ask({ type, peer, message: { ...envelope, ...JSON.parse(message.body), ...envelope } });
   }

@@ -1,6 +1,6 @@
 /**
- * A user's program as the election. It replaces the whole protocol and not only the algorithm, because `shared/elections/election.ts` repairs lost
- * announcements through heartbeats, and would hide a program's bugs in the same way.
+ * A user's program as the election. The program replaces the whole election protocol (`shared/elections/election.ts`), not only the algorithm in it.
+ * That protocol repairs lost announcements through heartbeats, and such repairs would hide a program's bugs.
  */
 import { initialLeadership, type LeadershipStep } from '../detector/leadership.ts';
 import { initialBackoff } from '../elections/backoff.ts';
@@ -34,7 +34,10 @@ export function programElection(current: () => Conversation<'election'>, begins:
     return step;
   }
 
-  /** A program does not report its elections. One counts as started if the program reacts to a cause with a message or a new leader. */
+  /**
+   * A program does not report its elections. An election counts as started if the program reacts to the cause `why` by sending a message or naming a
+   * leader.
+   */
   function applyAsElection(state: ElectionState, actions: Actions, why: string): Step<Election> {
     if (actions.length === 0) return unchanged(state);
     const event = { kind: 'election.started', number: state.leadership.highest + 1, why } as const;
@@ -47,7 +50,7 @@ export function programElection(current: () => Conversation<'election'>, begins:
     return begins === 'when-told' ? [] : current().ask({ type: leadership.suspects.has(peer) ? 'suspect' : 'trust', peer });
   }
 
-  /** Sends `init` and the suspicions so far, unless the program has them already. */
+  /** Sends `init` and the suspicions so far, unless the program has already received `init`. */
   function initialise(state: ElectionState): Step<Election> {
     if (current().isInitialised) return unchanged(state);
     let step = applyAsElection(state, current().initialise(), 'it knows no leader');
@@ -55,7 +58,7 @@ export function programElection(current: () => Conversation<'election'>, begins:
     return step;
   }
 
-  /** `init` waits until every peer is trusted or suspected, because the links of a live cluster open late. */
+  /** `init` is sent only when every peer is trusted or suspected, because in a real cluster the links open some time after the node starts. */
   function handlePeerChange(before: ElectionState, peer: NodeId, isSuspected: boolean): Step<Election> {
     const suspects = (isSuspected ? including : excluding)(before.leadership.suspects, peer);
     const state = { ...before, awaited: excluding(before.awaited, peer), leadership: { ...before.leadership, suspects } };
@@ -79,7 +82,8 @@ export function programElection(current: () => Conversation<'election'>, begins:
         awaited: new Set(peers(member)),
       };
       if (state.awaited.size === 0) return initialise(state);
-      // After a restart, the peers must trust this node again before its program speaks. Otherwise a ring that skips suspects would leave it out.
+      // After a restart, a heartbeat makes the peers trust this node before its program sends anything. Otherwise a ring that skips suspected nodes
+      // would leave this node out.
       const message = { kind: 'heartbeat.beat', incarnation: member.incarnation, leader: null, term: null, sent: now.mono } as const;
       return { state, effects: member.incarnation > 1 ? peers(member).map((to) => ({ kind: 'send', to, message })) : [] };
     },

@@ -1,4 +1,6 @@
-/** A user's program as a lock. Lockstep provides the workload, the critical section and perfect links. */
+/**
+ * A user's program as a lock. Lockstep provides the requests, the critical section and perfect links (which deliver each message once and in order).
+ */
 import type { Context, Lock, Move, Send } from '../locks/lock.ts';
 import type { ProgramMessage, ProgramTimer } from '../model/program.ts';
 import { including } from '../model/sets.ts';
@@ -10,17 +12,19 @@ type Message = ProgramMessage<'mutex'>;
 interface State {
   /** The program has answered `enter`, and the node enters at the end of this step. */
   readonly mayEnter: boolean;
-  /** The peers with which a session has started. */
+  /** The peers with which a session (a reliable channel between two incarnations) has started. */
   readonly connected: ReadonlySet<NodeId>;
-  /** The suspicions that the program knows. */
+  /** The suspected peers, as last reported to the program. */
   readonly suspects: ReadonlySet<NodeId>;
-  /** Messages that wait for the first session with their receiver. Perfect links would drop them, which no textbook expects. */
+  /**
+   * Messages that wait for the first session with their receiver. Without a session they would be dropped, and no textbook algorithm expects that.
+   */
   readonly waiting: readonly Send<Message>[];
 }
 
 type LockMove = Move<State, Message, ProgramTimer<'mutex'>>;
 
-/** `restart` replaces the program by a fresh one. A lock starts a second time if the leader opens a new generation of it. */
+/** `restart` replaces the program by a fresh one. That is needed when the leader restarts the lock in the whole cluster. */
 export function programLock(current: () => Conversation<'mutex'>, restart: () => void): Lock<State, Message, ProgramTimer<'mutex'>> {
   function apply(before: State, actions: readonly AdapterAction<'mutex'>[], phase: Context['phase']): LockMove {
     let { mayEnter } = before;

@@ -25,7 +25,7 @@ export function workloadsOf({ clock, election, mutex }: Algorithms): readonly Wo
   return workloads.filter((workload) => names[workload] === 'program');
 }
 
-/** The part that a program fills, if there is one. */
+/** The part that a program replaces, if there is one. */
 export const workloadOf = (algorithms: Algorithms): Workload | undefined => workloadsOf(algorithms)[0];
 
 export interface ProgramMember extends Protocol<Node> {
@@ -44,7 +44,7 @@ export function programMember(config: NodeConfig, launch: Launch, options: Conve
   const timer = `program.${workload}-timer` as const;
   let conversation: Conversation<Workload> | undefined;
   let persisted: PersistentState = { term: null };
-  /** The time for which the host's timer is set. */
+  /** The time for which the node's timer is set. This single timer serves all timers of the program. */
   let armed: number | undefined;
 
   function current<W extends Workload>(): Conversation<W> {
@@ -64,13 +64,13 @@ export function programMember(config: NodeConfig, launch: Launch, options: Conve
   };
   const inner = node(config, parts[workload]());
 
-  /** `persist` replaces the whole record, so the stored value and the term are merged. */
+  /** A `persist` effect replaces everything on disk, so each one must contain both the program's stored value and the term. */
   function persist(change: Partial<PersistentState>): Effect<Node> {
     persisted = { ...persisted, ...change };
     return { kind: 'persist', keep: persisted };
   }
 
-  /** Persists the stored value before any message leaves, and sets the host's timer for whatever is due first. */
+  /** Persists the stored value before any message leaves, and sets the node's timer for whatever is due first. */
   function finishStep({ state, effects }: Step<Node>): Step<Node> {
     const { stored, nextDue, now } = current();
     const all: Effect<Node>[] = stored === (persisted.program ?? null) ? [] : [persist({ program: stored })];

@@ -1,4 +1,7 @@
-/** A running program as the conversation sees it. A child process, a JavaScript function or Pyodide can implement it. */
+/**
+ * The interface through which `Conversation` talks to a running user's program. A child process, a JavaScript function or Pyodide (Python in the
+ * browser) can implement it.
+ */
 import type { NodeId } from '../protocol.ts';
 import type { InputLine } from './protocol.ts';
 
@@ -33,9 +36,9 @@ export interface Position {
 export class ProgramError extends Error {
   /** What the program did, as a sentence with the subject "the program". */
   readonly reason: string;
-  /** The end of what it printed, such as a stack trace. */
+  /** The end of what the program printed, such as a stack trace. */
   readonly output: string;
-  /** The conversation adds the position to an error of `ask`. */
+  /** An error thrown by `ask` has no position. `Conversation` adds it. */
   readonly position: Position | undefined;
 
   constructor(reason: string, output = '', position?: Position) {

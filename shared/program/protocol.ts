@@ -31,7 +31,7 @@ export type ProgramInput =
   | { readonly type: 'reset' | 'suspect' | 'trust'; readonly peer: number }
   | { readonly type: 'leader'; readonly id: number | null };
 
-/** One line to the program. `now` counts from the node's start, and `clock` is its disciplined clock. */
+/** One line to the program. `now` counts from the node's start, and `clock` is the node's clock with all its corrections. */
 export type InputLine = { readonly step: number; readonly now: number; readonly clock: number } & ProgramInput;
 
 export type ProgramAction =
@@ -62,6 +62,6 @@ export const programLimits = {
   /** Characters of a message as JSON, without its `type`. */
   messageLength: maxBodyLength,
   storedLength: 65_536,
-  /** Steps of all nodes in the first 40 s of a simulated run. A longer run gets more. */
+  /** The limit on the steps of all nodes in the first 40 s of a simulated run. A longer run has a higher limit. */
   stepsPerRun: 20_000,
 } as const;

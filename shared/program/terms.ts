@@ -1,6 +1,6 @@
 /**
- * Terms for an election that knows none. The clock and the lock need terms, but a program only names leaders. So each node makes a term for the
- * leader that its program names, and heartbeats bring the nodes to the same one. A heartbeat never changes whom a node follows.
+ * Creates terms for an election that a user's program runs. The clock and the lock need terms, but a program only names leaders. So each node makes a
+ * term for the leader that its program names, and heartbeats bring the nodes to the same term. A heartbeat never changes whom a node follows.
  */
 import { acceptLeader, isLeader, isStale, type Leadership, type LeadershipStep, raiseHighest, stepDown } from '../detector/leadership.ts';
 import type { Heartbeat } from '../detector/messages.ts';
@@ -9,7 +9,7 @@ import { compareTerms, type Incarnation, incarnation, type NodeId, type Term } f
 /** What one node knows about its peers' terms. */
 export class PeerTerms {
   readonly #incarnations = new Map<NodeId, Incarnation>();
-  /** The term of each peer whose latest heartbeat named itself as the leader. */
+  /** The term of each peer that claimed to be the leader in its latest heartbeat. */
   readonly #claims = new Map<NodeId, Term>();
 
   recordIncarnation(peer: NodeId, start: Incarnation): void {
@@ -28,7 +28,7 @@ export class PeerTerms {
     return acceptLeader(leadership, isClaimCurrent ? claim : { number: highest + 1, node: leader, incarnation: start });
   }
 
-  /** A follower adopts its leader's newer term. A leader adopts the higher number that one of its followers has made. */
+  /** A follower adopts its leader's newer term. If a follower has made a term with a higher number for its leader, the leader adopts that number. */
   handleHeartbeat(before: Leadership, from: NodeId, { leader, term }: Heartbeat): LeadershipStep {
     if (leader === from && term?.node === from) this.#claims.set(from, term);
     else this.#claims.delete(from);

@@ -1,4 +1,7 @@
-/** Guesses the scenario of a history that has no run record: the nodes and algorithms that its events show, and defaults for the rest. */
+/**
+ * Guesses the scenario of a history file that does not record its configuration. The nodes and algorithms come from the events, and the rest are
+ * defaults.
+ */
 import { electionOfKind, electionOfName, isElectionKind } from '../elections/index.ts';
 import { constantDelay } from '../faults/delay.ts';
 import type { HistoryEvent } from '../history.ts';

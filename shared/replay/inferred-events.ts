@@ -18,7 +18,7 @@ function withStampsOf({ seq, node, incarnation, trueUs, clockUs, lamport, vector
   return { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...payload };
 }
 
-/** The nodes from which the console no longer received frames at the end of the history. */
+/** The nodes from which the console had stopped receiving frames by the end of the history. */
 export function silentNodes(history: readonly HistoryEvent[]): ReadonlySet<number> {
   const silent = new Set<number>();
   for (const { node, kind } of history as readonly { readonly node: number; readonly kind: string }[]) {
@@ -28,7 +28,7 @@ export function silentNodes(history: readonly HistoryEvent[]): ReadonlySet<numbe
   return silent;
 }
 
-/** Adds a crash after the last event of each incarnation that has a successor, and of each node in `down`. */
+/** Adds a crash after the last event of an incarnation if the node started again later, or if the node is in `down`. */
 export function addStops(history: readonly HistoryEvent[], down: ReadonlySet<number>): readonly HistoryEvent[] {
   const newest = new Map(history.map(({ node, incarnation }) => [node, incarnation]));
   const last = new Set(new Map(history.map((event) => [`${event.node}/${event.incarnation}`, event])).values());
@@ -49,8 +49,9 @@ export function beginsAtStart(history: readonly HistoryEvent[], nodes: readonly 
 }
 
 /**
- * Adds, at the time of the first event, the state of each node that was already running: its start, the algorithms of the last of `switches` before
- * that time, and the leader named in its first clock segment.
+ * Adds events for each node that was already running when the history begins, all at the time of the history's first event. They give the node's
+ * start, its algorithms and its leader. The algorithms come from the last of `switches` before that time, and the leader from the node's first
+ * `clock.line` event.
  */
 export function addStarts(history: readonly HistoryEvent[], nodes: readonly NamedNode[], switches: readonly Switch[] = []): readonly HistoryEvent[] {
   const trueUs = history[0]?.trueUs ?? (0 as TrueTime);

@@ -15,15 +15,15 @@ import { addStarts, addStops, beginsAtStart, silentNodes } from './inferred-even
 
 export interface Replay {
   readonly run: Run;
-  /** Whether the run has a scenario's expectations. Without them, only `bug` and `inconclusive` fail it. */
+  /** Whether the run has a scenario's expectations. Without them, the run fails only on the verdicts `bug` and `inconclusive`. */
   readonly hasExpectations: boolean;
   /** Reasons why events may be missing or out of order. They affect every invariant. */
   readonly caveats: readonly string[];
-  /** The reason why the settings are unknown. It affects the invariants that depend on them. */
+  /** The reason why the settings are unknown. It affects only the invariants that depend on settings. */
   readonly unknownSettings: string | undefined;
 }
 
-/** These invariants read no setting and no field that version 1 lacks. */
+/** The checkers of these invariants read no setting, and read only fields that a version 1 history file has. */
 const independentOfSettings: readonly string[] = ['clock.monotonic', 'election.one-per-term', 'election.term-order', 'election.no-stale-command'];
 
 const missingStartCaveat = 'the history does not include the start of every node';

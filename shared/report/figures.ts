@@ -21,7 +21,7 @@ export interface Figures {
   /** The longest and the total time in which the running members did not all follow the same running leader. */
   readonly leaderless: { readonly longestMs: number; readonly totalMs: number };
   readonly entries: number;
-  /** Over all requests. A `pending` request counts with its wait until the end of the run. */
+  /** The waits of all requests for the critical section. A `pending` request was never granted, and counts as waiting until the end of the run. */
   readonly waits: { readonly meanMs: number; readonly longestMs: number; readonly pending: number };
   readonly verdicts: Readonly<Record<string, Verdict['verdict']>>;
 }

@@ -11,7 +11,7 @@ export class Waits {
   observe(event: HistoryEvent): void {
     const { node, trueUs } = event;
     const since = this.#pending.get(node);
-    // A node that waits during a switch of the lock requests again.
+    // A node that is waiting when the lock is switched requests again. Its wait counts from the first request.
     if (event.kind === 'mutex.requested') this.#pending.set(node, since ?? trueUs);
     else if (event.kind === 'mutex.entered') this.#end(node, event.waited);
     else if (since !== undefined && abandonsRequest(event)) this.#end(node, elapsed(since, trueUs));

@@ -24,7 +24,7 @@ export interface NamedNode {
 
 export interface CommandContext {
   readonly nodes: readonly NamedNode[];
-  /** The default seed for `wander`, used if the command has no `seed=`. */
+  /** The default seed for the clock fault `wander`, used if the command has no `seed=`. */
   readonly seed: number;
   /** The kinds of message. If this is omitted, any kind is accepted. */
   readonly messages?: readonly string[];

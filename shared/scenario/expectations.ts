@@ -63,7 +63,10 @@ const expectMinEntries = (entries: number): Expectation => ({
   field: { entries },
 });
 
-/** The names by which `expect.messages` counts a kind of message: the kind, its algorithm and its part of a node. */
+/**
+ * The names by which `expect.messages` can count a kind of message: the kind (`bully.ok`), its algorithm (`bully`) and its part of a node
+ * (`election`).
+ */
 export const groupsOf = (kind: string): readonly string[] => [kind, kind.slice(0, kind.indexOf('.')), partOf(kind)];
 
 function expectMessages(group: string, [min, max]: readonly [number, number]): Expectation {
@@ -88,7 +91,10 @@ function expectMessages(group: string, [min, max]: readonly [number, number]): E
   };
 }
 
-/** How far a clock is ahead of true time at the end, or `undefined` if the node is down. A correction that is still being slewed counts as applied. */
+/**
+ * How far a clock is ahead of true time at the end, or `undefined` if the node is down. A correction that is still being applied gradually counts as
+ * complete.
+ */
 function finalOffset({ history, from, scenario }: Run, { id }: ScenarioNode): Duration | undefined {
   const last = history.findLast(({ kind, node }) => node === id && (kind === 'clock.line' || kind === 'node.stopped'));
   if (last?.kind !== 'clock.line') return undefined;

@@ -43,7 +43,7 @@ export type ClusterRequest =
   | { readonly verb: 'enter'; readonly node: string }
   /** The node switches the cluster to other algorithms, if it is the leader. Default: the leader at that time. */
   | { readonly verb: 'switch'; readonly node?: string; readonly choice: Partial<Choice> }
-  /** Steps the clocks that `scrambleSteps` chooses, which depends on the leader at that time. */
+  /** Makes some clocks jump. `scrambleSteps` chooses the clocks, depending on the leader at that time. */
   | { readonly verb: 'scramble'; readonly node?: never }
   /** The node starts a transaction, and commits it once its timestamp is guaranteed to be in the past. */
   | { readonly verb: 'commit'; readonly node: string };
@@ -55,7 +55,7 @@ export interface Expiry {
   readonly node: string;
 }
 
-/** Adds an expiry after each timed node fault. Links expire their own faults. */
+/** Adds an expiry for each node fault that has a duration. A link fault needs none, because the `Links` object ends it. */
 export const withExpiries = (timeline: readonly TimelineEntry[]): readonly (TimelineEntry | Expiry)[] =>
   timeline.flatMap((entry): readonly (TimelineEntry | Expiry)[] =>
     'node' in entry && 'lasts' in entry && entry.lasts !== undefined
@@ -73,9 +73,9 @@ export interface Scenario {
   readonly seed: number;
   readonly nodes: readonly ScenarioNode[];
   readonly clock: ClockAlgorithmName;
-  /** Election settings that differ from the live defaults. If omitted, the highest node is the leader and no election runs. */
+  /** Election settings that differ from a real cluster's defaults. If omitted, the highest node is the leader and no election runs. */
   readonly election?: Partial<ElectionConfig>;
-  /** Mutual exclusion settings that differ from the live defaults. If omitted, no node requests the critical section. */
+  /** Mutual exclusion settings that differ from a real cluster's defaults. If omitted, no node requests the critical section. */
   readonly mutex?: Partial<MutexConfig>;
   /** Whether the ledger rejects stale writes. Default: true. */
   readonly fencing?: boolean;
@@ -85,7 +85,7 @@ export interface Scenario {
   /** Link faults that apply from the start, such as a different delay in one direction. */
   readonly links?: readonly Exclude<LinkFault<string>, { verb: 'heal' | 'break' }>[];
   readonly tuning?: Tuning;
-  /** Only for a recorded live cluster: see `ClusterConfig`. */
+  /** Set only if the scenario describes the recorded history of a real cluster: see `ClusterConfig`. */
   readonly prometheusWait?: Duration;
   readonly span: Duration;
   readonly timeline: readonly TimelineEntry[];
@@ -123,7 +123,9 @@ export interface Run {
 export interface CheckResult {
   readonly verdicts: readonly Verdict[];
   readonly expectations: readonly { readonly says: string; readonly met: boolean; readonly instead?: string | undefined }[];
-  /** One message for each verdict that differs from the expected one. Without a lesson, `holds` and `at-risk` are expected. */
+  /**
+   * One message for each verdict that differs from the expected one. For an invariant that `lessons` does not name, `holds` and `at-risk` both pass.
+   */
   readonly unexpected: readonly string[];
   readonly held: boolean;
 }
@@ -195,7 +197,10 @@ export class Checkers {
     this.#mutex?.observe(event);
   }
 
-  /** The verdicts as of `at`. Clocks are checked at the ends of their segments, and the last segments end at `last`, the end of the history. */
+  /**
+   * The verdicts as of `at`. A clock is checked at the ends of its segments (the periods in which its rate is constant). The last segments end at
+   * `last`, the end of the history.
+   */
   verdicts(at: TrueTime, last: TrueTime = at): readonly Verdict[] {
     this.clocks.bound.check(last);
     return [...this.clocks.verdicts(at), ...(this.#elections?.verdicts(at) ?? []), ...(this.#mutex?.verdicts(at) ?? [])];

@@ -1,4 +1,7 @@
-/** Parses the lines of a scenario's `timeline` and `links`: commands as on the command line, after a time in the case of a timeline. */
+/**
+ * Parses the lines of a scenario's `timeline` and `links`. Each line is a command as on the command line. In a timeline, a time comes before the
+ * command.
+ */
 
 import { type ParsedFault, parseFailure } from '../faults/link-fault-text.ts';
 import { type FaultSchedule, planNemesis } from '../faults/nemesis.ts';
@@ -10,7 +13,7 @@ import { type ClusterCommand, type CommandContext, type FaultPlan, parseClusterC
 import type { Scenario, TimelineEntry } from './scenario.ts';
 
 export interface TimelineContext extends CommandContext {
-  /** The length of the run. `nemesis` and `profile` inject nothing after it. */
+  /** The length of the run. `nemesis` and `profile`, the commands that generate a series of faults, inject nothing after the run ends. */
   readonly span?: Duration;
 }
 

@@ -68,7 +68,7 @@ export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, las
   const ordered = events.toSorted((a, b) => a.lamport - b.lamport);
   const [past, future] = [new Set([first]), new Set([last])];
   const [pastIncarnations, futureIncarnations] = [new IncarnationSet(), new IncarnationSet()];
-  // Once an event is in the future, all later events of its incarnation are too. Likewise for earlier events and the past.
+  // Once an event is in the causal future, so are all later events of its incarnation. The same holds for earlier events and the causal past.
   for (const event of ordered) {
     if (!futureIncarnations.has(event) && !future.has(event) && !future.has(findSend(event) ?? event)) continue;
     futureIncarnations.add(event);
@@ -84,7 +84,8 @@ export function coneOf(events: readonly HistoryEvent[], first: HistoryEvent, las
 
 /**
  * Like `coneOf`, but uses the nodes' own vectors, which also count heartbeats. `events` must be ordered by true time. Returns `undefined` if there
- * are no vectors, or if a node's own entry is lower than another node's entry for it: the node has restarted, so the entry mixes two incarnations.
+ * are no vectors, or if a node's count of its own events is lower than another node's count of them. That node has then restarted, so its vector
+ * entry mixes two incarnations.
  */
 export function coneByVectors(events: readonly HistoryEvent[], first: HistoryEvent, last: HistoryEvent): Cone | undefined {
   const own = ({ vector, node }: HistoryEvent): number => vector[node] ?? 0;

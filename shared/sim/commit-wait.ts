@@ -1,6 +1,7 @@
 /**
- * The commit wait experiment: transactions run one at a time on different nodes, each with a timestamp from its node's clock. With commit wait, the
- * timestamps must match the real order. Without it, clock skew causes inversions.
+ * The commit wait experiment: transactions run one at a time on different nodes, each with a timestamp from its node's clock. With commit wait, a
+ * transaction waits until its timestamp is certainly in the past, so the timestamps must match the real order. Without commit wait, clock skew puts
+ * some timestamps in the wrong order.
  */
 import { isPast } from '../clocks/estimation/interval.ts';
 import { commitPollInterval, timeIntervalOf } from '../host/commit.ts';

@@ -1,6 +1,6 @@
 /**
- * Injects faults and delivers requests in the simulator. On real nodes, `services/common/control/local-faults.ts` and the launchers inject the same
- * faults.
+ * Injects faults and delivers requests in the simulator. On real nodes, the same faults are injected by `services/common/control/local-faults.ts` and
+ * by the code that starts and stops the nodes.
  */
 
 import { groupOf } from '../faults/overlap.ts';

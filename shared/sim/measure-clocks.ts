@@ -27,7 +27,7 @@ export interface ClockExperiment {
   readonly nodes: number;
   readonly delay: Delay;
   readonly loss: number;
-  /** Drifts alternate between plus and minus this; the clocks start within `offset` of true time. */
+  /** From node to node, the drift alternates between `+drift` and `-drift`. The clocks start within `offset` of true time. */
   readonly drift: Ppm;
   readonly offset: Duration;
   readonly samples: number;
@@ -41,7 +41,10 @@ export interface ClockExperiment {
   readonly average: Average;
   /** The number of members that lie about their clocks, starting from the lowest id. */
   readonly liars: number;
-  /** The number of transactions at the end of the last run, each timestamped by its node's clock. `wait` enables commit wait. */
+  /**
+   * The number of transactions at the end of the last run, each timestamped by its node's clock. With `wait`, each waits until its timestamp is
+   * certainly in the past (commit wait).
+   */
   readonly transactions?: number;
   readonly wait?: boolean;
   /** The length of each run. Default: one reading for Cristian, or one minute for Berkeley. */
@@ -109,7 +112,7 @@ export function measureClocks(experiment: ClockExperiment): MeasuredClocks {
   };
 }
 
-/** Checks each accepted reading against the true offset, at the start of the clock segment that the reading produces. */
+/** Compares each accepted reading with the true offset. It does so at the node's next `clock.line` event, which reports the corrected clock. */
 class ReadingStatistics {
   readonly #checker: ClockChecker;
   readonly #accepted = new Set<NodeId>();

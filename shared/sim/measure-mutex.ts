@@ -1,6 +1,6 @@
 /**
- * Measures simulated critical sections: the message cost of an entry compared with the algorithm's formula, the waiting times, and how often a
- * waiting node is bypassed. A run ends after the given number of entries, once the messages in flight have arrived.
+ * Measures simulated critical sections: the message cost of an entry compared with the algorithm's formula, the waiting times, and how often other
+ * nodes enter while a node waits. A run ends after the given number of entries, once the messages in flight have arrived.
  */
 
 import { costOf, quorumSize } from '../checkers/mutex/cost.ts';
@@ -54,10 +54,10 @@ export interface MeasuredMutex {
 export interface MutexFigures {
   readonly entries: number;
   readonly overlaps: number;
-  /** Messages delivered per undisturbed entry. If every entry was disturbed, the mean over all entries. */
+  /** Messages delivered per entry, over the entries with no fault, suspicion or leader change. If there are none, over all entries. */
   readonly messagesPerEntry: number;
   readonly expected: Cost;
-  /** Over all requests. A `pending` request counts with its wait until the end of its run. */
+  /** The waits of all requests. A `pending` request was never granted, and counts as waiting until the end of its run. */
   readonly waits: TimeSummary & { readonly pending: number };
   readonly holds: TimeSummary;
   /** The number of entries by other nodes while one node waited. */
@@ -129,10 +129,13 @@ interface RunResult {
   readonly at: TrueTime;
 }
 
-/** The warm-up before the first request: nodes discover each other, a coordinator waits for its grace period, and the first token is created. */
+/** The time before the first request. In it, nodes discover each other, a new coordinator ends its initial wait, and the first token is created. */
 const warmUp = seconds(3);
 
-/** One run. Nodes stop requesting after `entries` requests. The run ends when all of these have left the critical section, or when it is stuck. */
+/**
+ * One run. Nodes stop requesting after `entries` requests. The run ends when each request has been served and its node has left the critical section,
+ * or when the run is stuck.
+ */
 function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event: HistoryEvent) => void): RunResult {
   const { nodes, down, entries, delay, seed, mutate } = experiment;
   let requested = 0;
@@ -202,7 +205,7 @@ const subtractCounts = (a: MessageCount, b: MessageCount): MessageCount => ({
   unanswered: a.unanswered - b.unanswered,
 });
 
-/** If no message is lost and no node is down, heartbeats only serve for discovery, and no node is ever suspected. */
+/** If no message is lost and no node is down, nodes need heartbeats only to discover each other, and no node is ever suspected. */
 function electionOf({ down, loss, nodes, lock }: MutexExperiment): ElectionConfig {
   const needsDetector = loss > 0 || down.length > 0 || lock.onCrash === 'suspect';
   const detector = needsDetector ? detectorDefaults : { every: seconds(1), missed: 1_000_000 };

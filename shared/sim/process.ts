@@ -1,7 +1,8 @@
 /**
  * One simulated process across all its incarnations. It can crash, restart and be paused.
  *
- * Its configured oscillator continues whatever happens to the process. Injected faults end with the process, as they do on a live node.
+ * Its oscillator (the source of its raw clock) keeps running whatever happens to the process. Injected faults end with the process, as they do on a
+ * real node.
  */
 import { type ClockFault, createOscillator } from '../clocks/oscillator.ts';
 import { ActiveNodeFaults } from '../faults/node-faults.ts';
@@ -97,14 +98,14 @@ export class Process {
   get incarnation(): Incarnation {
     return this.#incarnation;
   }
-  /** The host of the running incarnation. */
+  /** The `Host`, which runs the protocol of the current incarnation. */
   get host(): Host | undefined {
     return this.#host;
   }
   get up(): boolean {
     return this.#host !== undefined;
   }
-  /** Whether it is paused or stalled. */
+  /** Whether the process is paused or stalled (its event loop is blocked). */
   get paused(): boolean {
     return this.#suspendReasons.has('paused') || this.#suspendReasons.has('stalled');
   }
@@ -177,7 +178,10 @@ export class Process {
     if (this.#isDisturbed) this.#restoreClock();
   }
 
-  /** A live node persists its configured oscillator and its frequency correction, but no fault. */
+  /**
+   * Removes the clock faults and keeps the frequency correction. A real node also persists its configured oscillator and that correction, but no
+   * fault.
+   */
   #restoreClock(): void {
     const now = this.#sim.now();
     const { frequency } = this.clock.reading(now, 0 as MonoTime, 0);
@@ -187,7 +191,7 @@ export class Process {
     this.#isDisturbed = false;
   }
 
-  /** Erases the disk. The disk also identifies the oscillator, so the process gets a new one with the configured initial offset. */
+  /** Erases the disk. A real node stores its oscillator on disk, so the process also gets a new oscillator, with the configured initial offset. */
   wipe(): void {
     this.#disk = undefined;
     this.#oscillatorStart = this.#sim.now();

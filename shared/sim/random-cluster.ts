@@ -1,6 +1,6 @@
 /**
  * Generates a random scenario from a seed: the number of members, the clock, election and lock algorithms, the quality of clocks and links, and a
- * nemesis. The run continues after the last fault, so that the cluster can recover.
+ * series of random faults. The run continues after the last fault, so that the cluster can recover.
  */
 import { defaults as berkeley } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../clocks/cristian/cristian.ts';

@@ -28,10 +28,10 @@ export interface ProgramRunOptions {
   readonly vectors?: boolean | undefined;
 }
 
-/** A longer run may take this many steps in each simulated second, so that only a message storm or a timer loop reaches the limit. */
+/** The step limit of a long run is this many steps per simulated second. Only endless messages or a timer with a very short delay reach it. */
 const stepsPerSecond = 500;
 
-/** Every program that this starts has ended when it returns or throws. */
+/** When this function returns or throws, every program that it started has ended. */
 export function runProgram(scenario: Scenario, launch: Launch, { answerMs, vectors = true }: ProgramRunOptions = {}): ProgramRun {
   const history: HistoryEvent[] = [];
   const steps: ProgramStep[] = [];

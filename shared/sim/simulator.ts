@@ -23,8 +23,8 @@ export interface SimulatorSetup {
   /** The configured link rules, which apply to every frame. */
   readonly rules: readonly LinkRule[];
   /**
-   * If true, a frame spends its link delay in the sender, as on real nodes, so pausing the sender also holds its delayed frames. Otherwise the delay
-   * is in the network, and frames arrive even if the sender is paused.
+   * If true, a frame waits in the sender for its link delay, as on real nodes. Pausing the sender then also stops its delayed frames. Otherwise the
+   * delay is in the network, and frames arrive even if the sender is paused.
    */
   readonly delayedBySender?: boolean;
   /** Whether to record vector clocks, whose size grows with the cluster. They are only for display; no checker reads them. */
@@ -87,7 +87,7 @@ export class Simulator implements ProcessEnvironment {
     for (const { host } of this.#processes.values()) host?.recordLinkFault(fault);
   }
 
-  /** Replaces the active lies. */
+  /** Replaces the active lies. A lie is a fault that makes a node report a wrong clock reading. */
   setLies(lies: readonly Lie[]): void {
     for (const lie of lies.filter((l) => !this.#links.lies.includes(l)))
       this.process(lie.from).record({ kind: 'node.lies', by: lie.by, to: lie.to ?? [] });

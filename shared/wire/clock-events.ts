@@ -5,7 +5,7 @@ import { anyNodeId, count, id, integer, nullable, rate } from '../model/schema.t
 import { maxMembers } from '../protocol.ts';
 import { eventSchema, text } from './event-schema.ts';
 
-/** The maximum number of exchanges that a node retains between two fits. */
+/** The maximum number of exchanges (a request and its reply) that a node keeps between two `clock.fitted` events. */
 const maxExchanges = 256;
 const how = z.enum(['step', 'slew']);
 const ids = z.array(id).max(maxMembers);

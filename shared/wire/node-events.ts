@@ -7,7 +7,10 @@ import { maxMembers } from '../protocol.ts';
 import { eventSchema, kindName, termText, text } from './event-schema.ts';
 import { message } from './messages.ts';
 
-/** A clock segment: the clock's error and rate, and the error bound that its node reports. */
+/**
+ * A clock segment is a period in which a clock's rate is constant. Its fields are the clock's error and rate, and the error bound that the node
+ * reports.
+ */
 export const clockSegmentFields = {
   errorUs: integer,
   ratePpm: rate,

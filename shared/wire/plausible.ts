@@ -1,17 +1,17 @@
 /**
- * Validation beyond the schemas: whether the sender may send a value, whether the nodes that it names belong to this cluster, and whether its
- * numbers are plausible. The ledger's highest token is exempt from the membership check, because it outlives the cluster that issued it
+ * Validation beyond the schemas: whether the sender may send a value, whether the nodes that the value names belong to this cluster, and whether its
+ * numbers are plausible. The ledger's highest fencing token is exempt from the membership check, because it outlives the cluster that issued it
  * (`persistedTerm`).
  *
- * A receiver increments terms, fencing tokens, hops, setup numbers and logical times, so a number near the maximum would block it for ever. The limit
- * therefore rises with the wall clock, by a million per second, faster than any counter. If a number is accepted, every node also accepts its
- * successors, even a node that has just started.
+ * A receiver increments terms, fencing tokens, hop counts, switch numbers and logical times. With a fixed limit, a number near the limit would block
+ * the receiver for ever, because its peers would reject the incremented numbers. The limit therefore rises with the wall clock, by a million per
+ * second, which is faster than any counter. If a number is accepted, every node also accepts its successors, even a node that has just started.
  */
 import { z } from 'zod';
 import { anyNodeId, id, senderIncarnation, senderTerm, term } from '../model/schema.ts';
 import { vector } from './event-schema.ts';
 
-/** The role of each node in CLUSTER, by id. */
+/** The role of each node of the cluster (the environment variable CLUSTER), by id. */
 export type Roles = ReadonlyMap<number, 'member' | 'device' | 'ledger'>;
 
 /** One incarnation of a node. */
@@ -29,7 +29,8 @@ export const maySend = (role: 'member' | 'device' | 'ledger' | undefined, kind: 
   role === 'member' ? !ledgerKinds.includes(kind) : (role === 'device' ? deviceKinds : role === 'ledger' ? ledgerKinds : []).includes(kind);
 
 /**
- * A lower limit for the wall clock. A host whose clock was never set shows 1970, but must accept incarnations numbered by other hosts' wall clocks.
+ * The earliest wall-clock time that is assumed. A host whose clock was never set shows 1970, but it must accept incarnation numbers that other hosts
+ * take from their wall clocks.
  */
 const minWallUs = Date.UTC(2026, 0) * 1_000;
 /** The maximum difference between the wall clocks of two hosts, or of one host before and after it is set: ten years. */

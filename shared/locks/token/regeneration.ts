@@ -1,10 +1,11 @@
 /**
- * Token regeneration for all token locks. A token is lost when its holder crashes. Whenever a node may have crashed, the leader asks every node about
- * the token, and creates a new one if it is lost. (An alternative is Misra's pair of tokens, each of which detects the loss of the other.)
+ * Token regeneration for all token locks. A token is lost when its holder crashes. Whenever a node may have crashed, the leader starts a search: it
+ * asks every node about the token, and creates a new token if the old one is lost. (An alternative is Misra's pair of tokens, each of which detects
+ * the loss of the other.)
  *
- * The new token has a higher epoch, in which the lock restarts, and all tokens of earlier epochs are refused. So a holder that was only paused
- * resumes with an invalid token. It may even still be in the critical section, but the ledger refuses its late write, because the epoch is part of
- * the fencing token.
+ * An epoch is the lifetime of one token. A new token starts a higher epoch: the lock restarts, and all tokens of earlier epochs are refused. So a
+ * holder that was only paused resumes with an invalid token. That holder may even still be in the critical section, but the ledger refuses its late
+ * write, because the epoch is part of the fencing token.
  */
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, sum } from '../../time.ts';
@@ -23,10 +24,13 @@ interface Transfer {
 type Renewed = Extract<Upkeep, { kind: 'mutex.renewed' }>;
 type TokenLockMessage<M> = WithEpoch<M> | Upkeep;
 
-/** The last known location of this epoch's token: the node and the hop. */
+/** The last known location of this epoch's token: the node, and the hop (the number of times that the token had been passed on). */
 interface TokenLocation extends Transfer {
   readonly at: NodeId | undefined;
-  /** True if this node did not send the token there, or if the session that carried it has ended. The token is then not in transit from here. */
+  /**
+   * True if the token cannot be in transit from this node to `at`. Either this node did not send it there, or the session (the reliable channel) that
+   * carried it has ended.
+   */
   readonly ended: boolean;
 }
 export interface RegenerationState<S, M> {
@@ -66,7 +70,7 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
     release: (s, context) => applyMove(s, epochs.release(s.epochState, context)),
     waitingFor(s, context) {
       const peers = epochs.waitingFor(s.epochState, context);
-      // A node that would accept the token from any peer is waiting for the last known holder.
+      // If any peer could send the token, the node is shown as waiting only for the last known holder.
       return peers.length > 1 && s.location.at !== undefined && s.location.at !== selfOf(s) ? [s.location.at] : peers;
     },
     enter(s, context) {
@@ -126,8 +130,8 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
   }
 
   /**
-   * Handles the announcement of an epoch. If its token was sent to this node, the epoch starts only once the token has arrived, because it may have
-   * gone to an earlier incarnation.
+   * Handles the announcement of an epoch. If the announcement says that the token was sent to this node, the epoch starts only once the token has
+   * arrived. The token may have gone to an earlier incarnation of this node.
    */
   function handleRenewed(s: State, { epoch, hop, at }: Renewed, context: Context): Next {
     const root = at === selfOf(s) ? findEarlyTransfer(s, epoch)?.from : at;
@@ -143,7 +147,7 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
     return applyMove(earlyToken === undefined ? next : recordArrival(next, earlyToken.message), move);
   }
 
-  /** A node that follows a later leader does not answer an earlier one, which might otherwise regenerate the token. */
+  /** A node that follows a later leader does not answer an earlier leader. With the answer, the earlier leader might regenerate the token. */
   function handleLocate(s: State, to: NodeId, { term, number }: Extract<Upkeep, { kind: 'mutex.locate' }>, { leader }: Context): Next {
     const isStale = leader !== undefined && compareTerms(term, leader.term) < 0;
     return isStale ? [s] : [s, { to, message: reportOf(s, number) }];
@@ -196,9 +200,11 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
   }
 
   /**
-   * Announces the token's location to the nodes that know no token or only an earlier one. A token in transit is announced at its sender, one hop
-   * earlier. If it was sent to one of those nodes, only that node is notified: its earlier incarnation may have passed the token on, and pointers to
-   * the sender would then form a cycle.
+   * Announces the token's location to the nodes that are behind: they know no token, or only one of an earlier epoch. For a token in transit, the
+   * announcement names the token's sender and the previous hop.
+   *
+   * If the token was sent to a node that is behind, only that node is notified. Its earlier incarnation may have passed the token on. If other nodes
+   * then pointed to the sender as the holder, their pointers would form a cycle.
    */
   function announce(s: State, last: Report, reporter: NodeId, all: ReadonlyMap<NodeId, Report>, context: Context): Next {
     const { epoch, hop, at } = last;

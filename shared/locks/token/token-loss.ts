@@ -1,7 +1,9 @@
 /**
- * Decides from the replies to a search whether the token is held, lost or in transit. The node that handled the token last has the right information,
- * and a transfer over a live session always arrives. Frames from a crashed node may still be in transit, however. So if the last holder has
- * restarted, the token counts as lost only when the next search gives the same result.
+ * Decides whether the token is held, lost or in transit, from the nodes' replies to the leader's search for the token.
+ *
+ * The node that handled the token last has the right information. A token always arrives if its session (a reliable channel between two incarnations)
+ * has not ended. Frames from a crashed node may still be in transit, however. So if the last holder has restarted, the token counts as lost only when
+ * the next search gives the same result.
  */
 import { compareTerms, formatTerm, type NodeId } from '../../protocol.ts';
 import type { Report } from './messages.ts';
@@ -12,7 +14,10 @@ export interface TokenSearchResult {
   /** The most recent report and its sender. Undefined if no node knows of any token. */
   readonly last: Report | undefined;
   readonly reporter: NodeId | undefined;
-  /** Identifies a possible loss, by epoch and hop, that the next search may confirm. */
+  /**
+   * Identifies a possible loss that the next search may confirm. It consists of the token's epoch (each new token starts one) and its hop (the number
+   * of its transfers).
+   */
   readonly suspectedLoss: string | undefined;
 }
 

@@ -5,8 +5,9 @@ import { formatBound, formatOffset, milliseconds } from '../../time.ts';
 import { type Expectation, finalClocks, type Run } from '../scenario.ts';
 
 /**
- * Every clock ends within its error bound, and any two clocks differ by at most twice the largest bound. Corrections that are still being slewed
- * count as applied: after a delayed reading, the pending correction can exceed the bound that a later, better reading gives.
+ * Every clock ends within its error bound, and any two clocks differ by at most twice the largest bound. A correction that is still being slewed
+ * (applied gradually) counts as complete. This matters after a delayed reading: the remaining correction can exceed the bound that a later, better
+ * reading gives.
  */
 export const endsSynchronised: Expectation = {
   says: 'every clock ends within its error bound, and after slewing any two clocks differ by at most twice the largest bound',
@@ -52,7 +53,7 @@ export const countEvents = ({ history, scenario }: Run, kind: HistoryEvent['kind
   return history.filter((e) => e.kind === kind && (name === undefined || e.node === node)).length;
 };
 
-/** The segments of a node's clock, in order. */
+/** The segments of a node's clock (the periods in which its rate is constant), in order. */
 export function clockSegmentsOf({ history, scenario }: Run, name: string): readonly SegmentEvent[] {
   const node = scenario.nodes.find((n) => n.name === name)?.id;
   return history.filter(isSegmentEvent).filter((e) => e.node === node);

@@ -12,7 +12,7 @@ import type { ScenarioFile } from './fields.ts';
 import { type ReportMistake, requireNode, resolveLeader } from './references.ts';
 import { mismatch } from './values.ts';
 
-/** The history has no housekeeping messages, so they cannot be counted. */
+/** The history does not record background messages such as heartbeats, so they cannot be counted. */
 const messageGroups = [...new Set(messageKinds.filter((kind) => !isHousekeeping(kind)).flatMap(groupsOf))];
 
 /** Reports each unknown node and each unknown kind of message. */

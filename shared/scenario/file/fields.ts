@@ -100,7 +100,10 @@ type Fields<C> = Partial<Record<keyof NonNullable<C>, z.ZodType>>;
 const optionalFields = (shape: Readonly<Record<string, z.ZodType>>): z.ZodType<object | undefined> =>
   mapping(Object.fromEntries(Object.entries(shape).map(([key, type]) => [key, type.optional()]))).optional();
 
-/** The settings of the clock algorithms. `time` is the type of a duration, which differs between a file and the variable TUNING. */
+/**
+ * The settings of the clock algorithms. `time` is the schema of a duration, which is not the same in a scenario file as in the environment variable
+ * TUNING.
+ */
 export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
   const cristian = {
     ...{ period, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },

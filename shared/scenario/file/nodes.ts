@@ -78,7 +78,7 @@ export function resolveNodes(entries: NodeEntries): { readonly nodes: readonly S
 }
 
 /**
- * Release 0.1.0 treated nodeA and nodea as two nodes, and its files must still run. It rejected names that begin with a capital letter, so those need
- * no exception.
+ * Release 0.1.0 treated nodeA and nodea as two nodes, and its files must still run. That release rejected names that begin with a capital letter, so
+ * such names must always differ in more than letter case.
  */
 const areDistinctInFirstRelease = (a: string, b: string): boolean => a !== b && /^[a-z]/.test(a) && /^[a-z]/.test(b);

@@ -85,7 +85,10 @@ function reject(mistakes: readonly Mistake[]): ScenarioReadResult {
 
 type Fields = Partial<ScenarioFile>;
 
-/** The parts that a user's program fills. A file never names the program's command, so running a file cannot start a program by itself. */
+/**
+ * The parts (clock, election or mutex) that a user's program replaces. A file never names the program's command, so running a file cannot start a
+ * program by itself.
+ */
 const programPartsOf = ({ clock, election, mutex }: Fields): readonly Workload[] =>
   workloadsOf({ clock: clock ?? 'berkeley', ...(election && { election }), ...(mutex && { mutex }) });
 
@@ -110,7 +113,7 @@ const readLinks = (fields: Fields, nodes: readonly ScenarioNode[], report: Repor
     return parsed.ok ? [parsed.fault] : [];
   });
 
-/** `isComplete` is false if some field was rejected. A section may then seem absent although it is there. */
+/** `isComplete` is false if some field was rejected. A section such as `mutex` may then seem absent although the file has it. */
 function readTimeline(fields: Fields, nodes: readonly ScenarioNode[], isComplete: boolean, report: ReportMistake): readonly TimelineEntry[] {
   const { timeline = [], span } = fields;
   const context = { ...contextOf(fields, nodes), ...(span !== undefined && { span }) };

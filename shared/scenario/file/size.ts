@@ -1,6 +1,6 @@
 /**
- * Estimates the size of a simulated run before it starts. The estimate is deliberately low, so that a run that fits is not rejected: it counts only
- * the clock rounds, heartbeats and critical sections of the nodes that stay up.
+ * Estimates the size of a simulated run before it starts. The estimate is deliberately low, so that a run within the limits is never rejected. It
+ * counts only the clock rounds, heartbeats and critical sections of the nodes that stay up.
  */
 import { p90DelayOf } from '../../faults/delay.ts';
 import { configOf, type Scenario } from '../scenario.ts';
@@ -27,7 +27,7 @@ export function estimateRunSize(scenario: Scenario): RunSize {
   const hasLeader = highest !== undefined && (election?.begins === 'by-itself' ? running > 0 : !down.has(highest.name));
   const { period, settle } = clock === 'berkeley' ? berkeley : cristian;
   const oneWay = p90DelayOf(delay) / 2;
-  // An exchange is a request and a reply, each sent and received. A round that is shorter than its exchanges ends early.
+  // An exchange is a request and a reply, each sent and received. If the period is too short for all exchanges, the round ends early.
   const exchanges = Math.max(
     1,
     Math.min(clock === 'berkeley' ? berkeley.probes : Math.min(cristian.samples, cristian.attempts), period / (4 * oneWay + 1)),

@@ -35,8 +35,8 @@ export type ScenarioSourceResult =
 /** `path` names the file in messages. */
 export function readScenarioSource(bytes: Uint8Array, path: string): ScenarioSourceResult {
   if (bytes.length > maxScenarioBytes) return { ok: false, error: `${path} is too large: a scenario file may have up to ${maxMebibytes} MiB` };
-  // Text that was copied from a web page or a PDF has no-break spaces, which YAML does not take for indentation.
-  // A Markdown code fence around the text is emptied, so that line numbers stay.
+  // Text that was copied from a web page or a PDF has no-break spaces, which YAML does not accept as indentation. A Markdown code fence around the
+  // text is replaced by empty lines, so that the line numbers do not change.
   const text = decode(bytes)
     .replaceAll(/\r\n?/g, '\n')
     .replace(/^(\s*)```\w* *(\n.*\n)```\s*$/s, '$1$2')
@@ -95,7 +95,7 @@ function syntaxMistake({ code, message, pos: [offset] }: YAMLError, text: string
   return { offset, message: `found a syntax error${context}, expected YAML or JSON: ${message.slice(0, 200)}` };
 }
 
-/** Repeated keys and unknown aliases, which the conversion to a value would hide or report without a line. */
+/** Finds repeated keys and unknown aliases. `document.toJS()` would hide these mistakes, or report them without a line number. */
 function structuralMistakes(document: Document): readonly LocatedMistake[] {
   const mistakes: LocatedMistake[] = [];
   const anchors = new Set<string>();
@@ -142,7 +142,7 @@ function createLocator(document: Document): (path: Path) => number {
   };
 }
 
-/** In `[3s partition kmc,mit/sols]`, YAML ends the first line at the comma. */
+/** In `[3s partition kmc,mit/sols]`, YAML ends the first list item at the comma. Returns a hint about that mistake, if it applies. */
 function commaHint(document: Document, text: string, [field, index]: Path = []): string {
   const lines = field === 'timeline' || field === 'links' ? document.get(field) : undefined;
   const item = isSeq(lines) && lines.flow ? lines.items[Number(index)] : undefined;

@@ -88,7 +88,7 @@ export const onOrOff = scalar('on or off (also true or false)', { enum: [true, f
 );
 export const isOff = (text: string): boolean => [...offWords, 'none'].includes(foldName(text));
 
-/** About 114 years. A clock that is this far off is still an exact number of microseconds. */
+/** About 114 years. A clock that is wrong by this much can still be represented exactly in microseconds. */
 const maxHours = 1_000_000;
 const maxDuration = seconds(maxHours * 3_600);
 const durationPattern = '[+-]?[\\d.]+ ?(us|ms|s|min|h)';

@@ -11,7 +11,7 @@ import { memberGroup } from './nodes.ts';
 const discipline = 'offset';
 const base = { seed: 1, clock: 'berkeley', delay: constantDelay(none), loss: 0, timeline: [] } as const;
 
-/** Expects these adjustments in a round, in any order, with a tolerance of `within` microseconds. */
+/** Expects these adjustments in a round, in any order, with a tolerance of `toleranceUs` microseconds. */
 const expectAdjustments = (round: number, adjustments: Readonly<Record<string, Duration>>, toleranceUs: number): Expectation => ({
   says: `round ${round} adjusts ${Object.keys(adjustments).join(', ')} by the calculated amounts`,
   met: ({ history, scenario, jitter }) =>

@@ -25,10 +25,14 @@ function slewDuration(run: Run): Duration {
 }
 
 /**
- * The initial offset. It is well below 100 ms, above which the first correction would be a step, because a reading over real links has some error.
+ * The initial offset. Above 100 ms the first correction would be a step instead of a slew. The offset is well below that limit, because a reading
+ * over real links has some error.
  */
 const offsetMs = 80;
-/** The tolerance is ten times the jitter: a reading can be wrong by half the jitter, and slewing at 5 % takes twenty times as long as the error. */
+/**
+ * The tolerance includes ten times the jitter (the extra message delay on a real machine). A reading can be wrong by half the jitter, and slewing at
+ * 5 % takes twenty times as long as the error that it corrects.
+ */
 const expectedSlew = {
   says: 'the slew takes 1.6 seconds',
   met: (run: Run) => Math.abs(slewDuration(run) - seconds(1.6)) < milliseconds(80) + 10 * run.jitter,

@@ -81,7 +81,7 @@ export const asymmetry: Scenario = {
   tuning: { cristian: { discipline, rho } },
   span: seconds(11),
   expectations: [
-    // A single reading scatters by 2.7 ms around the bias.
+    // A single reading typically differs from the 10 ms bias by 2.7 ms.
     {
       says: 'the mean error of the device is about 10 ms',
       met: (run) => Math.abs(mean(clockDifferences(run, 'master', 'mobile', seconds(2))) - 10_000) < 6_000,

@@ -1,4 +1,4 @@
-/** Scenarios of rate correction: its benefit, and the error from asymmetric delays that no fit can detect. */
+/** Scenarios of rate correction: its benefit, and the error from asymmetric delays, which no method can detect from the readings. */
 import { constantDelay, uniformDelay } from '../../../faults/delay.ts';
 import { errorAt } from '../../../oracle.ts';
 import { type Duration, elapsed, formatOffset, later, milliseconds, minus, none, seconds, type TrueTime } from '../../../time.ts';
@@ -22,7 +22,7 @@ export function clockDifferences(run: Run, one: string, other: string, from = se
 }
 export const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** The tolerance includes the jitter, because a busy machine delays messages and so adds clock error. */
+/** The tolerance includes the jitter (the extra message delay on a busy machine), because that delay adds clock error. */
 export const expectMeanErrorWithin = (max: Duration, from = settleTime): Expectation => ({
   says: `the device is within ${formatOffset(max).slice(1)} of its server on average`,
   met: (run) => mean(clockDifferences(run, 'master', 'mobile', from)) <= max + run.jitter,

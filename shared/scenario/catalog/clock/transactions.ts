@@ -1,4 +1,7 @@
-/** Commit wait, a use of error bounds: timestamps that give the order of transactions across nodes. */
+/**
+ * Commit wait, a use of error bounds: a transaction waits until its timestamp is certainly in the past. Timestamps then give the order of
+ * transactions across nodes.
+ */
 import { uniformDelay } from '../../../faults/delay.ts';
 import type { HistoryEvent } from '../../../history.ts';
 import { milliseconds, seconds } from '../../../time.ts';

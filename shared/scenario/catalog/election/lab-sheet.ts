@@ -1,6 +1,7 @@
 /**
- * The lab sheet's elections. Some processes have crashed, and only process 5 notices: elections start manually. The sheet's Bully stops early because
- * of a special case, and its ring stops where the ids wrap around. These scenarios run the complete algorithms.
+ * The lab sheet's elections. Some processes have crashed, and only process 5 notices: elections start manually. The sheet's Bully program stops early
+ * because of a special case, and its ring program stops where the ring goes from the highest id to the lowest. These scenarios run the complete
+ * algorithms.
  */
 
 import { totalDelivered } from '../../../checkers/election/counts.ts';
@@ -45,7 +46,10 @@ const electionScenario = (
   labSheet: algorithm === 'bully' ? formatBullySheet : formatRingSheet,
 });
 
-/** Only a leader accepted after the election started counts: if 9 has crashed, 10 was also the leader before. */
+/**
+ * A leader counts only if it was accepted after the election started. In the scenario where 9 has crashed, 10 is already the leader before the
+ * election.
+ */
 const expectLeader = (leader: number): Expectation => ({
   says: `every running process follows ${leader}`,
   instead: describeFinalLeaders,

@@ -1,6 +1,6 @@
 /**
  * A network partition into a majority and a minority. Classic Bully elects a leader on each side; this is a limit of the algorithm, not a bug. Safe
- * Bully has at most one leader, on the majority side. After the partition heals, all nodes agree again.
+ * Bully (Bully with majority votes) has at most one leader, on the majority side. After the partition heals, all nodes agree again.
  */
 import type { Mode } from '../../../elections/config.ts';
 import { uniformDelay } from '../../../faults/delay.ts';
@@ -32,7 +32,7 @@ const partitionScenario = (mode: Mode, name: string, title: string): Pick<Scenar
 const partitionEvents = ({ history, from }: Run): Run['history'] =>
   history.filter(({ trueUs }) => trueUs > later(from, seconds(3)) && trueUs < later(from, seconds(9)));
 
-/** The nodes elected during the partition, which is long enough for each side to detect it. */
+/** The nodes elected during the partition. The partition lasts long enough for both sides to detect it. */
 const electedDuringPartition = (run: Run): readonly number[] => [
   ...new Set(partitionEvents(run).flatMap((e) => (e.kind === 'election.elected' && e.leader === e.node ? [e.node] : []))),
 ];

@@ -87,15 +87,15 @@ export const permissionSkipped: Scenario = {
   ],
 };
 
-/** Three nodes whose quorums form a cycle: each gets its own grant first, and then waits for the next node's grant. */
+/** Three nodes whose Maekawa quorums form a cycle: each gets its own vote first, and then waits for the next node's vote. */
 const cyclicQuorums = (yields: boolean, name: string, title: string): Pick<Scenario, Exclude<keyof Scenario, 'expectations'>> => ({
   ...base,
   name,
   title,
   nodes: mutexNodes(3),
-  // The highest node is the leader from the start, so there is no random listening period.
+  // The highest node is the leader from the start, so the nodes do not first listen for a leader for a random time.
   election: { begins: 'when-told' },
-  // Longer than it takes to send `enter` to three nodes in turn, so each node has its own grant before another request arrives.
+  // The delay is longer than it takes to send `enter` to three nodes in turn, so each node has its own vote before another request arrives.
   delay: constantDelay(milliseconds(100)),
   mutex: {
     ...manualMutex('maekawa'),
