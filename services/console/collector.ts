@@ -158,7 +158,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
           charsSinceWatermark.set(node, bufferedChars);
           if (bufferedChars > 2 * backlogPerNode + maxCharsPerWatermark) {
             node.unreadable += frame.events.length;
-            logUnreadable(node, { ok: false, kind: 'any kind', why: 'the node sent too many events without a watermark' });
+            logUnreadable(node, { ok: false, kind: 'any kind', why: 'the node sent too many events without reporting its time' });
             return;
           }
         } else if (frame.type === 'upto') charsSinceWatermark.delete(node);

@@ -129,7 +129,7 @@ export function parseNodeFaultArguments<N>(
       const lasts = last !== undefined && known(last) === undefined && parseDuration(last) !== undefined ? last : undefined;
       const named = (lasts === undefined ? rest : rest.slice(0, -1)).flatMap((names) => names.split(','));
       const unknown = named.find((name) => known(name) === undefined);
-      if (unknown !== undefined) return parseFailure(`the listeners of lie must be nodes, and there is no node ${unknown}`);
+      if (unknown !== undefined) return parseFailure(`lie names the nodes that get the false time, but there is no node ${unknown}`);
       const by = parseOffset(first);
       if (by === undefined) return offsetError();
       const to = named.map((name) => known(name) as N);

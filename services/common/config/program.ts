@@ -40,7 +40,7 @@ const asVariables: SettingNames = {
 /** Returns an error if more than one part is `program`. This check applies to all nodes and to the console. */
 export function validateProgramPart(values: PartValues, names: SettingNames = asVariables): readonly string[] {
   const parts = programParts(values);
-  return parts.length > 1 ? [`${parts.map(names.part).join(' and ')} cannot be combined: a program fills one part at a time`] : [];
+  return parts.length > 1 ? [`${parts.map(names.part).join(' and ')} cannot be combined: a program replaces one algorithm at a time`] : [];
 }
 
 /** Returns an error unless a member has both a part that is set to `program` and a command, or neither. Only members run a program. */

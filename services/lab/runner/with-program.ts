@@ -29,12 +29,12 @@ export function applyProgramFlags(original: Scenario, flags: ProgramFlags): Scen
   const [workload, second] = workloadsOf(scenario);
   if (workload === undefined) {
     if (flags.program !== undefined)
-      throw usageFailure(`${scenario.name} does not say which part the program fills: add --clock program, --election program or --mutex program`);
+      throw usageFailure(`${scenario.name} does not say which algorithm the program replaces: add --clock program, --election program or --mutex program`);
     if (flags.timeout !== undefined) throw usageFailure('--timeout applies only to a program: add --program "COMMAND"');
     return scenario;
   }
   if (second !== undefined)
-    throw usageFailure(`a program fills one part, but here it would be the ${partNames[workload]} and the ${partNames[second]}`);
+    throw usageFailure(`a program replaces one algorithm, but here it would be the ${partNames[workload]} and the ${partNames[second]}`);
   if (flags.program === undefined)
     throw usageFailure(`the ${partNames[workload]} of ${scenario.name} is your own program: give its command, as in --program "python3 main.py"`);
   return scenario;

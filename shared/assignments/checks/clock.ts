@@ -111,7 +111,7 @@ const targets = {
     range: (raw) => [Math.min(...raw), Math.max(...raw)],
     tolerance: seconds(1),
     text: 'every uncorrected clock',
-    hint: 'The common time must come from the nodes’ clocks. The value now only counts the time since a node started.',
+    hint: 'The common time must come from the nodes’ clocks. The value `now` only counts the time since a node started.',
   },
 } as const satisfies Readonly<Record<string, Target>>;
 

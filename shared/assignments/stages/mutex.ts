@@ -154,7 +154,7 @@ export const ricartAgrawalaStages: readonly StagePlan[] = [
   ...hardStages,
   {
     name: 'restarts',
-    description: 'Nodes crash and restart while others wait. The others then get the input reset.',
+    description: 'Nodes crash and restart while others wait. The others then get a `reset` input.',
     seeds: 6,
     checks,
     draw: ({ random, cycle }) => drawRestarts(random, cycle([4, 3])),

@@ -133,7 +133,7 @@ describe('a connection to a node', () => {
     for (let i = 0; i < batches; i++) send(0, { type: 'events', events: Array.from({ length: 250 }, (_, j) => status(250 * i + j + 1)) });
     await expect.poll(() => monitor.history.newest + (monitor.nodes[0]?.unreadable ?? 0)).toBe(250 * batches);
     expect(monitor.nodes[0]?.unreadable).toBeGreaterThan(500);
-    expect(warnings).toEqual([expect.stringMatching(/too many events without a watermark/)]);
+    expect(warnings).toEqual([expect.stringMatching(/too many events without reporting its time/)]);
     send(0, { type: 'upto', trueUs: 5, messages: {} });
     send(0, { type: 'events', events: [status(250 * batches + 1)] });
     const { newest } = monitor.history;

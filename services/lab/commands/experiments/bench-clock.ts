@@ -104,7 +104,7 @@ type Run = Omit<Flags, 'link' | 'with' | 'json'> & { readonly seed: number; read
 function formatReport({ clock, discipline, runs, seconds, seed: runSeed, chrony, note }: Run, measured: readonly Accuracy[]): readonly string[] {
   const { cores, memoryGb, platform, node } = describeMachine();
   return [
-    "True error of the followers' clocks relative to their reference clock, measured by the oracle",
+    "True error of the followers' clocks relative to their reference clock, measured against true time",
     `${clock}, ${discipline}; medians of ${pluralise(runs, 'run')} of ${seconds} s, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
     ...(chrony === null ? [] : [`chrony ${chrony}: three clients of a server on the same host, each with one exchange per second`]),
     ...(note === undefined ? [] : [note]),

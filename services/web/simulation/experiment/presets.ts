@@ -31,6 +31,6 @@ export const comparisons: readonly {
   readonly runs: readonly [Experiment, Experiment];
 }[] = [
   { title: 'A late write', names: ['without fencing tokens', 'with them'], runs: [builtIn('holder-paused-unfenced'), builtIn('holder-paused')] },
-  { title: 'Maekawa’s lock', names: ['votes are kept', 'votes are yielded'], runs: [builtIn('maekawa-deadlock'), builtIn('maekawa-yields')] },
+  { title: 'Maekawa’s lock', names: ['votes are kept', 'votes are given back'], runs: [builtIn('maekawa-deadlock'), builtIn('maekawa-yields')] },
   { title: 'A network partition', names: ['Bully', 'Bully with a majority'], runs: [builtIn('split-classic'), builtIn('split-safe')] },
 ];

@@ -25,7 +25,7 @@ test('a scenario that is written for a program keeps its expectations', () => {
 test.each([
   [{ program: 'x' }, 'does not say which part'],
   [{ clock: 'program' }, 'give its command'],
-  [{ clock: 'program', mutex: 'program', program: 'x' }, 'a program fills one part'],
+  [{ clock: 'program', mutex: 'program', program: 'x' }, 'a program replaces one algorithm'],
   [{ timeout: 5 }, '--timeout applies only to a program'],
 ])('%j is a usage error', (flags, message) => {
   expect(() => applyProgramFlags(split, flags)).toThrow(expect.objectContaining({ exitCode: 2, message: expect.stringContaining(message) }));
