@@ -11,5 +11,7 @@ export function explainErrorAndBound(node: NodeView | undefined): string | undef
   const { errorUs, boundUs, offsetUs, trueOffsetUs } = node.clock;
   if (errorUs === null || boundUs === null || offsetUs === null || trueOffsetUs === null) return undefined;
   if (Math.abs(errorUs) <= boundUs || Math.abs(offsetUs - trueOffsetUs) > boundUs) return undefined;
+  if (Math.abs(offsetUs) > boundUs)
+    return `The bound holds: the node estimates its offset to the leader as ${formatSigned(offsetUs)}, and is still correcting it. The bound applies to that estimate.`;
   return `The bound holds: it is measured from the leader’s clock, which itself has an error of ${formatSigned(errorUs + trueOffsetUs)}.`;
 }
