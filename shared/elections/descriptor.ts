@@ -1,4 +1,4 @@
-/** The descriptor of an election algorithm: its source, messages, assumptions and message cost. */
+/** The descriptor of an election algorithm: its publication, messages, assumptions and message cost. */
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
 import type { Duration } from '../time.ts';

@@ -19,7 +19,8 @@ export const berkeley: Exercise = {
   title,
   flags: ['clocks'],
   example: { clocks: 'KMC=3:00,MIT=3:25,TAPMI=2:50' },
-  difference: "Unlike the sheet, the mean includes the master's clock, and a client gets an adjustment, because a time would be old on arrival.",
+  difference:
+    "Unlike on the sheet, the mean includes the master's clock. Each client gets an adjustment instead of a time, because a time would be out of date when it arrives.",
   assignment: 'berkeley',
   prepare({ clocks: text = 'MASTER=3:00,KMC=3:15,MIT=3:25,TAPMI=2:50,SOLS=2:55' }, isRealTime) {
     const parsed = parseClocks(text);

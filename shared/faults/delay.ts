@@ -97,7 +97,7 @@ function delayAtQuantile(delay: Delay, { share, deviations, means, oneIn }: Quan
   }
 }
 
-/** The maximum delay. For an unbounded distribution, a delay that about one frame in 1,000 or fewer exceeds. */
+/** The maximum delay. For an unbounded distribution, at most about 0.1% of frames take longer than this. */
 export const maxDelayOf = (delay: Delay): Duration => delayAtQuantile(delay, { share: 1, deviations: 4, means: 7, oneIn: 1_000 });
 
 /** The 90th percentile. */

@@ -1,4 +1,4 @@
-/** The descriptor of a lock: its source, its messages, its assumptions and its message cost. */
+/** The descriptor of a lock: its publication, its messages, its assumptions and its message cost. */
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
 import type { Lock } from './lock.ts';

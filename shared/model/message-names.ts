@@ -16,7 +16,7 @@ const programName = /^program\.(clock|election|mutex)(?:\.([\p{L}\p{N}_.-]{1,32}
  */
 export const maxCountedTypes = 16;
 
-/** Any character of a type other than a letter, a digit, `.` and `-` becomes `_`, so a name is one word that needs no quotes or escapes. */
+/** In a message's `type`, every character except letters, digits, `.` and `-` becomes `_`, so a name is one word that needs no quotes or escapes. */
 export function fullNameOf(message: { readonly kind: string; readonly type?: unknown }): string {
   const { kind, type } = message;
   if (typeof type !== 'string' || !programKind.test(kind)) return kind;

@@ -81,7 +81,7 @@ describe('a cluster of processes', () => {
         rule: 'clock.steady',
         verdict: 'holds',
         detail: expect.stringMatching(
-          /^(\d+) of \1 readings were within their steady-rate bound, a narrower error bound that only some readings have$/,
+          /^(\d+) of \1 readings were within their steady-rate bound, which is narrower because it assumes that the clocks keep their rates$/,
         ),
       },
       { rule: 'clock.monotonic', verdict: 'holds' },

@@ -1,8 +1,8 @@
 /**
  * Lays out the steps of a failing run as a space-time diagram, in columns.
  *
- * The columns keep the order of the steps but not their distances. A message takes milliseconds and a time-out takes seconds, so a linear axis would
- * have no room for the message types.
+ * The columns keep the order of the steps but not their distances. A message takes milliseconds and a time-out takes seconds, so on a linear time
+ * axis the arrows would be too short for their labels.
  */
 import type { Failure, TimedExchange } from '../../../shared/assignments/types.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';

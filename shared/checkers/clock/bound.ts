@@ -34,7 +34,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     },
     {
       findings: observer.createFindings('clock.steady', clockAssumptions.steady),
-      label: 'steady-rate bound, a narrower error bound that only some readings have',
+      label: 'steady-rate bound, which is narrower because it assumes that the clocks keep their rates',
       of: ({ steadyUs }: ClockAt) => steadyUs ?? null,
       memory: steadyWindow,
     },

@@ -86,7 +86,7 @@ export function termInvariants(observer: Observer): InvariantChecker {
       ...order.verdicts(
         at,
         elected,
-        `the nodes together accepted a term ${formatTimes(elected)}${order.ifNoViolation(', and no node went back to an older term')}`,
+        `nodes accepted a term ${formatTimes(elected)}${order.ifNoViolation(', and no node went back to an older term')}`,
       ),
       ...noStaleCommand.verdicts(
         at,

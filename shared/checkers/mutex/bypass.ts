@@ -91,7 +91,7 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
       findings.verdicts(
         at,
         entered,
-        `while a node waited, ${largest === 0 ? 'no other node entered' : `other nodes entered at most ${formatTimes(largest)}`}${limit() < Number.POSITIVE_INFINITY ? ` (bounded bypass allows ${limit()} after the request is known)` : ''}`,
+        `while a node waited, ${largest === 0 ? 'no other node entered' : `all other nodes together entered at most ${formatTimes(largest)}`}${limit() < Number.POSITIVE_INFINITY ? ` (bounded bypass allows ${limit()} after the request is known)` : ''}`,
       ),
     /** The maximum and mean number of entries by other nodes during one wait. */
     figures: () => ({ largest, mean: entered === 0 ? 0 : sum / entered }),

@@ -1,4 +1,4 @@
-/** Descriptor of Cristian's algorithm: its source, assumptions and message cost. */
+/** Descriptor of Cristian's algorithm: its publication, assumptions and message cost. */
 import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
 
 export const cristian = {

@@ -1,4 +1,4 @@
-/** The descriptor of the Bully algorithm: source, assumptions and message cost. */
+/** The descriptor of the Bully algorithm: publication, assumptions and message cost. */
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { applyMutant } from '../options.ts';
 import { safeBully } from '../safe-bully/descriptor.ts';

@@ -1,8 +1,8 @@
 /**
  * The message count of Chang and Roberts' election on a ring in any order.
  *
- * A candidate's id travels to the next higher node, which drops it and becomes a candidate itself. The highest id travels the whole ring.
- * If all n nodes start, that is 2n − 1 messages on an ascending ring and n(n + 1)/2 on a descending one.
+ * A candidate's id travels to the first node along the ring that has a higher id, which drops it and becomes a candidate itself. The highest id
+ * travels the whole ring. If all n nodes start, that is 2n − 1 messages on an ascending ring and n(n + 1)/2 on a descending one.
  */
 import { type ElectionConditions, type ExpectedCounts, forwardedCount, type Participants, total } from '../cost.ts';
 

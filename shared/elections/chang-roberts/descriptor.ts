@@ -1,4 +1,4 @@
-/** The descriptor of the Chang-Roberts election: source, assumptions and message cost. */
+/** The descriptor of the Chang-Roberts election: publication, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';
 import { onRing } from '../on-ring.ts';

@@ -1,4 +1,4 @@
-/** The descriptor of the Hirschberg-Sinclair election: source, assumptions and message cost. */
+/** The descriptor of the Hirschberg-Sinclair election: publication, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { forwardedCount } from '../cost.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';

@@ -1,4 +1,4 @@
-/** The descriptor of the ring election with a list: source, assumptions and message cost. */
+/** The descriptor of the ring election with a list: publication, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { exactly } from '../cost.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';

@@ -1,4 +1,4 @@
-/** The descriptor of safe Bully, whose winner needs the votes of a majority: source, assumptions and message cost. */
+/** The descriptor of safe Bully, whose winner needs the votes of a majority: publication, assumptions and message cost. */
 import { bully as createAlgorithm } from '../bully/bully.ts';
 import { cost, timeoutConditions, timeoutsOf } from '../bully/cost.ts';
 import { purposes } from '../bully/purposes.ts';

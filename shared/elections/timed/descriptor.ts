@@ -1,4 +1,4 @@
-/** The descriptor of the election of the BSD time daemon, timed: source, assumptions and message cost. */
+/** The descriptor of the election of the BSD time daemon, timed: publication, assumptions and message cost. */
 import type { Duration } from '../../time.ts';
 import { exactly, type Limits } from '../cost.ts';
 import { type ElectionDescriptor, synchronousModel } from '../descriptor.ts';

@@ -1,4 +1,4 @@
-/** Descriptor of the central lock with leases: source, assumptions and message cost. */
+/** Descriptor of the central lock with leases: publication, assumptions and message cost. */
 import { coordinatorCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { withGracePeriod } from '../grace.ts';
 import { withLeaderEpochs } from '../leader-epochs.ts';

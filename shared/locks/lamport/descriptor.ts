@@ -1,4 +1,4 @@
-/** Descriptor of Lamport's lock: source, assumptions and message cost. */
+/** Descriptor of Lamport's lock: publication, assumptions and message cost. */
 import { exactCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { lamport as algorithm } from './lamport.ts';

@@ -1,4 +1,4 @@
-/** Descriptor of Maekawa's lock: source, assumptions and message cost. */
+/** Descriptor of Maekawa's lock: publication, assumptions and message cost. */
 
 import type { NodeId } from '../../protocol.ts';
 import { type LockDescriptor, stableCluster } from '../descriptor.ts';

@@ -1,4 +1,4 @@
-/** Descriptor of Ricart and Agrawala's lock: source, assumptions and message cost. */
+/** Descriptor of Ricart and Agrawala's lock: publication, assumptions and message cost. */
 import { exactCost, type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { ricartAgrawala as algorithm } from './ricart-agrawala.ts';

@@ -1,4 +1,4 @@
-/** Descriptor of Carvalho and Roucairol's lock: source, assumptions and message cost. */
+/** Descriptor of Carvalho and Roucairol's lock: publication, assumptions and message cost. */
 import { type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { roucairolCarvalho as algorithm } from './roucairol-carvalho.ts';

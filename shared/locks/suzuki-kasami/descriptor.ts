@@ -1,4 +1,4 @@
-/** Descriptor of Suzuki and Kasami's lock: source, assumptions and message cost. */
+/** Descriptor of Suzuki and Kasami's lock: publication, assumptions and message cost. */
 import { type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';

@@ -1,4 +1,4 @@
-/** Descriptor of the token ring: source, assumptions and message cost. */
+/** Descriptor of the token ring: publication, assumptions and message cost. */
 import { type LockDescriptor, stableCluster } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';

@@ -32,5 +32,5 @@ it('renders the notice about lost lines like any other line', () => {
   printer.write('{"msg":"first"}\n');
   isFull = false;
   printer.write('{"msg":"second"}\n');
-  expect(file).toBe('1 lines could not be written and were dropped\nsecond\n');
+  expect(file).toBe('1 line could not be written and was dropped\nsecond\n');
 });

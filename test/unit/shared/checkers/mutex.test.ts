@@ -225,7 +225,7 @@ describe('mutex.bypass', () => {
     const history = new MutexHistory({ algorithm: 'token-ring' }).requests(1).runsSection(2, 1).runsSection(3, 1).runsSection(2, 2).runsSection(3, 2);
     expect(history.verdict('mutex.bypass')).toMatchObject({
       verdict: 'holds',
-      detail: 'while a node waited, other nodes entered at most 4 times (bounded bypass allows 2 after the request is known)',
+      detail: 'while a node waited, all other nodes together entered at most 4 times (bounded bypass allows 2 after the request is known)',
     });
   });
   it('resets the count at each disturbance, and waits until all nodes trust each other', () => {

@@ -11,7 +11,10 @@ import { kindFor, type Purpose } from '../../../../shared/model/descriptor.ts';
 import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { partOf } from '../../../../shared/node/routing.ts';
 
-const all = [...Object.values({ ...clockAlgorithms, ...elections, ...locks }), ...Object.values(elections).flatMap(({ safe }) => safe ?? [])];
+const all = [
+  ...[clockAlgorithms, elections, locks].flatMap((family) => Object.values(family)),
+  ...Object.values(elections).flatMap(({ safe }) => safe ?? []),
+];
 /** The fields that the checkers read from a message of each purpose. */
 const requiredFields: Readonly<Partial<Record<Purpose, readonly string[]>>> = { lease: ['count'], renewal: ['count'], token: ['epoch', 'hop'] };
 const fields = new Map(Object.entries({ ...clockSchemas, ...electionShapes, ...lockMessages }).map(([kind, shape]) => [kind, Object.keys(shape)]));

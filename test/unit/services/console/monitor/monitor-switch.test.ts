@@ -13,7 +13,7 @@ describe('after a switch', () => {
     expect(cluster.verdict('mutex.exclusion')?.verdict).toBe('holds');
     expect(cluster.verdict('mutex.counts')?.verdict).toBe('holds');
     expect(checkedEntries(cluster)).toBeGreaterThan(30);
-    expect(cluster.verdict('mutex.bypass')?.detail).toMatch(/while a node waited, other nodes entered at most (?:once|[1-9]\d* times)/);
+    expect(cluster.verdict('mutex.bypass')?.detail).toMatch(/while a node waited, all other nodes together entered at most (?:once|[1-9]\d* times)/);
   });
 
   it('and a restart of all nodes, the configured lock is checked again', () => {

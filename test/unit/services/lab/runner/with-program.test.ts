@@ -23,7 +23,7 @@ test('a scenario that is written for a program keeps its expectations', () => {
 });
 
 test.each([
-  [{ program: 'x' }, 'does not say which part'],
+  [{ program: 'x' }, 'does not say which algorithm'],
   [{ clock: 'program' }, 'give its command'],
   [{ clock: 'program', mutex: 'program', program: 'x' }, 'a program replaces one algorithm'],
   [{ timeout: 5 }, '--timeout applies only to a program'],
