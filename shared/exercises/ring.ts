@@ -24,7 +24,7 @@ export const ring: Exercise = {
   title,
   flags: ['order', 'down', 'initiator'],
   example: { order: '3,5,0,1,4', down: '5', initiator: '0' },
-  difference: 'Unlike the sheet, whose message stops at the end of the list, the message goes all the way round, so that it finds the highest running process.',
+  difference: 'On the sheet, the message stops at the end of the list. Here it goes all the way round, so that it finds the highest running process.',
   assignment: 'ring',
   prepare(input, isRealTime) {
     const ids = parseIds('order', input.order ?? '1,2,3,4,5,6,7,8', { minCount: 2 });

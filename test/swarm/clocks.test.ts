@@ -24,13 +24,16 @@ function findProblems(cluster: ClockCluster): readonly string[] {
   ];
 }
 
+/** A run in which no follower reported a bound has no such verdict. */
+const countCheckedBounds = (cluster) => Number.parseInt(cluster.verdicts().find(({ rule }) => rule === 'clock.bound')?.detail ?? '0', 10);
+
 describe('a swarm of random clusters', () => {
   it('keeps every error bound correct, sets no clock back, and reports no correct clock as disrupted', () => {
     const totals = { bounds: 0, rounds: 0, readings: 0, crashes: 0, lost: 0, stale: 0 };
     swarm(150, (seed) => {
       const cluster = runRandomClocks(seed);
       expect(findProblems(cluster)).toEqual([]);
-      totals.bounds += Number(cluster.verdicts()[0]?.detail.split(' ')[0]);
+      totals.bounds += countCheckedBounds(cluster);
       totals.rounds += cluster.events('berkeley.round-finished').length;
       totals.readings += cluster.events('cristian.read').length + cluster.events('marzullo.selected').length;
       totals.crashes += cluster.events('node.stopped').length;
@@ -60,7 +63,7 @@ describe('a swarm of random clusters', () => {
     swarm(60, (seed) => {
       const cluster = runRandomClocks(seed, true);
       expect(cluster.verdicts().filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-      totals.bounds += Number(cluster.verdicts()[0]?.detail.split(' ')[0]);
+      totals.bounds += countCheckedBounds(cluster);
       totals.disruptions += cluster.events('clock.status').filter(({ status }) => status === 'disrupted').length;
     });
     if (isReplay) return;

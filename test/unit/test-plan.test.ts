@@ -20,7 +20,6 @@ const longCommands = parts.flatMap(({ commands }) => commands);
 /** The script `test:NAME` runs the vitest project NAME. Paths among the arguments narrow it to these files, or follow `--exclude`. */
 function filesRunBy([script, ...args]) {
   if (script === 'test:matrix') return ['test/e2e/matrix.test.ts'];
-  if (script === 'test:package') return ['test/endurance/installed.test.ts'];
   const names = script === 'test' ? scripts.test.match(/(?<=--project )\S+/g) : [script.replace('test:', '')];
   const globs = config.test.projects.flatMap(({ test }) => (names.includes(test.name) ? test.include : []));
   const excluded = args.filter((_, i) => args[i - 1] === '--exclude');

@@ -29,7 +29,9 @@ export function applyProgramFlags(original: Scenario, flags: ProgramFlags): Scen
   const [workload, second] = workloadsOf(scenario);
   if (workload === undefined) {
     if (flags.program !== undefined)
-      throw usageFailure(`${scenario.name} does not say which algorithm the program replaces: add --clock program, --election program or --mutex program`);
+      throw usageFailure(
+        `${scenario.name} does not say which algorithm the program replaces: add --clock program, --election program or --mutex program`,
+      );
     if (flags.timeout !== undefined) throw usageFailure('--timeout applies only to a program: add --program "COMMAND"');
     return scenario;
   }

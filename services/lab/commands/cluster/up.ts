@@ -69,7 +69,10 @@ export function registerUp(program: Command): void {
       new Option('--mode <mode>', 'classic is the textbook election; safe needs a majority (default: MODE, or classic)').choices(['classic', 'safe']),
     )
     .addOption(new Option('--mutex <algorithm>', `mutual exclusion algorithm (default: MUTEX, or ${defaultMutex})`).choices([...mutexChoices]))
-    .option('--program <command>', 'command that starts your own program, together with --election, --clock or --mutex program (default: PROGRAM_COMMAND)')
+    .option(
+      '--program <command>',
+      'command that starts your own program, together with --election, --clock or --mutex program (default: PROGRAM_COMMAND)',
+    )
     .option('--seed <n>', 'random seed for links and clocks (default: a new one each time)', parseSeedOption)
     .option(
       '--port-base <port>',
