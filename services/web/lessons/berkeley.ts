@@ -35,7 +35,7 @@ export const jumpLesson: Lesson = {
     synchronisedStep,
     {
       ask: ({ lowest }) => ({
-        text: `The clock of ${lowest.label} jumps ahead by 500 ms. How far do the other clocks move towards it?`,
+        text: `Suppose that the clock of ${lowest.label} jumps ahead by 500 ms. How far do the other clocks move towards it?`,
         options: ['not at all', 'part of the way'],
       }),
     },
@@ -84,7 +84,7 @@ export const jumpLesson: Lesson = {
         resultAt(
           findState(context, (state) => Number(state.spreadUs) <= maxSpreadUs && clockOf(context, state)?.status === 'synchronized'),
           ({ state, atUs }) =>
-            `The spread is back to ${formatTimeSpan(state.spreadUs)}, ${formatTimeSpan(atUs - faultTimeOf(context))} after the jump.`,
+            `The spread has fallen to ${formatTimeSpan(state.spreadUs)}, ${formatTimeSpan(atUs - faultTimeOf(context))} after the jump.`,
         ),
     },
   ],
@@ -99,7 +99,7 @@ export const frozenClockLesson: Lesson = {
     synchronisedStep,
     {
       ask: ({ lowest }) => ({
-        text: `The clock of ${lowest.label} stops, but the node keeps answering. What do the other clocks do?`,
+        text: `Suppose that the clock of ${lowest.label} stops, but the node keeps answering. What do the other clocks do?`,
         options: ['they slow down', 'they keep their pace'],
       }),
     },
@@ -132,7 +132,7 @@ export const frozenClockLesson: Lesson = {
         resultAt(
           findEvent(context, 'berkeley.readmitted', undefined, (e) => e.of === context.lowest.id),
           (e) =>
-            `The clock of ${context.lowest.label} runs again, and slews until it has caught up. ${context.node(e.node).label} includes it in the average again.`,
+            `The clock of ${context.lowest.label} runs again. It is still catching up, but the average uses the time that it is moving to. So ${context.node(e.node).label} includes it again.`,
         ),
     },
   ],

@@ -26,7 +26,7 @@ export const holdoverLesson: Lesson = {
     ),
     {
       ask: ({ node }) => ({
-        text: `${node('mobile').label} is cut off from its server. What error bound does it report 70 seconds later?`,
+        text: `Suppose that ${node('mobile').label} is cut off from its server. What error bound does it report 70 seconds later?`,
         options: ['the same bound', 'a wider bound', 'no bound'],
       }),
     },
@@ -97,7 +97,7 @@ export const asymmetryLesson: Lesson = {
         const errors = context.states.map(({ state }) => deviceClock(state)?.errorUs ?? 0);
         const meanUs = errors.reduce((sum, error) => sum + error, 0) / errors.length;
         return resultAt(context.states.at(-1), ({ atUs }) => ({
-          text: `After ${formatRoughDuration(atUs)} the mean error is ${formatSigned(meanUs)}. More readings do not help: a round-trip time does not show how long each direction took. The bound still holds.`,
+          text: `After ${formatRoughDuration(atUs)} the mean of all errors so far is ${formatSigned(meanUs)}. More readings do not remove it: a round-trip time does not show how long each direction took. The bound still holds.`,
           answer: -meanUs < 5_000 ? 'none of it' : -meanUs < 15_000 ? 'about half of it' : 'all of it',
         }));
       },

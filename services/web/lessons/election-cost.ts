@@ -157,7 +157,7 @@ export const ringLesson: Lesson = {
         const all = [...first, ...second];
         return resultOver(
           all,
-          `A second lap announces the leader. Count the arrows: ${first.length} ELECTION + ${second.length} COORDINATOR = ${all.length} messages, two for each running node.`,
+          `A second lap announces the leader. Count the arrows, but not the lost messages, which end in a circle: ${first.length} ELECTION + ${second.length} COORDINATOR = ${all.length} messages, two for each running node.`,
           `${all.length}`,
         );
       },

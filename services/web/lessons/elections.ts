@@ -46,7 +46,7 @@ const leaderStep = introduction(
 
 const successorQuestion = (fault: string): QuestionStep => ({
   ask: ({ leader, members }) => ({
-    text: `The leader, ${leader.label}, ${fault}. Which node leads two seconds from now?`,
+    text: `Suppose that the leader, ${leader.label}, ${fault}. Which node leads next?`,
     options: members.map(({ label }) => label),
   }),
 });
@@ -139,7 +139,7 @@ export const leaderPauseLesson: Lesson = {
       preview: ({ leader }) => `${leader.label} resumes.`,
       findResult: (context) =>
         resultAt(findEvent(context, 'heartbeat.stalled', context.leader), (e) => ({
-          text: `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. It believes that it is the leader until it reads the messages that have arrived meanwhile.`,
+          text: `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. Only now can it read the messages that have waited for it, and learn that there was an election.`,
           fromUs: e.trueUs,
         })),
     },
@@ -153,7 +153,7 @@ const minorityOf = ({ leader, second, members }: Roles): readonly LessonNode[] =
 const leaderCounts = ['none', 'one', 'two'];
 const partitionQuestion: QuestionStep = {
   ask: (roles) => ({
-    text: `A partition cuts ${labelsOf(minorityOf(roles))} off from the other nodes. How many leaders are there a few seconds later?`,
+    text: `Suppose that a partition cuts ${labelsOf(minorityOf(roles))} off from the other nodes. How many leaders are there a few seconds later?`,
     options: leaderCounts,
   }),
 };
@@ -245,7 +245,7 @@ export const majorityLesson: Lesson = {
           () => `${context.leader.label} cannot renew its votes, so it steps down by itself. For a moment there is no leader.`,
         ),
     },
-    largerSideStep(() => 'The smaller side has no majority, and so no leader.'),
+    largerSideStep(() => 'The smaller side has no majority, so none of its nodes acts as the leader.'),
     healStep,
     {
       preview: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,

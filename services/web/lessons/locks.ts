@@ -132,7 +132,7 @@ export const permissionLesson: Lesson = {
       commands: ({ lowest, second }) => [enterCommand(lowest.name), enterCommand(second.name)],
       findResult: (context) =>
         resultAt(contendedEntries(context, 1)[0], (e) => ({
-          text: `More than one node wants the lock. ${context.node(e.node).label} has the earliest request, so it gets all replies and enters. It defers its own replies.`,
+          text: `More than one node wants the lock. ${context.node(e.node).label} has the request with the smallest Lamport time, so it gets all replies and enters. It defers its own replies.`,
           fromUs: e.trueUs - Number(e.waited),
         })),
     },
@@ -142,7 +142,7 @@ export const permissionLesson: Lesson = {
         const [first, next] = contendedEntries(context, 1);
         const holder = context.node(first?.node);
         return resultAt(next, (e) => ({
-          text: `${holder.label} leaves and sends the deferred replies. ${context.node(e.node).label} enters.`,
+          text: `${holder.label} leaves and sends every reply that it has deferred. ${context.node(e.node).label} enters.`,
           fromUs: findEvent(context, 'mutex.exited', holder, ({ trueUs }) => trueUs > Number(first?.trueUs))?.trueUs,
         }));
       },
@@ -207,7 +207,7 @@ export const leaseLesson: Lesson = {
     },
     {
       ask: ({ node }) => ({
-        text: `${node('kmc').label} is paused for five seconds. Then it resumes and writes to the ledger. What happens to the write?`,
+        text: `Suppose that ${node('kmc').label} is paused for five seconds. Then it resumes and writes to the ledger. What happens to the write?`,
         options: ['it is accepted', 'it is rejected'],
       }),
     },

@@ -25,7 +25,7 @@ export function Landing({ leave }: { readonly leave: () => void }) {
         <h1>Lockstep</h1>
         <p>Five nodes, simulated in your browser, synchronise their clocks, elect a leader and share a lock.</p>
         <p class="soft">
-          Each line is a message: <b class="clock">clock synchronisation</b>, <b class="election">leader election</b>,{' '}
+          Each moving mark is a message: <b class="clock">clock synchronisation</b>, <b class="election">leader election</b>,{' '}
           <b class="lock">mutual exclusion</b>, or <b class="ledger">a write to the shared ledger</b>.
         </p>
       </header>

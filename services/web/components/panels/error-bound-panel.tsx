@@ -72,7 +72,7 @@ function describeBound(node: NodeView): string {
   if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
   const deviation = offsetUs - trueOffsetUs;
   const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
-  return `Bound ${format.formatErrorBound(boundUs)}${narrower}, actual error ${format.formatTimeSpan(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'violated'}.`;
+  return `Bound ${format.formatErrorBound(boundUs)}${narrower}, error of the estimate ${format.formatTimeSpan(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'violated'}.`;
 }
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[]): void {
