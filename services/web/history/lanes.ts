@@ -139,9 +139,12 @@ export class Lanes {
       case 'node.stopped':
         this.#endAll(node, trueUs);
         break;
-      case 'heartbeat.stalled':
-        this.#push({ kind: 'stalled', node, fromUs: trueUs - Number(event.gap), toUs: trueUs, label: 'stalled' });
+      case 'heartbeat.stalled': {
+        // The node measures the gap from its last heartbeat check, which can be earlier than the time at which it fell silent.
+        const silentUs = this.bars(node, 'up').findLast(({ toUs }) => toUs < trueUs)?.toUs ?? Number.NEGATIVE_INFINITY;
+        this.#push({ kind: 'stalled', node, fromUs: Math.max(silentUs, trueUs - Number(event.gap)), toUs: trueUs, label: 'stalled' });
         break;
+      }
       case 'election.started':
         this.#open(node, 'election', trueUs, '');
         break;

@@ -28,6 +28,9 @@ export const allowsAnyLeader = ({ setup }: Roles): boolean => findAlgorithm(setu
 /** With the default delays, the announcement of a winner arrives within this time. */
 const announcementUs = 15_000;
 
+/** In this time, messages that were just sent move far enough to be seen. */
+const sendingUs = 6_000;
+
 const runningMembers = ({ nodes }: StateView) => nodes.filter(({ role, up }) => role === 'member' && up);
 const leadersIn = (state: StateView) => runningMembers(state).filter(({ name, leader }) => name === leader);
 const allFollowOneLeader = (state: StateView, { members }: Roles): boolean =>
@@ -103,7 +106,11 @@ export const leaderCrashLesson: Lesson = {
         const why = suspected.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${formatTimeSpan(Number(suspected.silent))}`;
         return resultAt(
           findEvent(context, 'election.started'),
-          (e) => `${node(suspected.node).label} is the first to suspect ${leader.label}: ${why}. ${node(e.node).label} starts an election.`,
+          (e) => ({
+            text: `${node(suspected.node).label} is the first to suspect ${leader.label}: ${why}. ${node(e.node).label} starts an election.`,
+            fromUs: e.trueUs,
+          }),
+          sendingUs,
         );
       },
     },
@@ -138,10 +145,14 @@ export const leaderPauseLesson: Lesson = {
     {
       preview: ({ leader }) => `${leader.label} resumes.`,
       findResult: (context) =>
-        resultAt(findEvent(context, 'heartbeat.stalled', context.leader), (e) => ({
-          text: `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. Only now can it read the messages that have waited for it, and learn that there was an election.`,
-          fromUs: e.trueUs,
-        })),
+        resultAt(
+          findEvent(context, 'heartbeat.stalled', context.leader),
+          (e) => ({
+            text: `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. Only now can it read the messages that have waited for it, and learn that there was an election.`,
+            fromUs: e.trueUs,
+          }),
+          sendingUs,
+        ),
     },
     leaderReturnsStep,
   ],

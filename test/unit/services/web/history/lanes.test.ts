@@ -36,6 +36,13 @@ describe('the critical section', () => {
     expect(activityOf(lanes, 1, 5_000).is).toBe('inside');
   });
 
+  it('is not drawn as stalled before the node fell silent', () => {
+    at(100, 'mutex.entered', { token: null });
+    at(400, 'node.silent');
+    at(900, 'heartbeat.stalled', { gap: 850 });
+    expect(bars('stalled')).toEqual([[400, 900, 'stalled']]);
+  });
+
   it('is still held after a pause, but not after a restart', () => {
     at(100, 'mutex.entered', { token: null });
     at(400, 'node.silent');
