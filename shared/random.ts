@@ -31,6 +31,9 @@ function hash(text: string): number {
 }
 
 export const between = (random: Random, low: number, high: number): number => low + random() * (high - low);
+/** An integer from `min` to `max`, both included. */
+export const randomInteger = (random: Random, min: number, max: number): number => Math.floor(between(random, min, max + 1));
+
 export const pick = <T>(random: Random, from: readonly T[]): T => from[Math.floor(random() * from.length)] as T;
 
 /** Standard normal, by the polar method of Marsaglia (1964). */

@@ -39,3 +39,12 @@ export function describeFileError(error: unknown): string {
   if (code === 'EROFS') return 'is read-only';
   return `cannot be used (${code})`;
 }
+
+/** Returns false also if the path cannot be read. */
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory();
+  } catch {
+    return false;
+  }
+}

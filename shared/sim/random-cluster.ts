@@ -2,6 +2,7 @@
  * Generates a random scenario from a seed: the number of members, the clock, election and lock algorithms, the quality of clocks and links, and a
  * series of random faults. The run continues after the last fault, so that the cluster can recover.
  */
+
 import { defaults as berkeley } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristian } from '../clocks/cristian/cristian.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../elections/config.ts';
@@ -12,7 +13,7 @@ import { type MutexAlgorithm, mutexDefaults, type Workload } from '../locks/conf
 import { lockNames } from '../locks/index.ts';
 import type { ClockAlgorithmName, Role } from '../node.ts';
 import { nodeId } from '../protocol.ts';
-import { between, pick, type Random, stream } from '../random.ts';
+import { pick, randomInteger, stream } from '../random.ts';
 import type { Scenario, ScenarioNode } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
 
@@ -27,8 +28,6 @@ export interface RandomClusterOptions {
   /** The factor by which periods, timeouts and faults are longer than by default. Link delays do not change. */
   readonly slowdown?: number;
 }
-
-const randomInteger = (random: Random, min: number, max: number): number => Math.floor(between(random, min, max + 1));
 
 const delays: readonly Delay[] = [
   { distribution: 'uniform', least: milliseconds(2), most: milliseconds(8) },

@@ -1,8 +1,9 @@
 /** Reads the settings of a user's own program from the environment. A node takes the program's command from no other source. */
-import { statSync } from 'node:fs';
+
 import { resolve } from 'node:path';
 import { listChoices } from '../../../shared/names.ts';
 import { programLimits, type Workload, workloads } from '../../../shared/program/protocol.ts';
+import { isFolder } from '../files.ts';
 import type { VariableValues } from './variables.ts';
 
 export interface ProgramConfig {
@@ -51,12 +52,4 @@ export function validateProgramCommand(values: VariableValues, names: SettingNam
     return part === undefined ? [] : [`${names.part(part)} needs the command that starts your program, such as ${names.example}`];
   if (part === undefined) return [`${names.command} needs the part that your program fills: add ${listChoices(workloads.map(names.part))}`];
   return isFolder(program.folder) ? [] : [`PROGRAM_FOLDER=${values.PROGRAM_FOLDER} is not a folder`];
-}
-
-function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
 }

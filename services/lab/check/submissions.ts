@@ -1,8 +1,10 @@
 /** The submissions in a folder, and their scores as CSV. */
-import { readdirSync, statSync } from 'node:fs';
+
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Stage } from '../../../shared/assignments/types.ts';
 import { textField } from '../../../shared/exports/csv.ts';
+import { isFolder } from '../../common/files.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { countPassed, type StageResult } from './stages.ts';
 import { printable } from './text.ts';
@@ -12,14 +14,6 @@ export interface Grade {
   readonly results: readonly StageResult[];
   /** Why the check ended before its last stage. */
   readonly stopReason: string | undefined;
-}
-
-function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory();
-  } catch {
-    return false;
-  }
 }
 
 /** Each subfolder is a submission. Hidden entries and the folder that macOS adds to archives are ignored. */

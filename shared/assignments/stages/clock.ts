@@ -1,10 +1,11 @@
 /** The stages of the clock assignments. */
+
 import { uniformDelay } from '../../faults/delay.ts';
-import { pick, type Random } from '../../random.ts';
+import { pick, type Random, randomInteger } from '../../random.ts';
 import type { ScenarioNode } from '../../scenario/scenario.ts';
 import { microseconds, milliseconds, none, seconds, sum } from '../../time.ts';
 import { type ClockTarget, checkBound, checkPrecision, checkValidity, convergenceTime } from '../checks/clock.ts';
-import { crash, createNode, drawInteger, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
+import { crash, createNode, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /**
  * The offsets are evenly spaced, so that their mean is also their median and their trimmed mean. The leader has the highest or the lowest offset, so
@@ -41,7 +42,7 @@ function drawCrashes(random: Random, isLeaderDown: boolean): Setup {
   const second = sum(first, base.span);
   const downTime = drawTime(random, 0.2, 3);
   // A restart loses the node's corrections, so a program that has stopped working is noticed at once.
-  const timeline = [crash(isLeaderDown ? 4 : 3, first), crash(drawInteger(random, 1, 2), second, downTime)];
+  const timeline = [crash(isLeaderDown ? 4 : 3, first), crash(randomInteger(random, 1, 2), second, downTime)];
   return { ...base, nodes: drawClocks(random, 4), election: {}, timeline, span: sum(second, downTime, base.span) };
 }
 

@@ -2,8 +2,9 @@
  * The stages of the election assignments. Links lose nothing and keep the order of messages, as the papers assume. Only Bully must survive a crash
  * during an election; the ring algorithms assume that there is none.
  */
+
 import { constantDelay } from '../../faults/delay.ts';
-import { pick, type Random } from '../../random.ts';
+import { pick, type Random, randomInteger } from '../../random.ts';
 import type { TimelineEntry } from '../../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } from '../../time.ts';
 import type { Check } from '../checks/check.ts';
@@ -18,7 +19,7 @@ import {
 } from '../checks/election.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
-import { crash, type DrawContext, drawInteger, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
+import { crash, type DrawContext, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /** The time between two faults. It is long enough for an election, and for some time afterwards in which the leader must not change. */
 const quietTime = sum(electionTime, seconds(3));
@@ -26,7 +27,7 @@ const afterQuietTime = (random: Random, last: Duration = none): Duration => sum(
 
 /** Each sender has its own constant delay. That varies the order of arrivals, and no message overtakes another on a link. */
 function drawCluster(random: Random, count: number, begins: 'by-itself' | 'when-told' = 'by-itself'): Setup {
-  const drawDelay = () => constantDelay(milliseconds(drawInteger(random, 5, 15)));
+  const drawDelay = () => constantDelay(milliseconds(randomInteger(random, 5, 15)));
   const nodes = drawNodes(random, count);
   const links = nodes.map(({ name }) => ({ verb: 'delay', links: { from: [name] }, delay: drawDelay() }) as const);
   return { ...idleClock, nodes, election: { algorithm: 'program', begins }, delay: drawDelay(), links, timeline: [], span: quietTime };

@@ -4,7 +4,7 @@
  */
 
 import { nodeId } from '../../protocol.ts';
-import { between, type Random } from '../../random.ts';
+import { between, type Random, randomInteger } from '../../random.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../../scenario/scenario.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../time.ts';
 import type { Check } from '../checks/check.ts';
@@ -31,9 +31,6 @@ export interface StagePlan extends Stage {
   readonly checks: readonly Check[];
 }
 
-/** An integer from `min` to `max`, both included. */
-export const drawInteger = (random: Random, min: number, max: number): number => Math.floor(between(random, min, max + 1));
-
 /** A time from `min` to `max` seconds, in whole milliseconds. */
 export const drawTime = (random: Random, min: number, max: number): Duration => milliseconds(Math.round(1_000 * between(random, min, max)));
 
@@ -55,7 +52,7 @@ export const createNode = (id: number, offset: Duration = none, drift = 0): Scen
 
 /** Nodes whose clocks differ, so that an election or a lock cannot rely on them. */
 export const drawNodes = (random: Random, count: number): readonly ScenarioNode[] =>
-  idsUpTo(count).map((id) => createNode(id, drawTime(random, 0, 2), drawInteger(random, -100, 100)));
+  idsUpTo(count).map((id) => createNode(id, drawTime(random, 0, 2), randomInteger(random, -100, 100)));
 
 /** Lockstep's own clock algorithm does not start during the run, so that the history has only the program's messages. */
 export const idleClock = { clock: 'cristian', tuning: { cristian: { settle: seconds(600) } } } as const;
