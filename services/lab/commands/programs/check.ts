@@ -9,7 +9,6 @@ import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.
 import { findInvocation } from '../../check/invocation.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, jobsOf, programSettingsOf, type SharedFlags } from '../../check/options.ts';
-import { createProgressLine } from '../../check/progress.ts';
 import { replaceFile } from '../../check/report-file.ts';
 import { formatGradescope, formatJunit } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
@@ -17,6 +16,7 @@ import { type CheckPlan, countPassed, initialResults, type StageResult } from '.
 import { formatAssignments, formatDetails, formatFinding, formatStageLine, formatStages, formatStep, formatSummary } from '../../check/text.ts';
 import { exitCodes, isSystemError, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
+import { createProgressLine } from '../../terminal/progress.ts';
 
 interface Flags extends SharedFlags {
   readonly stage?: string;
@@ -102,7 +102,7 @@ async function check(assignment: Assignment, words: readonly string[], flags: Fl
   };
   const program = programSettingsOf(words, flags, process.cwd());
   const lockstep = findInvocation();
-  const showProgress = createProgressLine();
+  const showProgress = createProgressLine(json);
   const filesByStage = new Map<Stage, FailureFiles | undefined>();
   let results = initialResults(plan);
 

@@ -7,7 +7,6 @@ import { isStartFailure } from '../../../common/program/start-failure.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, jobsOf, programSettingsOf, type SharedFlags } from '../../check/options.ts';
-import { createProgressLine } from '../../check/progress.ts';
 import { replaceFile } from '../../check/report-file.ts';
 import { formatTextReport } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
@@ -17,6 +16,7 @@ import { printable } from '../../check/text.ts';
 import { exitCodes, reasonOf } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseTimeoutOption } from '../../options.ts';
+import { createProgressLine } from '../../terminal/progress.ts';
 
 interface Flags extends SharedFlags {
   readonly csv?: string;
@@ -60,7 +60,7 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
   const shrinks = reveal && reports !== undefined;
   const plan: CheckPlan = { assignment, stages: assignment.stages, firstSeed, seeds: flags.seeds, keepsGoing: true, shrinks };
   const programOf = (submission: string) => programSettingsOf(words, flags, resolve(folder, submission));
-  const showProgress = createProgressLine();
+  const showProgress = createProgressLine(json);
   const interrupted = createInterruptSignal();
 
   /** An error in one submission ends only the check of that submission. */

@@ -16,8 +16,9 @@ async function interrupted(script: string, signal: NodeJS.Signals = 'SIGINT'): P
   return new Promise((resolve) => child.once('close', (code) => resolve([...lines, code])));
 }
 
-/** The script's clock advances only when it sets `nowMs`, so the time between two signals does not depend on the machine. */
-const prelude = `let nowMs = 0; performance.now = () => nowMs; const more = () => console.log('more'); const stay = setInterval(() => undefined, 1e6);`;
+/** The script's clock advances only when it calls `timers.tick`, so the time between two signals does not depend on the machine. */
+const prelude = `import { mock } from 'node:test'; const { timers } = mock; timers.enable({ apis: ['setTimeout'] });
+  const more = () => console.log('more'); const stay = setInterval(() => undefined, 1e6);`;
 
 it('a signal that npm repeats does not stop the cleanup', async () => {
   // The second signal is sent after the first was handled, as npm does.
@@ -29,8 +30,24 @@ it('a signal that npm repeats does not stop the cleanup', async () => {
 });
 
 it('a later second signal exits at once', async () => {
-  const stuck = `interrupts.createInterruptSignal().addEventListener('abort', () => { nowMs = 250; more(); });`;
+  const stuck = `interrupts.createInterruptSignal().addEventListener('abort', () => { timers.tick(250); setImmediate(more); });`;
   expect(await interrupted(`${prelude} ${stuck} more();`)).toEqual([130]);
+});
+
+it('a duplicate that waits behind a long computation does not stop the cleanup', async () => {
+  // The computation starts in a timer, lasts beyond the window for duplicates, and receives the duplicate meanwhile.
+  const compute = `interrupts.createInterruptSignal().addEventListener('abort', () => setInterval(function () {
+    clearInterval(this);
+    process.once('SIGINT', () => { console.log('undone'); process.exit(0); });
+    process.kill(process.pid, 'SIGINT');
+    timers.tick(250);
+  }));`;
+  expect(await interrupted(`${prelude} ${compute} more();`)).toEqual(['undone', 0]);
+});
+
+it('a signal has its default action again after the work has finished', async () => {
+  const finished = `interrupts.createInterruptSignal((globalThis.work = new AbortController()).signal); work.abort();`;
+  expect(await interrupted(`${prelude} ${finished} more();`)).toEqual([null]);
 });
 
 it.each(['SIGINT', 'SIGTERM', 'SIGHUP'] as const)('exit handlers run after %s', async (signal) => {
