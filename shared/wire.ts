@@ -11,6 +11,7 @@ import { count, integer } from './model/schema.ts';
 import type { Node } from './node.ts';
 import type { ClockSegment } from './oracle.ts';
 import type { RawTime, TrueTime } from './time.ts';
+import { compileByMessageKind, fieldOf } from './wire/compiled.ts';
 import { vector } from './wire/event-schema.ts';
 import { message, messages } from './wire/messages.ts';
 import { clockSegmentFields } from './wire/node-events.ts';
@@ -62,10 +63,11 @@ export function decode(text: string, isNewer = false): Decoded {
   }
   if (isNestedDeeperThan(value, maxDepth)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
   if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
-  const parsed = frame.safeParse(value);
+  const schema = schemaOf(value);
+  const parsed = schema.safeParse(value);
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
   const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
-  const reparsed = known && frame.safeParse(known.value);
+  const reparsed = known && schema.safeParse(known.value);
   if (reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known?.left ?? 0 };
   const kind = unknownKind(value);
   if (kind !== undefined) return { ok: false, reason: 'unknown_kind', detail: kind };
@@ -90,24 +92,29 @@ const stamp = z.strictObject({
   hybrid: z.strictObject({ l: integer, c: count }),
 });
 
-export const frame = z.discriminatedUnion('type', [
-  z.strictObject({
-    type: z.literal('message'),
-    seq: count,
-    stamp,
-    message,
-    departed: integer,
-    oracle: z.strictObject({ sentUs: count }),
-  }),
-  z.strictObject({ type: z.literal('line'), line: segmentSchema }),
-]);
+const messageFrame = z.strictObject({
+  type: z.literal('message'),
+  seq: count,
+  stamp,
+  message,
+  departed: integer,
+  oracle: z.strictObject({ sentUs: count }),
+});
+
+export const frame = z.discriminatedUnion('type', [messageFrame, z.strictObject({ type: z.literal('line'), line: segmentSchema })]);
+
+const compiledMessageFrame = compileByMessageKind(messageFrame, messages);
+
+/** Returns a schema that gives the same result for `value` as `frame`. It is a compiled one if `value` claims to be a message of a known kind. */
+const schemaOf = (value: unknown): z.ZodType =>
+  (fieldOf(value, 'type') === 'message' ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind')) : undefined) ?? frame;
 
 /** Returns the frame type or message kind if this version does not know it. */
 function unknownKind(value: unknown): string | undefined {
-  const type = field(value, 'type');
+  const type = fieldOf(value, 'type');
   if (typeof type !== 'string') return undefined;
   if (!['message', 'line'].includes(type)) return type.slice(0, 64);
-  const kind = type === 'message' ? field(field(value, 'message'), 'kind') : undefined;
+  const kind = type === 'message' ? fieldOf(fieldOf(value, 'message'), 'kind') : undefined;
   return typeof kind === 'string' && !Object.hasOwn(messages, kind) ? kind.slice(0, 64) : undefined;
 }
 
@@ -125,9 +132,6 @@ export function findImplausibility(frame: Frame, cluster: Roles, from: Sender, w
   if (!maySend(role, kind)) return `a ${role} must not send ${kind}`;
   return findIdentityError(stamp, frame.stamp, cluster, from) ?? findIdentityError(messages[kind], frame.message, cluster, from);
 }
-
-const field = (value: unknown, name: string): unknown =>
-  typeof value === 'object' && value !== null ? (value as Record<string, unknown>)[name] : undefined;
 
 /** Whether `value` is nested more than `levels` deep. The recursion stops at that depth, so a frame full of brackets cannot overflow the stack. */
 function isNestedDeeperThan(value: unknown, levels: number): boolean {

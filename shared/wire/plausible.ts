@@ -54,65 +54,91 @@ export function findImplausibleNumber(value: unknown, limit: number): number | u
  * Returns an error text if `value`, which matches `schema`, names a node outside the cluster. If `from` is given, also checks that the sender's
  * incarnation and term are its own.
  */
-export function findIdentityError(schema: z.core.$ZodType, value: unknown, cluster: Roles, from?: Sender): string | undefined {
-  if (schema instanceof z.ZodOptional) return findIdentityError(schema.unwrap(), value, cluster, from);
-  if (schema instanceof z.ZodUnion) return firstError(optionsFor(schema, value), (option) => findIdentityError(option, value, cluster, from));
-  if (typeof value === 'number') {
-    if (schema === id && cluster.get(value) !== 'member') return `${value} is not a member of this cluster`;
-    if (schema === anyNodeId && !cluster.has(value)) return `${value} is not a node of this cluster`;
-    return schema === senderIncarnation && from !== undefined && value !== from.incarnation
-      ? `${value} is not the incarnation of the sender`
-      : undefined;
-  }
-  if (typeof value !== 'object' || value === null) return undefined;
-  if (schema === senderTerm && from !== undefined) {
-    const { node, incarnation } = value as { readonly node: number; readonly incarnation: number };
-    return node === from.id && incarnation === from.incarnation
-      ? undefined
-      : `the term of node ${node} is not a term of the sender, ${from.id}, in its current incarnation`;
-  }
-  if (schema === senderTerm) return findIdentityError(term, value, cluster);
-  if (schema === vector) return firstError(Object.keys(value), (key) => findIdentityError(anyNodeId, Number(key), cluster, from));
-  if (schema instanceof z.ZodArray)
-    return firstError(value as readonly unknown[], (element) => findIdentityError(schema.element, element, cluster, from));
-  if (!(schema instanceof z.ZodObject)) return undefined;
-  return firstError(nodeFieldsOf(schema), ([field, fieldSchema]) => {
-    const found = findIdentityError(fieldSchema, (value as Readonly<Record<string, unknown>>)[field], cluster, from);
-    return found === undefined ? undefined : `${field}: ${found}`;
-  });
-}
+export const findIdentityError = (schema: z.core.$ZodType, value: unknown, cluster: Roles, from?: Sender): string | undefined =>
+  identityCheckOf(schema)?.(value, cluster, from);
 
-const nodeSchemas: readonly z.core.$ZodType[] = [id, anyNodeId, senderIncarnation, vector, senderTerm];
-const fieldCache = new WeakMap<z.ZodObject, readonly (readonly [string, z.core.$ZodType])[]>();
+type IdentityCheck = (value: unknown, cluster: Roles, from: Sender | undefined) => string | undefined;
+type Fields = Readonly<Record<string, unknown>>;
 
-/** The fields of an object schema that can name a node. Most kinds have few, so the result is cached. */
-function nodeFieldsOf(schema: z.ZodObject): readonly (readonly [string, z.core.$ZodType])[] {
-  const cached = fieldCache.get(schema);
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+
+const checkMember: IdentityCheck = (value, cluster) =>
+  typeof value === 'number' && cluster.get(value) !== 'member' ? `${value} is not a member of this cluster` : undefined;
+
+const checkNode: IdentityCheck = (value, cluster) =>
+  typeof value === 'number' && !cluster.has(value) ? `${value} is not a node of this cluster` : undefined;
+
+const checkSenderIncarnation: IdentityCheck = (value, _, from) =>
+  typeof value === 'number' && from !== undefined && value !== from.incarnation ? `${value} is not the incarnation of the sender` : undefined;
+
+const checkSenderTerm: IdentityCheck = (value, cluster, from) => {
+  if (from === undefined || !isObject(value)) return findIdentityError(term, value, cluster);
+  return value.node === from.id && value.incarnation === from.incarnation
+    ? undefined
+    : `the term of node ${value.node} is not a term of the sender, ${from.id}, in its current incarnation`;
+};
+
+const checkVector: IdentityCheck = (value, cluster, from) =>
+  isObject(value) ? firstError(Object.keys(value), (key) => checkNode(Number(key), cluster, from)) : undefined;
+
+/** The check of each schema, or `null` if the schema cannot name a node. Inspecting a schema is slow, so it is done once. */
+const identityChecks = new WeakMap<z.core.$ZodType, IdentityCheck | null>([
+  [id, checkMember],
+  [anyNodeId, checkNode],
+  [senderIncarnation, checkSenderIncarnation],
+  [senderTerm, checkSenderTerm],
+  [vector, checkVector],
+]);
+
+function identityCheckOf(schema: z.core.$ZodType): IdentityCheck | null {
+  const cached = identityChecks.get(schema);
   if (cached !== undefined) return cached;
-  const fields = Object.entries<z.core.$ZodType>(schema.shape).filter(([, fieldSchema]) => mayNameNode(fieldSchema));
-  fieldCache.set(schema, fields);
-  return fields;
+  const check = buildIdentityCheck(schema);
+  identityChecks.set(schema, check);
+  return check;
 }
 
-function mayNameNode(schema: z.core.$ZodType): boolean {
-  if (schema instanceof z.ZodOptional) return mayNameNode(schema.unwrap());
-  if (schema instanceof z.ZodUnion) return schema.options.some(mayNameNode);
-  if (schema instanceof z.ZodArray) return mayNameNode(schema.element);
-  return schema instanceof z.ZodObject ? nodeFieldsOf(schema).length > 0 : nodeSchemas.includes(schema);
+function buildIdentityCheck(schema: z.core.$ZodType): IdentityCheck | null {
+  if (schema instanceof z.ZodOptional) return identityCheckOf(schema.unwrap());
+  if (schema instanceof z.ZodDiscriminatedUnion) return buildOptionCheck(schema);
+  if (schema instanceof z.ZodUnion) {
+    const checks = schema.options.flatMap((option) => identityCheckOf(option) ?? []);
+    return checks.length <= 1 ? (checks[0] ?? null) : (value, cluster, from) => firstError(checks, (check) => check(value, cluster, from));
+  }
+  if (schema instanceof z.ZodArray) {
+    const check = identityCheckOf(schema.element);
+    return check && ((value, cluster, from) => (Array.isArray(value) ? firstError(value, (element) => check(element, cluster, from)) : undefined));
+  }
+  return schema instanceof z.ZodObject ? buildFieldsCheck(schema) : null;
 }
 
-/** The options of a union that `value` can match. For a discriminated union that is one option. */
-function optionsFor(schema: z.ZodUnion, value: unknown): readonly z.core.$ZodType[] {
-  if (!(schema instanceof z.ZodDiscriminatedUnion)) return schema.options;
-  const { discriminator } = schema.def;
-  const tag = (value as Readonly<Record<string, unknown>>)[discriminator];
-  return schema.options.filter((option) => {
+/** The check of a discriminated union runs the check of the one option that the value matches. */
+function buildOptionCheck({ def: { discriminator }, options }: z.ZodDiscriminatedUnion): IdentityCheck {
+  const checks = new Map<unknown, IdentityCheck | null>();
+  for (const option of options) {
     const literal = option instanceof z.ZodObject ? option.shape[discriminator] : undefined;
-    return literal instanceof z.ZodLiteral && literal.value === tag;
-  });
+    if (literal instanceof z.ZodLiteral) checks.set(literal.value, identityCheckOf(option));
+  }
+  return (value, cluster, from) => (isObject(value) ? checks.get(value[discriminator])?.(value, cluster, from) : undefined);
 }
 
-function firstError<T>(all: Iterable<T>, check: (item: T) => string | undefined): string | undefined {
+function buildFieldsCheck({ shape }: z.ZodObject): IdentityCheck | null {
+  const fields = Object.entries<z.core.$ZodType>(shape).flatMap(([name, schema]) => {
+    const check = identityCheckOf(schema);
+    return check === null ? [] : [{ name, check }];
+  });
+  if (fields.length === 0) return null;
+  return (value, cluster, from) => {
+    if (!isObject(value)) return undefined;
+    for (const { name, check } of fields) {
+      const error = check(value[name], cluster, from);
+      if (error !== undefined) return `${name}: ${error}`;
+    }
+    return undefined;
+  };
+}
+
+function firstError<T>(all: readonly T[], check: (item: T) => string | undefined): string | undefined {
   for (const item of all) {
     const error = check(item);
     if (error !== undefined) return error;
