@@ -18,7 +18,7 @@ import { clusterOf } from '../launcher/cluster.ts';
 import { type Launcher, launch } from '../launcher/launcher.ts';
 import { type Chrony, startChrony } from './chronyd.ts';
 import type { LinkDelays } from './relay.ts';
-import { trueNow } from './subject.ts';
+import { type BenchObserver, trueNow } from './subject.ts';
 import { summariseTimes } from './summary.ts';
 import { startTimesync, type TimesyncPackage } from './timesync.ts';
 
@@ -53,6 +53,8 @@ export const asymmetricLink: BenchLink = {
 
 export interface Accuracy {
   readonly link: string;
+  /** The number of runs. It is lower than planned if the benchmark was interrupted. */
+  readonly runs: number;
   /** Medians over the runs, in microseconds: the mean error, the 95th percentile of the error, and the mean error bound. */
   readonly meanUs: number;
   readonly p95Us: number;
@@ -75,41 +77,43 @@ const sampleIntervalMs = 250;
 const fetchIntervalMs = 2_000;
 const periodSeconds = 2;
 
-export async function runClockBench(plan: ClockPlan, log: (line: string) => void): Promise<readonly Accuracy[]> {
+type RunAccuracy = Omit<Accuracy, 'link' | 'runs' | 'ofChrony'>;
+
+export async function runClockBench(plan: ClockPlan, observer: BenchObserver<readonly Accuracy[]>): Promise<readonly Accuracy[]> {
   const measured: Accuracy[] = [];
   for (const link of plan.links) {
-    const runs: Omit<Accuracy, 'link' | 'ofChrony'>[] = [];
+    const runs: RunAccuracy[] = [];
     for (let run = 0; run < plan.runs; run++) {
-      const result = await measureRun(plan, link, plan.seed + run);
-      runs.push(result);
-      log(
-        `${link.name}, ${run + 1} of ${plan.runs}: ${result.meanUs.toFixed(0)} us, chrony ${result.chronyUs?.toFixed(0) ?? '-'} us, load ${result.load.toFixed(1)}`,
-      );
+      observer.show(`link ${measured.length + 1} of ${plan.links.length}, run ${run + 1} of ${plan.runs}: ${link.name}`);
+      runs.push(await measureRun(plan, link, plan.seed + run));
+      observer.update([...measured, summariseRuns(plan, link, runs)]);
     }
-    const median = (of: (result: (typeof runs)[number]) => number | null): number =>
-      summariseTimes(runs.map((result) => of(result) ?? Number.NaN)).medianMs;
-    const chronyUs = plan.withChrony ? median((result) => result.chronyUs) : null;
-    const ofChrony = plan.withChrony ? median((result) => result.meanUs / (result.chronyUs ?? Number.NaN)) : null;
-    measured.push({
-      link: link.name,
-      meanUs: median((result) => result.meanUs),
-      p95Us: median((result) => result.p95Us),
-      boundUs: median((result) => result.boundUs),
-      steadyUs: runs.some(({ steadyUs }) => steadyUs === null) ? null : median((result) => result.steadyUs),
-      contained: Math.min(...runs.map(({ contained }) => contained)),
-      exchangesPerSecond: median((result) => result.exchangesPerSecond),
-      chronyUs,
-      chronyBoundUs: plan.withChrony ? median((result) => result.chronyBoundUs) : null,
-      timesyncUs: plan.timesync === undefined ? null : median((result) => result.timesyncUs),
-      ofChrony,
-      load: median((result) => result.load),
-    });
+    measured.push(summariseRuns(plan, link, runs));
   }
   return measured;
 }
 
+function summariseRuns(plan: ClockPlan, link: BenchLink, runs: readonly RunAccuracy[]): Accuracy {
+  const median = (of: (result: RunAccuracy) => number | null): number => summariseTimes(runs.map((result) => of(result) ?? Number.NaN)).medianMs;
+  return {
+    link: link.name,
+    runs: runs.length,
+    meanUs: median((result) => result.meanUs),
+    p95Us: median((result) => result.p95Us),
+    boundUs: median((result) => result.boundUs),
+    steadyUs: runs.some(({ steadyUs }) => steadyUs === null) ? null : median((result) => result.steadyUs),
+    contained: Math.min(...runs.map(({ contained }) => contained)),
+    exchangesPerSecond: median((result) => result.exchangesPerSecond),
+    chronyUs: plan.withChrony ? median((result) => result.chronyUs) : null,
+    chronyBoundUs: plan.withChrony ? median((result) => result.chronyBoundUs) : null,
+    timesyncUs: plan.timesync === undefined ? null : median((result) => result.timesyncUs),
+    ofChrony: plan.withChrony ? median((result) => result.meanUs / (result.chronyUs ?? Number.NaN)) : null,
+    load: median((result) => result.load),
+  };
+}
+
 /** Runs all systems at the same time. The first `settleSeconds`, in which the clocks converge, are not measured. */
-async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number): Promise<Omit<Accuracy, 'link' | 'ofChrony'>> {
+async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number): Promise<RunAccuracy> {
   const launcher = await launch(launchOptions(plan, delays, seed));
   const chronyDaemons: Chrony | undefined = plan.withChrony ? await startChrony(delays, seed) : undefined;
   const timesyncClients = plan.timesync && (await startTimesync(plan.timesync, delays, seed));
@@ -173,7 +177,7 @@ async function collectHistory({ consoleUrl, workspace }: Launcher, history: Hist
 
 type SegmentEvent = HistoryEvent & ClockSegment;
 
-type LockstepAccuracy = Omit<Accuracy, 'link' | 'chronyUs' | 'chronyBoundUs' | 'timesyncUs' | 'ofChrony' | 'load'>;
+type LockstepAccuracy = Omit<RunAccuracy, 'chronyUs' | 'chronyBoundUs' | 'timesyncUs' | 'load'>;
 
 /** Samples the followers' errors and error bounds at regular intervals. */
 export function measureAccuracy(events: readonly HistoryEvent[], from: TrueTime, to: TrueTime): LockstepAccuracy {

@@ -4,14 +4,16 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { bootId } from '../../common/clock.ts';
+import { dockerFolder } from '../../common/package.ts';
 import { fetchState } from '../client/console-client.ts';
 import { controlContainer, listContainers } from '../client/containers.ts';
-import { composeProject, runDocker } from '../client/docker.ts';
+import { runDocker } from '../client/docker.ts';
 import { formatClusterVariable } from '../compose/compose-file.ts';
 import { cannotStart } from '../failure.ts';
 import type { LabNode } from '../launcher/cluster.ts';
 import { findFreePort, loopback } from '../launcher/ports.ts';
 import type { RealCluster } from '../runner/runtimes.ts';
+import { createTemporaryProject } from './compose-project.ts';
 import { pollUntil } from './subject.ts';
 
 /** Starts `nodes` and a console, each with `env`, and resolves when the console answers. `label` distinguishes the clusters of this process. */
@@ -27,16 +29,17 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
   };
   writeFileSync(override, JSON.stringify({ services }));
   const project = `lockstep-bench-${process.pid}-${label}`;
-  const compose = composeProject(project, [override], { CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '' });
-  const remove = (): void => {
-    process.off('exit', remove);
-    compose('down', '--volumes');
-    rmSync(folder, { recursive: true, force: true });
-  };
-  process.once('exit', remove);
+  const composeEnv = { ...process.env, CONSOLE_PORT: `${port}`, LOCKSTEP_BIND: loopback, PUBLIC_URL: '' };
+  const { compose, remove: removeProject } = createTemporaryProject({
+    name: project,
+    folder: dockerFolder,
+    options: ['-f', override],
+    env: composeEnv,
+  });
+  const removeFolder = (): void => rmSync(folder, { recursive: true, force: true });
+  process.once('exit', removeFolder);
 
-  const { ok, error } = compose('up', '--detach', '--build', ...Object.keys(services));
-  if (!ok) throw cannotStart(`docker compose up failed: ${error || 'no reason given'}`);
+  await compose('up', '--detach', '--build', ...Object.keys(services));
   const projectContainers = listContainers().filter((container) => container.project === project);
   const containerOf = (name: string) => projectContainers.find(({ service }) => service === name);
 
@@ -55,6 +58,10 @@ export async function startContainers(label: string, nodes: readonly LabNode[], 
       const container = containerOf(name);
       return container === undefined ? { ok: false, error: `there is no container for ${name}` } : controlContainer(container, command);
     },
-    stop: async () => remove(),
+    async stop() {
+      removeProject();
+      process.off('exit', removeFolder);
+      removeFolder();
+    },
   };
 }

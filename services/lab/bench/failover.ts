@@ -8,12 +8,13 @@
 import type { RealRuntime } from '../runner/runtimes.ts';
 import { type Etcd, startEtcd } from './etcd.ts';
 import { startLockstep, type timingSettings } from './lockstep.ts';
-import { type BenchSubject, type FailoverTrial, leaderFaults } from './subject.ts';
+import type { BenchObserver, BenchSubject, FailoverTrial, LeaderFault } from './subject.ts';
 import { type ComparedCase, compareWithEtcd, type FailoverCase } from './summary.ts';
 
 export interface FailoverPlan {
   /** The runtime of the Lockstep clusters. etcd always runs as processes. */
   readonly on: RealRuntime;
+  readonly faults: readonly LeaderFault[];
   readonly trials: number;
   readonly seed: number;
   readonly restMs: number;
@@ -33,7 +34,8 @@ const settingsByRuntime: Readonly<Record<RealRuntime, readonly (keyof typeof tim
   docker: ['default'],
 };
 
-export async function runFailoverBench(plan: FailoverPlan, log: (line: string) => void): Promise<FailoverResult> {
+export async function runFailoverBench(plan: FailoverPlan, observer: BenchObserver<FailoverResult>): Promise<FailoverResult> {
+  observer.show('starting the clusters');
   const subjects: BenchSubject[] = [];
   try {
     for (const settings of settingsByRuntime[plan.on]) {
@@ -41,26 +43,37 @@ export async function runFailoverBench(plan: FailoverPlan, log: (line: string) =
     }
     const etcdCluster: Etcd | undefined = plan.etcd === undefined ? undefined : await startEtcd(plan.etcd);
     if (etcdCluster !== undefined) subjects.push(etcdCluster);
-    const cases = await runRounds(subjects, plan.trials, log);
-    return { cases: compareWithEtcd(cases), resolutionMs: etcdCluster?.resolutionMs() ?? null };
+    const summarise = (cases: readonly FailoverCase[]): FailoverResult => ({
+      cases: compareWithEtcd(cases),
+      resolutionMs: etcdCluster?.resolutionMs() ?? null,
+    });
+    return summarise(await runRounds(subjects, plan, { show: observer.show, update: (cases) => observer.update(summarise(cases)) }));
   } finally {
     await Promise.all(subjects.map((subject) => subject.stop()));
   }
 }
 
-async function runRounds(subjects: readonly BenchSubject[], trials: number, log: (line: string) => void): Promise<readonly FailoverCase[]> {
-  const cases = subjects.flatMap((subject) => leaderFaults.map((fault) => ({ subject, fault, trials: [] as FailoverTrial[] })));
-  for (let round = 1; round <= trials; round += 1) {
-    for (const fault of leaderFaults) {
-      for (const benchCase of cases.filter((c) => c.fault === fault)) {
-        const { system, mode, settings } = benchCase.subject;
-        const trial = await benchCase.subject.trial(fault);
-        benchCase.trials.push(trial);
-        log(
-          `${round} of ${trials}: ${[system, mode, settings].filter(Boolean).join(' ')}, ${fault} the leader ${trial.before}: ${trial.after} took over after ${Math.round(trial.ms)} ms`,
-        );
+async function runRounds(
+  subjects: readonly BenchSubject[],
+  { faults, trials: rounds }: FailoverPlan,
+  observer: BenchObserver<readonly FailoverCase[]>,
+): Promise<readonly FailoverCase[]> {
+  const cases = subjects.flatMap((subject) => faults.map((fault) => ({ subject, fault, trials: [] as FailoverTrial[] })));
+  const measuredCases = (): readonly FailoverCase[] =>
+    cases
+      .filter(({ trials }) => trials.length > 0)
+      .map(({ subject: { system, mode, settings }, fault, trials }) => ({ system, mode, settings, fault, trials: [...trials] }));
+  let finished = 0;
+  for (let round = 1; round <= rounds; round += 1) {
+    for (const fault of faults) {
+      for (const { subject, trials } of cases.filter((benchCase) => benchCase.fault === fault)) {
+        const name = [subject.system, subject.mode, subject.settings].filter(Boolean).join(' ');
+        observer.show(`trial ${round} of ${rounds}: ${name}, ${fault}`, finished / (rounds * cases.length));
+        trials.push(await subject.trial(fault));
+        finished += 1;
+        observer.update(measuredCases());
       }
     }
   }
-  return cases.map(({ subject: { system, mode, settings }, fault, trials: results }) => ({ system, mode, settings, fault, trials: results }));
+  return measuredCases();
 }

@@ -10,7 +10,7 @@ import { fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 import { launch } from '../launcher/launcher.ts';
 import { measureEtcdLock } from './etcd-lock.ts';
-import { pollUntil, type TimedSection } from './subject.ts';
+import { type BenchObserver, pollUntil, type TimedSection } from './subject.ts';
 import { summariseTimes } from './summary.ts';
 
 const benchmarkedLocks = ['central', 'central-lease', 'token-ring'] as const;
@@ -34,13 +34,24 @@ export interface LockPlan {
 const pollIntervalMs = 100;
 const members = clusterOf().filter(({ role }) => role === 'member');
 
-export async function runMutexBench({ entries, seed, etcd }: LockPlan, log: (line: string) => void): Promise<readonly LockResult[]> {
+export async function runMutexBench(
+  { entries, seed, etcd }: LockPlan,
+  observer: BenchObserver<readonly LockResult[]>,
+): Promise<readonly LockResult[]> {
+  const locks = [
+    ...benchmarkedLocks.map((system) => ({ system, measure: () => measureLockstepLock(system, entries, seed) })),
+    ...(etcd === undefined ? [] : [{ system: 'etcd', measure: () => measureEtcdLock(etcd, entries) }]),
+  ];
   const measured: Omit<LockResult, 'ofEtcd'>[] = [];
-  for (const algorithm of benchmarkedLocks) {
-    measured.push(summariseSections(algorithm, await measureLockstepLock(algorithm, entries, seed)));
-    log(`${algorithm}: done`);
+  for (const { system, measure } of locks) {
+    observer.show(`lock ${measured.length + 1} of ${locks.length}: ${system}`);
+    measured.push(summariseSections(system, await measure()));
+    observer.update(addRatiosToEtcd(measured));
   }
-  if (etcd !== undefined) measured.push(summariseSections('etcd', await measureEtcdLock(etcd, entries)));
+  return addRatiosToEtcd(measured);
+}
+
+function addRatiosToEtcd(measured: readonly Omit<LockResult, 'ofEtcd'>[]): readonly LockResult[] {
   const etcdResult = measured.find(({ system }) => system === 'etcd');
   return measured.map((result) => ({
     ...result,

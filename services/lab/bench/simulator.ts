@@ -2,11 +2,14 @@
  * Measures how fast clusters are simulated and checked. It uses the swarm tests' random clusters (a swarm test simulates many of them). The seeds are
  * fixed, so every run of the benchmark has the same faults.
  */
+import { setImmediate } from 'node:timers/promises';
 import { Checkers } from '../../../shared/scenario/scenario.ts';
 import { randomCluster } from '../../../shared/sim/random-cluster.ts';
 import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import type { BenchObserver } from './subject.ts';
 
 export interface SimulatorFigures {
+  readonly clusters: number;
   readonly clusterHours: number;
   readonly cpuSeconds: number;
   readonly events: number;
@@ -21,7 +24,7 @@ export interface SimulatorFigures {
 export const warmUpClusters = 60;
 
 /** `slower` stretches the clusters' intervals and duration by that factor; see `randomCluster`. */
-export function runSimulatorBench(clusters: number, slower = 1): SimulatorFigures {
+export async function runSimulatorBench(clusters: number, slower: number, observer: BenchObserver<SimulatorFigures>): Promise<SimulatorFigures> {
   let events = 0;
   let clusterHours = 0;
   const simulateCluster = (seed: number): void => {
@@ -36,11 +39,28 @@ export function runSimulatorBench(clusters: number, slower = 1): SimulatorFigure
     checkers.verdicts(sim.now());
     clusterHours += scenario.span / 3_600e6;
   };
-  for (let seed = 1; seed <= Math.min(warmUpClusters, clusters); seed++) simulateCluster(seed);
+  const warmUp = Math.min(warmUpClusters, clusters);
+  // Node handles Ctrl-C and draws the progress only between clusters.
+  const pause = (text: string, finished: number): Promise<void> => {
+    observer.show(text, finished / (warmUp + clusters));
+    return setImmediate();
+  };
+  for (let seed = 1; seed <= warmUp; seed++) {
+    await pause(`warm-up cluster ${seed} of ${warmUp}`, seed - 1);
+    simulateCluster(seed);
+  }
   [events, clusterHours] = [0, 0];
   const before = process.cpuUsage();
-  for (let seed = 1; seed <= clusters; seed++) simulateCluster(seed);
-  const { user, system } = process.cpuUsage(before);
-  const cpuSeconds = (user + system) / 1e6;
-  return { clusterHours, cpuSeconds, events, eventsPerSecond: events / cpuSeconds, clusterHoursPerCpuMinute: clusterHours / (cpuSeconds / 60) };
+  const figuresAfter = (finished: number): SimulatorFigures => {
+    const { user, system } = process.cpuUsage(before);
+    const cpuSeconds = (user + system) / 1e6;
+    const rates = { eventsPerSecond: events / cpuSeconds, clusterHoursPerCpuMinute: clusterHours / (cpuSeconds / 60) };
+    return { clusters: finished, clusterHours, cpuSeconds, events, ...rates };
+  };
+  for (let seed = 1; seed <= clusters; seed++) {
+    await pause(`cluster ${seed} of ${clusters}`, warmUp + seed - 1);
+    simulateCluster(seed);
+    observer.update(figuresAfter(seed));
+  }
+  return figuresAfter(clusters);
 }

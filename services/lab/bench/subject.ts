@@ -30,6 +30,14 @@ export interface TimedSection {
   readonly until: number;
 }
 
+/** Receives the progress of a benchmark whose result has the type `T`. */
+export interface BenchObserver<T> {
+  /** Names the current step and, if it is known, the finished fraction of the benchmark. */
+  show(text: string, fraction?: number): void;
+  /** Reports the result so far, which is printed if the user interrupts the benchmark. */
+  update(partial: T): void;
+}
+
 const defaultTimeoutMs = 60_000;
 
 /** The host's monotonic clock in microseconds, which is the true time of Lockstep's nodes. */

@@ -35,12 +35,13 @@ export function compareWithEtcd(cases: readonly FailoverCase[]): readonly Compar
 
 export function formatFailoverTable(cases: readonly ComparedCase[]): readonly string[] {
   const rows = [
-    ['system', 'mode', 'settings', 'leader is', 'min', 'median', 'max', 'vs etcd'],
-    ...cases.map(({ system, mode, settings, fault, minMs, medianMs, maxMs, ofEtcd }) => [
+    ['system', 'mode', 'settings', 'leader is', 'trials', 'min', 'median', 'max', 'vs etcd'],
+    ...cases.map(({ system, mode, settings, fault, trials, minMs, medianMs, maxMs, ofEtcd }) => [
       system,
       mode ?? '-',
       settings,
       fault === 'kill' ? 'killed' : 'paused',
+      `${trials.length}`,
       ...[minMs, medianMs, maxMs].map((ms) => `${Math.round(ms)} ms`),
       ofEtcd === null ? '-' : ofEtcd.toFixed(2),
     ]),

@@ -6,9 +6,10 @@ import { Argument, type Command } from 'commander';
 import { assignmentNames } from '../../../../shared/assignments/types.ts';
 import { formatTable } from '../../../../shared/table.ts';
 import { type CheckMeasurement, measureCheck } from '../../bench/check.ts';
+import type { BenchObserver } from '../../bench/subject.ts';
 import { exitCodes, Failure } from '../../failure.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
-import { describeMachine } from './machine.ts';
+import { runBenchmark } from './bench-run.ts';
+import { formatMachine } from './machine.ts';
 
 /** The targets for a machine with two cores and no other load. */
 const limits = { passingSeconds: 30, passingMegabytes: 500, failingSeconds: 5 } as const;
@@ -31,30 +32,52 @@ export function registerCheckBench(bench: Command): void {
     .action(benchCheck);
 }
 
-async function benchCheck(assignment: string, command: readonly string[], { failing: failingCommand, json }: Flags): Promise<void> {
-  exitWhenInterrupted();
-  const failing = failingCommand === undefined ? undefined : await measureCheck(assignment, [failingCommand]);
+/** A program is `null` if it was not measured. */
+type Programs = Readonly<Record<'passing' | 'failing', CheckMeasurement | null>>;
+
+async function benchCheck(assignment: string, command: readonly string[], { failing, json }: Flags): Promise<void> {
+  await runBenchmark<Programs>({
+    json,
+    empty: { passing: null, failing: null },
+    measure: (observer) => measurePrograms(assignment, command, failing, observer),
+    toJson: (programs) => ({ assignment, limits, ...programs }),
+    toLines: (programs) => formatReport(assignment, programs),
+  });
+}
+
+async function measurePrograms(
+  assignment: string,
+  command: readonly string[],
+  failingCommand: string | undefined,
+  observer: BenchObserver<Programs>,
+): Promise<Programs> {
+  observer.show('checking the program that fails');
+  const failing = failingCommand === undefined ? null : await measureCheck(assignment, [failingCommand]);
   if (failing?.stages[0]?.status === 'passed') throw new Failure('the program of --failing passes the first stage', exitCodes.usage);
+  observer.update({ passing: null, failing });
+  observer.show('checking the program that passes');
   const passing = await measureCheck(assignment, command);
   const failed = passing.stages.find(({ status }) => status !== 'passed');
   if (failed !== undefined) throw new Failure(`the program fails the stage ${failed.name}, and the benchmark needs one that passes`);
-  const machine = describeMachine();
+  return { passing, failing };
+}
+
+function formatReport(assignment: string, { passing, failing }: Programs): readonly string[] {
   const row = (name: string, { seconds, peakMegabytes }: CheckMeasurement, limit: string): readonly string[] => [
     name,
     `${seconds.toFixed(1)} s`,
     peakMegabytes === null ? 'unknown' : `${peakMegabytes} MB`,
     limit,
   ];
-  const lines = [
-    `lockstep check ${assignment}: ${passing.stages.length} stages, ${passing.stages.reduce((total, { seeds }) => total + seeds, 0)} seeds`,
-    `${machine.cores} cores, ${machine.memoryGb} GB, ${machine.platform}, node ${machine.node}; memory is the sum over Lockstep and all programs`,
+  const size = passing && `: ${passing.stages.length} stages, ${passing.stages.reduce((total, { seeds }) => total + seeds, 0)} seeds`;
+  return [
+    `lockstep check ${assignment}${size ?? ''}`,
+    `${formatMachine()}; memory is the sum over Lockstep and all programs`,
     '',
     ...formatTable([
       ['program', 'time', 'peak memory', 'limit on two cores'],
-      row('passes', passing, `${limits.passingSeconds} s, ${limits.passingMegabytes} MB`),
-      ...(failing === undefined ? [] : [row('fails the first stage', failing, `${limits.failingSeconds} s`)]),
+      ...(passing === null ? [] : [row('passes', passing, `${limits.passingSeconds} s, ${limits.passingMegabytes} MB`)]),
+      ...(failing === null ? [] : [row('fails the first stage', failing, `${limits.failingSeconds} s`)]),
     ]),
   ];
-  const figures = { ok: true, date: new Date().toISOString(), machine, assignment, limits, passing, failing: failing ?? null };
-  console.log(json === true ? JSON.stringify(figures) : lines.join('\n'));
 }

@@ -9,9 +9,9 @@ import { choices } from '../../../../shared/wire.ts';
 import { chronyVersion } from '../../bench/chronyd.ts';
 import { type Accuracy, asymmetricLink, type BenchLink, directLink, formatClockTable, runClockBench, symmetricLink } from '../../bench/clock.ts';
 import { loadTimesync, timesyncInstallCommand } from '../../bench/timesync.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
 import { integerIn, numberIn, parseDelayOption, parseSeedOption } from '../../options.ts';
-import { describeMachine } from './machine.ts';
+import { runBenchmark } from './bench-run.ts';
+import { formatMachine } from './machine.ts';
 
 const examples = `
 Examples:
@@ -77,7 +77,6 @@ export function registerClockBench(bench: Command): void {
 }
 
 async function benchClock({ link = defaultLinks, with: baseline, settle, seed: givenSeed, json, ...flags }: Flags): Promise<void> {
-  exitWhenInterrupted();
   const runSeed = givenSeed ?? randomInt(2 ** 32);
   const version = baseline === 'chrony' ? chronyVersion() : undefined;
   const timesync = baseline === 'chrony' ? await loadTimesync() : undefined;
@@ -86,29 +85,27 @@ async function benchClock({ link = defaultLinks, with: baseline, settle, seed: g
     ...(timesync === undefined ? [`timesync is not installed here (${timesyncInstallCommand})`] : []),
   ];
   const note = baseline === 'none' || missing.length === 0 ? undefined : missing.join('; ');
-  const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await runClockBench(
-    { ...flags, links: link, settleSeconds: settle, seed: runSeed, withChrony: version !== undefined, timesync },
-    log,
-  );
+  const plan = { ...flags, links: link, settleSeconds: settle, seed: runSeed, withChrony: version !== undefined, timesync };
   const run = { ...flags, settle, seed: runSeed, chrony: version ?? null, ...(note === undefined ? {} : { note }) };
-  console.log(
-    json === true
-      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: describeMachine(), ...run, links: measured })
-      : formatReport(run, measured).join('\n'),
-  );
+  await runBenchmark<readonly Accuracy[]>({
+    json,
+    empty: [],
+    measure: (observer) => runClockBench(plan, observer),
+    toJson: (links) => ({ ...run, links }),
+    toLines: (links) => formatReport(run, links),
+  });
 }
 
 type Run = Omit<Flags, 'link' | 'with' | 'json'> & { readonly seed: number; readonly chrony: string | null; readonly note?: string };
 
 function formatReport({ clock, discipline, runs, seconds, seed: runSeed, chrony, note }: Run, measured: readonly Accuracy[]): readonly string[] {
-  const { cores, memoryGb, platform, node } = describeMachine();
   return [
     "True error of the followers' clocks relative to their reference clock, measured against true time",
-    `${clock}, ${discipline}; medians of ${pluralise(runs, 'run')} of ${seconds} s, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    `${clock}, ${discipline}; medians of ${pluralise(runs, 'run')} of ${seconds} s, seed ${runSeed}; ${formatMachine()}`,
     ...(chrony === null ? [] : [`chrony ${chrony}: three clients of a server on the same host, each with one exchange per second`]),
     ...(note === undefined ? [] : [note]),
     '',
     ...formatClockTable(measured),
+    ...measured.filter((row) => row.runs < runs).map((row) => `${row.link} has only ${pluralise(row.runs, 'run')}`),
   ];
 }

@@ -8,19 +8,20 @@ import { etcdVersion } from '../../bench/etcd.ts';
 import { type FailoverResult, runFailoverBench } from '../../bench/failover.ts';
 import { timingSettings } from '../../bench/lockstep.ts';
 import { formatLockTable, type LockResult, runMutexBench } from '../../bench/mutex.ts';
-import { runSimulatorBench, warmUpClusters } from '../../bench/simulator.ts';
+import { runSimulatorBench, type SimulatorFigures, warmUpClusters } from '../../bench/simulator.ts';
+import { type LeaderFault, leaderFaults } from '../../bench/subject.ts';
 import { formatFailoverTable } from '../../bench/summary.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import type { RealRuntime } from '../../runner/runtimes.ts';
 import { registerCheckBench } from './bench-check.ts';
 import { registerClockBench } from './bench-clock.ts';
-import { describeMachine } from './machine.ts';
+import { runBenchmark } from './bench-run.ts';
+import { formatMachine } from './machine.ts';
 
 const examples = `
 Examples:
   npx lockstep bench failover
-  npx lockstep bench failover --trials 3 --with none
+  npx lockstep bench failover --trials 3 --fault pause --with none
   npx lockstep bench failover --on docker
   npx lockstep bench mutex
   npx lockstep bench clock
@@ -31,6 +32,7 @@ Examples:
 
 interface Flags {
   readonly on: RealRuntime;
+  readonly fault?: LeaderFault;
   readonly trials: number;
   readonly with: 'etcd' | 'none';
   readonly rest: number;
@@ -50,6 +52,7 @@ export function registerBench(program: Command): void {
     .addOption(
       new Option('--on <runtime>', 'where the nodes run; etcd always runs as processes').choices(['processes', 'docker']).default('processes'),
     )
+    .addOption(new Option('--fault <name>', 'measure only this fault of the leader, which halves the time (default: both)').choices(leaderFaults))
     .option('--trials <n>', 'trials per cluster and fault', integerIn(1, 100), 10)
     .addOption(new Option('--with <system>', 'system to compare with, if it is installed').choices(['etcd', 'none']).default('etcd'))
     .option(
@@ -82,20 +85,33 @@ export function registerBench(program: Command): void {
     .action(benchSimulator);
 }
 
-function benchSimulator({ clusters, slower, json }: { readonly clusters: number; readonly slower: number; readonly json?: boolean }): void {
-  const figures = runSimulatorBench(clusters, slower);
-  const { clusterHours, cpuSeconds, events, eventsPerSecond, clusterHoursPerCpuMinute } = figures;
-  const lines = [
+async function benchSimulator({
+  clusters,
+  slower,
+  json,
+}: {
+  readonly clusters: number;
+  readonly slower: number;
+  readonly json?: boolean;
+}): Promise<void> {
+  await runBenchmark<SimulatorFigures | null>({
+    json,
+    empty: null,
+    measure: (observer) => runSimulatorBench(clusters, slower, observer),
+    toJson: (figures) => ({ clusters: 0, slower, ...figures }),
+    toLines: (figures) =>
+      figures === null ? ['No cluster was measured.'] : formatSimulatorReport(figures, slower, Math.min(warmUpClusters, clusters)),
+  });
+}
+
+function formatSimulatorReport(figures: SimulatorFigures, slower: number, warmUp: number): readonly string[] {
+  const { clusters, clusterHours, cpuSeconds, events, eventsPerSecond, clusterHoursPerCpuMinute } = figures;
+  return [
     `${clusters} random clusters of 3 to 7 members under a nemesis, with all checkers${slower === 1 ? '' : `, ${slower} times slower than the default cluster`}`,
     `${clusterHours.toFixed(1)} cluster-hours in ${cpuSeconds.toFixed(1)} CPU-seconds: ${clusterHoursPerCpuMinute.toFixed(1)} per CPU-minute`,
     `${events} events, ${Math.round(eventsPerSecond)} per second`,
-    `measured after ${Math.min(warmUpClusters, clusters)} warm-up clusters, as in a swarm test that runs for minutes`,
+    `measured after ${warmUp} warm-up clusters, as in a swarm test that runs for minutes`,
   ];
-  console.log(
-    json === true
-      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: describeMachine(), clusters, slower, ...figures })
-      : lines.join('\n'),
-  );
 }
 
 async function benchMutex({
@@ -103,29 +119,27 @@ async function benchMutex({
   with: baseline,
   seed: givenSeed,
   json,
-}: Omit<Flags, 'on' | 'trials' | 'rest'> & { readonly entries: number }): Promise<void> {
-  exitWhenInterrupted();
+}: Omit<Flags, 'on' | 'fault' | 'trials' | 'rest'> & { readonly entries: number }): Promise<void> {
   const runSeed = givenSeed ?? randomInt(2 ** 32);
   const version = baseline === 'etcd' ? etcdVersion() : undefined;
   const note = baseline === 'etcd' && version === undefined ? 'etcd is not installed here, so only Lockstep is measured' : undefined;
-  const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const locks = await runMutexBench({ entries, seed: runSeed, etcd: version }, log);
   const run = { entries, seed: runSeed, etcd: version ?? null, ...(note === undefined ? {} : { note }) };
-  console.log(
-    json === true
-      ? JSON.stringify({ ok: true, date: new Date().toISOString(), machine: describeMachine(), contenders: 5, linkDelay: 'none', ...run, locks })
-      : formatLockReport(run, locks).join('\n'),
-  );
+  await runBenchmark<readonly LockResult[]>({
+    json,
+    empty: [],
+    measure: (observer) => runMutexBench({ entries, seed: runSeed, etcd: version }, observer),
+    toJson: (locks) => ({ contenders: 5, linkDelay: 'none', ...run, locks }),
+    toLines: (locks) => formatLockReport(run, locks),
+  });
 }
 
 function formatLockReport(
   run: { readonly entries: number; readonly seed: number; readonly etcd: string | null; readonly note?: string },
   locks: readonly LockResult[],
 ): readonly string[] {
-  const { cores, memoryGb, platform, node } = describeMachine();
   return [
     'Five contenders request the critical section continuously and leave it at once',
-    `no added link delay, ${run.entries} entries each, seed ${run.seed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    `no added link delay, ${run.entries} entries each, seed ${run.seed}; ${formatMachine()}`,
     "Lockstep's locks write nothing to disk, and need the ledger's fencing to be safe under pauses. etcd replicates each grant, writes it to disk,",
     'and is called through its JSON gateway. The ratio therefore compares locks with different guarantees',
     ...(run.etcd === null ? [] : [`etcd ${run.etcd}, with its default settings`]),
@@ -135,16 +149,19 @@ function formatLockReport(
   ];
 }
 
-async function benchFailover({ on, trials, with: baseline, rest, seed: givenSeed, json }: Flags): Promise<void> {
-  // On exit, every process that was started is stopped and every temporary file is removed.
-  exitWhenInterrupted();
+async function benchFailover({ on, fault, trials, with: baseline, rest, seed: givenSeed, json }: Flags): Promise<void> {
   const runSeed = givenSeed ?? randomInt(2 ** 32);
   const version = baseline === 'etcd' ? etcdVersion() : undefined;
   const note = baseline === 'etcd' && version === undefined ? 'etcd is not installed here, so only Lockstep is measured' : undefined;
-  const log = process.stderr.isTTY ? (line: string) => console.error(line) : () => undefined;
-  const measured = await runFailoverBench({ on, trials, seed: runSeed, restMs: rest * 1_000, etcd: version }, log);
-  const run = { on, trials, seed: runSeed, rest, version, note, measured };
-  console.log(json === true ? formatFailoverJson(run) : formatFailoverReport(run).join('\n'));
+  const plan = { on, faults: fault === undefined ? leaderFaults : [fault], trials, seed: runSeed, restMs: rest * 1_000, etcd: version };
+  const run = { on, trials, seed: runSeed, rest, version, note };
+  await runBenchmark<FailoverResult>({
+    json,
+    empty: { cases: [], resolutionMs: null },
+    measure: (observer) => runFailoverBench(plan, observer),
+    toJson: (measured) => describeFailover(run, measured),
+    toLines: (measured) => formatFailoverReport(run, measured),
+  });
 }
 
 interface FailoverRun {
@@ -154,32 +171,26 @@ interface FailoverRun {
   readonly rest: number;
   readonly version: string | undefined;
   readonly note: string | undefined;
-  readonly measured: FailoverResult;
 }
 
-const formatFailoverJson = ({ on, trials, seed: runSeed, rest, version, note, measured: { cases, resolutionMs } }: FailoverRun): string =>
-  JSON.stringify({
-    ok: true,
-    date: new Date().toISOString(),
-    machine: describeMachine(),
-    on,
-    members: 5,
-    linkDelay: 'none',
-    trials,
-    seed: runSeed,
-    restSeconds: rest,
-    settings: timingSettings,
-    etcd: version === undefined ? null : { version, resolutionMs, on: 'processes' },
-    ...(note === undefined ? {} : { note }),
-    cases,
-  });
+const describeFailover = ({ on, trials, seed: runSeed, rest, version, note }: FailoverRun, { cases, resolutionMs }: FailoverResult): object => ({
+  on,
+  members: 5,
+  linkDelay: 'none',
+  trials,
+  seed: runSeed,
+  restSeconds: rest,
+  settings: timingSettings,
+  etcd: version === undefined ? null : { version, resolutionMs, on: 'processes' },
+  ...(note === undefined ? {} : { note }),
+  cases,
+});
 
-function formatFailoverReport({ on, trials, seed: runSeed, version, note, measured: { cases, resolutionMs } }: FailoverRun): readonly string[] {
-  const { cores, memoryGb, platform, node } = describeMachine();
+function formatFailoverReport({ on, seed: runSeed, version, note }: FailoverRun, { cases, resolutionMs }: FailoverResult): readonly string[] {
   const { HEARTBEAT_MS, ELECTION_OK_MS } = timingSettings.fast;
   return [
     'Time from the fault until the last live member follows a new leader',
-    `5 members, no added link delay, ${trials} trials each, seed ${runSeed}; ${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`,
+    `5 members, no added link delay, seed ${runSeed}; ${formatMachine()}`,
     on === 'docker'
       ? 'lockstep: containers of docker-compose.yml, timed from the start of `docker kill` or `docker pause`, so the time of that command is included'
       : `lockstep: processes on loopback, timed from SIGKILL or SIGSTOP; fast is HEARTBEAT_MS=${HEARTBEAT_MS} ELECTION_OK_MS=${ELECTION_OK_MS}`,
@@ -187,7 +198,7 @@ function formatFailoverReport({ on, trials, seed: runSeed, version, note, measur
       ? []
       : [
           `etcd ${version}: processes on loopback with its default settings, timed from SIGKILL or SIGSTOP`,
-          `etcd is polled; the gap between two polls, up to ${resolutionMs?.toFixed(1)} ms, is counted in its favour`,
+          `etcd is polled; the gap between two polls, up to ${(resolutionMs ?? 0).toFixed(1)} ms, is counted in its favour`,
         ]),
     ...(note === undefined ? [] : [note]),
     '',

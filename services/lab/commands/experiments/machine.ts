@@ -7,3 +7,8 @@ export const describeMachine = () => ({
   platform: process.platform,
   node: process.version,
 });
+
+export function formatMachine(): string {
+  const { cores, memoryGb, platform, node } = describeMachine();
+  return `${cores} cores, ${memoryGb} GB, ${platform}, node ${node}`;
+}

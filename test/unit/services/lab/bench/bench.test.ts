@@ -100,9 +100,9 @@ describe('figures', () => {
       { ...other, fault: 'kill', trials: trials(1_232) },
     ]);
     expect(formatFailoverTable(cases)).toEqual([
-      '  system    mode  settings  leader is      min   median      max  vs etcd',
-      '  lockstep  safe  default   killed       99 ms    99 ms    99 ms     0.08',
-      '  etcd      -     default   killed     1232 ms  1232 ms  1232 ms        -',
+      '  system    mode  settings  leader is  trials      min   median      max  vs etcd',
+      '  lockstep  safe  default   killed          1    99 ms    99 ms    99 ms     0.08',
+      '  etcd      -     default   killed          1  1232 ms  1232 ms  1232 ms        -',
     ]);
   });
 });
