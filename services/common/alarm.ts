@@ -1,7 +1,7 @@
 /**
  * Runs callbacks at instants of true time, in time order. A callback never runs early, and is only as late as the event loop makes it.
  *
- * Node's timers are not enough: they count whole milliseconds, can fire slightly early, and cannot wait longer than 24 days.
+ * Node's timers are not enough: they count whole milliseconds, wait at least one, can fire slightly early, and cannot wait longer than 24 days.
  */
 import { TaskQueue } from '../../shared/host/task-queue.ts';
 import type { TrueTime } from '../../shared/time.ts';
@@ -14,6 +14,9 @@ export class Alarms {
   #timer: NodeJS.Timeout | undefined;
   /** The instant for which the timer is set. */
   #armedFor = Number.POSITIVE_INFINITY;
+  /** Runs the callbacks that are already due. The timer stays set meanwhile. */
+  #immediate: NodeJS.Immediate | undefined;
+  #isFiring = false;
   #stopped = false;
 
   /** True if a callback is due but has not run yet. */
@@ -23,30 +26,48 @@ export class Alarms {
 
   at(due: TrueTime, run: () => void): void {
     this.#queue.at(due, run);
-    if (due < this.#armedFor) this.#arm();
+    if (!this.#isFiring && due < this.#armedFor) this.#arm();
   }
 
   stop(): void {
     this.#stopped = true;
     clearTimeout(this.#timer);
+    clearImmediate(this.#immediate);
   }
 
   #arm(): void {
-    clearTimeout(this.#timer);
     const { next } = this.#queue;
-    this.#armedFor = next ?? Number.POSITIVE_INFINITY;
-    if (next === undefined || this.#stopped) return;
-    const remaining = Math.ceil((next - trueNow()) / 1_000);
-    this.#timer = setTimeout(() => this.#fire(), Math.min(Math.max(remaining, 0), maxTimeoutMs));
+    if (next === undefined || this.#stopped || this.#immediate !== undefined) return;
+    const remainingUs = next - trueNow();
+    if (remainingUs <= 0) {
+      this.#immediate = setImmediate(this.#onImmediate);
+    } else if (next < this.#armedFor) {
+      clearTimeout(this.#timer);
+      this.#armedFor = next;
+      this.#timer = setTimeout(this.#onTimer, Math.min(Math.ceil(remainingUs / 1_000), maxTimeoutMs));
+    }
   }
 
-  /**
-   * Runs the callbacks that are due. A callback that becomes due during this call waits for the next timer, so that the event loop can read the
-   * sockets.
-   */
+  readonly #onImmediate = (): void => {
+    this.#immediate = undefined;
+    this.#fire();
+  };
+
+  readonly #onTimer = (): void => {
+    this.#timer = undefined;
+    this.#armedFor = Number.POSITIVE_INFINITY;
+    this.#fire();
+  };
+
+  /** Runs the callbacks that are due. A callback that becomes due during this call waits until the event loop has read the sockets. */
   #fire(): void {
     const now = trueNow();
-    while (!this.#stopped && (this.#queue.next ?? Number.POSITIVE_INFINITY) <= now) this.#queue.take()?.run();
+    this.#isFiring = true;
+    try {
+      while (!this.#stopped && (this.#queue.next ?? Number.POSITIVE_INFINITY) <= now) this.#queue.take()?.run();
+    } finally {
+      this.#isFiring = false;
+    }
     this.#arm();
   }
 }

@@ -25,6 +25,7 @@ import { trueNow } from '../common/clock.ts';
 import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
 import { LocalFaultInjector, responseDelayMs } from '../common/control/local-faults.ts';
+import { Pacer } from './mesh/pacer.ts';
 
 /** The interface that the runtime needs from the mesh (the connections to the other nodes). */
 export interface Mesh {
@@ -62,6 +63,7 @@ export class NodeRuntime implements Ports {
   readonly #setup: RuntimeSetup;
   readonly #links: Links;
   readonly #alarms = new Alarms();
+  readonly #pacer = new Pacer();
   /** The latest clock segment of each connected peer. Only the oracle reads it. */
   readonly #peerSegments = new Map<NodeId, ClockSegment>();
   readonly #host: Host;
@@ -71,6 +73,8 @@ export class NodeRuntime implements Ports {
     at: (due, run) => this.#alarms.at(due, run),
   });
   #sent = 0;
+  /** The number of messages that wait for an alarm. */
+  #held = 0;
   #wasLeader = false;
 
   constructor(setup: RuntimeSetup) {
@@ -83,7 +87,7 @@ export class NodeRuntime implements Ports {
   }
 
   wakeAt(at: TrueTime, wake: () => void): void {
-    this.#alarms.at(at, wake);
+    this.#alarms.at(this.#pacer.scheduleTimer(at, trueNow()), wake);
   }
 
   /**
@@ -96,15 +100,24 @@ export class NodeRuntime implements Ports {
     const { mesh, clock } = this.#setup;
     const delay = elapsed(sentUs, at);
     const send = (): boolean => {
-      const text = encodeWithDeparture(clock.raw(later(trueNow(), minus(none, delay))));
-      return mesh.send(to, envelope.corrupted === true ? text.slice(0, text.length / 2) : text);
+      const now = trueNow();
+      const text = encodeWithDeparture(clock.raw(later(now, minus(none, delay))));
+      const accepted = mesh.send(to, envelope.corrupted === true ? text.slice(0, text.length / 2) : text);
+      if (accepted) this.#pacer.countFrame(to, now);
+      return accepted;
     };
-    if (at > trueNow() || this.#alarms.isLate) {
-      this.#alarms.at(at, () => sender.isStillInTransit(envelope) && sender.reportDelivery(envelope, send()));
+    // A message must not overtake a held message that is already due.
+    if (at > trueNow() || (this.#held > 0 && this.#alarms.isLate)) {
+      this.#held += 1;
+      this.#alarms.at(at, () => {
+        this.#held -= 1;
+        if (sender.isStillInTransit(envelope)) sender.reportDelivery(envelope, send());
+      });
       return;
     }
-    const accepted = send();
-    this.#alarms.at(at, () => sender.reportDelivery(envelope, accepted));
+    // A failed delivery can be an input of the protocol, so its report waits until the current step has ended.
+    if (send()) sender.reportDelivery(envelope, true);
+    else this.#alarms.at(at, () => sender.reportDelivery(envelope, false));
   }
 
   persist(state: PersistentState): void {

@@ -19,8 +19,8 @@ export interface Ports {
   wakeAt(at: TrueTime, wake: () => void): void;
   /**
    * Sends a message whose simulated link delay ends at `at`. It may still be lost after that, and arrives at most once. Messages to one receiver
-   * arrive in the order in which they leave the link. `sender` learns whether the receiver accepted the message, but only after this call has
-   * returned.
+   * arrive in the order in which they leave the link. `sender` learns whether the receiver accepted the message. It learns of a failure only
+   * after this call has returned, because a failure can be an input of the protocol.
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void;
   /** Persists the state before returning, so that no later effect is visible before the state is stored. Throws if the write fails. */

@@ -11,7 +11,7 @@ export interface RateLimit {
   readonly burst: number;
 }
 
-const frameLimit: RateLimit = { perSecond: 500, burst: 1_000 };
+export const frameLimit: RateLimit = { perSecond: 500, burst: 1_000 };
 const maxPerIteration = 200;
 
 /** A token bucket that limits the rate of one sender. */
@@ -37,24 +37,25 @@ export class TokenBucket {
   }
 }
 
-/** Handles frames at once, up to a limit per event loop iteration. The remaining frames wait in order. */
+/**
+ * Handles frames at once, up to a limit per event loop iteration. The remaining frames wait in order. The count is reset only after it has reached the
+ * limit, so that a single frame schedules nothing.
+ */
 export class Inbox {
   readonly #waiting: (() => void)[] = [];
   #handled = 0;
-  #nextIteration: NodeJS.Immediate | undefined;
 
   enqueue(handle: () => void): void {
-    this.#nextIteration ??= setImmediate(this.#drain);
     if (this.#handled >= maxPerIteration) {
       this.#waiting.push(handle);
       return;
     }
     this.#handled += 1;
+    if (this.#handled === maxPerIteration) setImmediate(this.#drain);
     handle();
   }
 
   readonly #drain = (): void => {
-    this.#nextIteration = undefined;
     this.#handled = 0;
     for (const handle of this.#waiting.splice(0)) this.enqueue(handle);
   };

@@ -28,10 +28,32 @@ describe('an alarm', () => {
     expect(ran).toEqual([1, 2, 3, 4]);
   });
 
+  it('that is already due fires after the call, in the next iteration of the event loop, and a later alarm still fires', async () => {
+    const alarms = new Alarms();
+    const last = new Promise<void>((resolve) => alarms.at(fromNow(20_000), resolve));
+    let fired = 0;
+    const repeat = (): void => void (++fired < 3 && alarms.at(fromNow(0), repeat));
+    alarms.at(fromNow(0), repeat);
+    expect(fired).toBe(0);
+    for (const atLeast of [1, 2, 3]) {
+      await new Promise(setImmediate);
+      expect(fired).toBeGreaterThanOrEqual(atLeast);
+    }
+    await last;
+  });
+
+  it('that sets itself again and again does not block the event loop', async () => {
+    const alarms = new Alarms();
+    const repeat = (): void => alarms.at(fromNow(0), repeat);
+    repeat();
+    await expect(new Promise((resolve) => setTimeout(resolve, 0, 'ran'))).resolves.toBe('ran');
+    alarms.stop();
+  });
+
   it('does not fire after stop()', async () => {
     const alarms = new Alarms();
     const ran: string[] = [];
-    alarms.at(fromNow(1_000), () => ran.push('stopped'));
+    for (const us of [1_000, 0]) alarms.at(fromNow(us), () => ran.push('stopped'));
     alarms.stop();
     await new Promise<void>((resolve) => new Alarms().at(fromNow(3_000), resolve));
     expect(ran).toEqual([]);

@@ -33,7 +33,7 @@ beforeEach(() => {
 afterEach(() => runtime.stop());
 
 /** Starts node 1 of three members, with ring elections. The timeouts are so long that none expires during a test. */
-function startNode(): void {
+function startNode(delay = milliseconds(20)): void {
   const cluster = parseCluster('1=n1@h:1,2=n2@h:2,3=n3@h:3');
   if (!cluster.ok) throw new Error(cluster.errors.join());
   const config = nodeConfig('member', 'berkeley');
@@ -43,7 +43,7 @@ function startNode(): void {
     protocol: node({ ...config, election: { ...electionDefaults, algorithm: 'ring', listen: seconds(100), answerWithin: seconds(100) } }),
     clock: new VirtualClock(createOscillator(trueNow(), microseconds(0), ppm(0))),
     drift: ppm(0),
-    rules: [{ does: 'delay', delay: constantDelay(milliseconds(20)) }],
+    rules: [{ does: 'delay', delay: constantDelay(delay) }],
     seed: 1,
     mesh: {
       send(to: NodeId, text: string) {
@@ -118,6 +118,21 @@ describe('a message', () => {
     while (trueNow() < busyUntil);
     await expect.poll(() => forwards().length > 0).toBe(true);
     expect(sent.find(({ kind }) => kind === 'ring.election')?.held).toBeGreaterThan(38_000);
+  });
+
+  it('without a link delay is sent and counted in the step that produces it', () => {
+    startNode(microseconds(0));
+    runtime.runCommand({ kind: 'command', command: { kind: 'election.call' } });
+    expect(forwards()).toEqual([2]);
+    expect(counts.all()['ring.election']).toMatchObject({ attempted: 1, delivered: 1 });
+  });
+
+  it('without a link delay that is not accepted is reported after the step, and skips the neighbour', async () => {
+    startNode(microseconds(0));
+    up.delete(2);
+    runtime.runCommand({ kind: 'command', command: { kind: 'election.call' } });
+    expect(kinds()).not.toContain('message.unanswered');
+    await expect.poll(forwards).toEqual([3]);
   });
 });
 
