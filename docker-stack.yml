@@ -97,6 +97,8 @@ services:
     environment:
       <<: *env
       RUNTIME: docker
+      # Swarm fills in the stack's name. The console needs it for the commands that it suggests.
+      SWARM_STACK: '{{index .Service.Labels "com.docker.stack.namespace"}}'
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:8080}"
       OPERATOR_TOKEN: "${OPERATOR_TOKEN:-}"
       VIEWER_TOKEN: "${VIEWER_TOKEN:-}"

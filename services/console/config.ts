@@ -26,6 +26,7 @@ import { readKey } from '../common/files.ts';
 import { maxPrometheusWait } from '../common/first-samples.ts';
 import type { TrueTimeSource } from '../common/host-clock.ts';
 import { type LogFormat, sanitise } from '../common/log.ts';
+import { type Orchestrator, podOf } from './protocol/shell-commands.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
 
 z.config({ jitless: true });
@@ -36,7 +37,9 @@ export interface Config {
   readonly listenHost: string;
   readonly consolePort: number;
   readonly metricsPort: number;
+  /** `docker` stands for all containers, also on Kubernetes. */
   readonly runtime: 'processes' | 'docker';
+  readonly orchestrator: Orchestrator | undefined;
   /** The assumptions under which clocks are checked. */
   readonly clocks: ClockAssumptions;
   readonly election: ElectionConfig;
@@ -71,6 +74,14 @@ const variables = {
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },
   RUNTIME: { type: choice(['processes', 'docker']).default('docker'), allowed: 'processes or docker' },
+  KUBERNETES_NAMESPACE: nodeVariables.KUBERNETES_NAMESPACE,
+  SWARM_STACK: {
+    type: z
+      .string()
+      .regex(/^\w[\w.-]{0,62}$/)
+      .optional(),
+    allowed: 'the name of a stack',
+  },
   RHO_PPM: nodeVariables.RHO_PPM,
   CLOCK_PERIOD_MS: nodeVariables.CLOCK_PERIOD_MS,
   ELECTION: nodeVariables.ELECTION,
@@ -159,7 +170,8 @@ function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: reado
   const election = electionConfig(values);
   const prometheusWait = values.WAIT_FOR_PROMETHEUS ? maxPrometheusWait : undefined;
   const network = { nodes: cluster, delay: values.LINK_DELAY, loss: values.LINK_LOSS, links: links.map(withoutDuration), timeline: [] };
-  const docker = values.RUNTIME === 'docker';
+  const orchestrator = orchestratorOf(values, cluster);
+  const isCompose = values.RUNTIME === 'docker' && orchestrator === undefined;
   const { hostname, origin, pathname } = new URL(publicUrl);
   const names = values.ALLOWED_HOSTS?.toLowerCase().split(',') ?? [];
   return {
@@ -169,6 +181,7 @@ function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: reado
     consolePort: values.CONSOLE_PORT,
     metricsPort: values.METRICS_PORT,
     runtime: values.RUNTIME,
+    orchestrator,
     clocks: nodeClockAssumptionsOf(member, prometheusWait),
     election,
     heartbeatFaults: heartbeatFaults(network, election.detector, 0 as TrueTime),
@@ -187,13 +200,20 @@ function buildConfig(values: Values, cluster: Cluster, key: Buffer, links: reado
       viewerToken: values.VIEWER_TOKEN,
     },
     publicUrl,
-    grafanaUrl: values.GRAFANA_URL ?? (docker ? 'http://localhost:3000' : null),
-    prometheusUrl: values.PROMETHEUS_URL ?? (docker ? 'http://localhost:9090' : null),
+    grafanaUrl: values.GRAFANA_URL ?? (isCompose ? 'http://localhost:3000' : null),
+    prometheusUrl: values.PROMETHEUS_URL ?? (isCompose ? 'http://localhost:9090' : null),
     pingMs: values.PING_MS,
     trueTime: values.TRUE_TIME,
     logLevel: values.LOG_LEVEL,
     logFormat: values.LOG_FORMAT,
   };
+}
+
+function orchestratorOf({ RUNTIME, KUBERNETES_NAMESPACE: namespace, SWARM_STACK: stack }: Values, cluster: Cluster): Orchestrator | undefined {
+  if (RUNTIME !== 'docker') return undefined;
+  if (namespace !== undefined)
+    return { name: 'kubernetes', namespace, pods: Object.fromEntries(cluster.map(({ name, host }) => [name, podOf(host)])) };
+  return stack === undefined ? undefined : { name: 'swarm', stack };
 }
 
 /** A node applies the faults of LINKS for as long as it runs, whatever duration they state. */

@@ -43,7 +43,7 @@ if (!configResult.ok) fail(configResult.errors);
 else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
-  const { access, cluster, runtime } = config;
+  const { access, cluster, runtime, orchestrator } = config;
   initTrueTime(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
@@ -74,7 +74,7 @@ async function run(config: Config): Promise<void> {
   );
   const agent = new Agent(access, config.pingMs);
   const epoch = nowUs();
-  const processControl = createProcessControl(monitor, nowUs, collector.sendCommand, launcher?.act, () => agent.act);
+  const processControl = createProcessControl(monitor, nowUs, collector.sendCommand, launcher?.act, () => agent.act, orchestrator);
   const commands = createCommandRouter(monitor, processControl, collector.sendCommand, (verb, args) => links.execute(verb, args), nowUs);
   const port = createHttpPort(createApp(access, monitor, commands));
   const wall = new WallAnchor();
@@ -86,6 +86,7 @@ async function run(config: Config): Promise<void> {
     hello: {
       cluster: cluster.map(({ id, name, role }) => ({ id, name, role })),
       world: runtime,
+      orchestrator,
       grafana: config.grafanaUrl,
       epoch,
       choices: switchable,
@@ -97,7 +98,7 @@ async function run(config: Config): Promise<void> {
     can: commands.executors,
   });
   routeWebSockets(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
-  const health = createHealthPort(cluster, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }));
+  const health = createHealthPort(config, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }));
 
   await Promise.all([
     listen(port.server, config.listenHost, config.consolePort, 'CONSOLE_PORT'),

@@ -7,6 +7,7 @@
  */
 import type { Config } from './config.ts';
 import type { StateView } from './protocol/live-frames.ts';
+import { containerCommand } from './protocol/shell-commands.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines } from './report.ts';
 
 const timeoutMs = 5_000;
@@ -37,7 +38,7 @@ export function startReport(
       return;
     }
     printedReport = true;
-    const suggestion = `docker compose kill ${state.leader ?? state.nodes[0]?.name}`;
+    const suggestion = containerCommand(config.orchestrator, 'kill', state.leader ?? state.nodes[0]?.name ?? '');
     for (const line of ['', formatReadyLine([...ready], nowMs() - startMs), ...urlLines, formatLeaderLine(state, state.spreadUs, suggestion), ''])
       print(line);
   };

@@ -22,6 +22,7 @@ import { initTrueTime } from '../common/host-clock.ts';
 import { createLogThrottle, type Logger, sanitise } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import { createAcceptor, type HandshakeFailure, type Identity, runHandshake, SeenNonces } from '../common/net/handshake.ts';
+import { createHostCheck } from '../common/net/host-header.ts';
 import { serve } from '../common/net/http.ts';
 import { History } from './control/history.ts';
 import { prepareProcessFault } from './control/process-faults.ts';
@@ -219,7 +220,7 @@ export function startNode(
   };
   const seen = new SeenNonces();
   const { server, closeConnections } = serve(
-    cluster,
+    createHostCheck(cluster, config.namespace),
     {
       missing,
       state() {
@@ -235,9 +236,10 @@ export function startNode(
       },
       metrics: { contentType: meters.contentType, text: () => nodeMetrics.text(runtime.snapshot(), transport) },
     },
-    ['/peer', '/history'],
-    (path, socket, admit) => {
-      if (path === '/peer') return transport.accept(socket, admit);
+    ['/peer', '/history', '/addresses'],
+    (path, socket, admit, address) => {
+      if (path === '/peer') return transport.accept(socket, admit, address);
+      if (path === '/addresses') return transport.exchangeAddresses(socket, address);
       runHandshake(
         socket,
         createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),

@@ -54,7 +54,12 @@ const library = [
   'shared/release.ts',
 ];
 /** The only parts of the console's protocol that the web UI runs; of the others it imports types. */
-const webProtocol = ['services/console/protocol/caveats.ts', 'services/console/protocol/curves.ts', 'services/console/protocol/message-outcomes.ts'];
+const webProtocol = [
+  'services/console/protocol/caveats.ts',
+  'services/console/protocol/curves.ts',
+  'services/console/protocol/message-outcomes.ts',
+  'services/console/protocol/shell-commands.ts',
+];
 /** The web UI runs its own monitor for a simulated cluster. */
 const monitor = ['services/console/monitor/', 'services/console/control/process-control.ts'];
 
@@ -404,7 +409,7 @@ export const architecture: Architecture = {
   'services/console/control/': { description: 'Carries out commands on the cluster.' },
   'services/console/control/process-control.ts': {
     description: 'Kills, pauses and restarts nodes through the launcher or the agent.',
-    imports: library,
+    imports: [...library, ...webProtocol],
     mayImportAnyType: true,
   },
   'services/console/monitor/': {
@@ -416,6 +421,7 @@ export const architecture: Architecture = {
   'services/console/protocol/curves.ts': { description: 'The values that charts draw.', imports: [], mayImportAnyType: true },
   'services/console/protocol/caveats.ts': { description: 'Warnings about the accuracy of the figures.', imports: [], mayImportAnyType: true },
   'services/console/protocol/message-outcomes.ts': { description: 'The encoding of messages and their outcomes.', imports: [] },
+  'services/console/protocol/shell-commands.ts': { description: 'Shell commands that control a container.', imports: [] },
   'services/console/server/': { description: 'The HTTP and WebSocket servers.' },
   'services/web/': {
     description: 'The web UI.',

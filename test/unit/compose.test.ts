@@ -175,7 +175,7 @@ describe('one cluster', () => {
   });
 
   test('passes on every node variable, except those that are the same in every container', () => {
-    const fixed = ['LISTEN_HOST', 'KEY_FILE', 'STATE_DIR'];
+    const fixed = ['LISTEN_HOST', 'KEY_FILE', 'STATE_DIR', 'KUBERNETES_NAMESPACE'];
     const known = Object.keys(variables).filter((variable) => !fixed.includes(variable));
     const ofProgram = Object.keys(programOverride.kmc.environment);
     for (const [name, { environment }] of nodes) expect([...Object.keys(environment ?? {}), ...ofProgram].sort(), name).toEqual(known.sort());

@@ -24,6 +24,8 @@ export interface Config {
   readonly self: Peer;
   readonly key: Buffer;
   readonly listenHost: string;
+  /** The Kubernetes namespace of the node's pod. */
+  readonly namespace: string | undefined;
   readonly stateDir: string;
   readonly oscillator: OscillatorConfig;
   readonly node: NodeConfig;
@@ -86,6 +88,7 @@ export function readConfig(env: NodeJS.ProcessEnv): NodeConfigResult {
     self,
     key,
     listenHost: LISTEN_HOST,
+    namespace: values.KUBERNETES_NAMESPACE,
     stateDir: STATE_DIR,
     oscillator,
     node,

@@ -90,6 +90,13 @@ export const variables = {
   NODE_ID: { type: integer(0, 9_999), allowed: 'a whole number, the id of one of the nodes in CLUSTER' },
   NODE_NAME: { type: text.toLowerCase().optional(), allowed: 'the name of this node in CLUSTER' },
   LISTEN_HOST: { type: text.default('0.0.0.0'), allowed: 'a name or an address of this machine' },
+  KUBERNETES_NAMESPACE: {
+    type: z
+      .string()
+      .regex(/^[a-z0-9][a-z0-9-]{0,62}$/)
+      .optional(),
+    allowed: 'the name of a namespace',
+  },
   KEY_FILE: { type: text.default('/run/lockstep/cluster.key'), allowed: 'the path of a file of 32 random bytes' },
   STATE_DIR: { type: text.default('/var/lib/lockstep'), allowed: 'the path of a directory that this program may write to' },
   OFFSET_MS: { type: duration(-3_600_000, 3_600_000).prefault('0'), allowed: 'milliseconds, -3600000 to 3600000' },

@@ -14,9 +14,19 @@ export const parseHostHeader = (host = ''): string | undefined => /^(\[[0-9a-f:.
 /** Whether a `Host` header names a program of the cluster. */
 export type HostCheck = (host: string | undefined) => boolean;
 
-export function createHostCheck(cluster: Cluster): HostCheck {
+/** The endings with which a pod in another Kubernetes namespace completes a name of this one. */
+const suffixesOf = (namespace: string | undefined): readonly string[] =>
+  namespace === undefined ? [] : ['', '.svc', '.svc.cluster.local'].map((rest) => `.${namespace}${rest}`);
+
+/** Returns the ending of a `Host` that names the Kubernetes namespace, such as `.lockstep.svc`, or an empty string. */
+export const namespaceSuffixOf = (host: string | undefined, namespace: string | undefined): string =>
+  suffixesOf(namespace).find((suffix) => parseHostHeader(host)?.endsWith(suffix)) ?? '';
+
+/** `namespace` is the cluster's Kubernetes namespace, if it has one. */
+export function createHostCheck(cluster: Cluster, namespace?: string): HostCheck {
+  const qualifiedNames = suffixesOf(namespace).flatMap((suffix) => ['console', ...cluster.map(({ host }) => host)].map((name) => name + suffix));
   const knownNames = new Set(
-    ['localhost', 'console', hostname(), ...cluster.flatMap(({ name, host }) => [name, host])].map((name) => name.toLowerCase()),
+    ['localhost', 'console', hostname(), ...cluster.flatMap(({ name, host }) => [name, host]), ...qualifiedNames].map((name) => name.toLowerCase()),
   );
   return (host) => {
     const name = parseHostHeader(host);

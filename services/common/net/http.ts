@@ -8,8 +8,7 @@ import type { Duplex } from 'node:stream';
 import express, { type Express } from 'express';
 import helmet from 'helmet';
 import { type WebSocket, WebSocketServer } from 'ws';
-import type { Cluster } from '../cluster.ts';
-import { createHostCheck, type HostCheck } from './host-header.ts';
+import type { HostCheck } from './host-header.ts';
 import { markAuthenticated, openPort, type Port } from './port.ts';
 import { socketLimits } from './socket-limits.ts';
 
@@ -24,8 +23,8 @@ export interface RouteSources {
   /** The body of `/state`, which only a node serves. */
   state?(): unknown;
   readonly metrics?: Scrape;
-  /** The scrape targets, for Prometheus's HTTP service discovery. */
-  readonly targets?: readonly Target[];
+  /** The scrape targets, for Prometheus's HTTP service discovery. `host` is the request's Host header. */
+  targets?(host: string | undefined): readonly Target[];
 }
 
 export interface Target {
@@ -39,10 +38,10 @@ export interface Scrape {
   text(): Promise<string>;
 }
 
-export type SocketPath = '/peer' | '/history';
+export type SocketPath = '/peer' | '/history' | '/addresses';
 
-/** Called with each new WebSocket. The handler must call `admit` once the other end has authenticated. */
-export type SocketHandler = (path: SocketPath, socket: WebSocket, admit: () => void) => void;
+/** Called with each new WebSocket and the IP address of its other end. The handler must call `admit` once that end has authenticated. */
+export type SocketHandler = (path: SocketPath, socket: WebSocket, admit: () => void, address: string) => void;
 
 /**
  * The limit on connections that have not authenticated. Peers, consoles and Prometheus are few and send their requests without delay, so a low limit
@@ -50,8 +49,7 @@ export type SocketHandler = (path: SocketPath, socket: WebSocket, admit: () => v
  */
 const maxUnauthenticated = 64;
 
-export function serve(cluster: Cluster, sources: RouteSources, paths: readonly SocketPath[], onSocket: SocketHandler): Port {
-  const isKnownHost = createHostCheck(cluster);
+export function serve(isKnownHost: HostCheck, sources: RouteSources, paths: readonly SocketPath[], onSocket: SocketHandler): Port {
   const port = openPort(createRoutes(isKnownHost, sources), maxUnauthenticated);
   const sockets = new WebSocketServer({ noServer: true, clientTracking: false, ...socketLimits });
   sockets.on('wsClientError', (_, socket) => socket.destroy());
@@ -62,7 +60,7 @@ export function serve(cluster: Cluster, sources: RouteSources, paths: readonly S
     if (request.headers.origin !== undefined || !isKnownHost(request.headers.host)) return rejectUpgrade(socket, '403 Forbidden');
     sockets.handleUpgrade(request, socket, head, (opened) => {
       opened.on('error', () => undefined);
-      onSocket(path, opened, () => markAuthenticated(socket));
+      onSocket(path, opened, () => markAuthenticated(socket), request.socket.remoteAddress ?? '');
     });
   });
   return port;
@@ -103,8 +101,8 @@ export function createRoutes(isKnownHost: HostCheck, { missing, readiness, error
       response.set('Content-Type', metrics.contentType).send(await metrics.text());
     });
   if (targets !== undefined)
-    app.get('/targets', (_, response) => {
-      response.json(targets);
+    app.get('/targets', (request, response) => {
+      response.json(targets(request.headers.host));
     });
   app.use((_, response) => {
     response.status(404).json({ ...errorFields, error: 'not found' });

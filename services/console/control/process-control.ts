@@ -10,6 +10,7 @@ import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { CommandExecutor } from '../protocol/live-frames.ts';
+import { containerCommand, endPauseCommand, type Orchestrator } from '../protocol/shell-commands.ts';
 
 export interface Result {
   readonly ok: boolean;
@@ -40,16 +41,6 @@ export interface ProcessControl {
 /** The commands that a node in a container can execute on itself. */
 const selfCommands: readonly ProcessCommandName[] = ['kill', 'restart', 'pause'];
 
-/** The shell command for each process command. Compose has no equivalent of `wipe`. */
-const shellCommands: Readonly<Record<ProcessCommandName, string>> = {
-  kill: 'docker compose kill',
-  wipe: 'npx lockstep wipe',
-  stop: 'docker compose stop',
-  restart: 'docker compose restart',
-  pause: 'docker compose pause',
-  resume: 'docker compose unpause',
-};
-
 const restartRetryMs = 500;
 const maxRestartRetries = 20;
 
@@ -60,6 +51,7 @@ export function createProcessControl(
   sendCommand: SendCommand,
   launcher: RunProcessCommand | undefined,
   agent: () => RunProcessCommand | undefined,
+  orchestrator?: Orchestrator,
 ): ProcessControl {
   const executorOf = (verb: ProcessCommandName): CommandExecutor => {
     if (launcher !== undefined) return 'launcher';
@@ -67,12 +59,21 @@ export function createProcessControl(
     return monitor.runtime === 'docker' && selfCommands.includes(verb) ? 'inside' : 'line';
   };
 
+  function manualCommandError(verb: ProcessCommandName, node: string): Result {
+    if (monitor.runtime !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by \`lockstep up\`` };
+    const endsOwnPause = verb === 'resume' && monitor.activeFaults.isPaused(node);
+    return { ok: false, error: `run: ${endsOwnPause ? endPauseCommand(orchestrator, node) : containerCommand(orchestrator, verb, node)}` };
+  }
+
   async function execute(verb: ProcessCommandName, node: NodeRecord, lasts: Duration | undefined): Promise<Result> {
     const act = launcher ?? agent();
     if (act !== undefined) return act(verb, node.name, lasts);
-    if (executorOf(verb) === 'line') return manualCommandError(monitor, verb, node.name);
+    if (executorOf(verb) === 'line') return manualCommandError(verb, node.name);
     if (monitor.activeFaults.isPaused(node.name))
-      return { ok: false, error: `${node.name} is paused and cannot receive commands. To resume it, ${resumeHint(node.name)}` };
+      return {
+        ok: false,
+        error: `${node.name} is paused and cannot receive commands. To resume it, run: ${endPauseCommand(orchestrator, node.name)}`,
+      };
     const send = (): Promise<Result> => sendCommand(node, verb, lasts === undefined ? [] : [`${lasts}us`]);
     let result = await send();
     // After a `kill` command, Docker takes a moment to start the container again. Retry until the container responds.
@@ -85,7 +86,7 @@ export function createProcessControl(
       result = await send();
     }
     // A node restarts itself from inside its container. If that failed, the container is not running, and the user must start it.
-    return verb === 'restart' && !result.ok ? manualCommandError(monitor, verb, node.name) : result;
+    return verb === 'restart' && !result.ok ? manualCommandError(verb, node.name) : result;
   }
 
   return {
@@ -110,13 +111,4 @@ export function recordProcessFault({ activeFaults }: Monitor, verb: ProcessComma
   activeFaults.end(({ args, undo }) => args[0] === node && undo.verb !== 'heal' && undo.verb !== 'calm' && isEnded(undo.verb));
   if (inverse !== undefined)
     activeFaults.begin({ verb, args: [node], untilUs, undo: { verb: inverse, args: [node] } }, overlapOf({ verb, node } as NodeFault<string>));
-}
-
-/** The shell command that ends a pause. It kills the helper process that the paused node waits for. */
-const resumeHint = (node: string): string => `run: docker compose exec ${node} sh -c 'kill $(cat /tmp/paused)'`;
-
-function manualCommandError({ runtime, activeFaults }: Monitor, verb: ProcessCommandName, node: string): Result {
-  if (runtime !== 'docker') return { ok: false, error: `cannot ${verb} a node: the nodes were not started by \`lockstep up\`` };
-  const error = verb === 'resume' && activeFaults.isPaused(node) ? resumeHint(node) : `run: ${shellCommands[verb]} ${node}`;
-  return { ok: false, error };
 }

@@ -14,6 +14,7 @@ import type { EventHeader } from '../../../shared/history.ts';
 import type { Catalogue } from '../../../shared/node/catalogue.ts';
 import type { Choice } from '../../../shared/node.ts';
 import type { LockStructure } from '../../../shared/view.ts';
+import type { Orchestrator } from './shell-commands.ts';
 
 /** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
 export type SyncStatus = Status | 'catching-up';
@@ -259,6 +260,8 @@ export interface HelloFrame {
   readonly type: 'hello';
   readonly cluster: readonly { readonly id: number; readonly name: string; readonly role: Role }[];
   readonly world: RuntimeName;
+  /** Present on Docker Swarm and Kubernetes. */
+  readonly orchestrator?: Orchestrator | undefined;
   /** The wall clock minus true time, so that clocks can be shown as time of day. */
   readonly wallUs: number;
   readonly grafana: string | null;

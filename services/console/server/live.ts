@@ -26,7 +26,10 @@ export interface LiveOptions {
   readonly monitor: Monitor;
   /** The interval between pings on each socket. */
   readonly pingMs: number;
-  readonly hello: Pick<HelloFrame, 'cluster' | 'world' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure' | 'ring'>;
+  readonly hello: Pick<
+    HelloFrame,
+    'cluster' | 'world' | 'orchestrator' | 'grafana' | 'epoch' | 'choices' | 'catalogue' | 'scenarios' | 'structure' | 'ring'
+  >;
   /** Returns the host's wall clock minus true time. */
   readonly wallUs: () => number;
   /** Returns, for each command, who would execute it now. */

@@ -1,4 +1,4 @@
-/** Passes the operator token from the console to the Compose service `lockstep`, through a volume that no other container mounts. */
+/** Passes the operator token from the console to the command line, through a file that no node can read. */
 import { readFileSync, writeFileSync } from 'node:fs';
 
 /** Writes `token` to TOKEN_FILE, if that is set. Returns a warning if it cannot: the console works without the file. */
@@ -7,7 +7,7 @@ export function writeTokenFile({ TOKEN_FILE: file }: NodeJS.ProcessEnv, token: s
     if (file) writeFileSync(file, `${token}\n`, { mode: 0o600 });
     return undefined;
   } catch (error) {
-    return `TOKEN_FILE=${file} cannot be written, so \`docker compose run lockstep\` cannot send commands: ${(error as Error).message}`;
+    return `TOKEN_FILE=${file} cannot be written, so the command line cannot get the token from it: ${(error as Error).message}`;
   }
 }
 

@@ -5,6 +5,7 @@
 import { consoleId, fingerprint } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../common/net/handshake.ts';
+import { createHostCheck } from '../../common/net/host-header.ts';
 import { serve } from '../../common/net/http.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
@@ -26,29 +27,37 @@ export interface DownServer {
   close(): Promise<unknown>;
 }
 
-export function serveWhileDown({ cluster, self, key, listenHost, pingMs }: Config, reason: DownReason): DownServer {
+export function serveWhileDown({ cluster, self, key, listenHost, namespace, pingMs }: Config, reason: DownReason): DownServer {
   const released = Promise.withResolvers<string>();
   const identity = { key, cluster: fingerprint(cluster), id: self.id, incarnation: 0 };
   const seen = new SeenNonces();
-  const { server, closeConnections } = serve(cluster, { missing: () => [reason.missing()] }, ['/history'], (_, socket, admit) => {
-    runHandshake(
-      socket,
-      createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
-      ({ ok }) => {
-        if (!ok) return;
-        admit();
-        keepAlive(socket, slowKeepAlive(pingMs));
-        socket.send(JSON.stringify(reason.frame()));
-        socket.on('message', (data, binary) => {
-          const frame = binary ? undefined : decodeConsoleFrame(String(data));
-          if (frame?.type !== 'command') return;
-          const isRestart = frame.verb === 'restart';
-          const result = isRestart ? { ok: true } : { ok: false, error: reason.refusal };
-          socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => isRestart && released.resolve('the operator restarted it'));
-        });
-      },
-    );
-  });
+  const { server, closeConnections } = serve(
+    createHostCheck(cluster, namespace),
+    { missing: () => [reason.missing()] },
+    ['/history'],
+    (_, socket, admit) => {
+      runHandshake(
+        socket,
+        createAcceptor(identity, (from, role) => role === 'console' && from === consoleId, seen),
+        ({ ok }) => {
+          if (!ok) return;
+          admit();
+          keepAlive(socket, slowKeepAlive(pingMs));
+          socket.send(JSON.stringify(reason.frame()));
+          socket.on('message', (data, binary) => {
+            const frame = binary ? undefined : decodeConsoleFrame(String(data));
+            if (frame?.type !== 'command') return;
+            const isRestart = frame.verb === 'restart';
+            const result = isRestart ? { ok: true } : { ok: false, error: reason.refusal };
+            socket.send(
+              JSON.stringify({ type: 'result', id: frame.id, ...result }),
+              () => isRestart && released.resolve('the operator restarted it'),
+            );
+          });
+        },
+      );
+    },
+  );
   server.once('error', (error) => released.resolve(`it cannot listen: ${error.message}`));
   server.listen(self.port, listenHost, reason.onListening);
   return {

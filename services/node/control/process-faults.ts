@@ -21,7 +21,10 @@ const pauseScript = `kill -STOP "$1"; sleep "$2" & echo $! >"$3"; wait; kill -CO
 
 export function prepareProcessFault({ action: fault, duration }: LocalProcessFault, stateDir: string): PreparedFault {
   // The kernel ignores SIGSTOP and SIGKILL that are sent to a container's first process from inside the container.
-  if (process.pid === 1) return { ok: false, error: 'this node is the first process of its container, which cannot stop itself: set init: true' };
+  if (process.pid === 1) {
+    const remedy = process.env.KUBERNETES_SERVICE_HOST ? 'apply the current manifests in kubernetes/base' : 'set init: true';
+    return { ok: false, error: `this node is the first process of its container, which cannot stop itself: ${remedy}` };
+  }
   if (process.platform === 'win32') return { ok: false, error: 'Windows does not support signals' };
   if (fault === 'pause') {
     if (duration === undefined) return { ok: false, error: 'a paused container cannot receive resume: give a duration, such as pause kmc 5s' };

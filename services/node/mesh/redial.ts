@@ -6,9 +6,9 @@
  *
  * A killed container refuses connections only until the container engine removes its network, some tens of milliseconds later. After that its address
  * does not answer and its name does not resolve. So the first attempt after a close is made at once, at the address of the closed connection. Later
- * attempts resolve the name, because a recreated container has another address.
+ * attempts resolve the name, because a recreated container has another address. If another address is suggested (services/node/mesh/announce.ts), it
+ * is tried once, without delay.
  */
-import { connect, type Socket } from 'node:net';
 import { backoffMs, clusterBackoff } from '../../../shared/backoff.ts';
 import type { Random } from '../../../shared/random.ts';
 
@@ -30,9 +30,34 @@ export class Redial {
   #address: string | undefined;
   /** A connection closed, and no attempt has been refused since. */
   #mayBeAlive = false;
+  /** An address that was suggested and not tried yet. */
+  #suggested: string | undefined;
+  /** The suggested address that the current attempt dials. */
+  #trying: string | undefined;
 
   constructor(random: Random) {
     this.#random = random;
+  }
+
+  /** Notes that the peer may be at `address`. Returns false if that address is being tried already. */
+  suggest(address: string): boolean {
+    if (address === this.#trying) return false;
+    this.#suggested = address;
+    return true;
+  }
+
+  /** Returns the suggested address, which the next attempt must dial. */
+  takeSuggestion(): string | undefined {
+    this.#trying = this.#suggested;
+    this.#suggested = undefined;
+    this.#address = undefined;
+    return this.#trying;
+  }
+
+  /** An attempt has led to an authenticated connection. */
+  afterOpen(): void {
+    this.#suggested = undefined;
+    this.#trying = undefined;
   }
 
   /** An authenticated connection to `address` closed after `openMs`. */
@@ -49,20 +74,12 @@ export class Redial {
     const address = this.#address;
     this.#address = undefined;
     if (address !== undefined && resetCodes.has(code)) return { delayMs: 0, address, isPeerGone: false };
-    const isPeerGone = this.#mayBeAlive && code === 'ECONNREFUSED';
+    // A suggested address may be wrong, for example behind network address translation, so a refusal there shows nothing.
+    const isPeerGone = this.#mayBeAlive && code === 'ECONNREFUSED' && this.#trying === undefined;
     if (isPeerGone) this.#mayBeAlive = false;
+    const suggested = this.takeSuggestion();
+    if (suggested !== undefined) return { delayMs: 0, address: suggested, isPeerGone };
     this.#failures += 1;
     return { delayMs: backoffMs(this.#failures, this.#random, clusterBackoff), address: undefined, isPeerGone };
   }
-}
-
-/**
- * Opens a TCP connection, and gives up after `withinMs`. The peer's old address may never answer, and must not delay the next attempt, which resolves
- * the peer's name.
- */
-export function connectWithin(address: string, port: number, withinMs: number): Socket {
-  const socket = connect({ host: address, port });
-  const timer = setTimeout(() => socket.destroy(new Error(`${address} did not answer within ${withinMs} ms`)), withinMs);
-  const clear = (): void => clearTimeout(timer);
-  return socket.once('connect', clear).once('close', clear);
 }

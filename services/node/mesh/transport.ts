@@ -6,13 +6,16 @@
  * restarted, and the new connection replaces the old one. No action of a peer may stop this node, with one exception: if two processes run with the
  * same id, the earlier incarnation exits.
  */
-import { WebSocket } from 'ws';
+import { setMaxListeners } from 'node:events';
+import type { WebSocket } from 'ws';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { Random } from '../../../shared/random.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { encode, type Frame, findImplausibility, type Roles } from '../../../shared/wire.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
-import { type Cluster, needsConnection, type Peer, rolesOf } from '../../common/cluster.ts';
+import { type Cluster, consoleId, needsConnection, type Peer, rolesOf } from '../../common/cluster.ts';
+import { hasName, sendAddresses } from '../../common/net/addresses.ts';
+import { dial } from '../../common/net/dial.ts';
 import {
   createAcceptor,
   createDialler,
@@ -23,10 +26,11 @@ import {
   SeenNonces,
   type Session,
 } from '../../common/net/handshake.ts';
-import { connectTimeoutMs, dialLimits } from '../../common/net/socket-limits.ts';
+import { connectTimeoutMs } from '../../common/net/socket-limits.ts';
+import { announce } from './announce.ts';
 import { closeCodes, Link, type LinkHandlers, type RejectedFrame } from './link.ts';
 import { Inbox, TokenBucket } from './rate-limit.ts';
-import { connectWithin, Redial } from './redial.ts';
+import { type NextDial, Redial } from './redial.ts';
 
 /** The callbacks of the transport. */
 export interface TransportHandlers {
@@ -60,7 +64,11 @@ export class Transport {
   /** The sockets that are open or connecting. */
   readonly #sockets = new Set<WebSocket>();
   readonly #redialTimers = new Set<NodeJS.Timeout>();
-  #isClosed = false;
+  /** The IP address of each link's peer. */
+  readonly #addresses = new Map<NodeId, string>();
+  /** For each peer that this node dials, a function that tries a suggested address instead of waiting. */
+  readonly #onSuggestion = new Map<number, (address: string) => void>();
+  readonly #closed = new AbortController();
 
   constructor(self: Peer, cluster: Cluster, identity: Identity, random: Random, pingMs: number, handlers: TransportHandlers) {
     this.#self = self;
@@ -75,6 +83,13 @@ export class Transport {
   /** Connects to every peer with a higher id. Peers with a lower id connect to this node. */
   start(): void {
     for (const peer of this.peers) if (peer.id > this.#self.id) this.#dial(peer, new Redial(this.#random));
+    const { signal } = this.#closed;
+    // Every open exchange of addresses listens to the signal.
+    setMaxListeners(0, signal);
+    void announce(
+      { identity: this.#identity, role: 'peer', pingMs: this.#pingMs, signal },
+      { peers: this.peers, addressOf: (id) => this.#addresses.get(id as NodeId), suggest: (id, address) => this.#onSuggestion.get(id)?.(address) },
+    );
   }
 
   isUp(id: NodeId): boolean {
@@ -96,18 +111,30 @@ export class Transport {
   }
 
   /** Runs the handshake on an incoming connection, and calls `admit` if it succeeds. */
-  accept(socket: WebSocket, admit: () => void): void {
+  accept(socket: WebSocket, admit: () => void, address: string): void {
     this.#trackSocket(socket);
     const mayConnect = (from: number): boolean => from < this.#self.id && this.peers.some(({ id }) => id === from);
     const side = createAcceptor(this.#identity, (from, role) => role === 'peer' && mayConnect(from), this.#seen);
     runHandshake(socket, side, (outcome) => {
       if (outcome.ok) admit();
-      this.#handleHandshake(socket, undefined, outcome);
+      this.#handleHandshake(socket, undefined, outcome, address);
+    });
+  }
+
+  /** Answers a caller at `address` on the route `/addresses`. A failed handshake is not reported, because the caller's other connection fails too. */
+  exchangeAddresses(socket: WebSocket, address: string): void {
+    this.#trackSocket(socket);
+    const mayCall = (from: number, role: string): boolean => (role === 'console' ? from === consoleId : this.peers.some(({ id }) => id === from));
+    runHandshake(socket, createAcceptor(this.#identity, mayCall, this.#seen), (outcome) => {
+      if (!outcome.ok) return;
+      sendAddresses(socket, this.#addresses);
+      const caller = this.peers.find(({ id }) => id === outcome.session.peer);
+      if (caller !== undefined && hasName(caller)) this.#onSuggestion.get(caller.id)?.(address);
     });
   }
 
   close(): void {
-    this.#isClosed = true;
+    this.#closed.abort();
     for (const timer of this.#redialTimers) clearTimeout(timer);
     for (const link of this.#links.values()) link.close(closeCodes.leaving, 'this node is leaving');
     for (const socket of this.#sockets) if (socket.readyState === socket.CONNECTING) socket.terminate();
@@ -120,13 +147,11 @@ export class Transport {
 
   /** Connects to `address` if it is given, and otherwise to the peer's name. */
   #dial(peer: Peer, redial: Redial, address?: string): void {
-    const limits = dialLimits(this.#pingMs);
-    // The ws library applies its handshake timeout only to a socket that it opens itself, so this socket needs its own timeout. Otherwise a host that
-    // accepts the connection and sends nothing would block the attempt forever.
-    const direct =
-      address === undefined ? {} : { createConnection: () => connectWithin(address, peer.port, this.#pingMs).setTimeout(limits.handshakeTimeout) };
-    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/peer`, { ...limits, ...direct });
+    const socket = dial(peer, '/peer', this.#pingMs, address);
     this.#trackSocket(socket);
+    this.#onSuggestion.set(peer.id, (suggested) => {
+      if (redial.suggest(suggested) && socket.readyState === socket.CONNECTING) socket.terminate();
+    });
     let remoteAddress: string | undefined;
     let openedMs: number | undefined;
     let errorCode: string | undefined;
@@ -137,32 +162,35 @@ export class Transport {
       errorCode = code;
     });
     const onHandshake = (outcome: HandshakeOutcome): void => {
-      if (outcome.ok) openedMs = performance.now();
-      this.#handleHandshake(socket, peer, outcome);
+      if (outcome.ok) {
+        openedMs = performance.now();
+        redial.afterOpen();
+      }
+      this.#handleHandshake(socket, peer, outcome, remoteAddress);
     };
     runHandshake(socket, createDialler(this.#identity, peer.id, 'peer'), onHandshake, connectTimeoutMs(this.#pingMs));
     socket.once('close', (code) => {
       const isSuperseded = code === closeCodes.superseded;
       if (isSuperseded) this.#handlers.onSuperseded(peer);
-      if (this.#isClosed) return;
+      if (this.#closed.signal.aborted) return;
       const next =
         openedMs === undefined || isSuperseded ? redial.afterFailure(errorCode) : redial.afterClose(remoteAddress, performance.now() - openedMs);
       if (next.isPeerGone) this.#handlers.onUnreachable(peer);
-      this.#scheduleRedial(() => this.#dial(peer, redial, next.address), next.delayMs);
+      this.#scheduleRedial(peer, redial, next);
     });
   }
 
-  #handleHandshake(socket: WebSocket, dialled: Peer | undefined, outcome: HandshakeOutcome): void {
+  #handleHandshake(socket: WebSocket, dialled: Peer | undefined, outcome: HandshakeOutcome, address: string | undefined): void {
     if (outcome.ok) {
       const peer = this.peers.find(({ id }) => id === outcome.session.peer);
-      if (peer !== undefined) this.#addLink(socket, peer, outcome.session);
+      if (peer !== undefined) this.#addLink(socket, peer, outcome.session, address);
     } else if (outcome.reason !== 'closed') {
       this.#handlers.onHandshakeFailed(dialled, outcome.reason, outcome.detail);
     }
   }
 
-  #addLink(socket: WebSocket, peer: Peer, session: Session): void {
-    if (this.#isClosed) {
+  #addLink(socket: WebSocket, peer: Peer, session: Session, address: string | undefined): void {
+    if (this.#closed.signal.aborted) {
       socket.close(closeCodes.leaving);
       return;
     }
@@ -193,11 +221,13 @@ export class Transport {
         onClosed: (reason) => {
           if (this.#links.get(peer.id) !== link) return;
           this.#links.delete(peer.id);
+          this.#addresses.delete(peer.id);
           this.#handlers.onDisconnected(peer, reason);
         },
       },
     );
     this.#links.set(peer.id, link);
+    if (address) this.#addresses.set(peer.id, address);
     existing?.close(closeCodes.leaving, 'a newer connection replaced this one');
     this.#handlers.onConnected(peer, this.#everConnected.has(peer.id));
     this.#everConnected.add(peer.id);
@@ -208,11 +238,16 @@ export class Transport {
     socket.once('close', () => this.#sockets.delete(socket));
   }
 
-  #scheduleRedial(run: () => void, ms: number): void {
-    const timer = setTimeout(() => {
+  #scheduleRedial(peer: Peer, redial: Redial, { address, delayMs }: NextDial): void {
+    const dialNow = (at: string | undefined): void => {
+      clearTimeout(timer);
       this.#redialTimers.delete(timer);
-      run();
-    }, ms);
+      if (!this.#closed.signal.aborted) this.#dial(peer, redial, at);
+    };
+    const timer = setTimeout(dialNow, delayMs, address);
     this.#redialTimers.add(timer);
+    this.#onSuggestion.set(peer.id, (suggested) => {
+      if (redial.suggest(suggested)) dialNow(redial.takeSuggestion());
+    });
   }
 }

@@ -1,5 +1,18 @@
-/** Shell commands that a viewer can copy into a terminal to kill or restart a node. */
-import type { RuntimeName } from '../../console/protocol/live-frames.ts';
+/** Shell commands that a viewer can copy into a terminal. */
+import type { HelloFrame } from '../../console/protocol/live-frames.ts';
+import { containerCommand } from '../../console/protocol/shell-commands.ts';
 
-export const shellCommandFor = (runtime: RuntimeName, command: 'kill' | 'restart', node: string): string =>
-  runtime === 'docker' ? `docker compose ${command === 'restart' ? 'start' : command} ${node}` : `npx lockstep ${command} ${node}`;
+type Runtime = Pick<HelloFrame, 'world' | 'orchestrator'> | undefined;
+
+export function shellCommandFor(runtime: Runtime, command: 'kill' | 'restart', node: string): string {
+  if (runtime?.world !== 'docker') return `npx lockstep ${command} ${node}`;
+  const isComposeStart = runtime.orchestrator === undefined && command === 'restart';
+  return isComposeStart ? `docker compose start ${node}` : containerCommand(runtime.orchestrator, command, node);
+}
+
+/** Returns `undefined` on Docker Swarm, which the command line cannot reach. */
+export function electCommandFor(runtime: Runtime): string | undefined {
+  const orchestrator = runtime?.orchestrator;
+  if (orchestrator?.name !== 'kubernetes') return orchestrator === undefined ? 'npx lockstep elect' : undefined;
+  return `npx lockstep elect --kubernetes CONTEXT${orchestrator.namespace === 'lockstep' ? '' : ` --project ${orchestrator.namespace}`}`;
+}

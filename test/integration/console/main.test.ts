@@ -76,6 +76,21 @@ describe('the console', () => {
     expect(program.lines.filter((line) => /Leader/.test(line))).toHaveLength(1);
   });
 
+  it('on Kubernetes, suggests kubectl, links to no Grafana, and lists targets that resolve in the namespace of the caller', async () => {
+    const { env, console, metrics } = await secondConsoleSettings();
+    const CLUSTER = env.CLUSTER.replaceAll('127.0.0.1', 'localhost');
+    const program = startConsole({ ...env, CLUSTER, KUBERNETES_NAMESPACE: 'lab', OPERATOR_TOKEN: 'token-token-token' });
+    expect(await program.waitForLine(/Leader/)).toMatch(/Try: {2}kubectl -n lab exec localhost -- \/etc\/lockstep\/control.sh kill$/);
+    expect(program.lines.join('\n')).not.toMatch(/Grafana|Prometheus|compose/);
+    const headers = { authorization: 'Bearer token-token-token', 'content-type': 'application/json' };
+    const response = await sendRequest(console, '/api/commands', { method: 'POST', headers, body: '{"id":"a","verb":"stop","args":["kmc"]}' });
+    expect(JSON.parse(response.text).error).toBe('run: kubectl -n lab exec localhost -- /etc/lockstep/control.sh stop');
+    for (const suffix of ['', '.lab', '.lab.svc', '.lab.svc.cluster.local']) {
+      const [first] = JSON.parse((await sendRequest(metrics, '/targets', { headers: { host: `console${suffix}:4100` } })).text);
+      expect(first).toEqual({ targets: [`localhost${suffix}:${/:(\d+)/.exec(CLUSTER)?.[1]}`], labels: { node: 'kmc', role: 'member' } });
+    }
+  });
+
   it('logs JSON in the same format as a node, or text if LOG_FORMAT is text', async () => {
     const line = await startConsole((await secondConsoleSettings()).env).waitForLine(/the leader is kmc/);
     expect(JSON.parse(line)).toMatchObject({ level: 'info', time: expect.stringMatching(/^\d{4}-.+Z$/), node: 'console', leader: 'kmc' });

@@ -4,6 +4,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import { isOperating, operatorCapabilities } from '../../control/operator.ts';
 import { isLessonOpen } from '../../state/display.ts';
 import { isLecture, store } from '../../state/model.ts';
+import { shellCommandFor } from '../../text/commands.ts';
 
 const storageKey = 'lockstep.hint';
 
@@ -28,10 +29,10 @@ function closeHint(): void {
 function howToKill(): string {
   if (isOperating.value) return 'Press “Kill leader” in the toolbar above.';
   if (operatorCapabilities.value !== null) return 'Switch on “Operate” above, then press “Kill leader”.';
-  const leader = store.shown.value?.leader ?? 'NAME';
+  const leader = store.shown.value?.leader ?? store.hello.value?.cluster[0]?.name ?? 'NAME';
   return store.hello.value?.world === 'browser'
     ? 'A recording cannot be changed, so open a simulated run first.'
-    : `This page can only watch, so type “npx lockstep kill ${leader}” in a terminal.`;
+    : `This page can only watch, so type “${shellCommandFor(store.hello.value, 'kill', leader)}” in a terminal.`;
 }
 
 const tips: Readonly<Record<(typeof targets)[number], () => string>> = {

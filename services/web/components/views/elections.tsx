@@ -3,6 +3,7 @@ import { parseProgramName } from '../../../../shared/model/message-names.ts';
 import { replaySlowly } from '../../input/actions.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
+import { electCommandFor } from '../../text/commands.ts';
 import { formatCount, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
 import { DiagramPanel } from '../panels/diagram-panel.tsx';
 import { BarTimeline } from '../widgets/bar-timeline.tsx';
@@ -10,6 +11,11 @@ import { Term } from '../widgets/term.tsx';
 import { Messages } from './messages.tsx';
 
 const maxElections = 10;
+
+function howToElect(): string {
+  const command = electCommandFor(store.hello.value);
+  return command === undefined ? 'Kill the leader to start one.' : `Kill the leader, or start an election: ${command}.`;
+}
 
 export function Elections() {
   return (
@@ -66,7 +72,7 @@ function RecentElections() {
             </span>
           </li>
         )}
-        {wins.length === 0 && last === null && <li class="soft">None yet. Kill the leader, or start an election: npx lockstep elect.</li>}
+        {wins.length === 0 && last === null && <li class="soft">None yet. {howToElect()}</li>}
       </ul>
     </section>
   );

@@ -7,8 +7,7 @@ import { shellCommandFor } from '../../text/commands.ts';
 export function CopyCommand({ node, up }: { readonly node: string; readonly up: boolean }) {
   const code = useRef<HTMLElement>(null);
   const copied = useSignal('');
-  const runtime = store.hello.value?.world ?? 'processes';
-  const command = shellCommandFor(runtime, up ? 'kill' : 'restart', node);
+  const command = shellCommandFor(store.hello.value, up ? 'kill' : 'restart', node);
 
   async function copy(): Promise<void> {
     // The Clipboard API is available only on loopback or over TLS. Without it, select the text instead.

@@ -110,3 +110,12 @@ it('records LINKS for replay', () =>
 it.each([{ RUNTIME: 'processes' }, { WORLD: 'processes' }, { RUNTIME: 'processes', WORLD: 'docker' }])('reads the runtime from %o', (env) =>
   expect(readConfig({ CLUSTER, KEY_FILE, ...env })).toMatchObject({ ok: true, config: { runtime: 'processes' } }),
 );
+
+it.each([
+  [{}, undefined, 'http://localhost:3000'],
+  [{ SWARM_STACK: 'lab' }, { name: 'swarm', stack: 'lab' }, null],
+  [{ KUBERNETES_NAMESPACE: 'lab' }, { name: 'kubernetes', namespace: 'lab', pods: { kmc: 'node-0' } }, null],
+  [{ KUBERNETES_NAMESPACE: 'lab', RUNTIME: 'processes' }, undefined, null],
+])('reads the orchestrator from %o, and links to Grafana only under Compose', (env, orchestrator, grafanaUrl) =>
+  expect(readConfig({ CLUSTER: '1=kmc@node-0.nodes:4100', KEY_FILE, ...env })).toMatchObject({ ok: true, config: { orchestrator, grafanaUrl } }),
+);

@@ -10,3 +10,15 @@ it.each(['kmc:4101', 'KMC', 'kmc.lab:4100', 'mit', 'localhost:4101', 'console', 
   expect(isAllowed(host)).toBe(true),
 );
 it.each(['evil.example', 'sols:4100', 'kmc.lab.evil.example', '', 'kmc/x', undefined])('rejects %s', (host) => expect(isAllowed(host)).toBe(false));
+
+it.each([
+  ['console.lab:4100', true],
+  ['console.lab.svc', true],
+  ['mit.lab.svc.cluster.local:4100', true],
+  ['console.other', false],
+  ['console.lab.example', false],
+  ['sols.lab', false],
+])('in the Kubernetes namespace lab, %s is allowed: %s', (host, expected) => {
+  expect(createHostCheck(parsed.ok ? parsed.cluster : [], 'lab')(host)).toBe(expected);
+  expect(isAllowed(host)).toBe(false);
+});

@@ -41,3 +41,22 @@ it.each(['ECONNRESET', 'EPIPE'])('repeats the attempt at the last address once a
   expect(redial.afterFailure(code)).toEqual({ delayMs: 0, address, isPeerGone: false });
   expect(redial.afterFailure(code)).toEqual({ delayMs: 200, address: undefined, isPeerGone: false });
 });
+
+it('tries a suggested address once and at once, and takes no refusal there as evidence', () => {
+  const redial = afterClose();
+  expect(redial.suggest('127.0.0.3')).toBe(true);
+  expect(redial.afterFailure(undefined)).toEqual({ delayMs: 0, address: '127.0.0.3', isPeerGone: false });
+  expect(redial.suggest('127.0.0.3')).toBe(false);
+  expect(redial.afterFailure('ECONNREFUSED')).toEqual({ delayMs: 200, address: undefined, isPeerGone: false });
+  expect(redial.afterFailure('ECONNREFUSED').isPeerGone).toBe(true);
+});
+
+it('forgets a suggestion when a connection opens', () => {
+  const redial = new Redial(() => 1);
+  redial.suggest(address);
+  redial.takeSuggestion();
+  redial.suggest('127.0.0.3');
+  redial.afterOpen();
+  redial.afterClose(address, 5_000);
+  expect(redial.afterFailure('ECONNREFUSED')).toEqual({ delayMs: 200, address: undefined, isPeerGone: true });
+});
