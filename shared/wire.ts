@@ -11,7 +11,7 @@ import { count, integer } from './model/schema.ts';
 import type { Node } from './node.ts';
 import type { ClockSegment } from './oracle.ts';
 import type { RawTime, TrueTime } from './time.ts';
-import { compileByMessageKind, fieldOf } from './wire/compiled.ts';
+import { cacheByKind, compileByMessageKind, fieldOf } from './wire/compiled.ts';
 import { vector } from './wire/event-schema.ts';
 import { message, messages } from './wire/messages.ts';
 import { clockSegmentFields } from './wire/node-events.ts';
@@ -42,6 +42,8 @@ export type Decoded =
 /** The maximum size of a frame between peers, in bytes. */
 export const maxFrameBytes = 64 * 1024;
 const maxDepth = 6;
+/** Matches every JSON text that has a field named `__proto__`, which may be written with escapes. */
+const maySpellProto = /__proto__|\\u/;
 /** Error details are truncated to this length, because they may quote a long frame. */
 const maxDetailLength = 200;
 
@@ -61,10 +63,13 @@ export function decode(text: string, isNewer = false): Decoded {
   } catch {
     return { ok: false, reason: 'malformed', detail: 'not valid JSON' };
   }
-  if (isNestedDeeperThan(value, maxDepth)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
-  if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
   const schema = schemaOf(value);
   const parsed = schema.safeParse(value);
+  // The schemas are strict and no deeper than `maxDepth`, so a valid frame needs these checks only if a schema may have skipped one of its fields.
+  if (!parsed.success || maySpellProto.test(text)) {
+    if (isNestedDeeperThan(value, maxDepth)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
+    if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
+  }
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
   const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
   const reparsed = known && schema.safeParse(known.value);
@@ -101,13 +106,18 @@ const messageFrame = z.strictObject({
   oracle: z.strictObject({ sentUs: count }),
 });
 
-export const frame = z.discriminatedUnion('type', [messageFrame, z.strictObject({ type: z.literal('line'), line: segmentSchema })]);
+const lineFrame = z.strictObject({ type: z.literal('line'), line: segmentSchema });
+
+export const frame = z.discriminatedUnion('type', [messageFrame, lineFrame]);
 
 const compiledMessageFrame = compileByMessageKind(messageFrame, messages);
+const compiledOtherFrame = cacheByKind({ line: lineFrame }, (schema) => z.compile(schema));
 
-/** Returns a schema that gives the same result for `value` as `frame`. It is a compiled one if `value` claims to be a message of a known kind. */
-const schemaOf = (value: unknown): z.ZodType =>
-  (fieldOf(value, 'type') === 'message' ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind')) : undefined) ?? frame;
+/** Returns a schema that gives the same result for `value` as `frame`. It is a compiled one if `value` claims to be of a known type and kind. */
+function schemaOf(value: unknown): z.ZodType {
+  const type = fieldOf(value, 'type');
+  return (type === 'message' ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind')) : compiledOtherFrame(type)) ?? frame;
+}
 
 /** Returns the frame type or message kind if this version does not know it. */
 function unknownKind(value: unknown): string | undefined {

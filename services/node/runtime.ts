@@ -86,6 +86,10 @@ export class NodeRuntime implements Ports {
     this.#host = new Host({ ...setup, name, role, random, links: this.#links, numbers: { next: 1 }, vectors: true }, this);
   }
 
+  get state(): Node['state'] {
+    return this.#host.state;
+  }
+
   wakeAt(at: TrueTime, wake: () => void): void {
     this.#alarms.at(this.#pacer.scheduleTimer(at, trueNow()), wake);
   }

@@ -88,6 +88,7 @@ describe('an invalid frame', () => {
     ['a prototype', text.replace('"seq":1', '"seq":1,"__proto__":{"polluted":1}')],
     ['a prototype in a message', text.replace('"attempt":1', '"attempt":1,"__proto__":{"polluted":1}')],
     ['a constructor', text.replace('"seq":1', '"seq":1,"constructor":{"prototype":{"polluted":1}}')],
+    ['a prototype written with an escape', text.replace('"vector":{', '"vector":{"\\u005f_proto__":1,')],
     ['a vector with names', text.replace('"vector":{"1":1}', '"vector":{"__proto__":1}')],
     ['a vector with a negative entry', text.replace('"vector":{"1":1}', '"vector":{"1":-1}')],
     ['a vector that is an array', text.replace('"vector":{"1":1}', '"vector":[1]')],
