@@ -37,16 +37,29 @@ const entryOf = (
   topology,
 });
 
-function electionOf({ title, source, purposes, forwards, anyLeads, safe, worst, cost }: Election): Entry {
+function countWorstCases({ worst, cost }: Election): readonly number[] {
   const all = Array.from({ length: maxMembers }, (_, i) => i + 1);
-  const messages = all.map((n) => {
+  return all.map((n) => {
     const ids = all.slice(0, n);
     const initiators = worst.calls === 'all' ? ids : [1];
     const expected = cost({ ids, down: [], initiators, equalDelays: false }, { alive: ids, first: 1, initiators: initiators.length });
     return total(Object.values(expected).map((kind) => kind?.delivered.most ?? 0));
   });
+}
+
+function electionOf(election: Election): Entry {
+  const { title, source, purposes, forwards, anyLeads, safe } = election;
+  let messages: readonly number[] | undefined;
+  const worst = {
+    ...election.worst,
+    // Only the web UI shows these numbers, so nodes and commands do not spend their start-up time on them.
+    get messages() {
+      messages ??= countWorstCases(election);
+      return messages;
+    },
+  };
   const entry = entryOf('election', { title, source, purposes: safe?.purposes ?? purposes });
-  return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst: { ...worst, messages } };
+  return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst };
 }
 
 const isBuiltIn = ({ name }: { readonly name: string }): boolean => name !== 'program';
