@@ -5,7 +5,6 @@
  * monotonic clock counts from the host's boot, so two readings are comparable only if their boot ids are equal. A cluster on several hosts uses the
  * hosts' wall clocks instead (`services/common/host-clock.ts`).
  */
-import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import type { TrueTime } from '../../shared/time.ts';
@@ -38,6 +37,6 @@ function readBootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   } catch {
-    return hostname() || randomUUID();
+    return hostname() || crypto.randomUUID();
   }
 }

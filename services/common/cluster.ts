@@ -3,7 +3,6 @@
  *
  * Parsing continues after an invalid entry, so that the user sees all errors at once.
  */
-import { createHash } from 'node:crypto';
 import { type NodeId, nodeId } from '../../shared/protocol.ts';
 import type { Roles } from '../../shared/wire.ts';
 
@@ -79,7 +78,10 @@ export const membersOf = (cluster: Cluster): readonly NodeId[] => cluster.filter
 
 /** A hash of the nodes' ids, names and roles. Addresses are left out, because they may differ between programs. */
 export const fingerprint = (cluster: Cluster): string =>
-  createHash('sha256')
+  // node:crypto is loaded here, because commands such as `lockstep status` use this file but no hash.
+  process
+    .getBuiltinModule('node:crypto')
+    .createHash('sha256')
     .update(cluster.map(({ id, name, role }) => `${id}=${name}:${role}`).join(','))
     .digest('hex')
     .slice(0, 32);

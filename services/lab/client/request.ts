@@ -1,6 +1,8 @@
 /** Sends the CLI's HTTP requests. They bypass any proxy, because the server is on this machine and they carry the operator token. */
-import { Agent, request } from 'node:http';
 import { text } from 'node:stream/consumers';
+
+/** An `import` of node:http would read its property `WebSocket`, which loads Node's `fetch` library. That takes as long as starting Node. */
+const { Agent, request } = process.getBuiltinModule('node:http');
 
 /** If NODE_USE_ENV_PROXY is set, the global agent sends even loopback requests to HTTP_PROXY. A separate agent does not. */
 const directAgent = new Agent({ keepAlive: true });

@@ -1,7 +1,6 @@
 /** `lockstep scenarios`: lists the built-in scenarios, starting with those of the lab sheet, or prints one as a file. */
 import { Argument, type Command } from 'commander';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
-import { writeScenario } from '../../../../shared/scenario/file/writer.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { toScenarioFile } from '../../../../shared/scenario/text.ts';
 import { formatTable } from '../../../../shared/table.ts';
@@ -27,9 +26,9 @@ export function registerScenarios(program: Command): void {
     .addArgument(new Argument('[name]', 'the scenario to print').argParser(parseName))
     .addHelpText('before', examples)
     .option('--json', 'print one JSON object')
-    .action((name: string | undefined, { json = false }: { readonly json?: boolean }) => {
+    .action(async (name: string | undefined, { json = false }: { readonly json?: boolean }) => {
       const scenario = scenarios.find((each) => each.name === name);
-      console.log(scenario === undefined ? formatList(json) : formatScenario(scenario, json));
+      console.log(scenario === undefined ? formatList(json) : await formatScenario(scenario, json));
     });
 }
 
@@ -41,5 +40,9 @@ function formatList(json: boolean): string {
 
 const notes = ['Save this text as a file, edit it, and run it: npx lockstep run FILE.yaml', 'docs/reference/scenarios.md explains the fields.'];
 
-const formatScenario = (scenario: Scenario, json: boolean): string =>
-  json ? JSON.stringify(toScenarioFile(scenario)) : writeScenario(scenario, notes).trimEnd();
+async function formatScenario(scenario: Scenario, json: boolean): Promise<string> {
+  if (json) return JSON.stringify(toScenarioFile(scenario));
+  // The YAML library is slow to load, and the list does not need it.
+  const { writeScenario } = await import('../../../../shared/scenario/file/writer.ts');
+  return writeScenario(scenario, notes).trimEnd();
+}
