@@ -14,6 +14,21 @@ export function matchName<T extends string>(text: string, names: readonly T[]): 
   return matches.size === 1 ? [...matches][0] : undefined;
 }
 
+export interface NamedNode {
+  readonly id: number;
+  readonly name: string;
+  readonly role?: string;
+}
+
+/** The node with this name, in any letter case, or with this id. */
+export function findNode<N extends NamedNode>(nodes: readonly N[], text: string): N | undefined {
+  const name = matchName(
+    text,
+    nodes.map((node) => node.name),
+  );
+  return nodes.find((node) => (name === undefined ? `${node.id}` === text : node.name === name));
+}
+
 /** Up to three names that are a few keystrokes from `text`, or else that contain it. */
 export function suggestNames<T extends string>(text: string, names: readonly T[]): readonly T[] {
   const folded = foldName(text);

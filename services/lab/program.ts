@@ -6,7 +6,7 @@
  */
 import { Command, CommanderError, Help } from 'commander';
 import { tokenise } from '../../shared/faults/tokeniser.ts';
-import { commandNames } from '../../shared/scenario/command-parser.ts';
+import { commandNames } from '../../shared/scenario/command-names.ts';
 import { version } from '../common/package.ts';
 import { registerCommands } from './commands/index.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';

@@ -5,7 +5,7 @@
 import type { ClockFault } from '../clocks/oscillator.ts';
 import { type Duration, type Ppm, parseDuration, ppm, seconds } from '../time.ts';
 import { durationError, durationHint, isFaultDuration, type ParsedFault, parseFailure } from './link-fault-text.ts';
-import type { NodeFault } from './types.ts';
+import type { NodeCommandName, NodeFault } from './types.ts';
 
 /** The arguments that follow the node. */
 const syntax = {
@@ -29,10 +29,8 @@ const syntax = {
   thaw: '',
   steady: '',
   lie: 'OFFSET [LISTENERS] [TIME]',
-} as const satisfies Readonly<Record<string, string>>;
+} as const satisfies Readonly<Record<NodeCommandName, string>>;
 
-export type NodeCommandName = keyof typeof syntax;
-export const nodeCommandNames = Object.keys(syntax) as readonly NodeCommandName[];
 export const isNodeCommandName = (commandName: string): commandName is NodeCommandName => Object.hasOwn(syntax, commandName);
 
 /** A larger clock offset would teach nothing new. */

@@ -62,6 +62,30 @@ export interface LinkEnds<N> {
   readonly both?: boolean;
 }
 
+export const nodeCommandNames = [
+  'kill',
+  'wipe',
+  'restart',
+  'pause',
+  'resume',
+  'stop',
+  'crash',
+  'stall',
+  'slow',
+  'step',
+  'leap',
+  'flip',
+  'strobe',
+  'drift',
+  'wander',
+  'sine',
+  'freeze',
+  'thaw',
+  'steady',
+  'lie',
+] as const;
+export type NodeCommandName = (typeof nodeCommandNames)[number];
+
 export const linkCommandNames = [
   'partition',
   'delay',

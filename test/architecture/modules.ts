@@ -9,6 +9,7 @@ export const algorithms = ['shared/clocks/', 'shared/detector/', 'shared/electio
 export const clockModels = ['shared/clocks/oscillator.ts', 'shared/clocks/disciplined.ts'];
 /** The history and the oracle. No algorithm may import them. */
 const records = ['shared/history.ts', 'shared/oracle.ts'];
+const commandParsers = ['shared/scenario/command-names.ts', 'shared/scenario/fault-commands.ts', 'shared/scenario/command-parser.ts'];
 const scenarios = [
   'shared/scenario/scenario.ts',
   'shared/scenario/file/fields.ts',
@@ -17,7 +18,7 @@ const scenarios = [
   'shared/scenario/text.ts',
   'shared/scenario/final-leaders.ts',
   'shared/scenario/expectations.ts',
-  'shared/scenario/command-parser.ts',
+  ...commandParsers,
   'shared/scenario/timeline.ts',
   'shared/scenario/catalog/',
 ];
@@ -249,8 +250,13 @@ export const architecture: Architecture = {
   },
   'shared/scenario/command-parser.ts': {
     description: 'The parser of commands for a cluster.',
-    imports: [...foundations, 'shared/faults/', 'shared/node/', 'shared/scenario/scenario.ts'],
+    imports: [...foundations, 'shared/faults/', 'shared/node/', 'shared/scenario/fault-commands.ts'],
   },
+  'shared/scenario/fault-commands.ts': {
+    description: 'The syntax of all commands for a cluster, and the arguments of the faults.',
+    imports: [...foundations, 'shared/faults/', 'shared/scenario/scenario.ts', 'shared/scenario/command-names.ts'],
+  },
+  'shared/scenario/command-names.ts': { description: 'The names of the commands for a cluster.', imports: ['shared/faults/', 'shared/node/'] },
   'shared/scenario/timeline.ts': {
     description: 'The lines of a timeline.',
     imports: [...foundations, 'shared/faults/', 'shared/scenario/scenario.ts', 'shared/scenario/command-parser.ts'],
@@ -266,7 +272,6 @@ export const architecture: Architecture = {
   'shared/scenario/file/': {
     description: 'The writer of scenario files, and the parts of the reader: syntax, value types, limits, checks across fields.',
     imports: [
-      'shared/scenario/command-parser.ts',
       ...foundations,
       ...algorithms,
       'shared/faults/',

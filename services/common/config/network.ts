@@ -3,8 +3,9 @@
 import { type NameResolver, type ParsedFault, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import type { LinkRule } from '../../../shared/faults/link-rules.ts';
 import { isLinkCommandName, type LinkFault, linkCommandNames, mapFaultNodes, rulesOfFault } from '../../../shared/faults/types.ts';
+import { findNode } from '../../../shared/names.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
-import { findNode, nameResolverOf } from '../../../shared/scenario/command-parser.ts';
+import { nameResolverOf } from '../../../shared/scenario/fault-commands.ts';
 import type { Network } from '../../../shared/tuning.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 import type { Cluster } from '../cluster.ts';

@@ -6,7 +6,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
-import { isNodeCommandName, nodeCommandNames, parseNodeFaultArguments } from '../../../shared/faults/node-fault-text.ts';
+import { isNodeCommandName, parseNodeFaultArguments } from '../../../shared/faults/node-fault-text.ts';
 import {
   isLinkCommandName,
   type LinkCommandName,
@@ -14,11 +14,13 @@ import {
   linkCommandNames,
   mapFaultNodes,
   maxFaultDuration,
+  nodeCommandNames,
 } from '../../../shared/faults/types.ts';
+import { findNode } from '../../../shared/names.ts';
 import { parseSwitch } from '../../../shared/node/switch-arguments.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
-import { findNode, nameResolverOf } from '../../../shared/scenario/command-parser.ts';
+import { nameResolverOf } from '../../../shared/scenario/fault-commands.ts';
 import { type Duration, parseDuration } from '../../../shared/time.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 import type { LocalFault } from './local-faults.ts';

@@ -3,19 +3,24 @@
  * library provides the help text of such a command, but does not interpret its arguments.
  */
 import type { Command } from 'commander';
-import { type ClusterCommand, optionsOf, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
+import { optionsOf } from '../../../shared/scenario/command-names.ts';
+import { type ClusterCommand, parseFaultCommand } from '../../../shared/scenario/fault-commands.ts';
 import { usageFailure } from '../failure.ts';
 
 /**
  * Parses without contacting a cluster, so that a mistake is reported even if no cluster runs. Any argument is therefore accepted as the name of a
- * node, and the caller must check that the node exists. `V` must include the name of `command`.
+ * node, and the caller must check that the node exists. `V` must include the name of `command`. For a command that is not a fault, `parse`
+ * must be `parseClusterCommand`.
  */
-export function parseCommandLine<V extends ClusterCommand['verb']>(command: Command): ClusterCommand & { readonly verb: V } {
+export function parseCommandLine<V extends ClusterCommand['verb']>(
+  command: Command,
+  parse = parseFaultCommand,
+): ClusterCommand & { readonly verb: V } {
   const options = optionsOf(command.name())
     .filter((name) => command.getOptionValueSource(name) === 'cli')
     .map((name) => `--${name}=${command.getOptionValue(name)}`);
   const nodes = [...command.args, command.getOptionValue('from') ?? []].flat().map((name) => ({ id: Number.NaN, name }));
-  const parsed = parseClusterCommand([command.name(), ...command.args, ...options], { nodes, seed: 0 });
+  const parsed = parse([command.name(), ...command.args, ...options], { nodes, seed: 0 });
   if (!parsed.ok) throw usageFailure(parsed.error);
   return parsed.command as ClusterCommand & { readonly verb: V };
 }

@@ -5,7 +5,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findNode } from '../../../shared/scenario/command-parser.ts';
+import { findNode } from '../../../shared/names.ts';
 import type { TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';

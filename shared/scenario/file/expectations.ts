@@ -2,10 +2,9 @@
 import { invariants } from '../../checkers/invariants.ts';
 import type { VerdictKind } from '../../checkers/verdict.ts';
 import { parseProgramName } from '../../model/message-names.ts';
-import { didYouMean, listChoices, matchName } from '../../names.ts';
+import { didYouMean, findNode, listChoices, matchName } from '../../names.ts';
 import { isHousekeeping } from '../../node/routing.ts';
 import { messageKinds } from '../../wire.ts';
-import { findNode } from '../command-parser.ts';
 import { type Expected, groupsOf } from '../expectations.ts';
 import type { ScenarioNode } from '../scenario.ts';
 import type { ScenarioFile } from './fields.ts';

@@ -1,9 +1,8 @@
 /** Resolves the fields of a scenario file that name nodes: the ring, the quorums and the expected leader. Each function reports its mistakes. */
 
 import type { QuorumChoice } from '../../locks/maekawa/quorums.ts';
-import { didYouMean, listChoices, matchName } from '../../names.ts';
+import { didYouMean, findNode, listChoices, matchName } from '../../names.ts';
 import { type NodeId, nodeId } from '../../protocol.ts';
-import { findNode } from '../command-parser.ts';
 import type { ScenarioNode } from '../scenario.ts';
 import { mismatch, type Path } from './values.ts';
 

@@ -2,7 +2,8 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findCluster } from '../../../services/lab/client/find.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { commandNames, findNode } from '../../../shared/scenario/command-parser.ts';
+import { findNode } from '../../../shared/names.ts';
+import { commandNames } from '../../../shared/scenario/command-names.ts';
 import { parseTimelineLine } from '../../../shared/scenario/timeline.ts';
 import { messageKinds } from '../../../shared/wire.ts';
 

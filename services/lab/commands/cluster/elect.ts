@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import { pluralise } from '../../../../shared/checkers/plural.ts';
+import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { type Duration, formatOffset } from '../../../../shared/time.ts';
 import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
@@ -28,7 +29,7 @@ export function registerElect(program: Command): void {
       .addHelpText('before', examples)
       .option('--from <node>', 'the name or the id of the member (default: the running member with the lowest id)'),
   ).action((flags: LiveFlags, command: Command) => {
-    const { node } = parseCommandLine<'elect'>(command);
+    const { node } = parseCommandLine<'elect'>(command, parseClusterCommand);
     return runOnCluster(flags, ({ console }) => elect(console, node));
   });
 }

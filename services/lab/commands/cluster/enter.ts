@@ -2,6 +2,7 @@
 import type { Command } from 'commander';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { formatToken } from '../../../../shared/protocol.ts';
+import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { type Duration, formatOffset, parseDuration, seconds } from '../../../../shared/time.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
@@ -28,7 +29,7 @@ export function registerEnter(program: Command): void {
       .argument('<node>', 'the name or the id of a member')
       .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),
   ).action((_: string, flags: LiveFlags & { readonly within?: string }, command: Command) => {
-    const { node } = parseCommandLine<'enter'>(command);
+    const { node } = parseCommandLine<'enter'>(command, parseClusterCommand);
     const within = parseDuration(flags.within ?? '') ?? seconds(60);
     return runOnCluster(flags, ({ console }, logProgress) => enter(console, node, within / 1_000, logProgress));
   });

@@ -2,6 +2,7 @@
 import { type Command, Option } from 'commander';
 import type { Choice } from '../../../../shared/node/setup.ts';
 import { switchArguments, switchable } from '../../../../shared/node/switch-arguments.ts';
+import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import type { SetupView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';
@@ -36,7 +37,7 @@ export function registerSwitch(program: Command): void {
   ).action(({ json, project, ...options }: LiveFlags, command: Command) => {
     if (Object.keys(options).length + command.args.length === 0)
       throw usageFailure('choose what to switch: --election, --mode, --clock, --discipline or --mutex');
-    const { choice, node } = parseCommandLine<'switch'>(command);
+    const { choice, node } = parseCommandLine<'switch'>(command, parseClusterCommand);
     return runOnCluster({ json, project }, async ({ console }) => {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;

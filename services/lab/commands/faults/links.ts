@@ -5,8 +5,8 @@ import { describeLinkFault } from '../../../../shared/faults/descriptions.ts';
 import { formatLinkFaultArguments } from '../../../../shared/faults/link-fault-text.ts';
 import type { LinkCommandName, LinkFault } from '../../../../shared/faults/types.ts';
 import { programPartOf } from '../../../../shared/model/message-names.ts';
-import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
-import { messageKinds } from '../../../../shared/wire.ts';
+import { optionsOf } from '../../../../shared/scenario/command-names.ts';
+import { parseFaultCommand } from '../../../../shared/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { usageFailure } from '../../failure.ts';
 import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
@@ -118,7 +118,10 @@ const formatOptions = ({ for: time, oneWay, message, nth }: Flags): readonly str
 
 async function injectLinkFault(console: ConsoleEndpoint, words: readonly string[]): Promise<CommandOutput> {
   const { nodes, setup } = await fetchState(console);
-  const parsed = parseClusterCommand(words, { nodes, seed: 0, messages: messageKinds, program: programPartOf(setup) });
+  // The kinds of message come with all schemas and algorithms, which take longer to load than the command takes to run.
+  const namesMessage = words.some((word) => /^drop$|message/i.test(word));
+  const messages = namesMessage ? (await import('../../../../shared/wire.ts')).messageKinds : [];
+  const parsed = parseFaultCommand(words, { nodes, seed: 0, messages, program: programPartOf(setup) });
   if (!parsed.ok) throw usageFailure(parsed.error);
   const fault = parsed.command as LinkFault<string>;
   const args = formatLinkFaultArguments(fault);

@@ -2,7 +2,8 @@
 import type { Command } from 'commander';
 import { describeNodeFault } from '../../../../shared/faults/descriptions.ts';
 import type { NodeFault } from '../../../../shared/faults/types.ts';
-import { optionsOf, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
+import { optionsOf } from '../../../../shared/scenario/command-names.ts';
+import { parseFaultCommand } from '../../../../shared/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { usageFailure } from '../../failure.ts';
 import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
@@ -107,7 +108,7 @@ async function injectNodeFault(
   const state = await fetchState(console);
   const { name } = requireNodeView(state, nameOrId);
   const args = time === undefined ? values : [...values, `--for=${time}`];
-  const parsed = parseClusterCommand([commandName, name, ...args], { nodes: state.nodes, seed: 0 });
+  const parsed = parseFaultCommand([commandName, name, ...args], { nodes: state.nodes, seed: 0 });
   if (!parsed.ok) throw usageFailure(parsed.error);
   await executeCommand(console, commandName, [name, ...args]);
   const summary = commandName === 'crash' ? 'crashes' : describeNodeFault(parsed.command as NodeFault<string>);

@@ -1,7 +1,6 @@
 /** The commands that the simulated cluster supports. */
 
-import { nodeCommandNames } from '../../../../shared/faults/node-fault-text.ts';
-import { linkCommandNames } from '../../../../shared/faults/types.ts';
+import { linkCommandNames, nodeCommandNames } from '../../../../shared/faults/types.ts';
 import type { CommandExecutor } from '../../../console/protocol/live-frames.ts';
 
 const commandNames = [...linkCommandNames, ...nodeCommandNames, 'elect', 'enter', 'commit', 'switch', 'scramble', 'nemesis', 'calm'];

@@ -1,7 +1,8 @@
 /** The command parser, as timelines use it. */
 import { describe, expect, it } from 'vitest';
 import { planNemesis } from '../../../../shared/faults/nemesis.ts';
-import { commandNames, parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
+import { commandNames } from '../../../../shared/scenario/command-names.ts';
+import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { commandOf } from '../../../../shared/scenario/text.ts';
 import { parseLinkLine, parseTimelineLine } from '../../../../shared/scenario/timeline.ts';
 import { seconds } from '../../../../shared/time.ts';
