@@ -2,19 +2,19 @@
  * Detects options that npm consumed. In `npm run lab run berkeley-four --on processes`, npm treats options before `--` as its own: it removes them
  * from the command and stores them in the environment. The remaining command is not what the user typed, so it is rejected.
  */
-import type { Command } from 'commander';
+import { allOptions } from './commands/summaries.ts';
 
 /** The npm scripts that pass their arguments to the CLI. */
 const scripts: readonly string[] = ['lab', 'start'];
 
 /** Whether one of these npm scripts started the process. If so, npm may have consumed an option of any Lockstep command. */
-export const isRunByNpm = ({ npm_lifecycle_event: script }: NodeJS.ProcessEnv): boolean => script !== undefined && scripts.includes(script);
+const isRunByNpm = ({ npm_lifecycle_event: script }: NodeJS.ProcessEnv): boolean => script !== undefined && scripts.includes(script);
 
 /** Returns an error message about the options that npm consumed, or `undefined` if there are none. */
-export function detectConsumedOptions(program: Command, argv: readonly string[], env: NodeJS.ProcessEnv): string | undefined {
+export function detectConsumedOptions(argv: readonly string[], env: NodeJS.ProcessEnv): string | undefined {
   const { npm_lifecycle_event: script } = env;
   if (!isRunByNpm(env)) return undefined;
-  const options = optionsOf(program).filter((option) => !argv.includes(option) && isConsumed(env, option));
+  const options = allOptions.filter((option) => !argv.includes(option) && isConsumed(env, option));
   // In `step kmc -2s`, npm also takes the negative value as an option.
   const values = Object.keys(env).flatMap((name) => /^npm_config(_\d\w*)$/.exec(name)?.[1]?.replace('_', '-') ?? []);
   const consumed = [...options, ...values];
@@ -29,7 +29,3 @@ function isConsumed(env: NodeJS.ProcessEnv, option: string): boolean {
   const stored = env[`npm_config_${name.replaceAll('-', '_')}`];
   return no === undefined ? Boolean(stored) : stored === '';
 }
-
-const optionsOf = (command: Command): readonly string[] => [
-  ...new Set([...command.options.flatMap(({ long }) => long ?? []), ...command.commands.flatMap((subcommand) => optionsOf(subcommand))]),
-];

@@ -91,16 +91,6 @@ export function oneOf(names: readonly string[], hint: string): (text: string) =>
   };
 }
 
-/** In `command` and its subcommands, makes every option and argument with a list of choices accept any letter case, and `_` in place of `-`. */
-export function acceptAnyCase(command: Command): void {
-  for (const input of [...command.options, ...command.registeredArguments]) {
-    const { argChoices, parseArg } = input;
-    if (argChoices !== undefined && parseArg !== undefined)
-      input.parseArg = <T>(text: string, previous: T): T => parseArg(matchName(text, argChoices) ?? text, previous);
-  }
-  for (const subcommand of command.commands) acceptAnyCase(subcommand);
-}
-
 /**
  * Returns a warning for each given option that does not apply to any of the `selected` algorithms. `scopes` maps an option to the algorithms that it
  * applies to. An option that is not in `scopes` applies to all algorithms.

@@ -6,12 +6,12 @@
  */
 import { Command, CommanderError, Help } from 'commander';
 import { tokenise } from '../../shared/faults/tokeniser.ts';
+import { matchName } from '../../shared/names.ts';
 import { commandNames } from '../../shared/scenario/command-names.ts';
 import { version } from '../common/package.ts';
 import { registerCommands } from './commands/index.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
-import { detectConsumedOptions, isRunByNpm } from './npm.ts';
-import { acceptAnyCase } from './options.ts';
+import { detectConsumedOptions } from './npm.ts';
 
 const examples = `
 Examples:
@@ -44,12 +44,8 @@ export interface OutputWriters {
   readonly err: (text: string) => void;
 }
 
-/** Runs one command line and returns the exit code, or `undefined` if the command sets `process.exitCode` itself. */
-export async function runLab(
-  argv: readonly string[],
-  { out, err }: OutputWriters,
-  env: NodeJS.ProcessEnv = process.env,
-): Promise<number | undefined> {
+/** Returns the Commander program with the commands that `register` adds. */
+export async function createProgram({ out, err }: OutputWriters, register: (program: Command) => Promise<void>): Promise<Command> {
   const program = new Command('lockstep')
     .description('Lockstep: a lab for clock synchronisation, leader election and mutual exclusion')
     .usage('COMMAND [options]')
@@ -63,12 +59,32 @@ export async function runLab(
     .exitOverride()
     .configureOutput({ writeOut: out, writeErr: err })
     .showHelpAfterError('Try --help.');
-  await registerCommands(program, isRunByNpm(env) ? undefined : argv[0]);
+  await register(program);
   acceptAnyCase(program);
   // For commands such as `kill`, the parser in shared/scenario/command-parser.ts checks the arguments, so Commander must accept extra ones.
   for (const command of program.commands) if (commandNames.includes(command.name())) command.allowExcessArguments();
+  return program;
+}
+
+/** In `command` and its subcommands, makes every option and argument with a list of choices accept any letter case, and `_` in place of `-`. */
+function acceptAnyCase(command: Command): void {
+  for (const input of [...command.options, ...command.registeredArguments]) {
+    const { argChoices, parseArg } = input;
+    if (argChoices !== undefined && parseArg !== undefined)
+      input.parseArg = <T>(text: string, previous: T): T => parseArg(matchName(text, argChoices) ?? text, previous);
+  }
+  for (const subcommand of command.commands) acceptAnyCase(subcommand);
+}
+
+/** Runs one command line and returns the exit code, or `undefined` if the command sets `process.exitCode` itself. */
+export async function runLab(
+  argv: readonly string[],
+  { out, err }: OutputWriters,
+  env: NodeJS.ProcessEnv = process.env,
+): Promise<number | undefined> {
+  const program = await createProgram({ out, err }, (root) => registerCommands(root, argv));
   try {
-    const npmError = detectConsumedOptions(program, argv, env);
+    const npmError = detectConsumedOptions(argv, env);
     if (npmError !== undefined) throw new Failure(npmError, exitCodes.usage);
     await program.parseAsync(joinValues(normaliseCommandName(program, argv)), { from: 'user' });
     return undefined;

@@ -481,6 +481,7 @@ export const architecture: Architecture = {
   'services/lab/commands/experiments/': { description: 'Commands that simulate, model-check and measure.' },
   'services/lab/commands/faults/': { description: 'Commands that inject faults.' },
   'services/lab/commands/programs/': { description: 'Commands for a user’s own programs.' },
+  'services/lab/completion/': { description: 'Tab completion for bash, zsh and fish.' },
   'services/lab/compose/': { description: 'Generates Compose and stack files.' },
   'services/lab/launcher/': { description: 'Starts a cluster as local processes.' },
   'services/lab/mutants/': { description: 'The mutants of `lockstep mutants`.', imports: [...library, ...algorithms] },

@@ -1,8 +1,9 @@
 /**
  * Lists the commands under the headings of `lockstep help`, with the module that registers each. Loading all modules would take longer than running
- * most commands, so a command loads only its own module. The help loads them all.
+ * most commands, so a command loads only its own module, and the list in the help comes from summaries.json.
  */
 import type { Command } from 'commander';
+import { summaries } from './summaries.ts';
 
 type Register = (program: Command) => void;
 
@@ -64,12 +65,36 @@ export const commandSources = Object.entries(sources).flatMap(([heading, modules
   modules.map(([names, register]) => ({ heading, commands: names.split(' '), register })),
 );
 
-/** Registers the command `name`. If there is no such command, registers all commands in the order of the help. */
-export async function registerCommands(program: Command, name: string | undefined): Promise<void> {
-  const requested = commandSources.find(({ commands }) => commands.includes(name?.toLowerCase() ?? ''));
-  for (const { heading, register } of requested === undefined ? commandSources : [requested]) {
-    program.commandsGroup(`${heading}:`);
-    (await register())(program);
-  }
+type Source = (typeof commandSources)[number];
+
+/** Registers all commands in the order of the help. */
+export async function registerAllCommands(program: Command): Promise<void> {
+  for (const source of commandSources) await register(program, source, true);
+}
+
+/**
+ * Registers the command that `argv` names. Unless it is the first word, the list of commands may be printed, so the other commands are registered
+ * from their summaries.
+ */
+export async function registerCommands(program: Command, argv: readonly string[]): Promise<void> {
+  const named = argv.map(findSource);
+  if (named[0] !== undefined) return register(program, named[0], true);
+  const requested = named.find((source) => source !== undefined);
+  for (const source of commandSources) await register(program, source, source === requested);
+}
+
+const findSource = (word: string): Source | undefined =>
+  commandSources.find(({ commands }) => commands.some((name) => [name, summaries[name]?.alias].includes(word.toLowerCase())));
+
+async function register(program: Command, source: Source, isLoaded: boolean): Promise<void> {
+  program.commandsGroup(`${source.heading}:`);
+  if (isLoaded) (await source.register())(program);
+  else for (const name of source.commands) registerSummary(program, name);
   for (const command of program.commands) if (firstCommands.includes(command.name())) command.helpGroup('Getting started:');
+}
+
+function registerSummary(program: Command, name: string): void {
+  const { term = name, description = '', alias } = summaries[name] ?? {};
+  const command = program.command(term).description(description);
+  if (alias !== undefined) command.alias(alias);
 }

@@ -1,0 +1,18 @@
+/**
+ * The facts about all commands that are needed without loading their modules. summaries.json is generated from the Commander definitions by
+ * `npx vitest run test/unit/docs --update`, and that test fails if the file is out of date.
+ */
+import generated from './summaries.json' with { type: 'json' };
+
+export interface Summary {
+  /** The name and the arguments, as in `kill <node>`. */
+  readonly term: string;
+  readonly description: string;
+  /** The old name. */
+  readonly alias?: string;
+}
+
+export const summaries: Readonly<Record<string, Summary>> = generated.commands;
+
+/** The long options of all commands. */
+export const allOptions: readonly string[] = generated.options;
