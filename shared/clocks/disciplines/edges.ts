@@ -9,21 +9,29 @@ export interface Point {
 /** The minimum of `value + slope * age`. */
 export function lowerEdge(points: readonly Point[], slope: number): number {
   let min = Number.POSITIVE_INFINITY;
-  for (const { age, value } of points) min = Math.min(min, value + slope * age);
+  for (let i = 0; i < points.length; i += 1) {
+    const { age, value } = points[i] as Point;
+    min = Math.min(min, value + slope * age);
+  }
   return min;
 }
 
 /** The lower convex hull (Andrew 1979): the only points that can be the minimum along some slope. `points` must be ordered by age. */
 export function lowerHull(points: readonly Point[]): readonly Point[] {
   const vertices: Point[] = [];
-  for (const next of points) {
-    const last = vertices.at(-1);
-    if (last?.age === next.age && last.value <= next.value) continue;
-    if (last?.age === next.age) vertices.pop();
-    while (vertices.length > 1 && !isBelowChord(vertices.at(-2) as Point, vertices.at(-1) as Point, next)) vertices.pop();
-    vertices.push(next);
+  // The hull so far is the first `size` vertices.
+  let size = 0;
+  for (let i = 0; i < points.length; i += 1) {
+    const next = points[i] as Point;
+    if (size > 0 && (vertices[size - 1] as Point).age === next.age) {
+      if ((vertices[size - 1] as Point).value <= next.value) continue;
+      size -= 1;
+    }
+    while (size > 1 && !isBelowChord(vertices[size - 2] as Point, vertices[size - 1] as Point, next)) size -= 1;
+    vertices[size] = next;
+    size += 1;
   }
-  return vertices;
+  return vertices.slice(0, size);
 }
 
 /** Whether `b` lies below the line from `a` to `c`. Ages may ascend or descend. */
@@ -36,16 +44,23 @@ const steps = 26;
 
 /** Finds the `x` in [-limit, limit] that maximises `f`, by golden-section search. */
 export function findMaximum(f: (x: number) => number, limit: number): number {
-  let [low, high] = [-limit, limit];
-  let [left, right] = [high - goldenRatio * (high - low), low + goldenRatio * (high - low)];
-  let [atLeft, atRight] = [f(left), f(right)];
+  let low = -limit;
+  let high = limit;
+  let left = high - goldenRatio * (high - low);
+  let right = low + goldenRatio * (high - low);
+  let atLeft = f(left);
+  let atRight = f(right);
   for (let i = 0; i < steps; i++) {
     if (atLeft < atRight) {
-      [low, left, atLeft] = [left, right, atRight];
+      low = left;
+      left = right;
+      atLeft = atRight;
       right = low + goldenRatio * (high - low);
       atRight = f(right);
     } else {
-      [high, right, atRight] = [right, left, atLeft];
+      high = right;
+      right = left;
+      atRight = atLeft;
       left = high - goldenRatio * (high - low);
       atLeft = f(left);
     }

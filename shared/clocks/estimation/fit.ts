@@ -21,9 +21,10 @@ interface FitEstimate {
  * Fits a line to the recent exchanges. Returns `undefined` before the first exchange, and for the `offset` discipline, which corrects only the time
  * and uses no line.
  */
-export function fitLine(discipline: Discipline, { exchanges: [first, ...rest], expected }: Track): FittedLine | undefined {
-  return discipline === 'offset' || first === undefined ? undefined : disciplines[discipline].fit([first, ...rest], expected);
+export function fitLine(discipline: Discipline, { exchanges, expected }: Track): FittedLine | undefined {
+  return discipline !== 'offset' && isNonEmpty(exchanges) ? disciplines[discipline].fit(exchanges, expected) : undefined;
 }
+const isNonEmpty = <T>(list: readonly T[]): list is readonly [T, ...T[]] => list.length > 0;
 
 /**
  * Evaluates `measured`, a result of `fitLine`, at `now`. Just after a change of leader (holdover), the line is first combined with the `prediction`,

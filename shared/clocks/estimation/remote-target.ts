@@ -58,8 +58,9 @@ const rounding = 2;
  * upper bound, and the larger result is used.
  */
 export function maxTargetError(bounds: OffsetBounds, remote: TargetClock, target: Duration): Duration {
-  const ends = [bounds.low, bounds.high].map((ahead) => Math.abs(targetAt(remote, bounds.at, ahead) - target));
-  return (Math.ceil(Math.max(...ends)) + rounding) as Duration;
+  const atLow = Math.abs(targetAt(remote, bounds.at, bounds.low) - target);
+  const atHigh = Math.abs(targetAt(remote, bounds.at, bounds.high) - target);
+  return (Math.ceil(Math.max(atLow, atHigh)) + rounding) as Duration;
 }
 
 /**
@@ -80,8 +81,12 @@ export function computeSteadyBound(
 ): SteadyBound | undefined {
   const steadyBounds = steady && ageSteadyBounds(steady, bounds);
   if (steady === undefined || steadyBounds === undefined) return undefined;
-  const divergences = rateRangeOf(steady).map((rate) => Math.abs(matchingFrequency(remote.frequency, rate) - ours));
-  return { error: maxTargetError(steadyBounds, remote, target), growth: ppm(Math.max(...divergences) + limit + 1) };
+  const [slowest, fastest] = rateRangeOf(steady);
+  const divergence = Math.max(
+    Math.abs(matchingFrequency(remote.frequency, slowest) - ours),
+    Math.abs(matchingFrequency(remote.frequency, fastest) - ours),
+  );
+  return { error: maxTargetError(steadyBounds, remote, target), growth: ppm(divergence + limit + 1) };
 }
 
 /**

@@ -7,7 +7,7 @@
  * rates satisfies all limits, and the bounds widen only by that range. The bounds are computed at the lowest and the highest rate of that range
  * (Moon, Skelly and Towsley 1999 find the line itself in this way).
  */
-import { elapsed, type Ppm, ppm, type RawTime, seconds } from '../../time.ts';
+import { elapsed, type Ppm, ppm, seconds } from '../../time.ts';
 import { findMaximum, lowerEdge, lowerHull, type Point } from '../disciplines/edges.ts';
 import type { Exchange } from './exchange.ts';
 import { maxDivergenceRate, type OffsetBounds } from './offset-bounds.ts';
@@ -30,27 +30,22 @@ function maxDeviation(age: number): number {
   return (omega * (paddedAge * Math.sqrt(paddedAge) - 1)) / 1.5;
 }
 
+/** The upper limit that a measurement from `age` seconds ago sets, widened by the possible deviation since. */
+const limitAt = (age: number, value: number): Point => ({ age, value: value + maxDeviation(age) + 1 });
+
 /** Computes the bounds as of the last exchange. Returns `undefined` if the recent exchanges are impossible with steady oscillators. */
 export function steadyOffsetBounds(exchanges: readonly Exchange[], rho: Ppm): SteadyOffsetBounds | undefined {
   const at = exchanges.at(-1)?.at;
   if (at === undefined) return undefined;
-  const points = (since: (e: Exchange) => RawTime, value: (e: Exchange) => number): readonly Point[] =>
-    lowerHull(
-      exchanges
-        .filter((e) => elapsed(e.asked, at) <= steadyWindow)
-        .map((e) => {
-          const age = elapsed(since(e), at) / 1e6;
-          return { age, value: value(e) + maxDeviation(age) + 1 };
-        }),
-    );
-  const requests = points(
-    (e) => e.asked,
-    (e) => e.high,
-  );
-  const replies = points(
-    (e) => e.at,
-    (e) => -e.low,
-  );
+  const requestPoints: Point[] = [];
+  const replyPoints: Point[] = [];
+  for (const exchange of exchanges) {
+    if (elapsed(exchange.asked, at) > steadyWindow) continue;
+    requestPoints.push(limitAt(elapsed(exchange.asked, at) / 1e6, exchange.high));
+    replyPoints.push(limitAt(elapsed(exchange.at, at) / 1e6, -exchange.low));
+  }
+  const requests = lowerHull(requestPoints);
+  const replies = lowerHull(replyPoints);
   const high = (rate: number): number => lowerEdge(requests, rate);
   const low = (rate: number): number => -lowerEdge(replies, -rate);
   const gap = (rate: number): number => high(rate) - low(rate);
@@ -70,7 +65,8 @@ const bisectionSteps = 20;
  */
 function findRateLimit(gap: (rate: number) => number, from: number, end: number): number {
   if (gap(end) >= 0) return end;
-  let [inside, outside] = [from, end];
+  let inside = from;
+  let outside = end;
   for (let i = 0; i < bisectionSteps; i += 1) {
     const middle = (inside + outside) / 2;
     if (gap(middle) >= 0) inside = middle;

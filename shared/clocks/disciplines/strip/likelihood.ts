@@ -32,7 +32,8 @@ export const logLikelihood =
 
 /** The centre line of the strip with this slope. */
 export function centreLine({ at, exchanges, requests, replies }: StripPoints, rate: number): FittedLine {
-  const [high, low] = [lowerEdge(requests, rate), -lowerEdge(replies, -rate)];
+  const high = lowerEdge(requests, rate);
+  const low = -lowerEdge(replies, -rate);
   return { at, ahead: (high + low) / 2, rate: ppm(rate), margin: (high - low) / 2, exchanges };
 }
 
@@ -46,7 +47,9 @@ export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
     return side * distance;
   };
   const [from, to] = [findRangeEnd(-1), findRangeEnd(1)];
-  let [total, ahead, rate] = [0, 0, 0];
+  let total = 0;
+  let ahead = 0;
+  let rate = 0;
   for (let i = 0; i <= steps; i += 1) {
     const line = centreLine(strip, strip.rate + from + ((to - from) * i) / steps);
     const weight = exp(logLikelihoodOf(line.rate) - best);

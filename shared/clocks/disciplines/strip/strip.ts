@@ -26,8 +26,9 @@ const minExchanges = 8;
 export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], previousRate: Ppm): FittedLine {
   // Rates are searched only up to `maxStripRate`. An expected rate beyond it would make the weights of the mean overflow.
   const expected = ppm(Math.min(Math.max(previousRate, -maxStripRate), maxStripRate));
-  const strips = [findWidestStrip(exchanges, expected)];
-  for (let count = minExchanges; 2 * count <= exchanges.length; count *= 2) strips.push(findWidestStrip(exchanges.slice(-count), expected));
+  const plot = plotExchanges(exchanges);
+  const strips = [findWidestStrip(plot, exchanges.length, expected)];
+  for (let count = minExchanges; 2 * count <= exchanges.length; count *= 2) strips.push(findWidestStrip(plot, count, expected));
   const straight = strips.filter((strip) =>
     strips.every((recent) => recent.exchanges >= strip.exchanges || !hasRateChange(strip, recent, exchanges)),
   );
@@ -48,20 +49,36 @@ function hasRateChange(line: Strip, recent: Strip, exchanges: readonly Exchange[
   return Math.min(...clearances) < line.margin + line.slack;
 }
 
-function findWidestStrip(exchanges: readonly Exchange[], expected: Ppm): Strip {
-  const at = (exchanges.at(-1) as Exchange).at;
-  const points = (value: (e: Exchange) => number): readonly Point[] =>
-    lowerHull(
-      exchanges.map((e) => {
-        const age = elapsed(e.at, at) / 1e6;
-        return { age, value: value(e) + (rateWander * age * Math.sqrt(age)) / Math.sqrt(3) };
-      }),
-    );
-  const [requests, replies] = [points((e) => e.high), points((e) => -e.low)];
+/** For each exchange, a point for its request and one for its reply. The replies are mirrored, so that both lie above the strip. */
+interface Plot {
+  readonly exchanges: readonly Exchange[];
+  readonly requests: readonly Point[];
+  readonly replies: readonly Point[];
+}
+
+/** Each point is moved away from the strip by as much as the rate may have wandered since. */
+function plotExchanges(exchanges: readonly Exchange[]): Plot {
+  const { at } = exchanges.at(-1) as Exchange;
+  const requests: Point[] = [];
+  const replies: Point[] = [];
+  for (const exchange of exchanges) {
+    const age = elapsed(exchange.at, at) / 1e6;
+    const wander = (rateWander * age * Math.sqrt(age)) / Math.sqrt(3);
+    requests.push({ age, value: exchange.high + wander });
+    replies.push({ age, value: wander - exchange.low });
+  }
+  return { exchanges, requests, replies };
+}
+
+/** The widest strip of the last `count` exchanges. */
+function findWidestStrip(plot: Plot, count: number, expected: Ppm): Strip {
+  const { at } = plot.exchanges.at(-1) as Exchange;
+  const requests = lowerHull(plot.requests.slice(-count));
+  const replies = lowerHull(plot.replies.slice(-count));
   // `slackAt` estimates the mean delay above the minimum, given the width of the strip at that rate.
-  const meanRoundTrip = exchanges.reduce((sum, { high, low }) => sum + high - low, 0) / exchanges.length;
+  const meanRoundTrip = plot.exchanges.slice(-count).reduce((sum, { high, low }) => sum + high - low, 0) / count;
   const slackAt = (rate: number): number => Math.max(1, (meanRoundTrip - lowerEdge(requests, rate) - lowerEdge(replies, -rate)) / 2);
-  const strip = { at, exchanges: exchanges.length, slack: slackAt(expected), requests, replies };
-  const rate = findMaximum(logLikelihood(strip, expected), maxStripRate);
-  return { ...strip, ...centreLine(strip, rate), slack: slackAt(rate) };
+  const points = { at, exchanges: count, slack: slackAt(expected), requests, replies };
+  const { ahead, rate, margin } = centreLine(points, findMaximum(logLikelihood(points, expected), maxStripRate));
+  return { at, exchanges: count, slack: slackAt(rate), requests, replies, ahead, rate, margin };
 }
