@@ -46,6 +46,12 @@ export type LinkRule = FrameFilter &
     | { readonly does: 'cut' }
   );
 
+/** The same rule, with the fields of all kinds of rule. JavaScript engines read a list fastest if all its objects have the same fields. */
+export const withAllFields = (rule: LinkRule): LinkRule => ({ ...unsetFields, ...rule }) as LinkRule;
+const unsetFields: object = Object.fromEntries(
+  ['does', 'from', 'to', 'message', 'nth', 'delay', 'probability', 'begins', 'ends', 'until'].map((field) => [field, undefined]),
+);
+
 /** The state of one rule on one directed link. */
 export interface LinkRuleState {
   matched: number;
@@ -71,27 +77,28 @@ export function applyLinkRules(
   let isLost = false;
   let isCorrupted = false;
   // No early return: rules that count frames or have bursts must see the frames that other rules drop.
-  for (const rule of rules) {
+  for (let i = 0; i < rules.length; i += 1) {
+    const rule = rules[i] as LinkRule;
     if (!matches(rule, packet, stateOf)) continue;
-    const happens: boolean = 'probability' in rule && !isCut && !isLost && random() < rule.probability;
+    const isDropped: boolean = isCut || isLost;
     switch (rule.does) {
       case 'delay':
         delay ??= rule;
         break;
       case 'lose':
-        isLost ||= happens;
+        if (!isDropped && random() < rule.probability) isLost = true;
         break;
       case 'corrupt':
-        isCorrupted ||= happens;
+        if (!isDropped && random() < rule.probability) isCorrupted = true;
         break;
       case 'burst':
         isLost = isInBurst(stateOf(rule), rule, random) || isLost;
         break;
       case 'duplicate':
-        copies += Number(happens);
+        if (!isDropped && random() < rule.probability) copies += 1;
         break;
       case 'reorder':
-        if (happens) extraDelay = sum(extraDelay, Math.round(between(random, 0, maxReorderDelay)) as Duration);
+        if (!isDropped && random() < rule.probability) extraDelay = sum(extraDelay, Math.round(between(random, 0, maxReorderDelay)) as Duration);
         break;
       case 'hold':
         notBefore = Math.max(rule.until, notBefore ?? 0) as TrueTime;
@@ -102,10 +109,10 @@ export function applyLinkRules(
   }
   if (isCut || isLost) return { kind: 'drop', why: isCut ? 'cut' : 'lost' };
   if (isCorrupted) return { kind: 'drop', why: 'corrupted' };
-  if (delay === undefined) return decideDelivery(copies, notBefore, () => extraDelay);
-  const distribution = delay.delay;
-  const frame = distribution.distribution === 'trace' ? stateOf(delay).delayed++ : 0;
-  return decideDelivery(copies, notBefore, () => sum(extraDelay, sampleDelay(distribution, random, frame)));
+  const frame = delay?.delay.distribution === 'trace' ? stateOf(delay).delayed++ : 0;
+  const after = [delayOfCopy(delay?.delay, extraDelay, random, frame)];
+  while (after.length < copies) after.push(delayOfCopy(delay?.delay, extraDelay, random, frame));
+  return { kind: 'deliver', after, notBefore };
 }
 
 function isInBurst(state: LinkRuleState, { begins, ends }: Extract<LinkRule, { does: 'burst' }>, random: Random): boolean {
@@ -113,12 +120,8 @@ function isInBurst(state: LinkRuleState, { begins, ends }: Extract<LinkRule, { d
   return state.inBurst;
 }
 
-/** The common case of one copy has a fast path. */
-const decideDelivery = (copies: number, notBefore: TrueTime | undefined, delay: () => Duration): LinkDecision => ({
-  kind: 'deliver',
-  after: copies === 1 ? [delay()] : Array.from({ length: copies }, delay),
-  notBefore,
-});
+const delayOfCopy = (delay: Delay | undefined, extra: Duration, random: Random, frame: number): Duration =>
+  delay === undefined ? extra : ((extra + sampleDelay(delay, random, frame)) as Duration);
 
 const matches = (rule: LinkRule, packet: Packet, stateOf: (rule: LinkRule) => LinkRuleState): boolean =>
   (rule.from?.includes(packet.from) ?? true) &&

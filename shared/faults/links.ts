@@ -6,7 +6,7 @@ import type { NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
 import { applyLies, type Lie } from './lies.ts';
-import { applyLinkRules, type DropReason, type LinkRule, type LinkRuleState, newRuleState, type Packet } from './link-rules.ts';
+import { applyLinkRules, type DropReason, type LinkRule, type LinkRuleState, newRuleState, type Packet, withAllFields } from './link-rules.ts';
 import { type ActiveFault, addFault, endTime, overlapOf, overriderOf } from './overlap.ts';
 import { directionsOf, type LinkFault, rulesOfFault } from './types.ts';
 
@@ -32,13 +32,16 @@ export class Links {
   #lies: readonly Lie[] = [];
   /** Connection breaks, newest first. */
   #breaks: readonly { readonly ends: readonly Pick<LinkRule, 'from' | 'to'>[]; readonly at: TrueTime }[] = [];
+  /** The link of the frame that is being decided. `#nextRandom` and `#ruleState` read it, so that no frame needs closures of its own. */
+  #from = 0 as NodeId;
+  #to = 0 as NodeId;
 
   /** Each directed link has its own stream of random numbers. */
   constructor(seed: number, rules: readonly LinkRule[], intervene?: OutcomeOverride) {
     this.#seed = seed;
     this.#intervene = intervene;
-    this.#configured = rules;
-    this.#rules = rules;
+    this.#configured = rules.map(withAllFields);
+    this.#rules = this.#configured;
   }
 
   get lies(): readonly Lie[] {
@@ -47,7 +50,7 @@ export class Links {
 
   /** Replaces the configured rules and reverts all active link faults. */
   setRules(rules: readonly LinkRule[]): void {
-    this.#configured = rules;
+    this.#configured = rules.map(withAllFields);
     this.#setActiveFaults([]);
   }
 
@@ -61,7 +64,8 @@ export class Links {
       this.#breaks = [{ ends: directionsOf(fault.links), at: now }, ...this.#breaks].slice(0, maxBreaks);
       return;
     }
-    this.#setActiveFaults(addFault(this.#faults, { ...overlapOf(fault), until: endTime(fault, now), rules: rulesOfFault(fault, now) }));
+    const rules = rulesOfFault(fault, now).map(withAllFields);
+    this.#setActiveFaults(addFault(this.#faults, { ...overlapOf(fault), until: endTime(fault, now), rules }));
   }
 
   setLies(lies: readonly Lie[]): void {
@@ -79,22 +83,28 @@ export class Links {
   }
 
   #applyRules(packet: Packet, now: TrueTime): FrameOutcome {
-    if (now >= this.#until) this.#setActiveFaults(this.#faults.filter(({ until }) => until > now));
-    const decision = applyLinkRules(
-      this.#rules,
-      packet,
-      () => this.#nextRandom(packet),
-      (rule) => this.#ruleState(packet, rule),
-    );
+    if (now >= this.#until) this.#removeExpiredFaults(now);
+    this.#from = packet.from;
+    this.#to = packet.to;
+    const decision = applyLinkRules(this.#rules, packet, this.#nextRandom, this.#ruleState);
     if (decision.kind === 'drop') return decision.why;
     const { after, notBefore = now } = decision;
-    const arrival = (delay: Duration): TrueTime => Math.max(later(now, delay), notBefore) as TrueTime;
-    return after.length === 1 ? [arrival(after[0] as Duration)] : after.map(arrival);
+    const arrivals = [arrivalOf(now, after[0] as Duration, notBefore)];
+    for (let i = 1; i < after.length; i += 1) arrivals.push(arrivalOf(now, after[i] as Duration, notBefore));
+    return arrivals;
   }
 
   /** Whether the connection broke after `sent`. If so, the frame was lost when the connection broke. */
   hasBrokenSince({ from, to }: Pick<Packet, 'from' | 'to'>, sent: TrueTime): boolean {
-    return this.#breaks.some(({ ends, at }) => at > sent && ends.some((end) => (end.from?.includes(from) ?? true) && (end.to?.includes(to) ?? true)));
+    for (const { ends, at } of this.#breaks) {
+      if (at <= sent) break;
+      for (const end of ends) if ((end.from?.includes(from) ?? true) && (end.to?.includes(to) ?? true)) return true;
+    }
+    return false;
+  }
+
+  #removeExpiredFaults(now: TrueTime): void {
+    this.#setActiveFaults(this.#faults.filter(({ until }) => until > now));
   }
 
   #setActiveFaults(faults: readonly ActiveLinkFault[]): void {
@@ -104,19 +114,21 @@ export class Links {
   }
 
   /** Streams and rule states are created on first use, because a thousand nodes have a million links. */
-  #nextRandom({ from, to }: Packet): number {
-    const known = this.#streams.get(linkKey(from, to));
-    const random = known ?? stream(this.#seed, 'link', from, to);
-    if (known === undefined) this.#streams.set(linkKey(from, to), random);
+  readonly #nextRandom = (): number => {
+    const key = linkKey(this.#from, this.#to);
+    const known = this.#streams.get(key);
+    const random = known ?? stream(this.#seed, 'link', this.#from, this.#to);
+    if (known === undefined) this.#streams.set(key, random);
     return random();
-  }
+  };
 
-  #ruleState({ from, to }: Packet, rule: LinkRule): LinkRuleState {
+  readonly #ruleState = (rule: LinkRule): LinkRuleState => {
+    const key = linkKey(this.#from, this.#to);
     const byLink = this.#ruleStates.get(rule) ?? new Map<number, LinkRuleState>();
-    const state = byLink.get(linkKey(from, to)) ?? newRuleState();
-    this.#ruleStates.set(rule, byLink.set(linkKey(from, to), state));
+    const state = byLink.get(key) ?? newRuleState();
+    this.#ruleStates.set(rule, byLink.set(key, state));
     return state;
-  }
+  };
 }
 
 /** How many connection breaks are remembered. Older ones do not matter: a frame in flight arrives long before this many more breaks occur. */
@@ -125,6 +137,8 @@ const maxBreaks = 64;
 interface ActiveLinkFault extends ActiveFault {
   readonly rules: readonly LinkRule[];
 }
+
+const arrivalOf = (now: TrueTime, delay: Duration, notBefore: TrueTime): TrueTime => Math.max(later(now, delay), notBefore) as TrueTime;
 
 /** A unique key for a directed link. Ids are below 10,000. */
 const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;
