@@ -14,7 +14,6 @@ import {
   driftOver,
   elapsed,
   later,
-  longest,
   magnitude,
   minus,
   negated,
@@ -22,7 +21,6 @@ import {
   type Ppm,
   ppm,
   type RawTime,
-  shortest,
   sum,
 } from '../time.ts';
 
@@ -88,6 +86,7 @@ const appliedCorrection = (d: CorrectionState, raw: RawTime): Duration =>
 function slewedAmount(d: CorrectionState, raw: RawTime): Duration {
   if (d.slewing === 0) return none;
   // Nothing has been slewed if `raw` is earlier than the correction.
-  const maxSlewed = longest(none, driftOver(elapsed(d.since, raw), d.rate));
-  return d.slewing < 0 ? negated(shortest(magnitude(d.slewing), maxSlewed)) : shortest(d.slewing, maxSlewed);
+  const maxSlewed = Math.max(0, driftOver(elapsed(d.since, raw), d.rate));
+  const slewed = Math.min(magnitude(d.slewing), maxSlewed) as Duration;
+  return d.slewing < 0 ? negated(slewed) : slewed;
 }

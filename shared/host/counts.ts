@@ -20,12 +20,13 @@ export class MessageCounter {
   }
 
   recordAttempt(kind: string): void {
-    this.#countOf(this.#limit(kind)).attempted += 1;
+    (this.#counts.get(kind) ?? this.#countOf(this.#limit(kind))).attempted += 1;
   }
 
   recordOutcome(kind: string, outcome: MessageOutcome): void {
-    const counted = this.#limit(kind);
-    this.#countOf(counted)[outcome] += 1;
+    const known = this.#counts.get(kind);
+    const counted = known === undefined ? this.#limit(kind) : kind;
+    (known ?? this.#countOf(counted))[outcome] += 1;
     this.#onOutcome(counted, outcome);
   }
 
@@ -35,7 +36,7 @@ export class MessageCounter {
 
   /** Limits the number of counts, because a user's program can invent message types without end. */
   #limit(kind: string): string {
-    return this.#counts.has(kind) ? kind : countedNameOf(kind, this.#counts.keys());
+    return countedNameOf(kind, this.#counts.keys());
   }
 
   #countOf(kind: string): { -readonly [K in keyof MessageCount]: number } {

@@ -7,12 +7,12 @@
  * some of them use to order requests.
  */
 import * as hybrid from '../logical/hybrid.ts';
+import type { LamportTime } from '../logical/lamport.ts';
 import * as lamport from '../logical/lamport.ts';
 import { initialStamp, type Stamp } from '../logical/stamp.ts';
 import * as vector from '../logical/vector.ts';
 import {
   type Adjustment,
-  type ClockReadings,
   type Effect,
   type Input,
   type Member,
@@ -27,7 +27,8 @@ import {
 import type { ClockTime, Duration } from '../time.ts';
 
 export interface DriverContext<P extends ProtocolTypes> {
-  now(): ClockReadings;
+  /** Reads the clocks, and adds the given Lamport time. */
+  now(lamport: LamportTime): Reading;
   send(to: NodeId, message: P['message'], stamp: Stamp): void;
   setTimer(timer: P['timer'], after: Duration): void;
   clearTimer(timer: P['timer']): void;
@@ -61,16 +62,17 @@ export class Driver<P extends ProtocolTypes> {
 
   /** Must be called first. `stored` is the state that an earlier incarnation persisted. */
   start(stored?: PersistentState): void {
-    const now = this.#context.now();
+    const now = this.#context.now(this.#stamp.lamport);
     this.#stamp = initialStamp(now.clock);
     this.#begin();
-    this.#applyStep(this.#protocol.start(this.#member, this.#toReading(now), stored), now.clock);
+    this.#applyStep(this.#protocol.start(this.#member, now, stored), now.clock);
   }
 
-  /** Handles one input. `now` is its arrival time, which the runtime may have recorded earlier. */
-  deliver(input: Input<P>, now: ClockReadings = this.#context.now()): void {
+  /** Handles one input. */
+  deliver(input: Input<P>): void {
+    const now = this.#context.now(this.#stamp.lamport);
     this.#begin();
-    this.#applyStep(this.#protocol.step(this.state, input, this.#toReading(now)), now.clock);
+    this.#applyStep(this.#protocol.step(this.state, input, now), now.clock);
   }
 
   /**
@@ -98,10 +100,6 @@ export class Driver<P extends ProtocolTypes> {
     return this.#stamp;
   }
 
-  #toReading({ mono, raw, clock, pending, slewing, frequency, random }: ClockReadings): Reading {
-    return { mono, raw, clock, pending, slewing, frequency, random, lamport: this.#stamp.lamport };
-  }
-
   #begin(): void {
     if (this.#busy) throw new Error('the runtime called back into the driver during an effect');
     this.#busy = true;
@@ -109,7 +107,7 @@ export class Driver<P extends ProtocolTypes> {
 
   #applyStep({ state, effects }: Step<P>, clock: ClockTime): void {
     this.#state = state;
-    for (const effect of effects) this.#perform(effect, clock);
+    for (let i = 0; i < effects.length; i += 1) this.#perform(effects[i] as Effect<P>, clock);
     this.#busy = false;
   }
 

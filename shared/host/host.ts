@@ -12,11 +12,12 @@ import type { SyncState } from '../clocks/sync-state.ts';
 import { linkFaultRecordOf } from '../faults/link-event.ts';
 import type { LinkFault } from '../faults/types.ts';
 import type { EventBody } from '../history.ts';
+import type { LamportTime } from '../logical/lamport.ts';
 import { initialStamp, type Stamp } from '../logical/stamp.ts';
 import { fullNameOf } from '../model/message-names.ts';
 import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
-import type { Adjustment, ClockReadings, Input, NodeId, PersistentState } from '../protocol.ts';
+import type { Adjustment, ClockReadings, Input, NodeId, PersistentState, Reading } from '../protocol.ts';
 import { type Duration, elapsed, later, microseconds, type TrueTime } from '../time.ts';
 import { Driver, type DriverContext } from './driver.ts';
 import { NodeClocks } from './node-clocks.ts';
@@ -30,8 +31,9 @@ export class Host implements DriverContext<Node>, Sender {
   readonly #driver: Driver<Node>;
   readonly #clocks: NodeClocks;
   readonly #recorder: Recorder;
-  /** For each timer, an object that identifies its current wake-up. A wake-up that holds another object is out of date. */
-  readonly #timers = new Map<Node['timer'], object>();
+  /** For each timer, the number of its current wake-up, or zero if it was cleared. A wake-up with another number is out of date. */
+  readonly #timers = new Map<Node['timer'], number>();
+  #wakeUps = 0;
   readonly #queuedInputs: (() => void)[] = [];
   #paused = false;
   #isStopped = false;
@@ -56,8 +58,8 @@ export class Host implements DriverContext<Node>, Sender {
 
   // Methods that the driver calls.
 
-  now(): ClockReadings {
-    return this.#clocks.read();
+  now(lamport: LamportTime): Reading {
+    return this.#clocks.read(lamport);
   }
 
   send(to: NodeId, original: Node['message'], stamp: Stamp): void {
@@ -84,20 +86,13 @@ export class Host implements DriverContext<Node>, Sender {
   }
 
   setTimer(timer: Node['timer'], after: Duration): void {
-    const token = {};
-    this.#timers.set(timer, token);
-    this.#ports.wakeAt(later(this.#clocks.now, microseconds(after / (1 + this.#setup.drift / 1e6))), () =>
-      // A timer that expires during a pause can still be cancelled by an input that is queued before it.
-      this.handleInput(() => {
-        if (this.#timers.get(timer) !== token) return;
-        this.#timers.delete(timer);
-        this.#driver.deliver({ kind: 'timer', timer });
-      }),
-    );
+    const wakeUp = ++this.#wakeUps;
+    this.#timers.set(timer, wakeUp);
+    this.#ports.wakeAt(later(this.#clocks.now, microseconds(after / (1 + this.#setup.drift / 1e6))), () => this.#expire(timer, wakeUp));
   }
 
   clearTimer(timer: Node['timer']): void {
-    this.#timers.delete(timer);
+    this.#timers.set(timer, 0);
   }
 
   adjustClock(adjustment: Adjustment): void {
@@ -115,32 +110,21 @@ export class Host implements DriverContext<Node>, Sender {
 
   // Methods that the runtime calls.
 
-  /** Handles an input at its arrival time `at`, or queues it until the node resumes. */
-  handleInput(input: () => void, at: TrueTime = this.#ports.now()): void {
-    if (this.#isStopped) return;
-    if (this.#paused) {
-      this.#queuedInputs.push(input);
-      return;
-    }
-    this.#clocks.advanceTo(at);
-    input();
-    this.#publishClockChange();
-  }
-
   /** Delivers a command, a report that a peer is unreachable, or one of this node's messages that could not be delivered. */
   deliver(input: Input<Node>): void {
-    this.handleInput(() => this.#driver.deliver(input));
+    this.#handleInput(() => this.#driver.deliver(input));
   }
 
   /** Handles a message that arrived at `at`. If the node is paused, the message counts as in transit until the node resumes. */
-  receive({ from, message, recorded, stamp, departed, sent }: Arrival, at: TrueTime = this.#ports.now()): void {
-    const arrived = this.#paused ? undefined : at;
-    this.handleInput(() => {
-      const delayUs = elapsed(sent, arrived ?? this.#clocks.now);
-      const received = this.#driver.receive(stamp, this.#clocks.clockTime());
-      if (recorded !== null) this.#recorder.recordReceived(from, recorded, delayUs, stamp.lamport, received);
-      this.#driver.deliver({ kind: 'message', from, message, departed });
-    }, at);
+  receive(arrival: Arrival, at: TrueTime = this.#ports.now()): void {
+    if (this.#isStopped) return;
+    if (this.#paused) {
+      this.#queueMessage(arrival);
+      return;
+    }
+    this.#clocks.advanceTo(at);
+    this.#handleMessage(arrival, at);
+    this.#publishClockChange();
   }
 
   /**
@@ -155,9 +139,10 @@ export class Host implements DriverContext<Node>, Sender {
     if (isForwarded(message)) this.deliver({ kind: 'undelivered', to, message });
   }
 
-  isStillInTransit({ from, to, recorded, sent, repeated }: Envelope): boolean {
+  isStillInTransit(envelope: Envelope): boolean {
+    const { to, recorded, sent, repeated } = envelope;
     const { links, counts } = this.#setup;
-    if (!links.hasBrokenSince({ from, to }, sent)) return true;
+    if (!links.hasBrokenSince(envelope, sent)) return true;
     if (repeated || recorded === null) return false;
     counts.recordOutcome(fullNameOf(recorded), 'dropped');
     this.record({ kind: 'message.dropped', to, message: recorded, why: 'lost' });
@@ -182,7 +167,7 @@ export class Host implements DriverContext<Node>, Sender {
   /** The clock readings at `at`. It can be called between inputs. */
   reading(at?: TrueTime): ClockReadings {
     this.#clocks.advanceTo(at);
-    return this.now();
+    return this.now(0);
   }
 
   /** The clock segment at `at`, for the oracle. When this method returns, all earlier events of this node have been recorded. */
@@ -204,7 +189,7 @@ export class Host implements DriverContext<Node>, Sender {
 
   resume(): void {
     this.#paused = false;
-    for (const input of this.#queuedInputs.splice(0)) this.handleInput(input);
+    for (const input of this.#queuedInputs.splice(0)) this.#handleInput(input);
   }
 
   runWhenResumed(run: () => void): void {
@@ -218,6 +203,49 @@ export class Host implements DriverContext<Node>, Sender {
     this.#isStopped = true;
     this.#clocks.stop();
     this.#queuedInputs.length = 0;
+  }
+
+  /** Handles an input now, or queues it until the node resumes. Messages and timers are so frequent that they avoid this method and its closure. */
+  #handleInput(input: () => void): void {
+    if (this.#isStopped) return;
+    if (this.#paused) {
+      this.#queuedInputs.push(input);
+      return;
+    }
+    this.#clocks.advanceTo();
+    input();
+    this.#publishClockChange();
+  }
+
+  #queueMessage(arrival: Arrival): void {
+    this.#queuedInputs.push(() => this.#handleMessage(arrival, this.#clocks.now));
+  }
+
+  #handleMessage({ from, message, recorded, stamp, departed, sent }: Arrival, arrived: TrueTime): void {
+    const received = this.#driver.receive(stamp, this.#clocks.clockTime());
+    if (recorded !== null) this.#recorder.recordReceived(from, recorded, elapsed(sent, arrived), stamp.lamport, received);
+    this.#driver.deliver({ kind: 'message', from, message, departed });
+  }
+
+  #expire(timer: Node['timer'], wakeUp: number): void {
+    if (this.#isStopped) return;
+    if (this.#paused) {
+      this.#queueTimer(timer, wakeUp);
+      return;
+    }
+    this.#clocks.advanceTo();
+    this.#handleTimer(timer, wakeUp);
+    this.#publishClockChange();
+  }
+
+  /** A timer that expires during a pause can still be cancelled by an input that is queued before it. */
+  #queueTimer(timer: Node['timer'], wakeUp: number): void {
+    this.#queuedInputs.push(() => this.#handleTimer(timer, wakeUp));
+  }
+
+  /** A wake-up runs only once, so its number can stay in `#timers`. */
+  #handleTimer(timer: Node['timer'], wakeUp: number): void {
+    if (this.#timers.get(timer) === wakeUp) this.#driver.deliver({ kind: 'timer', timer });
   }
 
   /** Records a new clock segment if the clock or its synchronisation state has changed, and schedules the next breakpoint. */

@@ -6,7 +6,8 @@
  * else happens then.
  */
 import type { ClockFault } from '../clocks/oscillator.ts';
-import type { Adjustment, ClockReadings } from '../protocol.ts';
+import type { LamportTime } from '../logical/lamport.ts';
+import type { Adjustment, Reading } from '../protocol.ts';
 import type { Random } from '../random.ts';
 import { type ClockTime, type MonoTime, microseconds, type Ppm, type TrueTime } from '../time.ts';
 import type { Ports } from './ports.ts';
@@ -46,9 +47,9 @@ export class NodeClocks {
   }
 
   /** Reads all clocks at the current instant. The monotonic counter has the oscillator's configured drift, but no fault affects it. */
-  read(): ClockReadings {
+  read(lamport: LamportTime): Reading {
     const { clock, drift, random } = this.#setup;
-    return clock.reading(this.#now, microseconds(this.#now * (1 + drift / 1e6)) as number as MonoTime, random());
+    return clock.reading(this.#now, microseconds(this.#now * (1 + drift / 1e6)) as number as MonoTime, random(), lamport);
   }
 
   /** The value of the disciplined clock. */

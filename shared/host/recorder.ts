@@ -2,15 +2,14 @@
  * Records the events of one incarnation of a node. Each event gets a sequence number and timestamps: true time, the node's clock and its logical
  * clocks.
  *
- * Three in four events are about messages. Those are built as one object literal, which is much faster than spreading their fields.
+ * Four in five events are about messages or clock segments. Those are built as one object literal, which is much faster than copying their fields.
  */
-import type { EventBody } from '../history.ts';
+import type { EventBody, EventOf } from '../history.ts';
 import type { LamportTime } from '../logical/lamport.ts';
 import type { Stamp } from '../logical/stamp.ts';
 import type { Node } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
-import type { TrueTime } from '../time.ts';
 import type { NodeClocks } from './node-clocks.ts';
 import type { Ports } from './ports.ts';
 import type { HostSetup } from './setup.ts';
@@ -26,15 +25,42 @@ export class Recorder {
     this.#ports = ports;
   }
 
-  record(event: EventBody, { lamport, vector, hybrid }: Stamp, trueUs: TrueTime = this.#clocks.now): void {
+  record(event: EventBody, { lamport, vector, hybrid }: Stamp): void {
     const { seq, node, incarnation } = this.#nextHeader();
-    const clockUs = this.#clocks.clockTime(trueUs);
-    this.#ports.publish({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...event });
+    const trueUs = this.#clocks.now;
+    const clockUs = this.#clocks.clockTime();
+    this.#ports.publish(Object.assign({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }, event));
   }
 
   /** Records a clock segment (a period in which the clock's rate is constant). The event gets the segment's start time. */
-  recordSegment(segment: ClockSegment, stamp: Stamp): void {
-    this.record({ kind: 'clock.line', ...segment }, stamp, segment.trueUs);
+  recordSegment(segment: ClockSegment, { lamport, vector, hybrid }: Stamp): void {
+    const { seq, node, incarnation } = this.#nextHeader();
+    this.#ports.publish({
+      seq,
+      node,
+      incarnation,
+      trueUs: segment.trueUs,
+      clockUs: this.#clocks.clockTime(segment.trueUs),
+      lamport,
+      vector,
+      hybrid,
+      kind: 'clock.line',
+      errorUs: segment.errorUs,
+      ratePpm: segment.ratePpm,
+      driftPpm: segment.driftPpm,
+      frequencyPpm: segment.frequencyPpm,
+      pendingUs: segment.pendingUs,
+      slewing: segment.slewing,
+      offsetUs: segment.offsetUs,
+      offsetPpm: segment.offsetPpm,
+      boundUs: segment.boundUs,
+      boundPpm: segment.boundPpm,
+      steadyUs: segment.steadyUs,
+      steadyPpm: segment.steadyPpm,
+      status: segment.status,
+      leader: segment.leader,
+      term: segment.term,
+    } satisfies Required<EventOf<'clock.line'>>);
   }
 
   recordSent(to: NodeId, message: Node['message'], { lamport, vector, hybrid }: Stamp): void {

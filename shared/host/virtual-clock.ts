@@ -8,8 +8,9 @@
 import * as disciplined from '../clocks/disciplined.ts';
 import * as oscillators from '../clocks/oscillator.ts';
 import { boundOf, offsetOf, type SyncState, steadyBoundOf } from '../clocks/sync-state.ts';
+import type { LamportTime } from '../logical/lamport.ts';
 import type { ClockSegment } from '../oracle.ts';
-import { type Adjustment, type ClockReadings, formatTerm } from '../protocol.ts';
+import { type Adjustment, formatTerm, type Reading } from '../protocol.ts';
 import { type ClockTime, elapsed, type MonoTime, type Ppm, ppm, type RawTime, type TrueTime } from '../time.ts';
 
 export class VirtualClock {
@@ -26,18 +27,20 @@ export class VirtualClock {
     return this.#oscillator;
   }
 
-  /** The node's clock readings at `at`. */
-  reading(at: TrueTime, mono: MonoTime, random: number): ClockReadings {
+  /** The node's clock readings at `at`. The other arguments are passed through, so that each input needs only one object. */
+  reading(at: TrueTime, mono: MonoTime, random: number, lamport: LamportTime = 0): Reading {
     const raw = this.#raw(at);
     const discipline = this.#discipline;
+    const pending = disciplined.pendingCorrection(discipline, raw);
     return {
       mono,
       raw,
       clock: disciplined.readDisciplined(discipline, raw),
-      pending: disciplined.pendingCorrection(discipline, raw),
-      slewing: magnitudeOf(disciplined.slewRate(discipline, raw)),
+      pending,
+      slewing: pending === 0 ? ppm(0) : magnitudeOf(discipline.rate),
       frequency: discipline.frequency,
       random,
+      lamport,
     };
   }
 
@@ -69,8 +72,8 @@ export class VirtualClock {
   nextBreakpoint(): TrueTime | undefined {
     const slewEndRaw = disciplined.slewEndsAt(this.#discipline, this.#raw(this.#advancedTo));
     const slewEnd = slewEndRaw === undefined ? undefined : oscillators.timeOfReading(this.#oscillator, slewEndRaw);
-    const breakpoints = [slewEnd, this.#oscillator.nextBreakpoint].filter((at) => at !== undefined && at > this.#advancedTo) as TrueTime[];
-    return breakpoints.length === 0 ? undefined : (Math.min(...breakpoints) as TrueTime);
+    const first = Math.min(this.#ifAhead(slewEnd), this.#ifAhead(this.#oscillator.nextBreakpoint));
+    return first === Number.POSITIVE_INFINITY ? undefined : (first as TrueTime);
   }
 
   /** Advances the clock past every breakpoint up to `at`. */
@@ -107,11 +110,17 @@ export class VirtualClock {
       offsetPpm: sync.leading ? ppm(0) : ppm(-perTrueTime(slew)),
       boundUs: boundOf(sync, { raw }) ?? null,
       boundPpm: perTrueTime(sync.errorBound?.growth ?? ppm(0)),
-      ...(steadyUs === undefined ? {} : { steadyUs, steadyPpm: perTrueTime(sync.errorBound?.steady?.growth ?? ppm(0)) }),
+      steadyUs,
+      steadyPpm: steadyUs === undefined ? undefined : perTrueTime(sync.errorBound?.steady?.growth ?? ppm(0)),
       status: sync.status,
       leader: sync.leader ?? null,
       term: sync.term === undefined ? null : formatTerm(sync.term),
     };
+  }
+
+  /** `at` if the clock has not been advanced to it yet, and otherwise infinity. */
+  #ifAhead(at: TrueTime | undefined): number {
+    return at !== undefined && at > this.#advancedTo ? at : Number.POSITIVE_INFINITY;
   }
 
   #raw(at: TrueTime): RawTime {

@@ -138,8 +138,12 @@ export class Simulator implements ProcessEnvironment {
     // The receiver would reject a corrupted frame.
     if (envelope.corrupted === true) return;
     const flight = new MessageInFlight(envelope, sender, this.#processes);
-    if (this.#delayedBySender) this.#tasks.at(at, () => sender.runWhenResumed(() => flight.run()));
+    if (this.#delayedBySender) this.#holdInSender(flight, at, sender);
     else this.#tasks.add(at, flight);
+  }
+
+  #holdInSender(flight: MessageInFlight, at: TrueTime, sender: Sender): void {
+    this.#tasks.at(at, () => sender.runWhenResumed(() => flight.run()));
   }
 }
 

@@ -38,12 +38,13 @@ const remoteStamp: Stamp = { lamport: 40, vector: { [nodeId(2)]: 9 }, hybrid: { 
 
 describe('a driver', () => {
   let log: string[];
+  let raw: number;
   let stamps: Stamp[];
   let onSend: () => void;
   let driver: Driver<Puppet>;
 
   const context: DriverContext<Puppet> = {
-    now: () => reading(7),
+    now: (lamport) => ({ ...reading(raw), lamport }),
     send: (to, message, stamp) => {
       log.push(`send ${message.kind} to ${to}`);
       stamps.push(stamp);
@@ -63,6 +64,7 @@ describe('a driver', () => {
 
   beforeEach(() => {
     log = [];
+    raw = 7;
     stamps = [];
     onSend = () => undefined;
     driver = new Driver(puppet, member, context, true);
@@ -93,10 +95,11 @@ describe('a driver', () => {
     ]);
   });
 
-  it('steps once for each input, with the clock readings at its arrival if the runtime recorded them', () => {
+  it('steps once for each input, with the current clock readings', () => {
     driver.deliver({ kind: 'timer', timer: 'puppet.timer' });
-    driver.deliver({ kind: 'message', from: nodeId(2), message: { kind: 'puppet.ping' }, departed: 2 as RawTime }, reading(3));
-    expect(driver.state).toEqual(['started', 'timer at 7', 'message at 3']);
+    raw = 9;
+    driver.deliver({ kind: 'message', from: nodeId(2), message: { kind: 'puppet.ping' }, departed: 2 as RawTime });
+    expect(driver.state).toEqual(['started', 'timer at 7', 'message at 9']);
   });
 
   it('gives the protocol its Lamport time with the clock readings', () => {

@@ -120,7 +120,7 @@ describe('an input', () => {
   });
   it('that arrived before the previous one is handled at the time of the previous one', () => {
     const node = new TestNode(perfectClock());
-    node.host.handleInput(() => undefined, at(3_000_000));
+    node.host.reading(at(3_000_000));
     const message = { kind: 'ledger.accepted' } as Node['message'];
     const envelope = { from: nodeId(2), message, recorded: message, stamp: node.events[0] as HistoryEvent };
     node.host.receive({ ...envelope, departed: 1_500_000 as RawTime, sent: at(1_500_000) }, at(2_000_000));

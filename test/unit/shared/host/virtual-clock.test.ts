@@ -25,6 +25,7 @@ describe('the clock readings of a node', () => {
       slewing: 50_000,
       frequency: 0,
       random: 0.5,
+      lamport: 0,
     });
     const later = readingAt(clock, at(2e6));
     expect([later.clock - later.raw, later.pending, later.slewing]).toEqual([-50_005, -49_995, 50_000]);
