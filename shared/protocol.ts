@@ -170,18 +170,24 @@ export interface Transition<S, E> {
   readonly effects: readonly E[];
 }
 
+const noEffects: readonly never[] = [];
+
 /** A transition to `state` without effects. */
-export const unchanged = <S>(state: S): Transition<S, never> => ({ state, effects: [] });
+export const unchanged = <S>(state: S): Transition<S, never> => ({ state, effects: noEffects });
 
 /**
- * Applies `next` to the state after `first`, and concatenates the effects. Most transitions have no effects, so a new list is made only if both have
- * some.
+ * One transition with the effects of both. `second` must start from the state after `first`. Most transitions have no effects, so a new list is made
+ * only if both have some.
  */
-export function chainTransition<S, E>(first: Transition<S, E>, next: (state: S) => Transition<S, E>): Transition<S, E> {
-  const after = next(first.state);
-  if (first.effects.length === 0) return after;
-  return { state: after.state, effects: after.effects.length === 0 ? first.effects : [...first.effects, ...after.effects] };
+export function joinTransitions<S, E>(first: Transition<S, E>, second: Transition<S, E>): Transition<S, E> {
+  if (first.effects.length === 0) return second;
+  if (second.effects.length === 0) return second.state === first.state ? first : { state: second.state, effects: first.effects };
+  return { state: second.state, effects: [...first.effects, ...second.effects] };
 }
+
+/** Applies `next` to the state after `first`, and concatenates the effects. Code that runs for every input saves the closure with `joinTransitions`. */
+export const chainTransition = <S, E>(first: Transition<S, E>, next: (state: S) => Transition<S, E>): Transition<S, E> =>
+  joinTransitions(first, next(first.state));
 
 export interface Protocol<P extends ProtocolTypes> {
   /** `stored` is the state that an earlier incarnation persisted, if there is any. */

@@ -7,7 +7,7 @@
  * suspicion or after the first one.
  */
 import { square } from '../maths.ts';
-import { type Duration, longest, microseconds, shortest } from '../time.ts';
+import { type Duration, microseconds } from '../time.ts';
 
 export interface Arrivals {
   readonly count: number;
@@ -32,4 +32,4 @@ export function recordInterval({ count, mean, variance }: Arrivals, interval: Du
 
 /** The longest normal silence, clamped between `min` and `max`. */
 export const adaptiveTimeout = ({ mean, variance }: Arrivals, min: Duration, max: Duration): Duration =>
-  shortest(max, longest(min, microseconds(mean + deviations * Math.sqrt(variance))));
+  Math.min(max, Math.max(min, microseconds(mean + deviations * Math.sqrt(variance)))) as Duration;

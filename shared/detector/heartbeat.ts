@@ -10,8 +10,20 @@
  * A node that was itself paused has received nothing, although its peers may be up. It must detect the pause before it does anything else: see
  * `detectStall` and `shared/detector/stalls.ts`.
  */
-import { type Incarnation, type Member, type NodeId, type Protocol, peers, type Reading, type Step, type Term, unreachable } from '../protocol.ts';
-import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest, sum } from '../time.ts';
+import {
+  type Effect,
+  type Incarnation,
+  type Member,
+  type NodeId,
+  type Protocol,
+  peers,
+  type Reading,
+  type Step,
+  type Term,
+  unchanged,
+  unreachable,
+} from '../protocol.ts';
+import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, sum } from '../time.ts';
 import { type Arrivals, adaptiveTimeout, initialArrivals, recordInterval } from './arrivals.ts';
 import type { Heartbeat } from './messages.ts';
 import { catchUpDelay, maxTimerLateness } from './stalls.ts';
@@ -125,13 +137,9 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   function sendHeartbeats(state: DetectorState, now: Reading): Step<Detector> {
     const { leader, term } = state;
     const message: Heartbeat = { kind: 'heartbeat.beat', incarnation: state.member.incarnation, leader, term, sent: now.mono };
-    return {
-      state,
-      effects: [
-        ...state.peers.map(({ peer: to }) => ({ kind: 'send', to, message }) as const),
-        { kind: 'set-timer', timer: 'heartbeat.beat', after: every },
-      ],
-    };
+    const effects = state.peers.map(({ peer: to }): Effect<Detector> => ({ kind: 'send', to, message }));
+    effects.push({ kind: 'set-timer', timer: 'heartbeat.beat', after: every });
+    return { state, effects };
   }
 
   /**
@@ -158,7 +166,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     if (before === undefined || ((before.incarnation ?? 0) > incarnation && !isFollowed && !before.isOnlyAnnounced)) return { state, effects: [] };
     const isNewIncarnation = before.incarnation !== incarnation;
     // A long silence may have been a pause, so it counts as at most the timeout plus one interval.
-    const interval = shortest(elapsed(before.lastHeartbeat, now.mono), sum(timeoutOf(before), every));
+    const interval = Math.min(elapsed(before.lastHeartbeat, now.mono), timeoutOf(before) + every) as Duration;
     const arrivals = isNewIncarnation ? initialArrivals(every) : recordInterval(before.arrivals, interval);
     const joined = before.incarnation === undefined ? extendStartupWait(state, now) : state;
     const next = updatePeer(joined, {
@@ -170,7 +178,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
       suspected: false,
       arrivals,
     });
-    if (!isNewIncarnation && !before.suspected) return { state: next, effects: [] };
+    if (!isNewIncarnation && !before.suspected) return unchanged(next);
     return scheduleCheck({ state: next, effects: [{ kind: 'emit', event: { kind: 'heartbeat.trusted', peer: from, start: incarnation } }] }, now);
   }
 
@@ -181,14 +189,13 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     if (!state.catchingUp && elapsed(due, now.mono) > maxTimerLateness) {
       return { state: { ...state, catchingUp: true }, effects: [{ kind: 'set-timer', timer: 'heartbeat.check', after: catchUpDelay }] };
     }
-    const checked = state.peers.reduce<Step<Detector>>(
-      (step, record) => {
-        if (record.suspected || deadline(record) > now.mono) return step;
-        const { state: next, effects } = suspect(step.state, record.peer, 'missed', now);
-        return { state: next, effects: [...step.effects, ...effects] };
-      },
-      { state: { ...state, catchingUp: false }, effects: [] },
-    );
+    const caughtUp = state.catchingUp ? { ...state, catchingUp: false } : state;
+    if (due > now.mono) return scheduleCheck(unchanged(caughtUp), now);
+    const checked = state.peers.reduce<Step<Detector>>((step, record) => {
+      if (record.suspected || deadline(record) > now.mono) return step;
+      const { state: next, effects } = suspect(step.state, record.peer, 'missed', now);
+      return { state: next, effects: [...step.effects, ...effects] };
+    }, unchanged(caughtUp));
     return scheduleCheck(checked, now);
   }
 
@@ -244,6 +251,5 @@ const extendStartupWait = (state: DetectorState, now: Reading): DetectorState =>
 
 /** Replaces the record of one peer. */
 function updatePeer(state: DetectorState, record: PeerRecord): DetectorState {
-  const at = state.peers.findIndex(({ peer }) => peer === record.peer);
-  return { ...state, peers: state.peers.with(at, record) };
+  return { ...state, peers: state.peers.map((other) => (other.peer === record.peer ? record : other)) };
 }

@@ -9,7 +9,7 @@
  * Acknowledgements are piggybacked on messages in the other direction. If there is no such message, the acknowledgement is sent alone after a delay.
  */
 import type { Effect, Incarnation, NodeId } from '../protocol.ts';
-import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest } from '../time.ts';
+import { type Duration, elapsed, later, longest, type MonoTime, milliseconds } from '../time.ts';
 import { initialTimeout, timeoutOf, updateRoundTrip } from './round-trip.ts';
 import {
   type Frame,
@@ -32,6 +32,7 @@ import {
 
 /** How long an acknowledgement waits to be piggybacked. Must be below the minimum of `timeoutOf`. */
 const ackDelay = milliseconds(40);
+const ackTimer = { kind: 'set-timer', timer: 'session.acknowledge', after: ackDelay } as const;
 /** Maximum number of unacknowledged messages for a suspected peer. With one more, the peer is treated as crashed and its session ends. */
 export const maxPending = 64;
 /**
@@ -110,6 +111,7 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
   function resend(state: Sessions<M>, now: MonoTime, onlyPeer?: NodeId): LinkStep<M> {
     const effects: Effect<LinkTypes<M>>[] = [];
     const peers = state.peers.map((session) => {
+      if (session.pending.length === 0) return session;
       const isDue = (frame: PendingFrame<M>): boolean => (onlyPeer === undefined ? resendTimeOf(session, frame) <= now : onlyPeer === session.peer);
       if (!session.pending.some(isDue)) return session;
       const pending = session.pending.map((frame): PendingFrame<M> => (isDue(frame) ? { ...frame, sent: now, attempts: frame.attempts + 1 } : frame));
@@ -138,15 +140,10 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
     const first = oldest !== undefined && oldest < (state.resendAt ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
     const needsAckTimer = !state.ackTimerSet && state.peers.some((session) => session.ackDue);
     if (first === undefined && !needsAckTimer) return { sessions: state, effects: [] };
-    return {
-      sessions: { ...state, resendAt: first ?? state.resendAt, ackTimerSet: state.ackTimerSet || needsAckTimer },
-      effects: [
-        ...(first === undefined
-          ? []
-          : [{ kind: 'set-timer', timer: 'session.resend', after: longest(milliseconds(1), elapsed(now, first)) } as const]),
-        ...(needsAckTimer ? [{ kind: 'set-timer', timer: 'session.acknowledge', after: ackDelay } as const] : []),
-      ],
-    };
+    const sessions = { ...state, resendAt: first ?? state.resendAt, ackTimerSet: state.ackTimerSet || needsAckTimer };
+    if (first === undefined) return { sessions, effects: [ackTimer] };
+    const resendTimer = { kind: 'set-timer', timer: 'session.resend', after: longest(milliseconds(1), elapsed(now, first)) } as const;
+    return { sessions, effects: needsAckTimer ? [resendTimer, ackTimer] : [resendTimer] };
   }
 
   function controlFrame(state: Sessions<M>, session: Session<M>, kind: 'session.hello' | 'session.ack'): Frame<M> {
@@ -161,14 +158,13 @@ interface InOrder<M> {
 
 /** Delivers a message if it is next in order, together with the buffered messages that follow it. Otherwise buffers it. */
 function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>, seq: number, frame: Frame<M>): InOrder<M> {
-  const withAckDue: Session<M> = { ...session, ackDue: true };
   if (seq <= session.receivedUpTo || seq > session.receivedUpTo + maxWindow || session.outOfOrder.has(seq))
-    return { session: withAckDue, deliveries: [] };
+    return { session: { ...session, ackDue: true }, deliveries: [] };
   const resent = frame.kind === 'session.resent';
   const message = resent ? (frame as { readonly message: M }).message : stripHeader<M>(frame);
   const isInOrder = seq === session.receivedUpTo + 1;
   const next: LinkDelivery<M> = { message, late: resent || !isInOrder, resent };
-  if (isInOrder && session.outOfOrder.size === 0) return { session: { ...withAckDue, receivedUpTo: seq }, deliveries: [next] };
+  if (isInOrder && session.outOfOrder.size === 0) return { session: { ...session, ackDue: true, receivedUpTo: seq }, deliveries: [next] };
   const outOfOrder = new Map(session.outOfOrder).set(seq, next);
   const deliveries: LinkDelivery<M>[] = [];
   let { receivedUpTo } = session;
@@ -177,7 +173,7 @@ function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>
     outOfOrder.delete(receivedUpTo);
     deliveries.push(buffered);
   }
-  return { session: { ...withAckDue, receivedUpTo, outOfOrder }, deliveries };
+  return { session: { ...session, ackDue: true, receivedUpTo, outOfOrder }, deliveries };
 }
 
 function stripHeader<M>(frame: object): M {
@@ -187,17 +183,19 @@ function stripHeader<M>(frame: object): M {
 
 /** Only frames that were sent once give a round-trip sample. For the others it is unknown which copy was acknowledged (Karn and Partridge 1987). */
 function applyAck<M>(session: Session<M>, receivedUpTo: number, now: MonoTime): Session<M> {
-  const acked = session.pending.filter(({ seq }) => seq <= receivedUpTo);
-  const last = acked.at(-1);
-  if (last === undefined) return session;
+  const { pending } = session;
+  let acked = 0;
+  while (acked < pending.length && (pending[acked] as PendingFrame<M>).seq <= receivedUpTo) acked += 1;
+  if (acked === 0) return session;
+  const last = pending[acked - 1] as PendingFrame<M>;
   const roundTrip = last.attempts === 1 ? updateRoundTrip(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
-  return { ...session, pending: session.pending.slice(acked.length), roundTrip };
+  return { ...session, pending: pending.slice(acked), roundTrip };
 }
 
 /** Exponential backoff: the timeout doubles with each retransmission. */
 function resendTimeOf<M>({ roundTrip }: Session<M>, { sent, attempts }: PendingFrame<M>): MonoTime {
   const timeout = roundTrip === undefined ? initialTimeout : timeoutOf(roundTrip);
-  return later(sent, shortest(microseconds(timeout * 2 ** Math.min(attempts - 1, 10)), maxResendTimeout));
+  return later(sent, Math.min(timeout * (1 << Math.min(attempts - 1, 10)), maxResendTimeout) as Duration);
 }
 export const maxResendTimeout: Duration = milliseconds(2_000);
 
@@ -205,8 +203,9 @@ export const maxResendTimeout: Duration = milliseconds(2_000);
 function earliestResendTime<M>({ peers }: Sessions<M>): MonoTime | undefined {
   let first: MonoTime | undefined;
   for (const session of peers) {
-    const [oldest] = session.pending;
-    if (oldest !== undefined) first = Math.min(resendTimeOf(session, oldest), first ?? Number.POSITIVE_INFINITY) as MonoTime;
+    if (session.pending.length === 0) continue;
+    const due = resendTimeOf(session, session.pending[0] as PendingFrame<M>);
+    if (first === undefined || due < first) first = due;
   }
   return first;
 }

@@ -122,8 +122,8 @@ export const findSession = <M>(state: Sessions<M>, peer: NodeId): Session<M> | u
 
 /** Replaces the session with the same peer, or adds it. */
 export function putSession<M>(state: Sessions<M>, session: Session<M>): Sessions<M> {
-  const index = state.peers.findIndex(({ peer }) => peer === session.peer);
-  return { ...state, peers: index < 0 ? [...state.peers, session] : state.peers.with(index, session) };
+  const peers = state.peers.map((other) => (other.peer === session.peer ? session : other));
+  return { ...state, peers: peers.includes(session) ? peers : [...peers, session] };
 }
 
 export const newSession = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['previous']): Session<M> => ({

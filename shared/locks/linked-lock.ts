@@ -18,6 +18,7 @@ import {
   chainTransition,
   type Effect,
   type FencingToken,
+  joinTransitions,
   type Member,
   type NodeId,
   peers,
@@ -32,7 +33,7 @@ import type { MutexConfig } from './config.ts';
 import type { Contender } from './contender.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
-import type { Context, Lock, Move } from './lock.ts';
+import type { Context, Lock, LockEffect, Move } from './lock.ts';
 
 /** A message arrived in a retransmission. */
 export interface Recovered {
@@ -123,32 +124,31 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
     if (isOtherProtocol) return unchanged(state);
     const received = links.receive(state.sessions, from, frame, now.mono);
     const { notifications, refused } = received;
-    const isMessage = 'link' in frame && frame.link !== undefined && frame.link.seq > 0 && frame.kind !== 'session.resent';
-    const refusal: LockStep<S>['effects'] =
-      refused === undefined || !isMessage ? [] : [{ kind: 'emit', event: { kind: 'mutex.refused', message: frame.kind, from, why: refused } }];
-    return then(
-      then({ state, effects: refusal }, (next) => applyLinkStep(next, received)),
-      (next) => notifyLock(next, from, notifications, now),
-    );
+    let result = applyLinkStep(state, received);
+    if (refused !== undefined && (frame.link?.seq ?? 0) > 0 && frame.kind !== 'session.resent') {
+      const event = { kind: 'mutex.refused', message: frame.kind, from, why: refused } as const;
+      result = { state: result.state, effects: [{ kind: 'emit', event }, ...result.effects] };
+    }
+    return notifyLock(result, from, notifications, now);
   }
 
+  /** Passes each notification to the lock, after the step `first`. */
   function notifyLock<S extends LockState>(
-    state: S,
+    first: LockStep<S>,
     from: NodeId,
     notifications: readonly LinkNotification<LockMessage>[],
     now: Reading,
   ): LockStep<S> {
-    let result: LockStep<S> = unchanged(state);
-    for (const item of notifications) {
-      result = then(result, (next) => {
-        if (!('message' in item)) return applyMove(next, lock.onSessionStart(next.lock, from, item.sessionStart, contextOf(next, now)), now);
-        const { message, late, resent } = item;
-        const recovered: LockStep<S>['effects'] = resent ? [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] : [];
-        const received = applyMove(next, lock.receive(next.lock, from, message, contextOf(next, now, late)), now);
-        return { state: received.state, effects: [...recovered, ...received.effects] };
-      });
-    }
+    let result = first;
+    for (const item of notifications) result = join(result, applyNotification(result.state, from, item, now));
     return result;
+  }
+
+  function applyNotification<S extends LockState>(state: S, from: NodeId, item: LinkNotification<LockMessage>, now: Reading): LockStep<S> {
+    if (!('message' in item)) return applyMove(state, lock.onSessionStart(state.lock, from, item.sessionStart, contextOf(state, now)), now);
+    const { message, late, resent } = item;
+    const received = applyMove(state, lock.receive(state.lock, from, message, contextOf(state, now, late)), now);
+    return resent ? join({ state, effects: [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] }, received) : received;
   }
 
   function signal<S extends LockState>(state: S, input: Signal, now: Reading): LockStep<S> {
@@ -163,7 +163,7 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
       }
       case 'trusted': {
         const trusted = links.onTrusted(state.sessions, input.peer, input.incarnation, now.mono);
-        const notified = then(applyLinkStep(state, trusted), (next) => notifyLock(next, input.peer, trusted.notifications, now));
+        const notified = notifyLock(applyLinkStep(state, trusted), input.peer, trusted.notifications, now);
         return then(notified, (next) => applyMove(next, lock.onSuspicionChange?.(next.lock, input.peer, contextOf(next, now)), now));
       }
       default:
@@ -179,20 +179,21 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
 
   function applyMove<S extends LockState>(state: S, move: ReturnType<LockCall>, now: Reading): LockStep<S> {
     if (move === undefined) return unchanged(state);
-    const [lockState, ...lockEffects] = move;
-    const { member, suspects } = state.contender;
-    let result: LockStep<S> = unchanged(lockState === state.lock ? state : { ...state, lock: lockState });
-    for (const effect of lockEffects) {
-      result = then(result, (next) => {
-        if ('set' in effect) return { state: next, effects: [{ kind: 'set-timer', timer: effect.set, after: effect.after }] };
-        if ('clear' in effect) return { state: next, effects: [{ kind: 'clear-timer', timer: effect.clear }] };
-        if (!('to' in effect)) return { state: next, effects: [{ kind: 'emit', event: effect.emit }] };
-        const { to, message } = effect;
-        if (to === member.self) return applyMove(next, lock.receive(next.lock, to, message, contextOf(next, now)), now);
-        return applyLinkStep(next, links.send(next.sessions, to, message, now.mono, suspects.has(to)));
-      });
-    }
+    // A move is the lock's state, followed by its effects.
+    let result: LockStep<S> = unchanged(move[0] === state.lock ? state : { ...state, lock: move[0] });
+    for (let i = 1; i < move.length; i += 1) result = join(result, applyEffect(result.state, move[i] as LockEffect<LockMessage, LockTimer>, now));
     return result;
+  }
+
+  function applyEffect<S extends LockState>(state: S, effect: LockEffect<LockMessage, LockTimer>, now: Reading): LockStep<S> {
+    if ('to' in effect) {
+      const { to, message } = effect;
+      const { member, suspects } = state.contender;
+      if (to === member.self) return applyMove(state, lock.receive(state.lock, to, message, contextOf(state, now)), now);
+      return applyLinkStep(state, links.send(state.sessions, to, message, now.mono, suspects.has(to)));
+    }
+    if ('set' in effect) return { state, effects: [{ kind: 'set-timer', timer: effect.set, after: effect.after }] };
+    return { state, effects: ['clear' in effect ? { kind: 'clear-timer', timer: effect.clear } : { kind: 'emit', event: effect.emit }] };
   }
 }
 
@@ -210,4 +211,5 @@ const applyLinkStep = <S extends LockState>(state: S, { sessions: next, effects 
   state: next === state.sessions ? state : { ...state, sessions: next },
   effects,
 });
+const join: <S>(first: LockStep<S>, second: LockStep<S>) => LockStep<S> = joinTransitions;
 const then: <S>(result: LockStep<S>, next: (state: S) => LockStep<S>) => LockStep<S> = chainTransition;

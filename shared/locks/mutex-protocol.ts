@@ -4,7 +4,17 @@
  * locks, and replaces lost tokens.
  */
 import type { Frame, SessionTimer } from '../links/types.ts';
-import { chainTransition, type FencingToken, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
+import {
+  chainTransition,
+  type FencingToken,
+  joinTransitions,
+  type NodeId,
+  type Protocol,
+  type Reading,
+  type Step,
+  type Term,
+  unchanged,
+} from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
 import { elapsed, type MonoTime, microseconds } from '../time.ts';
 import type { MutexConfig } from './config.ts';
@@ -58,8 +68,10 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
     },
 
     step(state, input, now) {
-      const result = then(handleInput(state, input, now), (next) => enterIfAllowed(next, now));
-      return then(then(result, reportBlocked), (next) => lock.armTimers(next, now));
+      let result = handleInput(state, input, now);
+      if (result.state.contender.phase === 'wanted') result = join(result, enterIfAllowed(result.state, now));
+      if (mayBeBlocked(result.state)) result = join(result, reportBlocked(result.state));
+      return join(result, lock.armTimers(result.state, now));
     },
   };
 
@@ -123,12 +135,11 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
   }
 
   /**
-   * Enters the critical section if no permission is missing. With `onCrash: suspect` the permissions of suspected peers may be missing; mutual
+   * Lets a waiting node enter the critical section if no permission is missing. With `onCrash: suspect` the permissions of suspected peers may be missing; mutual
    * exclusion then depends on the failure detector.
    */
   function enterIfAllowed(state: MutexState, now: Reading): MutexStep {
-    const { phase, suspects, request } = state.contender;
-    if (phase !== 'wanted') return unchanged(state);
+    const { suspects, request } = state.contender;
     const allowed = lock.enter(state, now, (id) => maySkipSuspects && suspects.has(id));
     if (allowed === undefined) return unchanged(state);
     const skipped: MutexStep['effects'] = allowed.skipped.map((peer) => ({ kind: 'emit', event: { kind: 'mutex.skipped', request, past: peer } }));
@@ -176,7 +187,6 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
   /** Emits `mutex.blocked` whenever the set of suspected peers that block this node changes. */
   function reportBlocked(state: MutexState): MutexStep {
     const { suspects, request, phase } = state.contender;
-    if (state.blockedOn.length === 0 && (phase !== 'wanted' || suspects.size === 0)) return unchanged(state);
     const on = phase === 'wanted' ? lock.waitingFor(state).filter((id) => suspects.has(id)) : [];
     if (on.join() === state.blockedOn.join()) return unchanged(state);
     // `mutex.entered` already shows that the node is no longer blocked.
@@ -185,4 +195,9 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
   }
 }
 
+/** Whether a suspected peer may block this node, or did so before this step. */
+const mayBeBlocked = ({ blockedOn, contender }: MutexState): boolean =>
+  blockedOn.length > 0 || (contender.phase === 'wanted' && contender.suspects.size > 0);
+
+const join: (first: MutexStep, second: MutexStep) => MutexStep = joinTransitions;
 const then: (result: MutexStep, next: (state: MutexState) => MutexStep) => MutexStep = chainTransition;

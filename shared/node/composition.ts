@@ -1,5 +1,14 @@
 /** Helpers that combine the parts of a node. Within one step the parts run one after the other, and each gets only its own inputs. */
-import { type Transition as AnyTransition, chainTransition, type Effect, type Input, type NodeId, type Reading, unchanged } from '../protocol.ts';
+import {
+  type Transition as AnyTransition,
+  chainTransition,
+  type Effect,
+  type Input,
+  joinTransitions,
+  type NodeId,
+  type Reading,
+  unchanged,
+} from '../protocol.ts';
 import type { Node, State } from './types.ts';
 
 /** A step of a node in one of its roles. */
@@ -20,6 +29,7 @@ export const ignoreInput = <S extends State>(state: S, input: Input<Node>): Node
   input.kind === 'message' ? ignoreMessage(state, input) : unchanged(state);
 
 export const andThen: <S extends State>(step: NodeStep<S>, next: (state: S) => NodeStep<S>) => NodeStep<S> = chainTransition;
+export const joinSteps: <S extends State>(first: NodeStep<S>, second: NodeStep<S>) => NodeStep<S> = joinTransitions;
 
 /** Passes each event that a part has emitted to `deliver`, so that the other parts see it in the same step. */
 export function relayEvents<S extends State>(
@@ -28,6 +38,9 @@ export function relayEvents<S extends State>(
   deliver: (state: S, event: Node['event'], now: Reading) => NodeStep<S>,
 ): NodeStep<S> {
   let step = first;
-  for (const effect of first.effects) if (effect.kind === 'emit') step = andThen(step, (next) => deliver(next, effect.event, now));
+  for (let i = 0; i < first.effects.length; i += 1) {
+    const effect = first.effects[i] as Effect<Node>;
+    if (effect.kind === 'emit') step = joinSteps(step, deliver(step.state, effect.event, now));
+  }
   return step;
 }

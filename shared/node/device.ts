@@ -87,9 +87,9 @@ export function device(config: NodeConfig): Device {
   function stepClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
     const step = clocks(state.discipline).step(state.clock, input, now);
     if (step === undefined) return ignoreInput(state, input);
-    const effects = step.effects.map((e) =>
-      e.kind === 'send' ? { ...e, message: tagMessage(e.message, { election: 0, clock: state.clockSince, mutex: 0 }) } : e,
-    );
+    const since = { election: 0, clock: state.clockSince, mutex: 0 };
+    const effects =
+      since.clock === 0 ? step.effects : step.effects.map((e) => (e.kind === 'send' ? { ...e, message: tagMessage(e.message, since) } : e));
     return { state: { ...state, clock: step.state }, effects };
   }
 

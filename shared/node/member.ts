@@ -12,7 +12,7 @@ import type { Election } from '../elections/election.ts';
 import { isKindOfLock, isTimerOf, lockTimersOf } from '../locks/index.ts';
 import { type Input, type NodeId, type Reading, type Signal, unchanged, unreachable } from '../protocol.ts';
 import { type Duration, type Ppm, ppm } from '../time.ts';
-import { andThen, emitEvent, ignoreInput, type Message, type NodeStep, sendTo } from './composition.ts';
+import { andThen, emitEvent, ignoreInput, joinSteps, type Message, type NodeStep, sendTo } from './composition.ts';
 import { partsOf } from './parts.ts';
 import { isCommand, isOfElection, partOf, timersOf } from './routing.ts';
 import { isSameClock, isSameLock, type Setup, settingsOf } from './setup.ts';
@@ -53,10 +53,8 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
 
     step(state, input, now) {
       const checked = checkPauseAndLease(state, now);
-      // Handling the pause may have cleared or reset the timer that is firing now.
-      const isObsolete =
-        input.kind === 'timer' && checked.effects.some((e) => (e.kind === 'clear-timer' || e.kind === 'set-timer') && e.timer === input.timer);
-      return isObsolete ? checked : andThen(checked, (next) => dispatch(next, input, now));
+      if (checked === undefined) return dispatch(state, input, now);
+      return isTimerReplaced(input, checked) ? checked : joinSteps(checked, dispatch(checked.state, input, now));
     },
 
     applySetup(state, setup, now) {
@@ -112,14 +110,17 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
       : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
   }
 
-  /** Checks whether this node was paused, and then whether its lease as the leader has expired. Handles each case that applies. */
-  function checkPauseAndLease(state: MemberState, now: Reading): MemberStep {
+  /** Handles a pause of this node, and then the expiry of its lease as the leader. Returns `undefined` if neither has happened. */
+  function checkPauseAndLease(state: MemberState, now: Reading): MemberStep | undefined {
     const gap = detectStall(electionConfig.detector, state.detector, now);
-    const checked = gap === undefined ? unchanged(state) : handleStall(state, gap, now);
-    const { setup, election: electionPart } = checked.state;
-    const timer = electionFor(setup).expiredLeaseTimer(electionPart, now);
-    if (timer === undefined) return checked;
-    return andThen(checked, (next) => stepElection(next, { kind: 'timer', timer }, now));
+    if (gap === undefined) return checkLease(state, now);
+    const resumed = handleStall(state, gap, now);
+    return joinSteps(resumed, checkLease(resumed.state, now) ?? unchanged(resumed.state));
+  }
+
+  function checkLease(state: MemberState, now: Reading): MemberStep | undefined {
+    const timer = electionFor(state.setup).expiredLeaseTimer(state.election, now);
+    return timer === undefined ? undefined : stepElection(state, { kind: 'timer', timer }, now);
   }
 
   function handleStall(state: MemberState, gap: Duration, now: Reading): MemberStep {
@@ -156,7 +157,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
 
   function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
-    if (message.kind === 'heartbeat.beat') return andThen(stepDetector(state, input, now), (next) => stepElection(next, input, now));
+    if (message.kind === 'heartbeat.beat') return receiveHeartbeat(state, input, now);
     if (message.kind === 'node.leader') return sendTo(state, from, leaderMessageOf(state.election.leadership));
     const term = isCommand(message.kind) && 'term' in message ? message.term : null;
     if (term !== null && isStale(state.election.leadership, term)) {
@@ -165,6 +166,11 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
     if (message.kind !== 'cristian.request') return route(state, input, message.kind, now);
     const reply = answerTimeRequest(state.clock.state.sync, message, input.departed, now, selfSlew(state, now));
     return reply === undefined ? ignoreInput(state, input) : sendTo(state, from, reply);
+  }
+
+  function receiveHeartbeat(state: MemberState, input: Message, now: Reading): MemberStep {
+    const detected = stepDetector(state, input, now);
+    return joinSteps(detected, stepElection(detected.state, input, now));
   }
 
   /** Passes an input to the part that handles `name`, which is the kind of a message or a command, or a timer. */
@@ -204,6 +210,10 @@ function signalsOf({ peer, incarnation, suspected }: PeerRecord): readonly Signa
   if (suspected) return [{ kind: 'suspected', peer }];
   return incarnation === undefined ? [] : [{ kind: 'trusted', peer, incarnation }];
 }
+
+/** Whether handling a pause has cleared or reset the timer that is firing now. */
+const isTimerReplaced = (input: Input<Node>, { effects }: MemberStep): boolean =>
+  input.kind === 'timer' && effects.some((e) => (e.kind === 'clear-timer' || e.kind === 'set-timer') && e.timer === input.timer);
 
 /** Whether an input belongs to the running lock or to its critical section. */
 const isOfLock = ({ mutex: algorithm }: Setup, { kind }: Input<Node>, name: string): boolean =>

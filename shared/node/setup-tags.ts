@@ -12,9 +12,11 @@ export const newestSetup = ({ setup, switchProgress: { due } }: MemberState): Se
  * lock).
  */
 export function tagOutgoing(step: NodeStep<MemberState>): NodeStep<MemberState> {
-  const { state, effects } = step;
+  return newestSetup(step.state).number === 0 || step.effects.length === 0 ? step : tagEffects(step);
+}
+
+function tagEffects({ state, effects }: NodeStep<MemberState>): NodeStep<MemberState> {
   const { number, term } = newestSetup(state);
-  if (number === 0 || effects.length === 0) return step;
   const tag = (message: Node['message']): Node['message'] =>
     message.kind === 'heartbeat.beat'
       ? { ...message, setup: number, ...(term === null ? {} : { ordered: term }) }

@@ -25,7 +25,7 @@ import {
   unchanged,
 } from '../protocol.ts';
 import { milliseconds } from '../time.ts';
-import { andThen, emitEvent, type Message, type NodeStep, sendTo } from './composition.ts';
+import { andThen, emitEvent, joinSteps, type Message, type NodeStep, sendTo } from './composition.ts';
 import { switchedPartOf } from './routing.ts';
 import {
   type Choice,
@@ -71,23 +71,42 @@ export function switchable(inner: SwitchableMember): MemberNode {
     step(state, input, now) {
       const result = dispatch(state, input, now);
       const { due } = result.state.switchProgress;
-      return due === undefined || isInside(result.state) ? result : andThen(result, (next) => adopt(next, due, now));
+      return due === undefined || isInside(result.state) ? result : joinSteps(result, adopt(result.state, due, now));
     },
   };
 
   function dispatch(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
+    if (input.kind === 'message') return receive(state, input, now);
     if (input.kind === 'command' && input.command.kind === 'node.switch') return handleCommand(state, input.command, now);
     if (input.kind === 'timer' && input.timer === 'node.switch') return sendReminders(state, now);
-    if (input.kind !== 'message') return run(state, input, now);
+    return run(state, input, now);
+  }
+
+  function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
-    if (message.kind === 'node.switch') return receiveSwitch(state, from, message, now);
-    if (message.kind === 'node.switched') return handleReport(state, from, message, now);
-    if (message.kind === 'node.outrun') return handleNewerToken(state, message, now);
-    if (message.kind === 'ledger.refused') return andThen(run(state, input, now), (next) => handleNewerToken(next, message, now));
-    if (message.kind === 'heartbeat.beat') return andThen(run(state, input, now), (next) => updateIfBehind(next, from, message));
-    const part = switchedPartOf(message.kind);
-    if (part !== undefined && (message.setup ?? 0) !== state.setup.since[part]) return handleOtherSetup(state, input);
-    return andThen(part === 'mutex' && isClosed(state) ? open(state, now) : unchanged(state), (next) => run(next, input, now));
+    switch (message.kind) {
+      case 'heartbeat.beat': {
+        const step = run(state, input, now);
+        return isBehind(message, step.state) ? joinSteps(step, sendNewestSetup(step.state, from)) : step;
+      }
+      case 'node.switch':
+        return receiveSwitch(state, from, message, now);
+      case 'node.switched':
+        return handleReport(state, from, message, now);
+      case 'node.outrun':
+        return handleNewerToken(state, message, now);
+      case 'ledger.refused': {
+        const step = run(state, input, now);
+        return joinSteps(step, handleNewerToken(step.state, message, now));
+      }
+      default: {
+        const part = switchedPartOf(message.kind);
+        if (part !== undefined && (message.setup ?? 0) !== state.setup.since[part]) return handleOtherSetup(state, input);
+        if (part !== 'mutex' || !isClosed(state)) return run(state, input, now);
+        const opened = open(state, now);
+        return joinSteps(opened, run(opened.state, input, now));
+      }
+    }
   }
 
   /** Passes an input to the running parts. */
@@ -95,11 +114,9 @@ export function switchable(inner: SwitchableMember): MemberNode {
     return tagOutgoing(inner.step(state, input, now));
   }
 
-  /** Sends the newest setup to a peer whose heartbeat shows that it is behind. */
-  function updateIfBehind(state: MemberState, from: NodeId, { setup: number = 0, ordered }: SetupTags): MemberStep {
+  function sendNewestSetup(state: MemberState, to: NodeId): MemberStep {
     const { due, open: isOpen } = state.switchProgress;
-    const behind = compareSetupVersions({ number, term: ordered ?? null }, newestSetup(state)) < 0;
-    return behind ? sendTo(state, from, { kind: 'node.switch', ...newestSetup(state), opens: isOpen && due === undefined }) : unchanged(state);
+    return sendTo(state, to, { kind: 'node.switch', ...newestSetup(state), opens: isOpen && due === undefined });
   }
 
   /**
@@ -240,6 +257,12 @@ export function switchable(inner: SwitchableMember): MemberNode {
     );
     return andThen(opened, (next) => tagOutgoing(inner.open(next, now)));
   }
+}
+
+/** Whether a heartbeat shows that its sender knows only an older switch than this member does. */
+function isBehind(heartbeat: SetupTags, state: MemberState): boolean {
+  const newest = newestSetup(state);
+  return newest.number > 0 && compareSetupVersions({ number: heartbeat.setup ?? 0, term: heartbeat.ordered ?? null }, newest) < 0;
 }
 
 const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase === 'held';
