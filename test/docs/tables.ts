@@ -52,10 +52,10 @@ function commandSection(command, prefix = '') {
   const subcommands = command.commands.map((subcommand) => commandSection(subcommand, `${name} `));
   if (subcommands.length > 0) return subcommands.join('\n\n');
   const options = command.options.filter(({ hidden }) => !hidden);
-  const isShort = options.length <= 5;
+  const isShort = options.filter(({ long }) => long !== '--kubernetes').length <= 5;
   const words = [command.usage().replace('[options]', '').trim(), ...(isShort ? options.map(({ flags }) => `[${flags}]`) : ['[options]'])];
-  // The page explains `--project` and the usual `--json` once, so a short synopsis needs no row for them.
-  const isCommon = ({ long, description }) => long === '--project' || description === 'print one JSON object';
+  // The page explains `--project`, `--kubernetes` and the usual `--json` once, so a short synopsis needs no row for them.
+  const isCommon = ({ long, description }) => ['--project', '--kubernetes'].includes(long) || description === 'print one JSON object';
   const rows = [
     ...command.registeredArguments.filter((each) => each.description).map((each) => [code(each.name()), prose(help.argumentDescription(each))]),
     ...options.filter((each) => !(isShort && isCommon(each))).map((each) => [code(each.flags), prose(help.optionDescription(each))]),

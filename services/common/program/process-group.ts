@@ -46,6 +46,8 @@ for group in $groups; do kill -s STOP -- "-$group"; end "$group"; kill -s KILL -
 export interface Guard {
   add(group: number): void;
   remove(group: number): void;
+  /** Lets this thread end while the guard runs. */
+  unref(): void;
   /** Resolves when the guard has ended. */
   close(): Promise<void>;
 }
@@ -69,6 +71,7 @@ export function startGuard(): Guard {
       groups.delete(group);
       update();
     },
+    unref: () => shell.unref(),
     close() {
       shell.stdin?.end();
       return ended;

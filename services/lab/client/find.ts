@@ -21,8 +21,8 @@ import { createFileUndoStore } from './undo-files.ts';
 
 /** A handle to a running cluster. */
 export interface RunningCluster {
-  readonly runtime: 'processes' | 'docker';
-  /** The name shown to the user: the console's URL, or the Compose project. */
+  readonly runtime: 'processes' | 'docker' | 'kubernetes';
+  /** The name shown to the user: the console's URL, the Compose project, or the Kubernetes context and namespace. */
   readonly name: string;
   readonly console: ConsoleEndpoint;
   /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
@@ -34,6 +34,8 @@ export interface RunningCluster {
    * function before it exits. The function is absent if the cluster ends timed faults by itself.
    */
   readonly undoTimedFaults?: () => Promise<readonly ExpiryResult[]>;
+  /** Ends the connection to a Kubernetes cluster. It also ends when the program exits. */
+  readonly close?: () => void;
 }
 
 export interface ClusterSelector {
@@ -116,7 +118,7 @@ const processCluster = (run: RunFile): RunningCluster => {
   };
 };
 
-function resolveName(nameOrId: string, all: readonly { readonly id: number; readonly name: string }[]): string {
+export function resolveName(nameOrId: string, all: readonly { readonly id: number; readonly name: string }[]): string {
   const found = findNode(all, nameOrId);
   if (found === undefined) throw usageFailure(`there is no node ${nameOrId}: use one of ${all.map(({ name }) => name).join(', ')}`);
   return found.name;

@@ -8,11 +8,11 @@ import { findNode } from '../../../shared/scenario/command-parser.ts';
 import type { Result } from '../../console/control/process-control.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
-import { findCluster, type RunningCluster } from '../client/find.ts';
+import type { RunningCluster } from '../client/find.ts';
+import { type ClusterFlags, openCluster } from '../client/open.ts';
 import { Failure, usageFailure } from '../failure.ts';
 
-export interface LiveFlags {
-  readonly project?: string | undefined;
+export interface LiveFlags extends ClusterFlags {
   readonly json?: boolean | undefined;
 }
 
@@ -22,21 +22,26 @@ export interface CommandOutput {
   readonly text: string;
 }
 
-export const addLiveOptions = (command: Command): Command =>
+/** Adds the options of `ClusterFlags`. */
+export const addClusterOptions = (command: Command): Command =>
   command
-    .option('--project <name>', 'use this Compose project (default: the cluster started from this folder)')
-    .option('--json', 'print one JSON object');
+    .option('--project <name>', 'use this Compose project or Kubernetes namespace (default: the cluster started from this folder)')
+    .option('--kubernetes <context>', 'use the namespace lockstep in this context of kubectl');
+
+export const addLiveOptions = (command: Command): Command => addClusterOptions(command).option('--json', 'print one JSON object');
 
 /** Finds the cluster, runs `action` on it and prints the result. `logProgress` prints a line while the action is still running. */
 export async function runOnCluster(
-  { project, json }: LiveFlags,
+  { json, ...selection }: LiveFlags,
   action: (cluster: RunningCluster, logProgress: (line: string) => void) => Promise<CommandOutput>,
 ): Promise<void> {
-  const cluster = findCluster(project);
+  const cluster = await openCluster(selection);
+  // The console's `world` is `docker` for containers of any kind.
+  const world = cluster.runtime === 'kubernetes' ? 'docker' : cluster.runtime;
   const clusterLabel = `(${cluster.runtime}, ${cluster.name})`;
   try {
     const { fields, text } = await action(cluster, json === true ? () => undefined : (line) => console.log(line));
-    console.log(json === true ? JSON.stringify({ ok: true, ...fields, world: cluster.runtime, cluster: cluster.name }) : `${text} ${clusterLabel}`);
+    console.log(json === true ? JSON.stringify({ ok: true, ...fields, world, cluster: cluster.name }) : `${text} ${clusterLabel}`);
   } catch (error) {
     throw error instanceof Failure ? new Failure(`${error.message} ${clusterLabel}`, error.exitCode) : error;
   }

@@ -1,5 +1,5 @@
 /**
- * `lockstep agent`: runs on the Docker host, and stops, starts and pauses containers for the console.
+ * `lockstep agent`: runs on the Docker host or next to kubectl, and stops, starts and pauses containers for the console.
  *
  * No container has access to the Docker engine. So without the agent, the console can only tell a node to kill or pause itself. While the agent runs,
  * the console sends these commands to the agent instead. Then whole containers stop and start, and a paused node can be resumed early.
@@ -9,10 +9,12 @@ import { WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../../../shared/backoff.ts';
 import type { ActedMessage, ActMessage } from '../../../console/control/process-channel.ts';
 import { processCommands } from '../../../console/control/process-control.ts';
-import { findCluster, type RunningCluster } from '../../client/find.ts';
+import type { RunningCluster } from '../../client/find.ts';
+import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import type { TimedFaults } from '../../client/timed-faults.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
+import { addClusterOptions } from '../live.ts';
 
 const examples = `
 Examples:
@@ -24,28 +26,41 @@ Examples:
 const goingAwayCode = 1001;
 
 export function registerAgent(program: Command): void {
-  program
+  const command = program
     .command('agent')
     .alias('hands')
     .description('let the web UI kill, restart, pause and resume containers while this command runs')
-    .addHelpText('before', examples)
-    .option('--project <name>', 'use this Compose project (default: the cluster started from this folder)')
-    .action(({ project }: { readonly project?: string }) => runAgent(project));
+    .addHelpText('before', examples);
+  addClusterOptions(command).action(runAgent);
 }
 
-async function runAgent(project: string | undefined): Promise<void> {
-  const cluster = findCluster(project);
-  if (cluster.runtime !== 'docker') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: \`lockstep up\` does this job`);
+async function runAgent(flags: ClusterFlags): Promise<void> {
+  const cluster = await openCluster(flags);
+  cluster.close?.();
+  if (cluster.runtime === 'processes') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: \`lockstep up\` does this job`);
   const { control, undoTimedFaults } = cluster;
   const stopSignal = createInterruptSignal();
   for (let failures = 0; !stopSignal.aborted; ) {
-    const wasConnected = await serve(findCluster(project), control, stopSignal);
+    const current = await openCluster(flags);
+    const wasConnected = hasConsole(current) && (await serve(current, control, stopSignal));
+    current.close?.();
     failures = wasConnected ? 0 : failures + 1;
     if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
   }
   console.log('ending timed faults: paused nodes resume and killed nodes restart');
   await undoTimedFaults?.();
   process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.success : exitCodes.interrupted);
+}
+
+/** A console on Kubernetes has no URL or token while its pod is being replaced. */
+function hasConsole(cluster: RunningCluster): boolean {
+  try {
+    return cluster.runtime !== 'kubernetes' || cluster.console.token !== undefined;
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    console.log(`trying again: ${error.message}`);
+    return false;
+  }
 }
 
 /** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */

@@ -7,21 +7,21 @@ import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
 import { nodesIn } from '../../../../shared/replay/guess.ts';
 import type { Duration } from '../../../../shared/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
-import { findCluster } from '../../client/find.ts';
+import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { parseDurationOption } from '../../options.ts';
 import { openOutput, refuseToOverwrite } from '../../output.ts';
 import { commonSpan } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
+import { addClusterOptions } from '../live.ts';
 
 type FormatName = ExportFormatName | 'jsonl';
 const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
 
-interface Flags extends Readonly<Partial<Record<FormatName, boolean>>> {
+interface Flags extends ClusterFlags, Readonly<Partial<Record<FormatName, boolean>>> {
   readonly from?: Duration;
   readonly until?: Duration;
   readonly to?: string;
-  readonly project?: string;
 }
 
 interface Source {
@@ -58,14 +58,14 @@ export function registerExport(program: Command): void {
     .addOption(new Option('--from <time>', 'start this long after the first event (default: 0s)').argParser(parseDurationOption).conflicts('jsonl'))
     .addOption(
       new Option('--until <time>', 'end this long after the first event (default: at the end)').argParser(parseDurationOption).conflicts('jsonl'),
-    )
-    .option('--project <name>', 'use this Compose project, even if it was started from another folder')
+    );
+  addClusterOptions(exportCommand)
     .option('--to <file>', 'write to this file (default: standard output)')
     .action(async (path: string | undefined, flags: Flags, command: Command) => {
       const format = formatNames.find((name) => flags[name] === true);
       if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
       if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
-      const source = path === undefined ? await loadFromConsole(flags.project) : loadFromFile(path);
+      const source = path === undefined ? await loadFromConsole(flags) : loadFromFile(path);
       const { text, warning }: ExportResult = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
       if (flags.to === undefined) process.stdout.write(`${text}\n`);
       else {
@@ -85,8 +85,8 @@ function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags)
   return excerpt;
 }
 
-async function loadFromConsole(project: string | undefined): Promise<Source> {
-  const { console: endpoint } = findCluster(project);
+async function loadFromConsole(flags: ClusterFlags): Promise<Source> {
+  const { console: endpoint } = await openCluster(flags);
   const { nodes } = await fetchState(endpoint);
   // A console of release 0.1.0 reports neither `run` nor `completeUntilUs`.
   const { run, completeUntilUs } = await fetchRunInfo(endpoint);
