@@ -178,7 +178,7 @@ export class Monitor {
     }
     this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up);
     this.suspicions.classifyDue(snapshot.atUs);
-    this.#running = runningOf(snapshot.state.setup) ?? this.#running;
+    if (snapshot.state.setup !== this.#snapshot.state.setup) this.#running = runningOf(snapshot.state.setup) ?? this.#running;
     const verdicts = this.#checker.verdicts();
     for (const { rule, verdict } of verdicts) {
       const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;

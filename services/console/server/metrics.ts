@@ -10,6 +10,7 @@ import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
 import type { CostEdge, MetricName } from '../../../shared/metrics.ts';
 import { wireVersions } from '../../../shared/wire.ts';
+import type { MetricText } from '../../common/metrics/exposition.ts';
 import { createMeters } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
 import type { Monitor } from '../monitor/monitor.ts';
@@ -26,9 +27,12 @@ export function consoleMetrics(
   monitor: Monitor,
   live: Pick<Live, 'viewers' | 'dropped'>,
   own: { readonly version: string; readonly url: string },
+  processMetrics?: MetricText,
 ): Scrape {
   const currentLabels = () => ({ ...labelsOf('console', monitor.running), rules: invariants });
-  const registry = createMeters('console', { ...currentLabels(), peers: [], members: [] });
+  let { running } = monitor;
+  let labels = currentLabels();
+  const registry = createMeters('console', { ...labels, peers: [], members: [] }, processMetrics);
   const lastTotals = new Map<string, number>();
   let expectedByKind: Readonly<Record<string, number>> = {};
   registry.set('lockstep_build_info', { version: own.version, wire: `${wireVersions.most}`, node_version: process.versions.node }, 1);
@@ -43,8 +47,11 @@ export function consoleMetrics(
 
   function refresh(): void {
     const { spreadUs, hosts, verdicts, elections, ledger } = monitor.snapshot.state;
-    const labels = currentLabels();
-    registry.setLabels(labels);
+    if (monitor.running !== running) {
+      running = monitor.running;
+      labels = currentLabels();
+      registry.setLabels(labels);
+    }
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
     registry.set('lockstep_console_viewers', {}, live.viewers());

@@ -11,6 +11,7 @@ import type { NodeId } from '../../../shared/protocol.ts';
 import { wireVersions } from '../../../shared/wire.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
+import type { MetricText } from '../../common/metrics/exposition.ts';
 import { type Meters, createMeters as registerMeters } from '../../common/metrics.ts';
 import type { LocalSnapshot } from '../runtime.ts';
 import { ElectionMeter } from './election-meter.ts';
@@ -37,15 +38,16 @@ interface MetricsSetup {
   /** Returns the current state of the raw clock. */
   readonly oscillator: () => Oscillator;
   readonly nameOf: (id: number) => string;
+  readonly processMetrics?: MetricText;
 }
 
-export function createNodeMetrics({ config, peers, version, oscillator, nameOf }: MetricsSetup, wallUs: number): NodeMetrics {
+export function createNodeMetrics({ config, peers, version, oscillator, nameOf, processMetrics }: MetricsSetup, wallUs: number): NodeMetrics {
   const { self, node } = config;
   const clock = self.role === 'member' ? node.clock : node.servers === 'all' ? 'marzullo' : 'cristian';
   const labels = labelsOf(self.role, { clock, election: node.election, mutex: node.mutex?.algorithm });
   const members = peers.filter(({ role }) => role === 'member');
   const namesOf = (nodes: readonly Peer[]): readonly string[] => nodes.map(({ name }) => name);
-  const meters = registerMeters(self.role, { ...labels, peers: namesOf(peers), members: namesOf(members), rules: [] });
+  const meters = registerMeters(self.role, { ...labels, peers: namesOf(peers), members: namesOf(members), rules: [] }, processMetrics);
   const elections = new ElectionMeter(labels.election, node.election?.mode, meters);
   const mutex = new MutexMeter(labels.mutex, meters);
   const messages = new MessageMeter(labels.kinds, meters);
