@@ -3,9 +3,8 @@
  *
  * No browser should connect here, so every WebSocket upgrade with an `Origin` header is rejected.
  */
-import type { IncomingMessage } from 'node:http';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import express, { type Express } from 'express';
 import helmet from 'helmet';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { HostCheck } from './host-header.ts';
@@ -70,42 +69,68 @@ function rejectUpgrade(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`, () => socket.destroy());
 }
 
-/** The routes that every program serves on its internal, unpublished port. */
-export function createRoutes(isKnownHost: HostCheck, { missing, readiness, errorFields, state, metrics, targets }: RouteSources): Express {
-  const app = express();
-  app.disable('x-powered-by');
-  app.disable('etag');
-  app.use(
-    helmet({
-      contentSecurityPolicy: { useDefaults: false, directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] } },
-      strictTransportSecurity: false,
-    }),
-  );
-  app.use((request, response, next) => {
-    if (isKnownHost(request.headers.host)) next();
-    else response.status(403).json({ ...errorFields, error: 'the Host header is not a name of this cluster' });
-  });
-  app.get('/healthz', (_, response) => {
-    response.json({ ok: true });
-  });
-  app.get('/readyz', (_, response) => {
+/**
+ * The routes that every program serves on its internal, unpublished port. They use no web framework: Prometheus calls them every second, and a node
+ * would load the framework for nothing else.
+ */
+export function createRoutes(isKnownHost: HostCheck, { missing, readiness, errorFields, state, metrics, targets }: RouteSources): RequestListener {
+  const headers = securityHeaders();
+  const failure = (status: number, error: string): Answer => json({ ...errorFields, error }, status);
+  const ready = (): Answer => {
     const unmet = missing();
-    response.status(unmet.length === 0 ? 200 : 503).json({ ready: unmet.length === 0, missing: unmet, ...readiness?.() });
-  });
-  if (state !== undefined)
-    app.get('/state', (_, response) => {
-      response.json(state());
-    });
-  if (metrics !== undefined)
-    app.get('/metrics', async (_, response) => {
-      response.set('Content-Type', metrics.contentType).send(await metrics.text());
-    });
-  if (targets !== undefined)
-    app.get('/targets', (request, response) => {
-      response.json(targets(request.headers.host));
-    });
-  app.use((_, response) => {
-    response.status(404).json({ ...errorFields, error: 'not found' });
-  });
-  return app;
+    return json({ ready: unmet.length === 0, missing: unmet, ...readiness?.() }, unmet.length === 0 ? 200 : 503);
+  };
+  const routes = new Map<string, Route | undefined>([
+    ['/healthz', () => json({ ok: true })],
+    ['/readyz', ready],
+    ['/state', state && (() => json(state()))],
+    ['/metrics', metrics && (async () => ({ status: 200, type: metrics.contentType, body: await metrics.text() }))],
+    ['/targets', targets && ((host) => json(targets(host)))],
+  ]);
+
+  function answer({ method, url = '', headers: { host } }: IncomingMessage): ReturnType<Route> {
+    if (!isKnownHost(host)) return failure(403, 'the Host header is not a name of this cluster');
+    const route = method === 'GET' || method === 'HEAD' ? (routes.get(url) ?? routes.get(routeNameOf(url))) : undefined;
+    return route === undefined ? failure(404, 'not found') : route(host);
+  }
+
+  return async (request, response) => {
+    let result: Answer;
+    try {
+      result = await answer(request);
+    } catch (error) {
+      result = failure(500, `internal error: ${error instanceof Error ? error.message : error}`);
+    }
+    const body = Buffer.from(result.body);
+    response.writeHead(result.status, [...headers, 'Content-Type', result.type, 'Content-Length', `${body.length}`]).end(body);
+  };
+}
+
+interface Answer {
+  readonly status: number;
+  readonly type: string;
+  readonly body: string;
+}
+
+/** `host` is the request's Host header. */
+type Route = (host: string | undefined) => Answer | Promise<Answer>;
+
+const json = (value: unknown, status = 200): Answer => ({ status, type: 'application/json; charset=utf-8', body: JSON.stringify(value) });
+
+/** The path of a request target, in lower case and without a final slash. A proxy may send a whole URL as the target. */
+const routeNameOf = (url: string): string =>
+  url
+    .toLowerCase()
+    .replace(/^https?:\/\/[^/]*/, '')
+    .replace(/\/?([?#].*)?$/, '');
+
+/** Helmet's headers, as names and values in turn. They are the same for every response. */
+function securityHeaders(): readonly string[] {
+  const headers: string[] = [];
+  const response = { setHeader: (name: string, value: string) => headers.push(name, value), removeHeader: () => undefined };
+  helmet({
+    contentSecurityPolicy: { useDefaults: false, directives: { defaultSrc: ["'none'"], frameAncestors: ["'none'"] } },
+    strictTransportSecurity: false,
+  })({} as IncomingMessage, response as unknown as ServerResponse, () => undefined);
+  return headers;
 }
