@@ -6,19 +6,24 @@
  * at once.
  *
  * A node's watermark is the time up to which it has sent all its events.
+ *
+ * Frames are timestamped when they arrive, but decoded together just before the next snapshot, which takes much less CPU time than decoding each one
+ * at once. The result of a command does not wait.
  */
-import { WebSocket } from 'ws';
+import type { RawData, WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
 import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../common/cluster.ts';
 import { createLogThrottle, sanitise } from '../common/log.ts';
 import { createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../common/net/handshake.ts';
 import { keepAlive, slowKeepAlive } from '../common/net/liveness.ts';
-import { connectTimeoutMs, dialLimits, payloadLimits } from '../common/net/socket-limits.ts';
+import { connectTimeoutMs, payloadLimits } from '../common/net/socket-limits.ts';
+import type { Ticker } from '../common/ticker.ts';
 import type { Command } from './control/commands.ts';
 import type { Result, SendCommand } from './control/process-control.ts';
 import type { Monitor } from './monitor/monitor.ts';
 import type { NodeRecord } from './monitor/node-record.ts';
 import type { Unreadable } from './monitor/types.ts';
+import { createNodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
 export interface CollectorOptions {
@@ -33,6 +38,8 @@ export interface CollectorOptions {
   random(): number;
   /** The interval between pings on each connection. */
   readonly pingMs: number;
+  /** Frames are decoded on its ticks. Without it, they are decoded at once. */
+  readonly ticker?: Pick<Ticker, 'onTick'>;
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
   debug?(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Called when a node has connected or reconnected and can receive commands. */
@@ -46,6 +53,10 @@ export interface Collector {
 
 /** In bytes. Events arrive in batches, and one event may be larger than any frame between peers. */
 const maxBatchBytes = 1024 * 1024;
+/** Waiting frames are decoded before the next tick if they exceed this size, in bytes. */
+const maxWaitingBytes = 256 * 1024;
+/** The memory that a waiting frame needs in addition to its data. */
+const frameOverheadBytes = 256;
 const commandTimeoutMs = 3_000;
 const maxLoggedKinds = 200;
 /** Error codes that mean that the process or its machine is gone. A paused process still accepts the connection, but sends nothing. */
@@ -59,8 +70,9 @@ const maxBacklogChars = 8 * 1024 * 1024;
 const maxCharsPerWatermark = 1024 * 1024;
 
 export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, options: CollectorOptions): Collector {
-  const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, warn, debug, onConnected } = options;
+  const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, ticker, warn, debug, onConnected } = options;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
+  const dialler = createNodeDialler(cluster, identity, pingMs);
   const roles = rolesOf(cluster);
   const backlogPerNode = Math.floor(maxBacklogChars / cluster.length);
   /**
@@ -78,6 +90,10 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
   const logThrottled = createLogThrottle();
   let commandCount = 0;
   let isClosed = false;
+  /** One function for each frame that has arrived and is not decoded yet, in order of arrival. */
+  const waiting: (() => void)[] = [];
+  let waitingBytes = 0;
+  ticker?.onTick(handleWaitingFrames);
 
   for (const peer of cluster) {
     const node = monitor.nodes.find(({ id }) => id === peer.id);
@@ -85,7 +101,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
   }
 
   function connect(peer: Peer, node: NodeRecord, attempt: number): void {
-    const socket = new WebSocket(`ws://${peer.host}:${peer.port}/history`, { ...dialLimits(pingMs), ...payloadLimits(maxBatchBytes) });
+    const socket = dialler.dial(peer, payloadLimits(maxBatchBytes));
     sockets.add(socket);
     let failures = attempt + 1;
     let closeReason: string | undefined;
@@ -117,6 +133,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     }
     socket.on('close', (code, reason) => {
       sockets.delete(socket);
+      if (!isClosed) handleWaitingFrames();
       if (connections.get(node) === socket) {
         connections.delete(node);
         if (!isClosed)
@@ -135,12 +152,24 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     reconnectTimers.add(timer);
   }
 
+  function handleWaitingFrames(): void {
+    waitingBytes = 0;
+    for (const handle of waiting.splice(0)) handle();
+  }
+
   function listen(socket: WebSocket, node: NodeRecord, isNewer: boolean): void {
     /** How far the monotonic clock of the node's host is ahead of the console's. */
     let aheadUs = 0;
     let isElsewhere = false;
     socket.on('message', (data, binary) => {
-      const sender = { node: node.id, cluster: roles, wallUs: wallUs(), isNewer, nowUs: nowUs(), aheadUs, isElsewhere };
+      const arrivedUs = nowUs();
+      waiting.push(() => handleFrame(data, binary, arrivedUs));
+      waitingBytes += (data as Buffer).length + frameOverheadBytes;
+      if (ticker === undefined || pendingCommands.size > 0 || waitingBytes > maxWaitingBytes) handleWaitingFrames();
+    });
+
+    function handleFrame(data: RawData, binary: boolean, arrivedUs: number): void {
+      const sender = { node: node.id, cluster: roles, wallUs: wallUs(), isNewer, nowUs: arrivedUs, aheadUs, isElsewhere };
       const text = String(data);
       const frame = binary ? undefined : decodeNodeFrame(text, sender);
       if (frame === undefined)
@@ -150,7 +179,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
         if (frame.type === 'hello') {
           isElsewhere = frame.bootId !== bootId;
           const isShared = usesHostClocks && frame.host !== undefined && frame.host.source !== 'counter';
-          aheadUs = isElsewhere && !isShared ? frame.trueUs - nowUs() : 0;
+          aheadUs = isElsewhere && !isShared ? frame.trueUs - arrivedUs : 0;
         }
         if (frame.type === 'events') {
           for (const unreadable of frame.unreadable ?? []) logUnreadable(node, unreadable);
@@ -162,9 +191,9 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
             return;
           }
         } else if (frame.type === 'upto') charsSinceWatermark.delete(node);
-        monitor.handleFrame(node, frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame, nowUs());
+        monitor.handleFrame(node, frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame, arrivedUs);
       }
-    });
+    }
   }
 
   function logUnreadable(node: NodeRecord, { kind, why }: Unreadable): void {
@@ -195,6 +224,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     sendCommand,
     close() {
       isClosed = true;
+      dialler.close();
       for (const timer of reconnectTimers) clearTimeout(timer);
       for (const socket of sockets) socket.terminate();
     },

@@ -11,8 +11,10 @@ import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog } from '../common/log.ts';
+import { startProcessMetrics } from '../common/metrics/process.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
+import { Ticker } from '../common/ticker.ts';
 import { WallAnchor } from '../common/wall-anchor.ts';
 import { startCollector } from './collector.ts';
 import { type Config, readConfig } from './config.ts';
@@ -33,7 +35,8 @@ import { routeWebSockets } from './server/sockets.ts';
 import { writeTokenFile } from './server/token-file.ts';
 import { startReport } from './start-report.ts';
 
-const tickMs = 100;
+/** The console's ticks come this long after those of the nodes, when the nodes' reports have arrived. */
+const tickOffsetMs = 15;
 /** A longer gap between two ticks means that the console itself stalled. Silence during that gap says nothing about the nodes. */
 const stallThresholdUs = 1_000_000;
 const configErrorExitCode = 78;
@@ -51,6 +54,7 @@ async function run(config: Config): Promise<void> {
     origin: { release: version, config: config.recorded },
     heartbeatFaults: config.heartbeatFaults,
   });
+  const ticker = new Ticker(tickOffsetMs);
   const collector = startCollector(cluster, config.key, monitor, {
     nowUs,
     bootId: bootId(),
@@ -58,6 +62,7 @@ async function run(config: Config): Promise<void> {
     wallUs: wallNow,
     random: Math.random,
     pingMs: config.pingMs,
+    ticker,
     warn: (fields, message) => log.warn(fields, message),
     debug: (fields, message) => log.debug(fields, message),
     onConnected: (node) => void links.syncNode(node),
@@ -98,7 +103,7 @@ async function run(config: Config): Promise<void> {
     can: commands.executors,
   });
   routeWebSockets(port.server, access, { '/live': live, '/agent': agent, '/hands': agent });
-  const health = createHealthPort(config, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }));
+  const health = createHealthPort(config, monitor, consoleMetrics(monitor, live, { version, url: config.publicUrl }, startProcessMetrics(ticker)));
 
   await Promise.all([
     listen(port.server, config.listenHost, config.consolePort, 'CONSOLE_PORT'),
@@ -113,7 +118,7 @@ async function run(config: Config): Promise<void> {
   const url = launcher === undefined ? webUiUrl({ consoleUrl: config.publicUrl, token: access.operatorToken }) : undefined;
   const logProgress = progressLogger(log, url);
   let lastTickUs = nowUs();
-  const tickTimer = setInterval(() => {
+  ticker.onTick(() => {
     const now = nowUs();
     if (now - lastTickUs > stallThresholdUs) monitor.handleStall(now - lastTickUs);
     lastTickUs = now;
@@ -121,12 +126,12 @@ async function run(config: Config): Promise<void> {
     live.tick();
     logProgress(monitor.snapshot.state);
     report?.(monitor.snapshot.state);
-  }, tickMs);
+  });
 
   closeWithGrace({ delay: 3_000, logger: false }, async ({ err, signal }) => {
     if (err !== undefined) log.fatal({ err }, 'exits because of an internal error');
     else log.info({ signal }, 'stopped');
-    clearInterval(tickTimer);
+    ticker.stop();
     collector.close();
     live.close();
     agent.close();

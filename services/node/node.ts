@@ -21,9 +21,11 @@ import { FirstSamples } from '../common/first-samples.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLogThrottle, type Logger, sanitise } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
+import { startProcessMetrics } from '../common/metrics/process.ts';
 import { createAcceptor, type HandshakeFailure, type Identity, runHandshake, SeenNonces } from '../common/net/handshake.ts';
 import { createHostCheck } from '../common/net/host-header.ts';
 import { serve } from '../common/net/http.ts';
+import { Ticker } from '../common/ticker.ts';
 import { History } from './control/history.ts';
 import { prepareProcessFault } from './control/process-faults.ts';
 import { watchStalls } from './control/stalls.ts';
@@ -119,6 +121,7 @@ export function startNode(
 
   const identity: Identity = { key: config.key, cluster: fingerprint(cluster), id: self.id, incarnation: restored.incarnation };
   const history = new History();
+  const ticker = new Ticker();
   const logEvent = eventLogger(log, nameOf, config.node.berkeley.average);
   const throttle = createLogThrottle();
   const mutexTracker = new MutexTracker(config.node.mutex);
@@ -156,7 +159,14 @@ export function startNode(
       superseded.resolve(`another process with the id ${label} started later and is connected to ${peer.name}: give each node a unique NODE_ID`);
     },
   });
-  const metricsSetup = { config, peers: transport.peers, version, oscillator: () => restored.clock.oscillator, nameOf };
+  const metricsSetup = {
+    config,
+    peers: transport.peers,
+    version,
+    oscillator: () => restored.clock.oscillator,
+    nameOf,
+    processMetrics: startProcessMetrics(ticker),
+  };
   const nodeMetrics = createNodeMetrics(metricsSetup, wallNow());
   const { meters } = nodeMetrics;
   const counts = new MessageCounter(nodeMetrics.kinds, nodeMetrics.countMessage);
@@ -194,8 +204,8 @@ export function startNode(
     history,
     recordedUpTo: () => runtime.recordedUpTo(),
     host,
-    counts: () => counts.all(),
-    awaits: () => mutexTracker.awaits(runtime.snapshot().state),
+    counts: () => counts.byKind,
+    awaits: () => mutexTracker.awaits(runtime.state),
     pingMs: config.pingMs,
     handleCommand(command, args) {
       const parsed = parseNodeCommand(command, args, cluster);
@@ -246,7 +256,7 @@ export function startNode(
         (outcome) => {
           if (outcome.ok) {
             admit();
-            watchers.add(socket);
+            watchers.add(socket, outcome.session.version);
           } else if (outcome.reason !== 'closed') reportHandshakeFailure('a console', outcome.reason, outcome.detail);
         },
       );
@@ -262,7 +272,8 @@ export function startNode(
           onResult: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
           onError: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
-  const stopWatchingStalls = watchStalls((forUs) => {
+  ticker.onTick(() => watchers.tick());
+  watchStalls(ticker, (forUs) => {
     log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
     meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
   });
@@ -318,7 +329,7 @@ export function startNode(
   const frequencyTimer = setInterval(persistFrequency, persistFrequencyEveryMs);
 
   async function stop(how: 'left' | 'crashed' = 'left'): Promise<void> {
-    stopWatchingStalls();
+    ticker.stop();
     firstSamples.stop();
     clearInterval(frequencyTimer);
     persistFrequency();

@@ -27,7 +27,7 @@ export function keepAlive(socket: WebSocket, { everyMs, misses }: KeepAlivePolic
   const resetSilence = (): void => {
     silentTicks = 0;
   };
-  const ticker = setInterval(() => {
+  const tick = (): void => {
     if (silentTicks >= misses) {
       onDead(`it sent nothing and answered none of ${misses - 1} pings`);
       socket.terminate();
@@ -35,7 +35,18 @@ export function keepAlive(socket: WebSocket, { everyMs, misses }: KeepAlivePolic
     }
     if (silentTicks > 0) socket.ping();
     silentTicks += 1;
-  }, everyMs);
+    timer = setTimeout(tick, untilNextTick(everyMs));
+  };
+  let timer = setTimeout(tick, untilNextTick(everyMs));
   for (const eventName of ['ping', 'pong', 'message']) socket.on(eventName, resetSilence);
-  socket.once('close', () => clearInterval(ticker));
+  socket.once('close', () => clearTimeout(timer));
+}
+
+/**
+ * Ticks fall on multiples of the interval since the process started, so the process wakes up once for all its connections. Two ticks are at least
+ * half an interval apart, even if the first was late.
+ */
+function untilNextTick(everyMs: number): number {
+  const nowMs = performance.now();
+  return Math.round(Math.ceil(nowMs / everyMs + 0.5) * everyMs - nowMs);
 }

@@ -151,7 +151,7 @@ export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, ho
   node.watermark = upto;
   node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
   node.watermarkReceivedUs = nowUs;
-  node.messages = messages;
+  node.messages = messages ?? node.messages;
   node.awaits = awaits;
   node.host = host ?? node.host;
   pruneSectionLog(node.sections, upto - retentionUs);

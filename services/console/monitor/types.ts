@@ -27,7 +27,8 @@ export type NodeFrame =
 /** The node has sent all its events up to `trueUs`. The other fields give its state at that time. */
 export interface Watermark {
   readonly trueUs: number;
-  readonly messages: Readonly<Record<string, MessageCount>>;
+  /** `undefined` if the counts have not changed. */
+  readonly messages: Readonly<Record<string, MessageCount>> | undefined;
   readonly awaits: readonly number[];
   readonly host?: HostClockView | undefined;
 }

@@ -33,6 +33,7 @@ const toleranceUs = ({ isElsewhere = false }: FrameSender): number => (isElsewhe
 const text = z.string().max(64);
 /** Only known message kinds and the message types of a user's program are counted, because the totals stay in memory while the console runs. */
 const countedKinds: ReadonlySet<string> = new Set(messageKinds);
+const isCounted = (kind: string): boolean => countedKinds.has(kind) || countedKinds.has(parseProgramName(kind)?.kind ?? kind);
 /** More than the number of message kinds that exist. */
 const maxKinds = 256;
 
@@ -43,7 +44,7 @@ const host = z.object({
   maximumUs: error,
 });
 
-const frame = z.discriminatedUnion('type', [
+const frameSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('hello'),
     version: text.optional(),
@@ -65,14 +66,18 @@ const frame = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('upto'),
     trueUs: count,
+    /** Left out if the counts have not changed since the last `upto` frame on this connection. */
     messages: z
       .record(text, z.object({ attempted: count, delivered: count, dropped: count, unanswered: count }))
-      .refine((kinds) => Object.keys(kinds).length <= maxKinds),
+      .refine((kinds) => Object.keys(kinds).length <= maxKinds)
+      .optional(),
     host: host.optional(),
     awaits: z.array(anyNodeId).max(64).default([]),
   }),
   z.object({ type: z.literal('result'), id: text, ok: z.boolean(), error: z.string().max(256).optional() }),
 ]);
+
+const frame = z.compile(frameSchema);
 
 /** Returns `undefined` if the text is not a valid frame. */
 export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | undefined {
@@ -89,10 +94,13 @@ export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | u
   if (parsed.type !== 'upto') return parsed as NodeFrame;
   const trueUs = parsed.trueUs - sender.aheadUs;
   if (trueUs > sender.nowUs + toleranceUs(sender)) return undefined;
+  const { messages, awaits, host } = parsed;
   return {
-    ...parsed,
+    type: 'upto',
     trueUs,
-    messages: Object.fromEntries(Object.entries(parsed.messages).filter(([kind]) => countedKinds.has(parseProgramName(kind)?.kind ?? kind))),
+    awaits,
+    host,
+    messages: messages && Object.fromEntries(Object.entries(messages).filter(([kind]) => isCounted(kind))),
   };
 }
 

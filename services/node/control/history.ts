@@ -11,7 +11,7 @@ const maxRetainedCharacters = 4 * 1024 * 1024;
 
 export class History {
   readonly #lines = new LineBuffer(maxRetainedCharacters);
-  #listener: () => void = () => undefined;
+  #listener: (event: HistoryEvent) => void = () => undefined;
 
   /** The number of the newest event; 0 before the first. */
   get last(): number {
@@ -19,13 +19,13 @@ export class History {
   }
 
   /** Sets the listener that is called after each new event. */
-  onEvent(listener: () => void): void {
+  onEvent(listener: (event: HistoryEvent) => void): void {
     this.#listener = listener;
   }
 
   record(event: HistoryEvent): void {
     this.#lines.push(JSON.stringify(event));
-    this.#listener();
+    this.#listener(event);
   }
 
   /** Returns the events after `since` that fit into `maxCharacters` (at least one event), and the number of the last one. */

@@ -1,9 +1,9 @@
 /**
  * Streams the node's history to the connected consoles ("watchers"). Each console continues from the last event that it has received.
  *
- * Events are sent in one batch per event loop iteration. On every tick (ten times a second), an `upto` frame gives the instant up to which the
- * history is complete. A console that does not read is disconnected; it can reconnect and resume from its last event. Commands arrive on the same
- * connection.
+ * Events are sent in one batch per event loop iteration, except those that may wait (`services/node/control/deferrable.ts`). On every tick (ten
+ * times a second), all remaining events are sent, and an `upto` frame gives the instant up to which the history is complete. A console that does not
+ * read is disconnected; it can reconnect and resume from its last event. Commands arrive on the same connection.
  */
 import type { WebSocket } from 'ws';
 import type { MessageCount } from '../../../shared/history.ts';
@@ -16,6 +16,7 @@ import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { closeCodes } from '../mesh/link.ts';
 import { TokenBucket } from '../mesh/rate-limit.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
+import { isDeferrable } from './deferrable.ts';
 import type { History } from './history.ts';
 
 export interface NodeHello {
@@ -46,7 +47,7 @@ export interface WatchedNode {
   /** Returns the instant up to which all events have been recorded. */
   recordedUpTo(): TrueTime;
   host(): HostClock;
-  counts(): Readonly<Record<string, MessageCount>>;
+  counts(): ReadonlyMap<string, MessageCount>;
   /** The nodes whose reply this node needs before it can enter the critical section. */
   awaits(): readonly NodeId[];
   readonly pingMs: number;
@@ -59,9 +60,12 @@ interface Watcher {
   sent: number | undefined;
   /** The number of consecutive ticks after which some events had still not been sent to this console. */
   ticksBehind: number;
+  /** Whether this console accepts an `upto` frame without the message counts. */
+  readonly remembersCounts: boolean;
+  /** The sum of the message counts that were last sent. Counts only grow, so the sum changes whenever one of them does. */
+  countsSent: number | undefined;
 }
 
-const tickMs = 100;
 const maxBatchCharacters = 60 * 1024;
 const maxQueueBytes = 1024 * 1024;
 const maxTicksBehind = 30;
@@ -69,22 +73,20 @@ const maxTicksBehind = 30;
 export class Watchers {
   readonly #node: WatchedNode;
   readonly #watchers = new Set<Watcher>();
-  readonly #ticks: NodeJS.Timeout;
   /** Shared by all consoles, so that reconnecting does not reset the rate limit. */
   readonly #rateLimit = new TokenBucket(trueNow());
   #pendingFlush: NodeJS.Immediate | undefined;
 
   constructor(node: WatchedNode) {
     this.#node = node;
-    node.history.onEvent(() => {
-      if (this.#watchers.size > 0) this.#pendingFlush ??= setImmediate(() => this.#flush());
+    node.history.onEvent((event) => {
+      if (this.#watchers.size > 0 && !isDeferrable(event)) this.#pendingFlush ??= setImmediate(() => this.#flush());
     });
-    this.#ticks = setInterval(() => this.#tick(), tickMs);
   }
 
-  /** Adds an authenticated console. */
-  add(socket: WebSocket): void {
-    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0 };
+  /** Adds an authenticated console. `wire` is the version of the network protocol on this connection. */
+  add(socket: WebSocket, wire: number): void {
+    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0, remembersCounts: wire >= 2, countsSent: undefined };
     this.#watchers.add(watcher);
     keepAlive(socket, slowKeepAlive(this.#node.pingMs));
     socket.on('close', () => this.#watchers.delete(watcher));
@@ -102,7 +104,6 @@ export class Watchers {
 
   /** Sends the remaining events and closes every connection. */
   close(): void {
-    clearInterval(this.#ticks);
     clearImmediate(this.#pendingFlush);
     for (const watcher of this.#watchers) {
       this.#sendEvents(watcher);
@@ -133,25 +134,28 @@ export class Watchers {
     }
   }
 
-  #tick(): void {
+  /** Sends the remaining events and the `upto` frame. Call this on every tick. */
+  tick(): void {
     if (this.#watchers.size === 0) return;
-    const upto = {
-      type: 'upto',
-      trueUs: this.#node.recordedUpTo(),
-      host: this.#node.host(),
-      messages: this.#node.counts(),
-      awaits: this.#node.awaits(),
-    };
-    const text = JSON.stringify(upto);
+    const trueUs = this.#node.recordedUpTo();
     for (const watcher of this.#watchers) {
       this.#sendEvents(watcher);
       // Only a console that has been sent every event gets the `upto` frame.
       const caughtUp = watcher.sent === this.#node.history.last;
       watcher.ticksBehind = caughtUp ? 0 : watcher.ticksBehind + 1;
-      if (caughtUp) watcher.socket.send(text);
+      if (caughtUp) this.#sendWatermark(watcher, trueUs);
       else if (watcher.sent !== undefined && watcher.ticksBehind > maxTicksBehind)
         this.#disconnect(watcher, closeCodes.slow, 'the receiver reads too slowly');
     }
+  }
+
+  #sendWatermark(watcher: Watcher, trueUs: TrueTime): void {
+    const counts = this.#node.counts();
+    let sum = 0;
+    for (const { attempted, delivered, dropped, unanswered } of counts.values()) sum += attempted + delivered + dropped + unanswered;
+    const messages = watcher.remembersCounts && watcher.countsSent === sum ? undefined : Object.fromEntries(counts);
+    watcher.countsSent = sum;
+    watcher.socket.send(JSON.stringify({ type: 'upto', trueUs, host: this.#node.host(), messages, awaits: this.#node.awaits() }));
   }
 
   #disconnect(watcher: Watcher, code: number, reason: string): void {

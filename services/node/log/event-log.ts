@@ -42,6 +42,8 @@ export function eventLogger(log: Logger, nameOf: NameOf, average: string): (even
 
   return (event) => {
     if (event.kind === 'message.sent' && isElectionMessage(event.message)) addRecipient(event);
+    // Three in four events are messages, and they have no other line above level debug.
+    if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
     const { level, text } = lineOf(event, { nameOf, average, wasCorrected, suspects });
     wasCorrected ||= isCorrection(event);
     if (event.kind === 'heartbeat.suspected') suspects.add(event.peer);

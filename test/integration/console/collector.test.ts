@@ -57,7 +57,12 @@ afterEach(() => {
   server.close();
 });
 
-const connectConsole = (withKey = key): void => {
+/** The collector's listener for ticks. */
+let tick: () => void;
+
+const connectConsole = (withKey = key, hasTicks = true): void => {
+  const timer = setInterval(() => hasTicks && tick(), 10);
+  onTestFinished(() => clearInterval(timer));
   collector = startCollector(cluster, withKey, monitor, {
     nowUs: () => performance.now() * 1_000,
     bootId: 'b',
@@ -65,6 +70,11 @@ const connectConsole = (withKey = key): void => {
     wallUs: () => Date.now() * 1_000,
     random: () => 0,
     pingMs: 500,
+    ticker: {
+      onTick(listener) {
+        tick = listener;
+      },
+    },
     warn: (_, message) => warnings.push(message),
   });
 };
@@ -140,6 +150,33 @@ describe('a connection to a node', () => {
     await expect.poll(() => monitor.history.newest).toBe(newest + 1);
   });
 
+  it('keeps the message counts if a watermark has none', async () => {
+    connectConsole();
+    await expectFirstFrame(0).toBeDefined();
+    const messages = { 'bully.ok': { attempted: 2, delivered: 1, dropped: 1, unanswered: 0 } };
+    for (const frame of [hello(), { type: 'upto', trueUs: 5, messages }, { type: 'upto', trueUs: 6 }]) send(0, frame);
+    await expect.poll(() => monitor.nodes[0]?.watermark).toBe(6);
+    expect(monitor.nodes[0]?.messages).toEqual(messages);
+  });
+
+  it('loses no frame if it closes between two ticks', async () => {
+    connectConsole(key, false);
+    await expectFirstFrame(0).toBeDefined();
+    send(0, hello());
+    send(0, { type: 'events', events: [event(1), event(2)] });
+    connections[0]?.socket.close();
+    await expectFirstFrame(1).toMatchObject({ type: 'resume', since: 2 });
+    expect([monitor.history.newest, monitor.nodes[0]?.connected]).toEqual([2, false]);
+  });
+
+  it('does not collect a flood of frames until the next tick', async () => {
+    connectConsole(key, false);
+    await expectFirstFrame(0).toBeDefined();
+    send(0, hello());
+    for (let seq = 1; seq <= 2_000; seq++) send(0, { type: 'events', events: [event(seq)] });
+    await expect.poll(() => monitor.history.newest).toBeGreaterThan(1_000);
+  });
+
   it('survives malformed frames', async () => {
     connectConsole();
     await expectFirstFrame(0).toBeDefined();
@@ -161,8 +198,8 @@ describe('a connection to a node', () => {
 });
 
 describe('a command for a node', () => {
-  it('is answered by the node', async () => {
-    connectConsole();
+  it('is answered by the node, without waiting for a tick', async () => {
+    connectConsole(key, false);
     await expectFirstFrame(0).toBeDefined();
     const node = monitor.nodes[0] ?? expect.fail();
     const result = collector.sendCommand(node, 'drift', ['200ppm']);

@@ -3,24 +3,28 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { History } from '../../../../../services/node/control/history.ts';
 import { Watchers } from '../../../../../services/node/control/watchers.ts';
 import type { HistoryEvent } from '../../../../../shared/history.ts';
+import { MessageCounter } from '../../../../../shared/host/counts.ts';
 import type { TrueTime } from '../../../../../shared/time.ts';
 import { FakeSocket } from '../fake-socket.ts';
 
 let history: History;
 let watchers: Watchers;
+let counter: MessageCounter;
 beforeEach(() => {
   vi.useFakeTimers();
   history = new History();
+  counter = new MessageCounter(['bully.ok']);
   watchers = new Watchers({
     hello: () => ({ version: '1', wire: 1, bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
     history,
     recordedUpTo: () => 5 as TrueTime,
     host: () => ({ source: 'counter', estimatedUs: null, maximumUs: null }),
-    counts: () => ({}),
+    counts: () => counter.byKind,
     awaits: () => [],
     pingMs: 500,
     handleCommand: (verb) => ({ ok: verb === 'step' }),
   });
+  setInterval(() => watchers.tick(), 100);
 });
 afterEach(() => {
   watchers.close();
@@ -31,9 +35,9 @@ const record = (from: number, to: number, padding = ''): void => {
   for (let seq = from; seq <= to; seq++) history.record({ seq, padding } as unknown as HistoryEvent);
 };
 const receivedSeqs = (socket: FakeSocket): readonly number[] => socket.frames.flatMap(({ events = [] }) => events.map(({ seq }) => seq));
-function connect(since = 0): FakeSocket {
+function connect(since = 0, wire = 2): FakeSocket {
   const socket = new FakeSocket();
-  watchers.add(socket.socket);
+  watchers.add(socket.socket, wire);
   socket.receive({ type: 'resume', since });
   return socket;
 }
@@ -42,7 +46,7 @@ describe('a console', () => {
   it('receives nothing before it sends resume', () => {
     record(1, 3);
     const socket = new FakeSocket();
-    watchers.add(socket.socket);
+    watchers.add(socket.socket, 2);
     vi.advanceTimersByTime(1_000);
     expect(socket.sent).toEqual([]);
   });
@@ -56,10 +60,58 @@ describe('a console', () => {
     expect(receivedSeqs(socket)).toEqual([2, 3, 4, 5]);
   });
 
+  it.each([
+    ['message.sent', 'berkeley.report'],
+    ['message.sent', 'cristian.request'],
+    ['message.received', 'berkeley.poll'],
+    ['message.received', 'cristian.reply'],
+    ['berkeley.sampled', undefined],
+  ])('receives %s %s with the next tick, or with the next event that may not wait', (kind, message) => {
+    const socket = connect();
+    history.record({ seq: 1, kind, message: { kind: message } });
+    vi.advanceTimersByTime(99);
+    expect(receivedSeqs(socket)).toEqual([]);
+    vi.advanceTimersByTime(1);
+    expect(socket.frames.map(({ type }) => type)).toEqual(['hello', 'events', 'upto']);
+    history.record({ seq: 2, kind, message: { kind: message } });
+    history.record({ seq: 3, kind: 'berkeley.adjusted' });
+    vi.advanceTimersByTime(1);
+    expect(receivedSeqs(socket)).toEqual([1, 2, 3]);
+  });
+
+  it.each([
+    ['mutex.exited', undefined],
+    ['ledger.accepted', undefined],
+    ['election.elected', undefined],
+    ['clock.line', undefined],
+    ['message.sent', 'berkeley.poll'],
+    ['message.sent', 'cristian.reply'],
+    ['message.sent', 'central-lease.grant'],
+    ['message.received', 'berkeley.adjust'],
+    ['message.received', 'bully.ok'],
+    ['message.dropped', 'berkeley.report'],
+  ])('receives %s %s at once, because a kill must not lose it', (kind, message) => {
+    const socket = connect();
+    history.record({ seq: 1, kind, message: { kind: message } });
+    vi.advanceTimersByTime(1);
+    expect(receivedSeqs(socket)).toEqual([1]);
+  });
+
+  it('receives the message counts first and after each change, or always if it has wire version 1', () => {
+    const delivered = (socket: FakeSocket) => socket.frames.slice(1).map(({ messages }) => messages?.['bully.ok'].delivered);
+    const [socket, old] = [connect(), connect(0, 1)];
+    vi.advanceTimersByTime(200);
+    counter.recordOutcome('bully.ok', 'delivered');
+    vi.advanceTimersByTime(100);
+    const late = connect();
+    vi.advanceTimersByTime(100);
+    expect([socket, old, late].map(delivered)).toEqual([[0, undefined, 1, undefined], [0, 0, 1, 1], [1]]);
+  });
+
   it('receives only the newest missed events if it sets a size limit, and all new events', () => {
     record(1, 400, 'x'.repeat(1_000));
     const socket = new FakeSocket();
-    watchers.add(socket.socket);
+    watchers.add(socket.socket, 2);
     socket.receive({ type: 'resume', since: 0, most: 10_500 });
     expect(receivedSeqs(socket)).toEqual([391, 392, 393, 394, 395, 396, 397, 398, 399, 400]);
     record(401, 402);
@@ -80,7 +132,7 @@ describe('a console', () => {
     record(1, 5_000, 'x'.repeat(1_000));
     const socket = new FakeSocket();
     socket.reads = false;
-    watchers.add(socket.socket);
+    watchers.add(socket.socket, 2);
     socket.receive({ type: 'resume', since: 0 });
     vi.advanceTimersByTime(2_000);
     expect(socket.bufferedAmount).toBeLessThan(1.1 * 1024 * 1024);
@@ -102,7 +154,7 @@ describe('a console', () => {
     record(1, 3_000, 'x'.repeat(1_000));
     const socket = new FakeSocket();
     socket.reads = false;
-    watchers.add(socket.socket);
+    watchers.add(socket.socket, 2);
     socket.receive({ type: 'resume', since: 0 });
     vi.advanceTimersByTime(2_000);
     socket.reads = true;
@@ -122,7 +174,7 @@ describe('a console', () => {
     'is disconnected if it sends %o',
     (frame) => {
       const socket = new FakeSocket();
-      watchers.add(socket.socket);
+      watchers.add(socket.socket, 2);
       socket.receive(frame);
       expect(socket.closedWith).toBe(1008);
     },
