@@ -20,7 +20,6 @@ import {
 } from './fault-commands.ts';
 
 export type { ClusterCommand, CommandContext, FaultPlan } from './fault-commands.ts';
-export { findNode };
 
 /** `parts` is the text of one command, whole or split anywhere between words. An error states what was found and what is allowed. */
 export const parseClusterCommand = (parts: readonly string[], context: CommandContext): ParsedCommand =>

@@ -2,7 +2,6 @@
  * The cluster as seen from the Compose service `lockstep`. That container has no access to the Docker engine, so every command goes through
  * the console, which kills and pauses nodes as it does for the web UI.
  */
-import { randomUUID } from 'node:crypto';
 import { consoleId, parseCluster } from '../../common/cluster.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
 import { readTokenFile } from '../../console/server/token-file.ts';
@@ -38,6 +37,6 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
       return found.name;
     },
     control: (command, node, duration) =>
-      sendCommand(endpoint, { id: randomUUID(), verb: command, args: duration === undefined ? [node] : [node, `${duration}us`] }),
+      sendCommand(endpoint, { id: crypto.randomUUID(), verb: command, args: duration === undefined ? [node] : [node, `${duration}us`] }),
   };
 }

@@ -5,7 +5,7 @@
  * them with `--project`.
  */
 import { realpathSync } from 'node:fs';
-import { findNode } from '../../../shared/scenario/command-parser.ts';
+import { findNode } from '../../../shared/names.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';
@@ -52,12 +52,15 @@ export interface Candidates {
   readonly containers: () => readonly Container[];
 }
 
-export function findCluster(project: string | undefined, env: NodeJS.ProcessEnv = process.env): RunningCluster {
+export function findCluster(
+  project: string | undefined,
+  env: NodeJS.ProcessEnv = process.env,
+  containers: Candidates['containers'] = listContainers,
+): RunningCluster {
   const selector = { project, port: readPortVariable(env, 'CONSOLE_PORT') || undefined };
   // The user of an installed package keeps the Compose file in the working directory.
   return (
-    clusterOfService(env) ??
-    selectCluster(selector, { runs: findRuns(), containers: listContainers }, packageFolder, isInstalled ? process.cwd() : packageFolder)
+    clusterOfService(env) ?? selectCluster(selector, { runs: findRuns(), containers }, packageFolder, isInstalled ? process.cwd() : packageFolder)
   );
 }
 

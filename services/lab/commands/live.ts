@@ -2,9 +2,8 @@
  * Shared code of the commands that act on a running cluster. It adds the options that select the cluster, and puts the cluster's name into every
  * result and error.
  */
-import { randomUUID } from 'node:crypto';
 import type { Command } from 'commander';
-import { findNode } from '../../../shared/scenario/command-parser.ts';
+import { findNode } from '../../../shared/names.ts';
 import type { Result } from '../../console/control/process-control.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
@@ -49,7 +48,7 @@ export async function runOnCluster(
 
 /** Sends a command to the console. Throws a `Failure` if the console rejects it. */
 export async function executeCommand(endpoint: ConsoleEndpoint, commandName: string, args: readonly string[]): Promise<Result> {
-  const result = await sendCommand(endpoint, { id: randomUUID(), verb: commandName, args });
+  const result = await sendCommand(endpoint, { id: crypto.randomUUID(), verb: commandName, args });
   const { ok, error = `${commandName} ${args.join(' ')} failed`, isUsageError } = result;
   if (!ok) throw isUsageError === true ? usageFailure(error) : new Failure(error);
   return result;

@@ -4,7 +4,8 @@ import type { Command } from 'commander';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../../client/console-client.ts';
-import { findCluster, type RunningCluster } from '../../client/find.ts';
+import type { RunningCluster } from '../../client/find.ts';
+import { openCluster } from '../../client/open.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { createScreen } from '../../terminal/screen.ts';
@@ -36,8 +37,8 @@ export function registerStatus(program: Command): void {
   )
     .addHelpText('after', legend)
     .option('--watch', 'refresh twice a second; with --json, print one object per line')
-    .action(async ({ json, watch, project }: LiveFlags & { readonly watch?: boolean }) => {
-      const cluster = findCluster(project);
+    .action(async ({ json, watch, ...selection }: LiveFlags & { readonly watch?: boolean }) => {
+      const cluster = await openCluster(selection);
       const show =
         json === true
           ? (state: StateView) => console.log(JSON.stringify({ ...state, cluster: cluster.name }))
