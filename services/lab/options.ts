@@ -66,10 +66,16 @@ export function parseIdsOption(text: string): readonly number[] {
 export const parseQuorumsOption = (text: string): readonly (readonly NodeId[])[] =>
   text.split('/').map((quorum) => parseIdsOption(quorum).map(nodeId));
 
+/** A parser that also tells the shell completion which names it accepts. */
+export interface NamesParser<T> {
+  (text: string): T;
+  readonly names: readonly string[];
+  readonly isList: boolean;
+}
+
 /** Returns a parser for a comma-separated list of these names. */
-export const listOf =
-  <T extends string>(names: readonly T[]) =>
-  (text: string): readonly T[] => {
+export function listOf<T extends string>(names: readonly T[]): NamesParser<readonly T[]> {
+  const parse = (text: string): readonly T[] => {
     const matches = text.split(',').map((word) => {
       const name = matchName(word, names);
       if (name === undefined) throw new InvalidArgumentError(`There is no ${word.trim()}${didYouMean(word, names)}: use ${names.join(', ')}.`);
@@ -77,18 +83,21 @@ export const listOf =
     });
     return [...new Set(matches)];
   };
+  return Object.assign(parse, { names, isList: true });
+}
 
 /** A seed is any unsigned 32-bit number. */
 export const parseSeedOption = integerIn(0, 0xffff_ffff);
 
 /** Returns a parser for one of `names`, in any letter case. The error suggests the nearest names, or else gives `hint`. */
-export function oneOf(names: readonly string[], hint: string): (text: string) => string {
-  return (text) => {
+export function oneOf(names: readonly string[], hint: string): NamesParser<string> {
+  const parse = (text: string): string => {
     const name = matchName(text, names);
     if (name !== undefined) return name;
     const near = suggestNames(text, names);
     throw new InvalidArgumentError(`That name is unknown. ${near.length > 0 ? `(Did you mean ${listChoices(near)}?)` : hint}`);
   };
+  return Object.assign(parse, { names, isList: false });
 }
 
 /**

@@ -26,12 +26,12 @@ export interface ConsoleEndpoint {
 export class ConsoleTimeout extends Failure {}
 
 /** Sends the token only if the console requires it. */
-export async function fetchState(endpoint: ConsoleEndpoint): Promise<StateView> {
+export async function fetchState(endpoint: ConsoleEndpoint, timeoutMs: number = requestTimeoutMs()): Promise<StateView> {
   const { consoleUrl } = endpoint;
-  const anonymous = await requestConsole(endpoint, '/api/state');
+  const anonymous = await requestConsole(endpoint, '/api/state', { timeoutMs });
   const answer =
     anonymous.status === 401 && endpoint.token !== undefined
-      ? await requestConsole(endpoint, '/api/state', { headers: bearer(endpoint) })
+      ? await requestConsole(endpoint, '/api/state', { headers: bearer(endpoint), timeoutMs })
       : anonymous;
   if (answer.status === 401) throw new Failure(`the console at ${consoleUrl} requires a valid token`);
   const state = parseJson(answer.body);

@@ -31,11 +31,11 @@ interface Inspected {
 
 const label = 'com.docker.compose';
 
-export function listContainers(): readonly Container[] {
-  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${label}.project`]);
+export function listContainers(timeoutMs?: number): readonly Container[] {
+  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${label}.project`], {}, timeoutMs);
   const ids = listed.ok ? listed.output.split('\n').filter((id) => id !== '') : [];
   if (ids.length === 0) return [];
-  const { ok, output } = runDocker(['inspect', '--type', 'container', ...ids]);
+  const { ok, output } = runDocker(['inspect', '--type', 'container', ...ids], {}, timeoutMs);
   return ok ? parseContainers(output) : [];
 }
 

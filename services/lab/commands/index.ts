@@ -57,8 +57,14 @@ const sources: Readonly<Record<string, readonly (readonly [names: string, regist
     ['bench', async () => (await import('./experiments/bench.ts')).registerBench],
     ['doctor', async () => (await import('./cluster/doctor.ts')).registerDoctor],
     ['compose', async () => (await import('./cluster/compose.ts')).registerCompose],
+    ['completion', loadCompletion],
   ],
 };
+
+async function loadCompletion(): Promise<Register> {
+  const { registerCompletion } = await import('./cluster/completion.ts');
+  return (program) => registerCompletion(program, registerCommands);
+}
 
 /** Each module, with its heading and the commands that it registers. */
 export const commandSources = Object.entries(sources).flatMap(([heading, modules]) =>
@@ -74,7 +80,7 @@ export async function registerAllCommands(program: Command): Promise<void> {
 
 /**
  * Registers the command that `argv` names. Unless it is the first word, the list of commands may be printed, so the other commands are registered
- * from their summaries.
+ * from their summaries. A command that the program already has stays as it is.
  */
 export async function registerCommands(program: Command, argv: readonly string[]): Promise<void> {
   const named = argv.map(findSource);
@@ -87,6 +93,7 @@ const findSource = (word: string): Source | undefined =>
   commandSources.find(({ commands }) => commands.some((name) => [name, summaries[name]?.alias].includes(word.toLowerCase())));
 
 async function register(program: Command, source: Source, isLoaded: boolean): Promise<void> {
+  if (program.commands.some((command) => source.commands.includes(command.name()))) return;
   program.commandsGroup(`${source.heading}:`);
   if (isLoaded) (await source.register())(program);
   else for (const name of source.commands) registerSummary(program, name);

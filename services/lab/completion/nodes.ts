@@ -1,0 +1,20 @@
+/** The nodes whose names Tab offers: those of the running cluster if it answers quickly, and otherwise those of the default cluster. */
+import type { NamedNode } from '../../../shared/names.ts';
+import { fetchState } from '../client/console-client.ts';
+import { listContainers } from '../client/containers.ts';
+import { findCluster } from '../client/find.ts';
+import { Failure } from '../failure.ts';
+import { clusterOf } from '../launcher/cluster.ts';
+
+/** The limit for each answer of Docker and of the console. The shell does not respond while it waits. */
+const timeoutMs = 500;
+
+export async function findNodes(project: string | undefined): Promise<readonly NamedNode[]> {
+  try {
+    const cluster = findCluster(project, process.env, () => listContainers(timeoutMs));
+    return (await fetchState(cluster.console, timeoutMs)).nodes;
+  } catch (error) {
+    if (error instanceof Failure) return clusterOf();
+    throw error;
+  }
+}
