@@ -20,8 +20,8 @@ export function toProgramFailure({ reason, output, position }: ProgramError): Pr
 /** Returns one line for each failed node, followed by its output. An output that repeats an earlier one is left out. */
 export function formatProgramFailures(nodes: readonly { readonly name: string; readonly failure?: ProgramFailure }[]): readonly string[] {
   const failed = nodes.flatMap(({ name, failure }) => (failure === undefined ? [] : [{ name, ...failure }]));
-  return [...Map.groupBy(failed, ({ output }) => output)].flatMap(([output, group]) => [
-    ...group.map(({ name, summary }) => `${name}: ${summary}`),
+  return [...new Set(failed.map(({ output }) => output))].flatMap((output) => [
+    ...failed.filter((failure) => failure.output === output).map(({ name, summary }) => `${name}: ${summary}`),
     ...(output === '' ? [] : output.split('\n').map((line) => `  | ${line}`)),
   ]);
 }
