@@ -10,6 +10,7 @@ import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
 import { boundChecker } from './clock/bound.ts';
 import { monotonicChecker } from './clock/monotonic.ts';
 import { type ProgressLimits, progressChecker } from './clock/progress.ts';
+import type { Tallies } from './clock/tally.ts';
 import { Hosts } from './hosts.ts';
 import { combineCheckers, dispatchTo, type HistoryListener, type InvariantGroup } from './invariant-checker.ts';
 import { Observer } from './observer.ts';
@@ -38,6 +39,8 @@ export class ClockChecker {
   /** The host of each node. By default, all nodes are on one host. */
   readonly hosts = new Hosts();
   readonly bound: ReturnType<typeof boundChecker>;
+  /** The counts behind the verdicts so far. */
+  readonly tallies: () => Tallies;
   readonly #invariants: InvariantGroup;
   readonly #dispatch: HistoryListener;
   #now = 0 as TrueTime;
@@ -61,11 +64,16 @@ export class ClockChecker {
     this.observer = observer;
     this.bound = boundChecker(observer, hosts);
     const { segments } = this.bound;
-    this.#invariants = combineCheckers([
-      monotonicChecker(segments, observer),
-      ...(limits === undefined ? [] : [progressChecker(segments, observer, limits)]),
-      averageChecker(segments, hosts, observer, { configured: rule, gamma }),
-    ]);
+    const monotonic = monotonicChecker(segments, observer);
+    const progress = limits === undefined ? [] : [progressChecker(segments, observer, limits)];
+    const average = averageChecker(segments, hosts, observer, { configured: rule, gamma });
+    this.#invariants = combineCheckers([monotonic, ...progress, average]);
+    this.tallies = () => ({
+      'clock.bound': this.bound.tallyOf('clock.bound'),
+      'clock.steady': this.bound.tallyOf('clock.steady'),
+      'clock.monotonic': monotonic.tally(),
+      'berkeley.average': average.tally(),
+    });
     this.#dispatch = dispatchTo([...observer.handlers, ...this.#invariants.handlers, this.bound.on, observer.cluster.on]);
   }
 

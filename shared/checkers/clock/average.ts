@@ -17,8 +17,8 @@ import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { pluralise } from '../plural.ts';
 import type { SegmentEvent, SegmentsByNode } from './bound.ts';
+import { summariseAverage, type Tally } from './tally.ts';
 
 /** The assumptions that a clock must satisfy to count as correct. */
 const correctClockAssumptions = ['honest-clocks', 'bounded-drift', 'continuous-clocks'] as const;
@@ -31,7 +31,12 @@ interface Settings {
   readonly gamma: Duration;
 }
 
-export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer: Observer, { configured, gamma }: Settings): InvariantChecker {
+export function averageChecker(
+  segments: SegmentsByNode,
+  hosts: Hosts,
+  observer: Observer,
+  { configured, gamma }: Settings,
+): InvariantChecker & { readonly tally: () => Tally } {
   const { cluster } = observer;
   const findings = observer.createFindings('berkeley.average', clockAssumptions.average);
   /** By coordinator: the maximum error of the readings in its current round. */
@@ -103,12 +108,10 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
     );
   }
 
-  function fallbackNote(): string {
-    const reason = configured === 'gamma' ? 'no majority of the clocks agreed with each other' : 'too few clocks had a vote';
-    return fallbacks === 0 ? '' : `; ${pluralise(fallbacks, 'round')} used the median, because ${reason}`;
-  }
+  const tally = (): Tally => ({ checked: rounds, violations: findings.count, fallbacks });
 
   return {
+    tally,
     on: {
       'node.started': disturb,
       'node.stopped': disturb,
@@ -127,15 +130,7 @@ export function averageChecker(segments: SegmentsByNode, hosts: Hosts, observer:
       },
       'berkeley.round-finished': checkRound,
     },
-    verdicts: (at) =>
-      rounds === 0
-        ? []
-        : [
-            findings.verdict(
-              at,
-              `${pluralise(rounds, 'round was', 'rounds were')} checked${findings.ifNoViolation(', and the average stayed within the range of the correct clocks')}${fallbackNote()}`,
-            ),
-          ],
+    verdicts: (at) => (rounds === 0 ? [] : [findings.verdict(at, summariseAverage(tally(), configured))]),
   };
 }
 

@@ -15,8 +15,8 @@ import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { formatPartWithVerb } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
+import { summariseBound, type Tally } from './tally.ts';
 
 export type SegmentEvent = EventOf<'clock.line'>;
 export type SegmentsByNode = ReadonlyMap<NodeId, SegmentEvent>;
@@ -28,17 +28,21 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   const boundKinds = [
     {
       findings: observer.createFindings('clock.bound', clockAssumptions.bound),
-      label: 'error bound',
+      invariant: 'clock.bound' as const,
       of: ({ boundUs }: ClockAt) => boundUs,
       memory: none,
     },
     {
       findings: observer.createFindings('clock.steady', clockAssumptions.steady),
-      label: 'steady-rate bound, which is narrower because it assumes that the clocks keep their rates',
+      invariant: 'clock.steady' as const,
       of: ({ steadyUs }: ClockAt) => steadyUs ?? null,
       memory: steadyWindow,
     },
   ].map((boundKind) => ({ ...boundKind, checked: 0, contained: 0, ofFollowers: 0 }));
+  function tallyOf(invariant: 'clock.bound' | 'clock.steady'): Tally {
+    const { checked = 0, contained = 0 } = boundKinds.find((boundKind) => boundKind.invariant === invariant) ?? {};
+    return { checked, violations: checked - contained };
+  }
   const leaderOf = ({ leader }: SegmentEvent): ClockSegment | undefined => (leader === null ? undefined : segments.get(leader));
 
   function checkSegment(segment: SegmentEvent, at: TrueTime): void {
@@ -95,6 +99,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     segments: segments as SegmentsByNode,
     check,
     forget,
+    tallyOf,
     /** The clock of `node` at `at`, according to its current segment. */
     at(node: NodeId, at: TrueTime): ClockAt | undefined {
       const segment = segments.get(node);
@@ -104,12 +109,6 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     verdicts: (at: TrueTime): readonly Verdict[] =>
       boundKinds
         .filter(({ checked }, i) => i === 0 || checked > 0)
-        .flatMap(({ findings, label, checked, contained, ofFollowers }) =>
-          findings.verdicts(
-            at,
-            ofFollowers,
-            `${formatPartWithVerb(contained, checked, 'reading')} within ${contained === 1 ? 'its' : 'their'} ${label}`,
-          ),
-        ),
+        .flatMap(({ findings, invariant, ofFollowers }) => findings.verdicts(at, ofFollowers, summariseBound(invariant, tallyOf(invariant)))),
   };
 }

@@ -7,19 +7,21 @@ import { formatMs } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { formatTimes } from '../plural.ts';
 import type { SegmentsByNode } from './bound.ts';
+import { summariseMonotonic, type Tally } from './tally.ts';
 
 const rounding = 3;
 
-export function monotonicChecker(segments: SegmentsByNode, observer: Observer): InvariantChecker {
+export function monotonicChecker(segments: SegmentsByNode, observer: Observer): InvariantChecker & { readonly tally: () => Tally } {
   const findings = observer.createFindings('clock.monotonic', clockAssumptions.monotonic);
   /** The clocks that were just corrected by a step and not gradually. */
   const stepped = new Set<NodeId>();
   let segmentCount = 0;
   const recordCorrection = ({ node, how }: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>): unknown =>
     how === 'step' && stepped.add(node);
+  const tally = (): Tally => ({ checked: segmentCount, violations: findings.count });
   return {
+    tally,
     on: {
       'berkeley.adjusted': recordCorrection,
       'cristian.read': recordCorrection,
@@ -37,11 +39,6 @@ export function monotonicChecker(segments: SegmentsByNode, observer: Observer): 
         if (back > rounding && !isRecorded) reportViolation(`went back by ${formatMs(back)}`);
       },
     },
-    verdicts: (at) =>
-      findings.verdicts(
-        at,
-        segmentCount,
-        `the clocks were checked ${formatTimes(segmentCount)}${findings.ifNoViolation(', and no clock went backwards')}`,
-      ),
+    verdicts: (at) => findings.verdicts(at, segmentCount, summariseMonotonic(tally())),
   };
 }
