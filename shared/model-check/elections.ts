@@ -8,9 +8,10 @@ import { type Algorithm, electionDefaults, type Mode } from '../elections/config
 import { type Election, type ElectionState, election } from '../elections/election.ts';
 import { isForwardedKind } from '../elections/index.ts';
 import { type ClockReadings, type Input, incarnation, type NodeId, nodeId, type PersistentState, type Reading, type Step } from '../protocol.ts';
+import { runToEnd } from '../sim/slices.ts';
 import { type ClockTime, type MonoTime, none, ppm, type RawTime } from '../time.ts';
-import { addMessage, endsOf, explore, type InFlight, linkOf, type Model, type ModelTransition, removeMessage, type SearchResult } from './explore.ts';
-import { type Timeline, timelinesOf } from './replay.ts';
+import { addMessage, endsOf, explore, type InFlight, linkOf, type Model, type ModelTransition, removeMessage, type Search } from './explore.ts';
+import { type ReplayableResult, timelinesOf } from './replay.ts';
 
 type Timer = { readonly timer: Election['timer']; readonly after: number };
 interface NodeState {
@@ -52,11 +53,10 @@ const readings: ClockReadings = {
 };
 const now: Reading = { ...readings, lamport: 0 };
 
-export function modelCheckElection(
-  algorithm: Algorithm,
-  mode: Mode,
-  { nodes, mostStates, ...bounds }: ElectionBounds,
-): SearchResult & { readonly timelines: readonly Timeline[] } {
+export const modelCheckElection = (algorithm: Algorithm, mode: Mode, bounds: ElectionBounds): ReplayableResult =>
+  runToEnd(searchElection(algorithm, mode, bounds));
+
+export function* searchElection(algorithm: Algorithm, mode: Mode, { nodes, mostStates, ...bounds }: ElectionBounds): Search<ReplayableResult> {
   const protocol = election({ ...electionDefaults, algorithm, mode, begins: 'when-told' });
   const members = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   const live = members.slice(0, -1);
@@ -84,7 +84,7 @@ export function modelCheckElection(
       return isFinal && !hasFault && (followed.size > 1 || followed.has(undefined)) ? 'election.agreement' : undefined;
     },
   };
-  const { path, ...result } = explore(model, mostStates);
+  const { path, ...result } = yield* explore(model, mostStates);
   const timelines = timelinesOf(path, 'elect', {
     kinds: ({ links }) => Object.fromEntries(Object.entries(links).map(([link, messages]) => [link, messages.map(({ kind }) => kind)])),
     timers: ({ nodeStates }, id) => nodeStates[id - 1]?.timers ?? [],

@@ -1,4 +1,6 @@
 /** An explicit-state model checker. The search is breadth-first, so the first counterexample is a shortest one. */
+import type { Sliced } from '../sim/slices.ts';
+
 export interface Model<W> {
   readonly initial: W;
   /** All transitions that are possible in this state. */
@@ -25,7 +27,7 @@ export type ModelTransition<W> = readonly [by: ModelStep, state: W];
 
 export interface SearchResult {
   readonly states: number;
-  /** True if the search visited every state or stopped at a violation. False if it reached the state limit. */
+  /** True if the search visited every state or stopped at a violation. False if it reached the state limit or its caller stopped it. */
   readonly complete: boolean;
   readonly violation: null | { readonly rule: string; readonly steps: readonly string[] };
 }
@@ -34,13 +36,24 @@ export interface SearchResultWithPath<W> extends SearchResult {
   readonly path: readonly ModelTransition<W>[];
 }
 
-export function explore<W>({ initial, steps, findViolation }: Model<W>, maxStates: number): SearchResultWithPath<W> {
+export interface SearchProgress {
+  readonly states: number;
+  /** No sequence of fewer steps than this leads to a violation. */
+  readonly depth: number;
+}
+export type Search<Result> = Sliced<Result, SearchProgress>;
+
+const statesPerSlice = 64;
+
+export function* explore<W>({ initial, steps, findViolation }: Model<W>, maxStates: number): Search<SearchResultWithPath<W>> {
   const visited = new Map<string, { readonly from: string; readonly by?: ModelTransition<W> }>([[keyOf(initial), { from: '' }]]);
   const noViolation = (complete: boolean): SearchResultWithPath<W> => ({ states: visited.size, complete, violation: null, path: [] });
   let frontier: readonly W[] = [initial];
-  while (frontier.length > 0) {
+  let expanded = 0;
+  for (let depth = 0; frontier.length > 0; depth++) {
     const nextFrontier: W[] = [];
     for (const state of frontier) {
+      if (++expanded % statesPerSlice === 0 && (yield { states: visited.size, depth })) return noViolation(false);
       const next = steps(state);
       const rule = findViolation(state, next.length === 0);
       const key = keyOf(state);

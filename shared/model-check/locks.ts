@@ -8,9 +8,10 @@ import type { Context, Lock, LockEffect, Move, SessionStart } from '../locks/loc
 import { type QuorumChoice, quorumsOf } from '../locks/maekawa/quorums.ts';
 import { type LockMutator, noMutation } from '../locks/options.ts';
 import { incarnation, type NodeId, nodeId } from '../protocol.ts';
+import { runToEnd } from '../sim/slices.ts';
 import { type Duration, type MonoTime, milliseconds } from '../time.ts';
-import { addMessage, endsOf, explore, type InFlight, linkOf, type ModelTransition, removeMessage, type SearchResult } from './explore.ts';
-import { type Timeline, timelinesOf } from './replay.ts';
+import { addMessage, endsOf, explore, type InFlight, linkOf, type ModelTransition, removeMessage, type Search } from './explore.ts';
+import { type ReplayableResult, timelinesOf } from './replay.ts';
 import type { Timer } from './trace.ts';
 
 export { quorumsOf };
@@ -56,12 +57,11 @@ type AnyLock = Lock<unknown, Message>;
 /** A token ring cannot be model-checked: its idle token moves on a timer, and the model has no time. */
 export const canModelCheck = (name: MutexAlgorithm): boolean => locks[name].topology !== 'ring';
 
+export const modelCheckLock = (name: MutexAlgorithm, bounds: LockBounds, plant?: LockMutator): ReplayableResult =>
+  runToEnd(searchLock(name, bounds, plant));
+
 /** Model-checks the lock algorithm alone, without the layers around it, such as token regeneration. */
-export function modelCheckLock(
-  name: MutexAlgorithm,
-  bounds: LockBounds,
-  plant: LockMutator = noMutation,
-): SearchResult & { readonly timelines: readonly Timeline[] } {
+export function searchLock(name: MutexAlgorithm, bounds: LockBounds, plant: LockMutator = noMutation): Search<ReplayableResult> {
   let found: AnyLock | undefined;
   const capture: LockMutator = (lockName, algorithm) => {
     const mutated = plant(lockName, algorithm);
@@ -73,10 +73,10 @@ export function modelCheckLock(
   return search(found, bounds);
 }
 
-function search(
+function* search(
   lock: AnyLock,
   { nodes, entries, crashes, losses, timers = 0, reorder = false, hold = milliseconds(500), mostStates }: LockBounds,
-): ReturnType<typeof modelCheckLock> {
+): Search<ReplayableResult> {
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   /** When a counterexample is replayed, a node leaves the critical section after `hold`. So leaving is scheduled like a timer. */
   const leaveTimer: Timer = { timer: 'leave', after: hold };
@@ -87,7 +87,7 @@ function search(
 
   let first: ModelState = { nodeStates: ids.map(initialNode), links: {}, crashes, losses, timers };
   for (const a of ids) for (const b of others(a)) first = startSession(first, a, b, 'first');
-  const { path, ...result } = explore<ModelState>(
+  const { path, ...result } = yield* explore<ModelState>(
     {
       initial: first,
       steps: (current) => [...ids.flatMap((id) => nodeTransitions(current, id)), ...arrivals(current)],

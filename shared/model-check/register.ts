@@ -5,7 +5,18 @@
  */
 import { incarnation, type NodeId, nodeId, type PersistentState, type Reading } from '../protocol.ts';
 import { type Accepted, type LedgerState, ledger, type Refused, type Write } from '../register/fenced-register.ts';
-import { addMessage, endsOf, explore, type InFlight, linkOf, type ModelTransition, removeMessage, type SearchResultWithPath } from './explore.ts';
+import { runToEnd } from '../sim/slices.ts';
+import {
+  addMessage,
+  endsOf,
+  explore,
+  type InFlight,
+  linkOf,
+  type ModelTransition,
+  removeMessage,
+  type Search,
+  type SearchResultWithPath,
+} from './explore.ts';
 
 interface Writer {
   readonly phase: 'outside' | 'opening' | 'inside' | 'closing' | 'written' | 'refused';
@@ -30,7 +41,9 @@ export interface RegisterBounds {
 const now = {} as Reading;
 const self = nodeId(103);
 
-export function modelCheckRegister({ nodes, crashes, fencing, mostStates }: RegisterBounds): SearchResultWithPath<unknown> {
+export const modelCheckRegister = (bounds: RegisterBounds): SearchResultWithPath<unknown> => runToEnd(searchRegister(bounds));
+
+export function searchRegister({ nodes, crashes, fencing, mostStates }: RegisterBounds): Search<SearchResultWithPath<unknown>> {
   const protocol = ledger({ fencing });
   const ids = Array.from({ length: nodes }, (_, i) => nodeId(i + 1));
   const startRegister = (stored: PersistentState | undefined): LedgerState =>

@@ -9,11 +9,16 @@ import { constantDelay } from '../faults/delay.ts';
 import { formatLinkFaultArguments } from '../faults/link-fault-text.ts';
 import type { LinkFault } from '../faults/types.ts';
 import { type Duration, seconds } from '../time.ts';
-import { endsOf, type ModelTransition } from './explore.ts';
+import { endsOf, type ModelTransition, type SearchResult } from './explore.ts';
 import { schedule, tick } from './schedule.ts';
 import { type Inspector, type Trace, type TracedMessage, traceOf } from './trace.ts';
 
 export type Timeline = readonly string[];
+
+/** The result of a search, with the timelines that may reproduce its counterexample. */
+export interface ReplayableResult extends SearchResult {
+  readonly timelines: readonly Timeline[];
+}
 
 /** Late enough for all nodes to have connected. */
 const startTime = seconds(4);

@@ -6,8 +6,9 @@
 import { isPast } from '../clocks/estimation/interval.ts';
 import { commitPollInterval, timeIntervalOf } from '../host/commit.ts';
 import type { NodeId } from '../protocol.ts';
-import { type ClockTime, elapsed, milliseconds } from '../time.ts';
+import { type ClockTime, elapsed, milliseconds, seconds } from '../time.ts';
 import type { Simulator } from './simulator.ts';
+import type { Sliced } from './slices.ts';
 
 export interface CommitWaitFigures {
   readonly transactions: number;
@@ -18,11 +19,17 @@ export interface CommitWaitFigures {
   readonly twiceBoundUs: number;
 }
 
+/** The experiment ends early if no node has an error bound for this long, as when every message is lost. */
+const maxTimeWithoutBound = seconds(3_600);
+const attemptsPerSlice = 16;
+
 /** Runs `transactions` on `nodes` in turn, with or without commit wait. Skips nodes that have no error bound. */
-export function measureCommitWait(sim: Simulator, nodes: readonly NodeId[], transactions: number, wait: boolean): CommitWaitFigures {
+export function* measureCommitWait(sim: Simulator, nodes: readonly NodeId[], transactions: number, wait: boolean): Sliced<CommitWaitFigures> {
+  let lastCommit = sim.now();
   let last = Number.NEGATIVE_INFINITY as ClockTime;
   let [done, inversions, totalWait, totalTwiceBound] = [0, 0, 0, 0];
-  for (let attempt = 0; done < transactions; attempt++) {
+  for (let attempt = 0; done < transactions && elapsed(lastCommit, sim.now()) < maxTimeWithoutBound; attempt++) {
+    if (attempt % attemptsPerSlice === 0 && (yield done / transactions)) break;
     const node = nodes[attempt % nodes.length] as NodeId;
     const began = sim.now();
     const first = timeIntervalOf(sim.process(node));
@@ -38,8 +45,10 @@ export function measureCommitWait(sim: Simulator, nodes: readonly NodeId[], tran
     totalWait += elapsed(began, sim.now());
     totalTwiceBound += first.latest - first.earliest;
     done += 1;
+    lastCommit = sim.now();
     // A short gap of true time between a commit and the next transaction.
     sim.run(milliseconds(1));
   }
-  return { transactions: done, inversions, waitedUs: Math.round(totalWait / done), twiceBoundUs: Math.round(totalTwiceBound / done) };
+  const meanOf = (total: number): number => Math.round(total / Math.max(1, done));
+  return { transactions: done, inversions, waitedUs: meanOf(totalWait), twiceBoundUs: meanOf(totalTwiceBound) };
 }

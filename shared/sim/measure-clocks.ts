@@ -3,6 +3,7 @@
  * of each run is derived from the experiment's seed.
  */
 
+import { addClockVerdicts, type TalliedVerdicts } from '../checkers/clock/tally.ts';
 import { ClockChecker } from '../checkers/clock.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import type { Average } from '../clocks/agreement.ts';
@@ -16,11 +17,12 @@ import { square } from '../maths.ts';
 import { type ClockAlgorithmName, type NodeConfig, node, syncStateOf } from '../node.ts';
 import { type NodeId, nodeId } from '../protocol.ts';
 import { between, stream } from '../random.ts';
-import { addCounts, zeroCount } from '../report/tally.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, type Ppm, ppm, seconds, sum, type TrueTime } from '../time.ts';
+import { addMessages, type Batch, type BatchResult, maxOf, runEachSeed, sumOf, totalMessagesOf, wholeBatchOf } from './batches.ts';
 import { type CommitWaitFigures, measureCommitWait } from './commit-wait.ts';
 import { Simulator } from './simulator.ts';
+import { runInSlices, runToEnd, type Sliced } from './slices.ts';
 
 export interface ClockExperiment {
   readonly clock: ClockAlgorithmName;
@@ -74,41 +76,83 @@ export interface ClockFigures {
   readonly spreadUs: number;
 }
 
-export function measureClocks(experiment: ClockExperiment): MeasuredClocks {
-  const { seed, runs } = experiment;
-  const seeds = stream(seed, 'runs');
-  const checker = new ClockChecker({
-    rho: rhoOf(experiment),
-    leastDelay: experiment.leastDelay,
-    average: experiment.average,
-    gamma: experiment.gamma,
-  });
+export interface ClockBatch extends BatchResult, TalliedVerdicts, Pick<MeasuredClocks, 'leader' | 'messages' | 'commits'> {
+  readonly readings: ReadingSums;
+  readonly spreadUs: number;
+}
+
+interface ReadingSums {
+  samples: number;
+  contained: number;
+  bounds: number;
+  squaredErrors: number;
+  maxError: number;
+}
+
+export const measureClocks = (experiment: ClockExperiment): MeasuredClocks =>
+  combineClockBatches(experiment, [runToEnd(runClockBatch(experiment, wholeBatchOf(experiment)))]);
+
+/**
+ * The runs of a batch share a checker, which explains a violation by the broken assumptions of any of them. Every run breaks the same assumptions in
+ * the same way, unless a message can be faster than `leastDelay`. In that case the verdicts would depend on the batches.
+ */
+export const canSplitClockRuns = ({ delay, leastDelay }: ClockExperiment): boolean => leastDelay <= minDelayOf(delay);
+
+function minDelayOf(delay: Delay): number {
+  if (delay.distribution === 'trace') return Math.min(...delay.delays);
+  return delay.distribution === 'constant' ? delay.value : 'least' in delay ? delay.least : 0;
+}
+
+export function* runClockBatch(experiment: ClockExperiment, batch: Batch): Sliced<ClockBatch> {
+  const { leastDelay, average, gamma, transactions = 0, wait = true } = experiment;
+  const checker = new ClockChecker({ rho: rhoOf(experiment), leastDelay, average, gamma });
   const readings = new ReadingStatistics(checker);
   const messages: Record<string, MessageCount> = {};
   let leader: NodeId | null = null;
-  let spread = 0;
+  let spreadUs = 0;
   let commits: CommitWaitFigures | undefined;
-  for (let run = 0; run < runs; run++) {
-    const sim = createSimulator(experiment, Math.floor(seeds() * 0x1_0000_0000), (event) => readings.observe(event));
+  const runs = yield* runEachSeed(batch, function* (seed, isLastRun) {
+    const sim = createSimulator(experiment, seed, (event) => readings.observe(event));
     sim.setLies(liesOf(experiment));
-    sim.run(spanOf(experiment));
+    const isFinished = yield* runInSlices(sim, spanOf(experiment));
     checker.bound.check(sim.now());
-    for (const [kind, count] of sim.counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
-    spread = Math.max(spread, spreadOf(sim, experiment));
-    if (run === runs - 1 && experiment.transactions)
-      commits = measureCommitWait(sim, followersOf(experiment), experiment.transactions, experiment.wait ?? true);
+    addMessages(messages, sim.counts);
+    spreadUs = Math.max(spreadUs, spreadOf(sim, experiment));
+    if (isFinished && isLastRun && transactions > 0) commits = yield* measureCommitWait(sim, followersOf(experiment), transactions, wait);
     const { state } = sim.process(nodeId(experiment.nodes));
     leader = (state && syncStateOf(state).leader) ?? null;
-  }
-  const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
+    return isFinished;
+  });
+  return {
+    runs,
+    leader,
+    messages,
+    readings: readings.sums,
+    spreadUs,
+    ...(commits && { commits }),
+    verdicts: checker.verdicts(),
+    tallies: checker.tallies(),
+  };
+}
+
+export function combineClockBatches({ seed, average }: ClockExperiment, batches: readonly ClockBatch[]): MeasuredClocks {
+  const { leader = null, commits } = batches.at(-1) ?? {};
+  const samples = sumOf(batches, ({ readings }) => readings.samples);
+  const meanOf = (key: 'bounds' | 'squaredErrors'): number => sumOf(batches, ({ readings }) => readings[key]) / Math.max(1, samples);
   return {
     seed,
     leader,
-    messages,
-    delivered,
-    clock: { ...readings.figures(), spreadUs: spread },
+    ...totalMessagesOf(batches),
+    clock: {
+      samples,
+      contained: sumOf(batches, ({ readings }) => readings.contained),
+      boundMeanUs: Math.round(meanOf('bounds')),
+      errorRmsUs: Math.round(Math.sqrt(meanOf('squaredErrors'))),
+      errorMaxUs: maxOf(batches, ({ readings }) => readings.maxError),
+      spreadUs: maxOf(batches, ({ spreadUs }) => spreadUs),
+    },
     ...(commits && { commits }),
-    verdicts: checker.verdicts(),
+    verdicts: addClockVerdicts(batches, average),
   };
 }
 
@@ -116,11 +160,7 @@ export function measureClocks(experiment: ClockExperiment): MeasuredClocks {
 class ReadingStatistics {
   readonly #checker: ClockChecker;
   readonly #accepted = new Set<NodeId>();
-  #samples = 0;
-  #contained = 0;
-  #boundSum = 0;
-  #squaredErrorSum = 0;
-  #maxError = 0;
+  readonly sums: ReadingSums = { samples: 0, contained: 0, bounds: 0, squaredErrors: 0, maxError: 0 };
 
   constructor(checker: ClockChecker) {
     this.#checker = checker;
@@ -132,26 +172,16 @@ class ReadingStatistics {
     if (event.kind === 'clock.line' && this.#accepted.delete(event.node) && event.leader !== event.node) this.#addSample(event.node, event.trueUs);
   }
 
-  figures(): Omit<ClockFigures, 'spreadUs'> {
-    const n = Math.max(1, this.#samples);
-    return {
-      samples: this.#samples,
-      contained: this.#contained,
-      boundMeanUs: Math.round(this.#boundSum / n),
-      errorRmsUs: Math.round(Math.sqrt(this.#squaredErrorSum / n)),
-      errorMaxUs: this.#maxError,
-    };
-  }
-
   #addSample(node: NodeId, at: TrueTime): void {
     const clock = this.#checker.bound.at(node, at);
     if (clock === undefined || clock.offsetUs === null || clock.trueOffsetUs === null || clock.boundUs === null) return;
     const error = Math.abs(clock.offsetUs - clock.trueOffsetUs);
-    this.#samples += 1;
-    this.#contained += error <= clock.boundUs ? 1 : 0;
-    this.#boundSum += clock.boundUs;
-    this.#squaredErrorSum += square(error);
-    this.#maxError = Math.max(this.#maxError, error);
+    const { sums } = this;
+    sums.samples += 1;
+    sums.contained += error <= clock.boundUs ? 1 : 0;
+    sums.bounds += clock.boundUs;
+    sums.squaredErrors += square(error);
+    sums.maxError = Math.max(sums.maxError, error);
   }
 }
 

@@ -5,7 +5,6 @@
 import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from '../checkers/election/counts.ts';
 import { ElectionChecker, settlingTimeOf } from '../checkers/election.ts';
 import type { Verdict } from '../checkers/verdict.ts';
-import { moreSevere } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../clocks/cristian/cristian.ts';
 import { type Algorithm, type ElectionConfig, electionDefaults, fixedLeaderConfig, type Mode } from '../elections/config.ts';
@@ -14,11 +13,12 @@ import { type Delay, maxDelayOf } from '../faults/delay.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
 import { type Node, node } from '../node.ts';
 import { compareTerms, type NodeId, nodeId, type Protocol, type Term } from '../protocol.ts';
-import { stream } from '../random.ts';
-import { addCounts, zeroCount } from '../report/tally.ts';
+import { zeroCount } from '../report/tally.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, ppm, seconds } from '../time.ts';
+import { addMessages, type Batch, type BatchResult, mostSevereOf, runEachSeed, sumOf, totalMessagesOf, wholeBatchOf } from './batches.ts';
 import { Simulator } from './simulator.ts';
+import { runInSlices, runToEnd, type Sliced } from './slices.ts';
 
 export interface ElectionExperiment {
   readonly algorithm: Algorithm;
@@ -50,15 +50,26 @@ export interface MeasuredElection {
   readonly verdicts: readonly Verdict[];
 }
 
-export function measureElection(experiment: ElectionExperiment, observe: (event: HistoryEvent) => void = () => undefined): MeasuredElection {
-  const { algorithm, mode, nodes, down, initiators, delay, loss, seed, runs } = experiment;
+export interface ElectionBatch extends BatchResult, Pick<MeasuredElection, 'leader' | 'messages' | 'verdicts'> {}
+
+export const measureElection = (experiment: ElectionExperiment, observe?: (event: HistoryEvent) => void): MeasuredElection =>
+  combineElectionBatches(experiment, [runToEnd(runElectionBatch(experiment, wholeBatchOf(experiment), observe)) as ElectionBatch]);
+
+/** Returns `undefined` if it is stopped before the first election can have finished, because the counts would then contradict the formula. */
+export function* runElectionBatch(
+  experiment: ElectionExperiment,
+  batch: Batch,
+  observe: (event: HistoryEvent) => void = () => undefined,
+): Sliced<ElectionBatch | undefined> {
+  const { algorithm, mode, nodes, down, initiators } = experiment;
   const config = configOf(experiment);
   const protocol = node({ role: 'member', election: config, clock: 'cristian', cristian: clockSyncDisabled, berkeley: berkeleyDefaults });
-  const seeds = stream(seed, 'runs');
+  const settlingTime = settlingTimeOf(config, nodes);
   const messages: Record<string, MessageCount> = Object.fromEntries(electionKinds(algorithm, mode).map((kind) => [kind, zeroCount]));
-  const verdictByInvariant = new Map<string, Verdict>();
+  let verdicts: readonly Verdict[] = [];
+  let hasSettled = false;
   let leader: NodeId | null = null;
-  for (let run = 0; run < runs; run++) {
+  const runs = yield* runEachSeed(batch, function* (seed) {
     const checker = new ElectionChecker(config);
     const processes = Array.from({ length: nodes }, (_, i) => ({
       id: nodeId(i + 1),
@@ -73,26 +84,33 @@ export function measureElection(experiment: ElectionExperiment, observe: (event:
       checker.observe(event);
       observe(event);
     };
-    const sim = new Simulator({ seed: Math.floor(seeds() * 0x1_0000_0000), processes, rules: baseLinkRulesOf(experiment), observe: onEvent });
+    const sim = new Simulator({ seed, processes, rules: baseLinkRulesOf(experiment), observe: onEvent });
     for (const id of initiators) sim.process(nodeId(id)).deliver({ kind: 'command', command: { kind: 'election.call' } });
-    sim.run(experiment.span ?? settlingTimeOf(config, nodes));
-    for (const [kind, count] of sim.counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
+    const isFinished = yield* runInSlices(sim, experiment.span ?? settlingTime);
+    hasSettled = sim.now() >= settlingTime;
+    addMessages(messages, sim.counts);
     leader = leaderOf(processes.map(({ id }) => sim.process(id).state));
-    for (const verdict of checker.verdicts(sim.now()))
-      verdictByInvariant.set(verdict.rule, moreSevere(verdictByInvariant.get(verdict.rule), verdict));
-  }
+    verdicts = mostSevereOf([...verdicts, ...checker.verdicts(sim.now())]);
+    return isFinished;
+  });
+  return runs > 0 || hasSettled ? { runs, leader, messages, verdicts } : undefined;
+}
+
+export function combineElectionBatches(experiment: ElectionExperiment, batches: readonly ElectionBatch[]): MeasuredElection {
+  const { algorithm, mode, nodes, down, initiators, delay, loss, seed } = experiment;
+  const { messages, delivered } = totalMessagesOf(batches);
+  const runs = sumOf(batches, (batch) => Math.max(1, batch.runs));
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const expected = expectedCountsOf({ algorithm, mode, ids, down, initiators, equalDelays: delay.distribution === 'constant' });
   const brokenAssumption =
     loss > 0 ? 'frames are lost' : delay.distribution === 'normal' || delay.distribution === 'exponential' ? 'delays are unbounded' : undefined;
-  const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
   return {
     seed,
-    leader,
+    leader: batches.at(-1)?.leader ?? null,
     messages,
     delivered,
     expected,
-    verdicts: [...verdictByInvariant.values(), checkElectionCounts(expected, messages, runs, brokenAssumption)],
+    verdicts: [...mostSevereOf(batches.flatMap(({ verdicts }) => verdicts)), checkElectionCounts(expected, messages, runs, brokenAssumption)],
   };
 }
 

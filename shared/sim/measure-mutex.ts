@@ -6,7 +6,6 @@
 import { costOf, quorumSize } from '../checkers/mutex/cost.ts';
 import { MutexChecker } from '../checkers/mutex.ts';
 import type { Verdict } from '../checkers/verdict.ts';
-import { moreSevere } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
 import { defaults as cristianDefaults } from '../clocks/cristian/cristian.ts';
 import { detectorDefaults } from '../detector/heartbeat.ts';
@@ -20,11 +19,13 @@ import { log } from '../maths.ts';
 import { type Node, node } from '../node.ts';
 import { type NodeId, nodeId, type Protocol } from '../protocol.ts';
 import { stream } from '../random.ts';
-import { addCounts, zeroCount } from '../report/tally.ts';
+import { zeroCount } from '../report/tally.ts';
 import { Waits } from '../report/waits.ts';
 import { baseLinkRulesOf } from '../scenario/scenario.ts';
 import { type Duration, later, microseconds, milliseconds, none, ppm, seconds, sum, type TrueTime } from '../time.ts';
+import { addMessages, type Batch, type BatchResult, maxOf, mostSevereOf, runEachSeed, sumOf, totalMessagesOf, wholeBatchOf } from './batches.ts';
 import { Simulator } from './simulator.ts';
+import { runInSlices, runToEnd, type Sliced } from './slices.ts';
 
 export interface MutexExperiment {
   /** The algorithm and overrides of its default settings. By default a critical section takes 20 ms, and every node requests again at once. */
@@ -75,58 +76,89 @@ export interface TimeSummary {
 const stuckAfter = seconds(30);
 const defaultHold = milliseconds(20);
 
-export function measureMutex(experiment: MutexExperiment, observe: (event: HistoryEvent) => void = () => undefined): MeasuredMutex {
-  const { nodes, down, seed, runs, lock: overrides } = experiment;
-  const lock: MutexConfig = { ...mutexDefaults, workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold }, ...overrides };
-  const seeds = stream(seed, 'runs');
+export interface MutexBatch extends BatchResult, Pick<MeasuredMutex, 'messages' | 'verdicts'> {
+  /** In microseconds. */
+  readonly waits: readonly number[];
+  readonly holds: readonly number[];
+  /** One element for each run. */
+  readonly bypasses: readonly MutexFigures['bypass'][];
+  readonly totals: Readonly<Record<'entries' | 'overlaps' | 'checkedEntries' | 'cost' | 'pending', number>>;
+}
+
+export const measureMutex = (experiment: MutexExperiment, observe?: (event: HistoryEvent) => void): MeasuredMutex =>
+  combineMutexBatches(experiment, [runToEnd(runMutexBatch(experiment, wholeBatchOf(experiment), observe))]);
+
+const lockOf = ({ lock }: MutexExperiment): MutexConfig => ({
+  ...mutexDefaults,
+  workload: { think: 'saturated', shortest: defaultHold, longest: defaultHold },
+  ...lock,
+});
+
+export function* runMutexBatch(
+  experiment: MutexExperiment,
+  batch: Batch,
+  observe: (event: HistoryEvent) => void = () => undefined,
+): Sliced<MutexBatch> {
+  const lock = lockOf(experiment);
   const messages: Record<string, MessageCount> = Object.fromEntries(kindsOf(lock.algorithm).map((kind) => [kind, zeroCount]));
-  const verdictByInvariant = new Map<string, Verdict>();
+  let verdicts: readonly Verdict[] = [];
   const waits: number[] = [];
   const holds: number[] = [];
-  const totals = { entries: 0, overlaps: 0, checkedEntries: 0, cost: 0, largest: 0, bypassed: 0, pending: 0 };
-  for (let run = 0; run < runs; run++) {
+  const bypasses: MutexFigures['bypass'][] = [];
+  const totals = { entries: 0, overlaps: 0, checkedEntries: 0, cost: 0, pending: 0 };
+  const runs = yield* runEachSeed(batch, function* (seed) {
     const checker = new MutexChecker(lock);
     const requests = new Waits();
-    const { counts, at } = runOnce({ ...experiment, seed: Math.floor(seeds() * 0x1_0000_0000) }, lock, (event) => {
+    const { counts, at, isFinished } = yield* runOnce({ ...experiment, seed }, lock, (event) => {
       checker.observe(event);
       observe(event);
       requests.observe(event);
       if (event.kind === 'mutex.exited') holds.push(event.held);
     });
-    for (const [kind, count] of counts) messages[kind] = addCounts(messages[kind] ?? zeroCount, count);
-    for (const verdict of checker.verdicts(at)) verdictByInvariant.set(verdict.rule, moreSevere(verdictByInvariant.get(verdict.rule), verdict));
+    addMessages(messages, counts);
+    verdicts = mostSevereOf([...verdicts, ...checker.verdicts(at)]);
     for (const waited of requests.durations(at)) waits.push(waited);
+    bypasses.push({ largest: checker.bypass.largest, mean: checker.bypass.mean });
     totals.pending += requests.pending;
     totals.entries += checker.entries;
     totals.overlaps += checker.overlaps;
     totals.checkedEntries += checker.cost.entries;
     totals.cost += checker.cost.messages;
-    totals.largest = Math.max(totals.largest, checker.bypass.largest);
-    totals.bypassed += checker.bypass.mean / runs;
-  }
+    return isFinished;
+  });
+  return { runs, messages, verdicts, waits, holds, bypasses, totals };
+}
+
+export function combineMutexBatches(experiment: MutexExperiment, batches: readonly MutexBatch[]): MeasuredMutex {
+  const { nodes, down, seed } = experiment;
   const alive = Array.from({ length: nodes }, (_, i) => nodeId(i + 1)).filter((id) => !down.includes(id));
-  const delivered = Object.values(messages).reduce((n, count) => n + count.delivered, 0);
+  const { messages, delivered } = totalMessagesOf(batches);
+  const totalOf = (key: keyof MutexBatch['totals']): number => sumOf(batches, ({ totals }) => totals[key]);
+  const [entries, checkedEntries] = [totalOf('entries'), totalOf('checkedEntries')];
+  const bypasses = batches.flatMap((batch) => batch.bypasses);
   return {
     seed,
     leader: alive.at(-1) ?? null,
     messages,
     delivered,
     mutex: {
-      entries: totals.entries,
-      overlaps: totals.overlaps,
-      messagesPerEntry: totals.checkedEntries > 0 ? totals.cost / totals.checkedEntries : totals.entries > 0 ? delivered / totals.entries : 0,
-      expected: expectedCostOf(lock, nodes, alive.length),
-      waits: { ...summariseTimes(waits), pending: totals.pending },
-      holds: summariseTimes(holds),
-      bypass: { largest: totals.largest, mean: totals.bypassed },
+      entries,
+      overlaps: totalOf('overlaps'),
+      messagesPerEntry: checkedEntries > 0 ? totalOf('cost') / checkedEntries : entries > 0 ? delivered / entries : 0,
+      expected: expectedCostOf(lockOf(experiment), nodes, alive.length),
+      waits: { ...summariseTimes(batches.map(({ waits }) => waits)), pending: totalOf('pending') },
+      holds: summariseTimes(batches.map(({ holds }) => holds)),
+      bypass: { largest: maxOf(bypasses, ({ largest }) => largest), mean: sumOf(bypasses, ({ mean }) => mean / bypasses.length) },
     },
-    verdicts: [...verdictByInvariant.values()],
+    verdicts: mostSevereOf(batches.flatMap(({ verdicts }) => verdicts)),
   };
 }
 
 interface RunResult {
   readonly counts: ReadonlyMap<string, MessageCount>;
   readonly at: TrueTime;
+  /** False if the caller stopped the run. */
+  readonly isFinished: boolean;
 }
 
 /** The time before the first request. In it, nodes discover each other, a new coordinator ends its initial wait, and the first token is created. */
@@ -136,7 +168,7 @@ const warmUp = seconds(3);
  * One run. Nodes stop requesting after `entries` requests. The run ends when each request has been served and its node has left the critical section,
  * or when the run is stuck.
  */
-function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event: HistoryEvent) => void): RunResult {
+function* runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event: HistoryEvent) => void): Sliced<RunResult> {
   const { nodes, down, entries, delay, seed, mutate } = experiment;
   let requested = 0;
   let exited = 0;
@@ -179,7 +211,8 @@ function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event
     vectors: false,
     observe: onEvent,
   });
-  sim.run(warmUp);
+  const progress = (): number => exited / entries;
+  if (!(yield* runInSlices(sim, warmUp, { progress }))) return { counts: new Map(), at: sim.now(), isFinished: false };
   lastProgress = warmUp;
   const before = new Map([...sim.counts].map(([kind, count]) => [kind, { ...count }]));
   const random = stream(seed, 'thoughts');
@@ -188,13 +221,16 @@ function runOnce(experiment: MutexExperiment, lock: MutexConfig, observe: (event
       lock.workload.think === 'saturated' || lock.workload.think === 'off' ? none : microseconds(-log(1 - random()) * lock.workload.think);
     if (!isDown) sim.at(later(sim.now(), thinkTime), () => sim.process(id).deliver({ kind: 'timer', timer: 'mutex.want' }));
   }
-  sim.run(
-    seconds(1_000_000),
-    () => exited >= entries || sim.now() - lastProgress > stuckAfter + (lock.workload.think === 'saturated' ? 0 : maxThinkTime(lock)),
-  );
+  const isOver = (): boolean =>
+    exited >= entries || sim.now() - lastProgress > stuckAfter + (lock.workload.think === 'saturated' ? 0 : maxThinkTime(lock));
+  const isFinished = yield* runInSlices(sim, seconds(1_000_000), { isOver, progress });
   // Wait for the messages in flight, except on a ring, where the token circulates for ever.
-  if (locks[lock.algorithm].topology !== 'ring') sim.run(sum(maxDelayOf(delay), maxDelayOf(delay)));
-  return { counts: new Map([...sim.counts].map(([kind, count]) => [kind, subtractCounts(count, before.get(kind) ?? zeroCount)])), at: sim.now() };
+  if (isFinished && locks[lock.algorithm].topology !== 'ring') sim.run(sum(maxDelayOf(delay), maxDelayOf(delay)));
+  return {
+    counts: new Map([...sim.counts].map(([kind, count]) => [kind, subtractCounts(count, before.get(kind) ?? zeroCount)])),
+    at: sim.now(),
+    isFinished,
+  };
 }
 
 /** Subtracts the messages of the warm-up, such as a circulating token, which are not a cost of any entry. */
@@ -221,8 +257,8 @@ function expectedCostOf({ algorithm, tree, quorums }: MutexConfig, nodes: number
   return costOf({ algorithm, n, tree, quorum: locks[algorithm].topology === 'quorums' ? quorumSize(quorums, nodes) : 1 });
 }
 
-function summariseTimes(us: readonly number[]): TimeSummary {
-  const sorted = us.toSorted((a, b) => a - b);
+function summariseTimes(usByBatch: readonly (readonly number[])[]): TimeSummary {
+  const sorted = Float64Array.from(usByBatch.flat()).sort();
   const at = (fraction: number): number => (sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? 0) / 1e3;
   return { meanMs: sorted.length === 0 ? 0 : sorted.reduce((a, b) => a + b, 0) / sorted.length / 1e3, p50Ms: at(0.5), p95Ms: at(0.95) };
 }

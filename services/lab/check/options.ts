@@ -1,18 +1,17 @@
 /** The arguments and options that `check` and `grade` share. */
 import { randomInt } from 'node:crypto';
-import { availableParallelism } from 'node:os';
 import { type Command, InvalidArgumentError } from 'commander';
 import { matchName } from '../../../shared/names.ts';
 import { commandFromWords } from '../../common/program/command.ts';
 import { integerIn, parseTimeoutOption } from '../options.ts';
+import { createJobsOption, type JobsFlag } from '../parallel/threads.ts';
 import type { ProgramSettings } from './trial-thread.ts';
 
-export interface SharedFlags {
+export interface SharedFlags extends JobsFlag {
   readonly seed?: number | 'random';
   readonly seeds?: number;
   /** In milliseconds. */
   readonly timeout?: number;
-  readonly jobs?: number;
   readonly reveal?: boolean;
   readonly json?: boolean;
 }
@@ -31,14 +30,12 @@ export function addSharedOptions(command: Command, defaultSeed: string): Command
     .option('--seeds <n>', "the number of seeds in each stage (default: the stage's own number)", integerIn(1, maxSeeds))
     .option('--seed <n>', `the first seed, or random (default: ${defaultSeed})`, parseFirstSeed)
     .option('--timeout <duration>', 'real time for each answer of the program; its start gets five times as much (default: 2s)', parseTimeoutOption)
-    .option('--jobs <n>', 'the number of seeds that are played at the same time (default: one for each core)', integerIn(1, 256))
+    .addOption(createJobsOption('the number of seeds that are played at the same time'))
     .option('--reveal', 'show the seed, the trace and the output of the program in reports, even if the seeds are secret')
     .option('--json', 'print one JSON object');
 }
 
 export const chooseSeed = (seed: number | 'random'): number => (seed === 'random' ? randomInt(seedCount - maxSeeds) : seed);
-
-export const jobsOf = ({ jobs }: SharedFlags): number => jobs ?? availableParallelism();
 
 export const programSettingsOf = (words: readonly string[], { timeout }: SharedFlags, cwd: string): ProgramSettings => ({
   command: commandFromWords(words),

@@ -1,9 +1,8 @@
 /** Plays trials on several threads. A trial is one simulated run of the user's program with one seed. Each thread has its own child processes. */
-import { getCompileCacheDir } from 'node:module';
-import { dirname, extname } from 'node:path';
-import { Worker } from 'node:worker_threads';
+import type { Worker } from 'node:worker_threads';
 import type { Failure, Trial } from '../../../shared/assignments/types.ts';
 import { usageFailure } from '../failure.ts';
+import { startWorker } from '../parallel/threads.ts';
 import type { ProgramSettings, Task, TaskReply, ThreadData } from './trial-thread.ts';
 
 export interface TrialPlayer {
@@ -25,12 +24,6 @@ interface Job {
   reject(error: unknown): void;
 }
 
-/** A thread uses Node's compile cache only if its environment names the cache's folder. Without the cache, a thread takes twice as long to start. */
-function threadEnvironment(): NodeJS.ProcessEnv {
-  const versionFolder = getCompileCacheDir();
-  return { ...process.env, ...(versionFolder !== undefined && { NODE_COMPILE_CACHE: dirname(versionFolder) }) };
-}
-
 /** Threads start when they are first needed. */
 export function createPool(program: ProgramSettings, size: number): Pool {
   const closing = new Int32Array(new SharedArrayBuffer(4));
@@ -39,8 +32,7 @@ export function createPool(program: ProgramSettings, size: number): Pool {
 
   function startThread(): Worker {
     const workerData: ThreadData = { program, closing };
-    const file = new URL(`./trial-thread${extname(import.meta.url)}`, import.meta.url);
-    const thread = new Worker(file, { workerData, env: threadEnvironment(), execArgv: [], resourceLimits: { maxYoungGenerationSizeMb: 12 } });
+    const thread = startWorker('trial-thread', import.meta.url, { workerData, resourceLimits: { maxYoungGenerationSizeMb: 12 } });
     const state = { job: undefined as Job | undefined, exited: new Promise((resolve) => thread.once('exit', resolve)) };
     threads.set(thread, state);
     thread.on('message', (reply: TaskReply) => {

@@ -39,15 +39,26 @@ export interface MutantResult {
   readonly isCaught: boolean;
 }
 
+/** Runs the scenario with the bug, and returns its `bug` verdicts. */
+export function findBugs({ baseline, mutated = baseline, mutate, mutateEvent }: Mutant): readonly Verdict[] {
+  const run = runScenario(mutated, mutated.seed, mutate);
+  return bugVerdicts(checkRun(mutateEvent === undefined ? run : { ...run, history: run.history.map(mutateEvent) }).verdicts);
+}
+
 /** Many mutants share a baseline scenario, so its verdicts are cached. */
 const baselineAlarms = new WeakMap<Scenario, readonly Verdict[]>();
 
-export function runMutant({ name, says, rule, baseline, mutated = baseline, mutate, mutateEvent = (event) => event }: Mutant): MutantResult {
-  const run = runScenario(mutated, mutated.seed, mutate);
-  const caughtBy = bugVerdicts(checkRun({ ...run, history: run.history.map(mutateEvent) }).verdicts);
+/** Runs the scenario without the bug, and returns its `bug` verdicts. */
+export function findAlarms({ baseline }: Mutant): readonly Verdict[] {
   const alarms = baselineAlarms.get(baseline) ?? bugVerdicts(checkRun(runScenario(baseline)).verdicts);
   baselineAlarms.set(baseline, alarms);
+  return alarms;
+}
+
+export function toMutantResult({ name, says, rule }: Mutant, caughtBy: readonly Verdict[], alarms: readonly Verdict[]): MutantResult {
   return { name, says, rule, caughtBy, alarms, isCaught: alarms.length === 0 && caughtBy.some((verdict) => verdict.rule === rule) };
 }
+
+export const runMutant = (mutant: Mutant): MutantResult => toMutantResult(mutant, findBugs(mutant), findAlarms(mutant));
 
 const bugVerdicts = (verdicts: readonly Verdict[]): readonly Verdict[] => verdicts.filter(({ verdict }) => verdict === 'bug');

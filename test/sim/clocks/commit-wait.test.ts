@@ -6,6 +6,7 @@ import { convergence } from '../../../shared/scenario/catalog/clock/averaging.ts
 import { baseLinkRulesOf } from '../../../shared/scenario/scenario.ts';
 import { type CommitWaitFigures, measureCommitWait } from '../../../shared/sim/commit-wait.ts';
 import { Simulator } from '../../../shared/sim/simulator.ts';
+import { runToEnd } from '../../../shared/sim/slices.ts';
 import { milliseconds, seconds } from '../../../shared/time.ts';
 import { nodeConfig } from '../../../shared/tuning.ts';
 
@@ -19,7 +20,7 @@ function runTransactions(wait: boolean, disturb?: (sim: Simulator) => void): Com
   });
   sim.run(seconds(10));
   disturb?.(sim);
-  return measureCommitWait(sim, [1, 2, 3, 4].map(nodeId), 2_000, wait);
+  return runToEnd(measureCommitWait(sim, [1, 2, 3, 4].map(nodeId), 2_000, wait));
 }
 
 describe('commit wait', () => {

@@ -1,8 +1,22 @@
 /** `lockstep mutants`: mutation testing. Simulates a cluster with and without each deliberate bug, and reports the invariant that catches the bug. */
 import type { Command } from 'commander';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
+import type { Verdict } from '../../../../shared/checkers/verdict.ts';
 import { exitCodes, Failure } from '../../failure.ts';
+import { runLongTask } from '../../long-task.ts';
 import { mutants } from '../../mutants/index.ts';
-import { type MutantResult, runMutant } from '../../mutants/mutant.ts';
+import { type MutantResult, toMutantResult } from '../../mutants/mutant.ts';
+import { job, type MutantRun, planMutantRuns } from '../../parallel/mutants-job.ts';
+import { runJob } from '../../parallel/run-job.ts';
+import { chooseThreadCount, createJobsOption, type JobsFlag, jobsOf } from '../../parallel/threads.ts';
+
+interface Flags extends JobsFlag {
+  readonly of?: string;
+  readonly json?: boolean;
+}
+
+/** The mean over all mutants and baselines. */
+const stepsPerRun = 8_000;
 
 const examples = `
 Examples:
@@ -18,22 +32,47 @@ export function registerMutants(program: Command): void {
     .description('simulate clusters with deliberate bugs (mutants), and verify that the checkers catch each one')
     .addHelpText('before', examples)
     .option('--of <part>', `run only the mutants of one part: ${parts.join(', ')}`)
+    .addOption(createJobsOption())
     .option('--json', 'print one JSON object')
-    .action(({ of, json = false }: { readonly of?: string; readonly json?: boolean }) => {
+    .action(async (flags: Flags) => {
+      const { of, json = false } = flags;
       if (of !== undefined && !parts.includes(of)) throw new Failure(`there is no part ${of}: use one of ${parts.join(', ')}`, exitCodes.usage);
-      const trials = mutants
-        .filter(({ name }) => of === undefined || partOf(name) === of)
-        .map((mutant) => {
-          const result = runMutant(mutant);
-          if (!json) console.log(formatTrial(result));
-          return result;
-        });
+      const names = mutants.map(({ name }) => name).filter((name) => of === undefined || partOf(name) === of);
+      const trials = await runMutants(names, flags);
+      const isPartial = trials.length < names.length;
       const caught = trials.filter(({ isCaught }) => isCaught).length;
       const alarms = trials.flatMap((result) => result.alarms).length;
-      if (json) console.log(JSON.stringify({ planted: trials.length, caught, alarms, mutants: trials }));
-      else console.log(`\n${caught} of ${trials.length} mutants were caught by the expected invariant; false alarms without a mutant: ${alarms}`);
-      process.exitCode = caught === trials.length ? exitCodes.success : exitCodes.failed;
+      const summary = [
+        ...(isPartial ? [`Partial result: interrupted after ${trials.length} of ${pluralise(names.length, 'mutant')}.`] : []),
+        `${caught} of ${trials.length} mutants were caught by the expected invariant; false alarms without a mutant: ${alarms}`,
+      ];
+      if (json) console.log(JSON.stringify({ planted: trials.length, caught, alarms, mutants: trials, ...(isPartial && { partial: true }) }));
+      else console.log(`\n${summary.join('\n')}`);
+      process.exitCode = isPartial ? exitCodes.interrupted : caught === trials.length ? exitCodes.success : exitCodes.failed;
     });
+}
+
+/** Prints each result as soon as all earlier ones are known. After Ctrl-C, returns the results so far. */
+function runMutants(names: readonly string[], flags: Flags): Promise<readonly MutantResult[]> {
+  const runs = planMutantRuns(names);
+  const bugsByPart: (readonly Verdict[])[] = [];
+  const trials: MutantResult[] = [];
+  return runLongTask(flags, async (task) => {
+    await runJob(job, names, {
+      threads: chooseThreadCount({ parts: runs.length, steps: runs.length * stepsPerRun }, jobsOf(flags)),
+      task,
+      describe: () => `${trials.length} of ${pluralise(names.length, 'mutant')}`,
+      onResult(bugs, part) {
+        const { mutant, baselinePart } = runs[part] as MutantRun;
+        bugsByPart[part] = bugs;
+        if (baselinePart === undefined) return;
+        const trial = toMutantResult(mutant, bugs, bugsByPart[baselinePart] as readonly Verdict[]);
+        trials.push(trial);
+        if (flags.json !== true) task.print(formatTrial(trial));
+      },
+    });
+    return trials;
+  });
 }
 
 const partOf = (name: string): string => name.split('/')[0] ?? name;

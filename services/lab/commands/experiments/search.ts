@@ -9,10 +9,10 @@ import { stringify } from 'yaml';
 import { pluralise } from '../../../../shared/checkers/plural.ts';
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import type { BuiltInLock } from '../../../../shared/locks/index.ts';
-import { modelCheckElection } from '../../../../shared/model-check/elections.ts';
-import type { SearchResult } from '../../../../shared/model-check/explore.ts';
-import { canModelCheck, type LockBounds, modelCheckLock, quorumsOf } from '../../../../shared/model-check/locks.ts';
-import { modelCheckRegister } from '../../../../shared/model-check/register.ts';
+import { searchElection } from '../../../../shared/model-check/elections.ts';
+import type { Search, SearchResult } from '../../../../shared/model-check/explore.ts';
+import { canModelCheck, type LockBounds, quorumsOf, searchLock } from '../../../../shared/model-check/locks.ts';
+import { searchRegister } from '../../../../shared/model-check/register.ts';
 import type { Timeline } from '../../../../shared/model-check/replay.ts';
 import { reproduce } from '../../../../shared/model-check/reproduce.ts';
 import { locksWithTopology } from '../../../../shared/node/catalogue.ts';
@@ -21,6 +21,7 @@ import { readScenario } from '../../../../shared/scenario/file/reader.ts';
 import { milliseconds } from '../../../../shared/time.ts';
 import { choices, isVariant, whichIsSafe } from '../../../../shared/wire.ts';
 import { exitCodes, Failure, reasonOf, usageFailure } from '../../failure.ts';
+import { type LongTask, runLongTask } from '../../long-task.ts';
 import { findLockMutation, mutantNamesOf } from '../../mutants/lock-lookup.ts';
 import { integerIn, parseQuorumsOption, unusedOptionWarnings } from '../../options.ts';
 
@@ -77,13 +78,16 @@ export function registerSearch(program: Command): void {
     .addOption(new Option('--states <n>', 'stop after this many states').argParser(integerIn(1, 10_000_000)).default(1_000_000))
     .option('--scenario <file>', 'write the counterexample to this file, as a scenario for `lockstep run`')
     .option('--json', 'print one JSON object')
-    .action((name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
+    .action(async (name: string, { planted, ...given }: Flags & { readonly planted?: string }, command: Command) => {
       const flags = planted === undefined ? given : { ...given, mutant: planted };
-      const { timelines, ...found } = runSearch(name, flags);
+      const search = startSearch(name, flags);
+      const { outcome, interruptedAtDepth } = await runLongTask(flags, (task) => runSearch(search, flags.states, task));
+      const { states, complete, violation, timelines } = outcome;
+      const isPartial = interruptedAtDepth !== undefined;
       for (const line of unusedOptionWarnings(command, [name], optionScopes)) console.error(line);
-      const { states, complete, violation } = found;
-      const lines =
-        violation === null
+      const lines = isPartial
+        ? [`Partial result: interrupted after ${states} states. A counterexample may exist, with ${pluralise(interruptedAtDepth, 'step')} or more.`]
+        : violation === null
           ? [`${states} states, ${complete ? 'no violation found' : 'search incomplete: raise --states'}`]
           : [
               `${violation.rule} is violated after ${pluralise(violation.steps.length, 'step')}, found in ${states} states:`,
@@ -92,9 +96,10 @@ export function registerSearch(program: Command): void {
       // Print the result first, because writing the scenario can fail.
       if (flags.json !== true) console.log(lines.join('\n'));
       if (flags.scenario !== undefined && violation !== null) writeScenario(flags.scenario, name, flags, violation.rule, timelines);
-      if (flags.scenario !== undefined && violation === null) console.error(`${flags.scenario} was not written: no violation was found`);
-      if (flags.json === true) console.log(JSON.stringify(found));
-      process.exitCode = violation === null && complete ? exitCodes.success : exitCodes.failed;
+      if (flags.scenario !== undefined && violation === null)
+        console.error(`${flags.scenario} was not written: ${isPartial ? 'the search was interrupted' : 'no violation was found'}`);
+      if (flags.json === true) console.log(JSON.stringify({ states, complete, violation, ...(isPartial && { partial: true }) }));
+      process.exitCode = isPartial ? exitCodes.interrupted : violation === null && complete ? exitCodes.success : exitCodes.failed;
     });
 }
 
@@ -109,20 +114,34 @@ const optionScopes: Readonly<Record<string, readonly string[]>> = {
   unfenced: ['register'],
 };
 
-function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): SearchOutcome {
+async function runSearch(
+  search: Search<SearchOutcome>,
+  maxStates: number,
+  task: LongTask,
+): Promise<{ readonly outcome: SearchOutcome; readonly interruptedAtDepth: number | undefined }> {
+  let interruptedAtDepth: number | undefined;
+  for (;;) {
+    const step = search.next(interruptedAtDepth !== undefined);
+    if (step.done === true) return { outcome: step.value, interruptedAtDepth };
+    if (!task.shouldPause()) continue;
+    const { states, depth } = step.value;
+    task.show(`${states} of at most ${maxStates} states, at depth ${depth}`);
+    await task.pause();
+    if (task.signal.aborted) interruptedAtDepth = depth;
+  }
+}
+
+function startSearch(name: string, { states: maxStates, mode, ...flags }: Flags): Search<SearchOutcome> {
   const { nodes, crashes, losses, timers } = flags;
   const lockOption = Object.entries({ quorums: flags.quorums, mutant: flags.mutant }).find(([, value]) => value !== undefined);
   if (lockOption !== undefined && !isOneOf(choices.mutex, name))
     throw usageFailure(`--${lockOption[0]} applies only to locks, and ${name} is not a lock`);
   if (flags.mutant !== undefined && flags.scenario !== undefined) throw usageFailure('--scenario: a scenario cannot run a mutant');
-  if (name === 'register') {
-    const { path, ...found } = modelCheckRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
-    return found;
-  }
+  if (name === 'register') return searchRegister({ nodes, crashes, fencing: flags.unfenced !== true, mostStates: maxStates });
   if (isOneOf(choices.election, name)) {
     if (nodes < 2) throw usageFailure('--nodes: an election needs at least two members, because the highest has crashed');
     if (!isVariant(name as Algorithm, mode)) throw usageFailure(`--mode safe: ${whichIsSafe}; ${name} has no safe mode`);
-    return modelCheckElection(name as Algorithm, mode, { nodes, crashes, losses, timers, mostStates: maxStates });
+    return searchElection(name as Algorithm, mode, { nodes, crashes, losses, timers, mostStates: maxStates });
   }
   if (!isOneOf(choices.mutex, name))
     throw usageFailure(`there is no ${name} to search: use one of ${[...choices.mutex, ...choices.election, 'register'].join(', ')}`);
@@ -131,7 +150,7 @@ function runSearch(name: string, { states: maxStates, mode, ...flags }: Flags): 
   const mutation = flags.mutant === undefined ? undefined : findLockMutation(lock, flags.mutant);
   if (flags.mutant !== undefined && mutation === undefined)
     throw usageFailure(`--mutant: the mutants of ${lock} are ${mutantNamesOf(lock).join(', ')}`);
-  return modelCheckLock(lock, { ...flags, ...quorumsFor(lock, flags), hold: holdTime, mostStates: maxStates }, mutation);
+  return searchLock(lock, { ...flags, ...quorumsFor(lock, flags), hold: holdTime, mostStates: maxStates }, mutation);
 }
 
 function quorumsFor(lock: BuiltInLock, { nodes, quorums: requested }: Pick<Flags, 'nodes' | 'quorums'>): Pick<LockBounds, 'quorums'> {

@@ -5,13 +5,13 @@
 import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
 import { constantDelay, type Delay } from '../../../../shared/faults/delay.ts';
 import { estimateElectionSteps } from '../../../../shared/sim/experiment-size.ts';
-import { type MeasuredElection, measureElection } from '../../../../shared/sim/measure-election.ts';
+import { combineElectionBatches, type MeasuredElection } from '../../../../shared/sim/measure-election.ts';
 import { type Duration, milliseconds } from '../../../../shared/time.ts';
 import { isVariant, whichIsSafe } from '../../../../shared/wire.ts';
 import { exitCodes, Failure } from '../../failure.ts';
-import { checkSize } from '../simulate-size.ts';
+import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
-export interface ElectionFlags {
+export interface ElectionFlags extends RunFlags {
   readonly election?: Algorithm;
   readonly mode: Mode;
   readonly nodes?: number;
@@ -20,11 +20,9 @@ export interface ElectionFlags {
   readonly delay?: Delay;
   readonly loss: number;
   readonly for?: Duration;
-  readonly runs: number;
-  readonly seed: number;
 }
 
-export function simulateElection(flags: ElectionFlags): readonly [MeasuredElection, readonly string[]] {
+export async function simulateElection(flags: ElectionFlags): Promise<void> {
   const { election = 'bully', mode, nodes = 10, down = [], delay = constantDelay(milliseconds(10)), loss, runs, seed } = flags;
   if (!isVariant(election, mode)) throw usageError(`--mode safe: ${whichIsSafe}; ${election} has no safe mode`);
   const alive = Array.from({ length: nodes }, (_, i) => i + 1).filter((id) => !down.includes(id));
@@ -35,9 +33,11 @@ export function simulateElection(flags: ElectionFlags): readonly [MeasuredElecti
   if (downInitiator !== undefined) throw usageError(`--initiators: ${downInitiator} is down, so it cannot start an election`);
   if (initiators.length === 0) throw usageError('--down: at least one member must be running to start the election');
   const experiment = { algorithm: election, mode, nodes, down, initiators, delay, loss, span: flags.for, runs, seed };
-  checkSize(estimateElectionSteps(experiment), '--runs, --nodes or --for');
-  const measured = measureElection(experiment);
-  return [measured, formatResult(measured)];
+  await simulateRuns({ kind: 'election', experiment, steps: estimateElectionSteps(experiment) }, flags, {
+    sizeOptions: '--runs, --nodes or --for',
+    combine: (batches) => combineElectionBatches(experiment, batches),
+    format: formatResult,
+  });
 }
 
 const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);

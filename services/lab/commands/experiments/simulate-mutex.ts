@@ -4,12 +4,12 @@ import { type Delay, uniformDelay } from '../../../../shared/faults/delay.ts';
 import type { MutexAlgorithm, MutexConfig } from '../../../../shared/locks/config.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/node/catalogue.ts';
 import { estimateMutexSteps } from '../../../../shared/sim/experiment-size.ts';
-import { type MeasuredMutex, measureMutex, type TimeSummary } from '../../../../shared/sim/measure-mutex.ts';
+import { combineMutexBatches, type MeasuredMutex, type TimeSummary } from '../../../../shared/sim/measure-mutex.ts';
 import { type Duration, milliseconds } from '../../../../shared/time.ts';
 import { exitCodes, Failure } from '../../failure.ts';
-import { checkSize } from '../simulate-size.ts';
+import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
-export interface MutexFlags {
+export interface MutexFlags extends RunFlags {
   readonly mutex?: MutexAlgorithm;
   readonly nodes?: number;
   readonly down?: readonly number[];
@@ -24,11 +24,9 @@ export interface MutexFlags {
   readonly onCrash: MutexConfig['onCrash'];
   readonly links: MutexConfig['links'];
   readonly fifo: boolean;
-  readonly runs: number;
-  readonly seed: number;
 }
 
-export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, readonly string[]] {
+export async function simulateMutex(flags: MutexFlags): Promise<void> {
   const { mutex: algorithm = 'central-lease', nodes = 5, down = [], delay = uniformDelay(milliseconds(5), milliseconds(25)), section } = flags;
   const { loss, entries, tree, quorums, yields, onCrash, runs, seed } = flags;
   // --no-fifo selects fair-loss links. They reorder messages, but they also do not resend lost ones. To avoid that side effect where it is not
@@ -42,9 +40,11 @@ export function simulateMutex(flags: MutexFlags): readonly [MeasuredMutex, reado
   const workload = { think: flags.think ?? 'saturated', shortest: section, longest: section } as const;
   const lock = { algorithm, workload, tree, quorums, yields, onCrash, links };
   const experiment = { lock, nodes, down, entries, delay, loss, runs, seed };
-  checkSize(estimateMutexSteps(experiment, section, flags.think), '--runs, --nodes, --entries, --section or --think');
-  const measured = measureMutex(experiment);
-  return [measured, formatResult(measured, algorithm)];
+  await simulateRuns({ kind: 'mutex', experiment, steps: estimateMutexSteps(experiment, section, flags.think) }, flags, {
+    sizeOptions: '--runs, --nodes, --entries, --section or --think',
+    combine: (batches) => combineMutexBatches(experiment, batches),
+    format: (measured) => formatResult(measured, algorithm),
+  });
 }
 
 const usageError = (why: string): Failure => new Failure(why, exitCodes.usage);

@@ -7,10 +7,10 @@ import { type Delay, uniformDelay } from '../../../../shared/faults/delay.ts';
 import { fifoLocks, locksWithTopology } from '../../../../shared/node/catalogue.ts';
 import type { ClockAlgorithmName } from '../../../../shared/node.ts';
 import { estimateClockSteps } from '../../../../shared/sim/experiment-size.ts';
-import { type MeasuredClocks, measureClocks } from '../../../../shared/sim/measure-clocks.ts';
+import { combineClockBatches, type MeasuredClocks } from '../../../../shared/sim/measure-clocks.ts';
 import { type Duration, milliseconds, none, ppm } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
-import { exitCodeOf, exitCodes, Failure } from '../../failure.ts';
+import { exitCodes, Failure } from '../../failure.ts';
 import {
   integerIn,
   numberIn,
@@ -21,11 +21,12 @@ import {
   parseSpanOption,
   unusedOptionWarnings,
 } from '../../options.ts';
-import { checkSize } from '../simulate-size.ts';
+import { createJobsOption } from '../../parallel/threads.ts';
 import { type ElectionFlags, simulateElection } from './simulate-election.ts';
 import { type MutexFlags, simulateMutex } from './simulate-mutex.ts';
+import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 
-interface ClockFlags {
+interface ClockFlags extends RunFlags {
   readonly clock: ClockAlgorithmName;
   readonly nodes?: number;
   readonly delay?: Delay;
@@ -43,9 +44,6 @@ interface ClockFlags {
   readonly estimator: Estimator;
   readonly average: Average;
   readonly for?: Duration;
-  readonly runs: number;
-  readonly seed: number;
-  readonly json?: boolean;
 }
 
 type Flags = Omit<ClockFlags, 'clock'> & ElectionFlags & MutexFlags & { readonly clock?: ClockAlgorithmName };
@@ -129,12 +127,11 @@ export function registerSimulate(program: Command): void {
     .option('--for <duration>', 'how long each run lasts (default: one reading, or 60s of rounds)', parseSpanOption)
     .option('--runs <n>', 'number of runs, each with its own seed', integerIn(1, 1_000_000), 1)
     .option('--seed <n>', 'random seed; the same seed gives identical output', parseSeedOption, 1)
+    .addOption(createJobsOption())
     .option('--json', 'print one JSON object')
     .action(({ clock, ...flags }: Flags, command: Command) => {
       for (const line of unusedOptionWarnings(command, [clock, flags.election, flags.mutex], optionScopes)) console.error(line);
-      const [measured, lines] = runExperiment(clock, flags);
-      console.log(flags.json === true ? JSON.stringify(measured) : lines.join('\n'));
-      process.exitCode = exitCodeOf(measured.verdicts);
+      return runExperiment(clock, flags);
     });
 }
 
@@ -171,17 +168,14 @@ const optionScopes: Readonly<Record<string, readonly string[]>> = {
   for: [...clocks, ...elections],
 };
 
-function runExperiment(
-  clock: ClockAlgorithmName | undefined,
-  flags: Omit<Flags, 'clock'>,
-): readonly [Pick<MeasuredClocks, 'verdicts'>, readonly string[]] {
+function runExperiment(clock: ClockAlgorithmName | undefined, flags: Omit<Flags, 'clock'>): Promise<void> {
   if (clock !== undefined) return simulateClock({ ...flags, clock });
   if (flags.mutex !== undefined) return simulateMutex(flags);
   if (flags.election !== undefined) return simulateElection(flags);
   throw new Failure('choose what to measure: --clock, --election or --mutex', exitCodes.usage);
 }
 
-function simulateClock(flags: ClockFlags): readonly [MeasuredClocks, readonly string[]] {
+async function simulateClock(flags: ClockFlags): Promise<void> {
   const nodes = flags.nodes ?? (flags.clock === 'cristian' ? 2 : 5);
   if (nodes < 2) throw new Failure('--nodes must be at least 2: one clock alone needs no synchronisation', exitCodes.usage);
   if (flags.liars >= nodes) throw new Failure(`--liars must be less than the number of nodes (${nodes})`, exitCodes.usage);
@@ -197,9 +191,16 @@ function simulateClock(flags: ClockFlags): readonly [MeasuredClocks, readonly st
     offset: flags.offset ?? none,
     span: flags.for,
   };
-  checkSize(estimateClockSteps(experiment), '--runs, --nodes or --for');
-  const measured = measureClocks(experiment);
-  return [measured, formatResult(measured)];
+  const measured = await simulateRuns({ kind: 'clock', experiment, steps: estimateClockSteps(experiment) }, flags, {
+    sizeOptions: '--runs, --nodes or --for',
+    combine: (batches) => combineClockBatches(experiment, batches),
+    format: formatResult,
+  });
+  const done = measured?.commits?.transactions ?? flags.transactions;
+  if (done < flags.transactions) {
+    console.error(`only ${done} of ${flags.transactions} transactions ran, because no node had an error bound: lower --loss or raise --accept`);
+    process.exitCode = exitCodes.failed;
+  }
 }
 
 function formatResult({ seed: runSeed, leader, messages, delivered, clock, commits, verdicts }: MeasuredClocks): readonly string[] {

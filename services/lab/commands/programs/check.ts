@@ -8,7 +8,7 @@ import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
 import { findInvocation } from '../../check/invocation.ts';
 import { stageToJson } from '../../check/json.ts';
-import { addSharedOptions, chooseSeed, jobsOf, programSettingsOf, type SharedFlags } from '../../check/options.ts';
+import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
 import { replaceFile } from '../../check/report-file.ts';
 import { formatGradescope, formatJunit } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
@@ -16,6 +16,7 @@ import { type CheckPlan, countPassed, initialResults, type StageResult } from '.
 import { formatAssignments, formatDetails, formatFinding, formatStageLine, formatStages, formatStep, formatSummary } from '../../check/text.ts';
 import { exitCodes, isSystemError, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
+import { jobsOf } from '../../parallel/threads.ts';
 import { createProgressLine } from '../../terminal/progress.ts';
 
 interface Flags extends SharedFlags {

@@ -6,7 +6,7 @@ import { type AssignmentName, assignmentNames, type Failure } from '../../../../
 import { isStartFailure } from '../../../common/program/start-failure.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
-import { addSharedOptions, chooseSeed, jobsOf, programSettingsOf, type SharedFlags } from '../../check/options.ts';
+import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
 import { replaceFile } from '../../check/report-file.ts';
 import { formatTextReport } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
@@ -16,6 +16,7 @@ import { printable } from '../../check/text.ts';
 import { exitCodes, reasonOf } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseTimeoutOption } from '../../options.ts';
+import { jobsOf } from '../../parallel/threads.ts';
 import { createProgressLine } from '../../terminal/progress.ts';
 
 interface Flags extends SharedFlags {
