@@ -87,7 +87,7 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
     ctx.beginPath();
     ctx.rect(0, 0, width, height);
     ctx.clip();
-    paintMarkers(ctx, markers, x, width, height);
+    paintMarkerLines(ctx, markers, x, height);
     if (band !== undefined) paintBand(ctx, times.map(x), curves[0] ?? [], curves[1] ?? [], y, colour(band));
     for (const [i, { colour: name, width: widthPx, isDashed }] of series.entries()) {
       ctx.strokeStyle = colour(name);
@@ -102,6 +102,7 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
       ctx.stroke();
     }
     ctx.setLineDash([]);
+    paintMarkerLabels(ctx, markers, x, width);
     if (pointerX !== undefined) paintPointer(pointerX, x, y, height);
     ctx.restore();
   }
@@ -209,27 +210,34 @@ function paintBand(ctx: CanvasRenderingContext2D, xs: readonly number[], low: Cu
 
 const markColours = { leader: 'soft', down: 'bad', up: 'good', fault: 'warn' } as const;
 
-/** Draws a line at each event. Each label goes into the first row in which it overlaps no other. */
-function paintMarkers(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, width: number, height: number): void {
-  const rows: number[] = [];
-  ctx.font = '11px system-ui, sans-serif';
+function paintMarkerLines(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, height: number): void {
   ctx.lineWidth = 1;
   ctx.setLineDash([3, 3]);
-  ctx.textAlign = 'left';
-  ctx.textBaseline = 'alphabetic';
-  for (const { atUs, label, tone } of markers) {
+  for (const { atUs, tone } of markers) {
     const x = Math.round(xOf(atUs / 1e6)) + 0.5;
-    if (x < 0) continue;
-    ctx.strokeStyle = ctx.fillStyle = colour(markColours[tone]);
+    ctx.strokeStyle = colour(markColours[tone]);
     ctx.beginPath();
     ctx.moveTo(x, 0);
     ctx.lineTo(x, height);
     ctx.stroke();
+  }
+}
+
+/** Each label goes to the right of its line if it fits there, and otherwise to the left. It takes the first row in which it overlaps no other. */
+function paintMarkerLabels(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, width: number): void {
+  const rows: number[] = [];
+  const pen = { font: '11px system-ui, sans-serif', textAlign: 'left', textBaseline: 'alphabetic', lineJoin: 'round', lineWidth: 4 };
+  Object.assign(ctx, pen, { strokeStyle: colour('panel') });
+  for (const { atUs, label, tone } of markers) {
+    const x = xOf(atUs / 1e6);
+    if (x < 0 || x > width) continue;
     const widthPx = ctx.measureText(label).width;
-    const start = Math.min(x + 4, width - widthPx - 4);
+    const start = x + widthPx + 8 <= width ? x + 4 : x - widthPx - 4;
     const free = rows.findIndex((end) => end < start);
     const row = free === -1 ? rows.length : free;
     rows[row] = start + widthPx + 8;
+    ctx.fillStyle = colour(markColours[tone]);
+    ctx.strokeText(label, start, 12 + row * 14);
     ctx.fillText(label, start, 12 + row * 14);
   }
 }

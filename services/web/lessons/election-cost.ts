@@ -20,7 +20,7 @@ import {
   type StepResult,
 } from './lesson.ts';
 
-/** The result that shows exactly these messages, from the first sending to the last arrival. */
+/** The result that shows and numbers exactly these messages, from the first sending to the last arrival. */
 const resultOver = (messages: readonly Message[], text: string, answer?: string): StepResult | undefined =>
   messages.length === 0
     ? undefined
@@ -28,6 +28,7 @@ const resultOver = (messages: readonly Message[], text: string, answer?: string)
         fromUs: Math.min(...messages.map(({ sentUs }) => sentUs)),
         atUs: Math.max(...messages.map(({ sentUs, delayUs }) => sentUs + delayUs)),
         text,
+        highlights: { numbered: messages.toSorted((a, b) => a.sentUs - b.sentUs) },
         ...(answer !== undefined && { answer }),
       };
 
@@ -63,25 +64,28 @@ export const bullyLesson: Lesson = {
       commands: () => [electCommand('p5')],
       findResult(context) {
         const sent = deliveredOf(context, 'bully', 'request').filter(({ from }) => from === 5);
-        return resultOver(sent, `p5 sends ELECTION to every higher id. Count the arrows: ${sent.length} arrive. The one to p10 is lost.`);
+        return resultOver(sent, `p5 sends ELECTION to every higher id. ${sent.length} arrive. The one to p10 is lost, so it ends in a circle.`);
       },
     },
     {
       preview: () => 'The higher nodes answer.',
       findResult(context) {
         const answers = deliveredOf(context, 'bully', 'reply').filter(({ to }) => to === 5);
+        return resultOver(answers, `p6 to p9 answer p5 with ${answers.length} OK messages. So p5 knows that it will not be the leader.`);
+      },
+    },
+    {
+      preview: () => 'The higher nodes start their own elections.',
+      findResult(context) {
         const sent = deliveredOf(context, 'bully', 'request').filter(({ from }) => from !== 5);
-        return resultOver(
-          [...answers, ...sent],
-          `p6 to p9 answer p5 with OK: ${answers.length} arrows point up. Each also starts its own election: ${sent.length} more ELECTION messages arrive.`,
-        );
+        return resultOver(sent, `At the same time, each of them starts its own election: ${sent.length} more ELECTION messages arrive.`);
       },
     },
     {
       preview: () => 'The higher nodes answer again.',
       findResult(context) {
         const answers = deliveredOf(context, 'bully', 'reply').filter(({ to }) => to !== 5);
-        return resultOver(answers, `Each of those gets an OK too: ${answers.length} arrows. Only p9 gets no answer, because p10 is down.`);
+        return resultOver(answers, `Each of those gets an OK too: ${answers.length} more messages. Only p9 gets no answer, because p10 is down.`);
       },
     },
     {
@@ -101,11 +105,13 @@ export const bullyLesson: Lesson = {
         const ok = deliveredOf(context, 'bully', 'reply');
         const coordinator = deliveredOf(context, 'bully', 'announcement');
         const all = [...election, ...ok, ...coordinator];
-        return resultOver(
+        const result = resultOver(
           all,
           `${election.length} ELECTION + ${ok.length} OK + ${coordinator.length} COORDINATOR = ${all.length} messages. The higher the initiator, the fewer messages are needed.`,
           `${all.length}`,
         );
+        // The timeout takes most of this span, so the arrows are too close together for numbers.
+        return result && { ...result, highlights: {} };
       },
     },
   ],
@@ -134,7 +140,7 @@ export const ringLesson: Lesson = {
           first,
           'p5 sends ELECTION with a list that holds its own id. p6, p7 and p8 are down, so it skips them and reaches p1.',
         );
-        return result && { ...result, fromUs: findEvent(context, 'election.started')?.trueUs };
+        return result && { ...result, fromUs: findEvent(context, 'election.started')?.trueUs, highlights: {} };
       },
     },
     {
@@ -157,7 +163,7 @@ export const ringLesson: Lesson = {
         const all = [...first, ...second];
         return resultOver(
           all,
-          `A second lap announces the leader. Count the arrows, but not the lost messages, which end in a circle: ${first.length} ELECTION + ${second.length} COORDINATOR = ${all.length} messages, two for each running node.`,
+          `A second lap announces the leader. Lost messages end in a circle and do not count: ${first.length} ELECTION + ${second.length} COORDINATOR = ${all.length} messages, two for each running node.`,
           `${all.length}`,
         );
       },

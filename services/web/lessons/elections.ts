@@ -71,6 +71,14 @@ const successorStep: EventStep = {
   },
 };
 
+/** A node that missed an election can choose the term number that the winner already has. */
+function explainSharedTerm(context: StepContext, { term }: StateView): string {
+  const win = findWin(context, context.leader);
+  return win === undefined || `${termNumber(win)}` !== formatTermNumber(term)
+    ? ''
+    : ` It chose the term number ${termNumber(win)}, as ${context.node(win.node).label} did. If the numbers are equal, the higher id wins.`;
+}
+
 const leaderReturnsStep: EventStep = {
   preview: () => 'All members agree on one leader.',
   findResult: (context) =>
@@ -78,7 +86,7 @@ const leaderReturnsStep: EventStep = {
       findState(context, (state) => isSettled(state, context)),
       ({ state }) =>
         state.leader === context.leader.name
-          ? `${context.leader.label} has the highest id, so it takes over again, and all members follow it.`
+          ? `${context.leader.label} has the highest id, so it takes over again, and all members follow it.${explainSharedTerm(context, state)}`
           : `${context.leader.label} follows ${context.node(state.leader).label}, which stays the leader regardless of ids.`,
     ),
 };
@@ -161,6 +169,8 @@ export const leaderPauseLesson: Lesson = {
 /** The smaller side of the partition: the leader, and one more member if there are more than four. */
 const minorityOf = ({ leader, second, members }: Roles): readonly LessonNode[] => (members.length > 4 ? [second, leader] : [leader]);
 
+const isPartitioned = ({ faults }: StateView): boolean => faults.some(({ verb }) => verb === 'partition');
+
 const leaderCounts = ['none', 'one', 'two'];
 const partitionQuestion: QuestionStep = {
   ask: (roles) => ({
@@ -178,20 +188,20 @@ const partitionStep: EventStep = {
   },
   findResult: (context) =>
     resultAt(
-      findState(context, ({ faults }) => faults.some(({ verb }) => verb === 'partition')),
+      findState(context, isPartitioned),
       () => `${labelsOf(minorityOf(context))} cannot reach the other nodes. No node has crashed, but neither side can know that.`,
     ),
 };
 
 /** Waits for the leader of the larger side. `explain` adds what has become of the old leader. */
-const largerSideStep = (explain: (roles: Roles) => string): EventStep => ({
+const largerSideStep = (explain: (roles: Roles, state: StateView) => string): EventStep => ({
   preview: () => 'The larger side reacts.',
   findResult(context) {
     const isOnLargerSide = ({ id }: { readonly id: number }): boolean => minorityOf(context).every((node) => node.id !== id);
     return resultAt(
       findState(context, (state) => leadersIn(state).some(isOnLargerSide)),
       ({ state }) => ({
-        text: `The larger side suspects ${context.leader.label} and elects ${context.node(leadersIn(state).find(isOnLargerSide)?.id).label}. ${explain(context)}`,
+        text: `The larger side suspects ${context.leader.label} and elects ${context.node(leadersIn(state).find(isOnLargerSide)?.id).label}. ${explain(context, state)}`,
         fromUs: findEvent(context, 'election.started')?.trueUs,
         answer: leaderCounts[leadersIn(state).length] ?? 'more',
       }),
@@ -200,15 +210,12 @@ const largerSideStep = (explain: (roles: Roles) => string): EventStep => ({
   },
 });
 
-/** The topology marks a lost message for less than this time. The marks would look like cut links. */
-const lostMarkUs = 1_200_000;
-
 const healStep: EventStep = {
   preview: () => 'The partition heals.',
   commands: () => [{ verb: 'heal', args: [], summary: 'The partition was healed' }],
   findResult: (context) =>
     resultAt(
-      findState(context, (state, atUs) => isSettled(state, context) && atUs > (context.states[0]?.atUs ?? 0) + lostMarkUs),
+      findState(context, (state) => isSettled(state, context) && !isPartitioned(state)),
       ({ state }) =>
         `The partition has healed, and all members follow ${context.node(state.leader).label} in term ${formatTermNumber(state.term)}. A leader steps down as soon as it sees a higher term.`,
     ),
@@ -253,10 +260,17 @@ export const majorityLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findEvent(context, 'election.stepped-down', context.leader),
-          () => `${context.leader.label} cannot renew its votes, so it steps down by itself. For a moment there is no leader.`,
+          (e) => ({
+            text: `${context.leader.label} cannot renew its votes, so it steps down by itself. For a moment there is no leader.`,
+            fromUs: e.trueUs - 4 * sendingUs,
+          }),
+          sendingUs,
         ),
     },
-    largerSideStep(() => 'The smaller side has no majority, so none of its nodes acts as the leader.'),
+    largerSideStep(({ leader, second }, state) => {
+      const isUninformed = runningMembers(state).some((node) => node.id === second.id && node.leader === leader.name);
+      return `The smaller side has no majority, so it has no leader.${isUninformed ? ` ${second.label} has not noticed that yet.` : ''}`;
+    }),
     healStep,
     {
       preview: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,

@@ -9,6 +9,7 @@ import type { OperatorCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
 import type { TimedState } from '../history/snapshots.ts';
 import type { Experiment } from '../simulation/experiment/experiment.ts';
+import type { Highlights } from '../spacetime/focus.ts';
 import type { Store } from '../state/store.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../text/algorithms.ts';
 import { nameWithId } from '../text/nodes.ts';
@@ -50,6 +51,7 @@ export interface StepResult {
   readonly text: string;
   /** The correct option of the last question, if this step reveals it. */
   readonly answer?: string;
+  readonly highlights?: Highlights;
 }
 
 export interface QuestionStep {

@@ -4,7 +4,7 @@ import { describeLockCost } from '../analysis/lock-cost.ts';
 import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
 import { formatShortToken } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';
-import { deliveredOf, findEvent, findState, type Lesson, labelsOf, resultAt, type StepContext } from './lesson.ts';
+import { deliveredOf, findEvent, findState, type Lesson, labelsOf, resultAt, type StepContext, type StepResult } from './lesson.ts';
 
 const lockLesson = {
   minutes: 4,
@@ -180,12 +180,33 @@ export const permissionLesson: Lesson = {
   ],
 };
 
+/** The lease in the scenario `holder-paused`. */
+const leaseUs = 2_000_000;
+
+/** Widens a result to the start of kmc's lease, and marks the lease. */
+function withLease(context: StepContext, result: StepResult | undefined): StepResult | undefined {
+  const kmc = context.node('kmc');
+  const enteredUs = findEvent(context, 'mutex.entered', kmc)?.trueUs;
+  if (result === undefined || enteredUs === undefined) return undefined;
+  // The coordinator's clock decides when the lease ends.
+  const toUs = findEvent(context, 'mutex.reclaimed')?.trueUs ?? enteredUs + leaseUs;
+  const text = toUs < result.atUs ? 'the lease of kmc ends' : 'lease of kmc';
+  return {
+    ...result,
+    fromUs: findEvent(context, 'mutex.requested', kmc)?.trueUs,
+    highlights: { brackets: [{ node: kmc.id, fromUs: enteredUs, toUs, text }] },
+  };
+}
+
 /** Finds the first snapshot in which the node is inside, and describes it with the node's fencing token. */
-const resultInside = (context: StepContext, name: string, describe: (label: string, token: string) => string) =>
-  resultAt(
-    findState(context, (state) => lockStateOf(state, name)?.state === 'held'),
-    ({ state }) => describe(context.node(name).label, formatShortToken(lockStateOf(state, name)?.token ?? null)),
-    insideUs,
+const resultInside = (context: StepContext, name: string, describe: (label: string, token: string) => string, lingerUs = insideUs) =>
+  withLease(
+    context,
+    resultAt(
+      findState(context, (state) => lockStateOf(state, name)?.state === 'held'),
+      ({ state }) => describe(context.node(name).label, formatShortToken(lockStateOf(state, name)?.token ?? null)),
+      lingerUs,
+    ),
   );
 
 export const leaseLesson: Lesson = {
@@ -214,14 +235,19 @@ export const leaseLesson: Lesson = {
     {
       preview: () => 'The holder is paused.',
       findResult: (context) =>
-        resultAt(
-          findEvent(context, 'heartbeat.suspected'),
-          () => `${context.node('kmc').label} is paused, which looks like a crash. ${context.node('mit').label} wants the lock and must wait.`,
+        withLease(
+          context,
+          resultAt(
+            findEvent(context, 'heartbeat.suspected'),
+            () =>
+              `${context.node('kmc').label} is paused, which looks like a crash. Its lease is still valid, so ${context.node('mit').label} must wait for the lock.`,
+          ),
         ),
     },
     {
       preview: () => 'The lease expires.',
-      findResult: (context) => resultInside(context, 'mit', (mit, token) => `The lease expires, and ${mit} enters with the higher token ${token}.`),
+      findResult: (context) =>
+        resultInside(context, 'mit', (mit, token) => `The lease expires, and ${mit} enters with the higher token ${token}.`, 15 * insideUs),
     },
     {
       preview: () => 'The holder resumes and writes.',

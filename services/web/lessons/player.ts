@@ -17,7 +17,7 @@ const { playback, snapshots } = store;
 const now = (): number => performance.now();
 const replayDurationUs = 3_000_000;
 /** The diagram shows at least this span. In a shorter one, the arrows are too flat to be told apart. */
-const minSpanUs = 40_000;
+const minSpanUs = 20_000;
 const pollIntervalMs = 150;
 /** A step cannot be skipped during this time, so that a double key press does not skip it by accident. */
 const minWaitMs = 4_000;
@@ -140,7 +140,7 @@ function showStep(before: LessonProgress, index: number): void {
   lessonProgress.value = progress;
   // An open question stays at the previous step, so that the page does not show the answer.
   const { fromUs, atUs } = record ?? { fromUs: lastStepUs(progress), atUs: lastStepUs(progress) };
-  if (record !== undefined) fitDiagram({ fromUs: Math.min(fromUs, atUs - minSpanUs), toUs: atUs });
+  if (record !== undefined) fitDiagram({ fromUs: Math.min(fromUs, atUs - minSpanUs), toUs: atUs, ...record.highlights });
   replay(fromUs, atUs);
 }
 

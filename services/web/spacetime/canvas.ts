@@ -2,18 +2,20 @@
  * The space-time diagram on screen, in three layers: the sheet (a row of painted tiles), an overlay canvas, and the playhead (a line at the displayed
  * instant).
  *
- * The overlay shows a selected message's causal cone (its causal past and future), the time before the retained history, or the whole diagram in
- * Lamport time. The overlay is usually empty and hidden.
+ * The overlay shows a selected message's causal cone (its causal past and future), the time before the retained history, the labels of a fitted
+ * diagram, or the whole diagram in Lamport time. The overlay is usually empty and hidden.
  */
 
 import type { Cone } from '../analysis/cone.ts';
 import type { Message } from '../history/messages.ts';
 import { instantAt, snapToPixel, type Viewport, xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
+import type { Focus } from './focus.ts';
 import { arrowAt, hitRadiusPx } from './hit.ts';
 import { logicalScene } from './logical.ts';
 import { barsPx, paintArrow, paintLogical } from './paint.ts';
-import { arrowsOf, type Row, type Source } from './scene.ts';
+import { paintFocus } from './paint-focus.ts';
+import { arrowsOf, type Row, type Source, sceneOf } from './scene.ts';
 import { axisHeight, Sheet } from './sheet.ts';
 
 /** The opacity of everything that is not causally related to the selected message. */
@@ -43,6 +45,9 @@ export class DiagramCanvas {
   isLogical = false;
   /** Whether the playhead follows incoming events. */
   isLive = false;
+  /** Set while the diagram is fitted to a span. */
+  focus: Focus | undefined;
+  #paintedFocus: Focus | undefined;
 
   constructor(layers: Layers, source: () => Source) {
     this.#layers = layers;
@@ -91,7 +96,7 @@ export class DiagramCanvas {
     for (const layer of [sheet, playhead]) layer.toggleAttribute('hidden', this.isLogical);
     this.#drawOverlay(view, atUs, cone);
     if (this.isLogical) return;
-    this.#sheet?.show(view, { source: this.#source(), atUs, isLive: this.isLive, utcOffset });
+    this.#sheet?.show(view, { source: this.#source(), atUs, isLive: this.isLive, utcOffset, hasLabels: this.focus === undefined });
     playhead.style.transform = `translateX(${Math.round(xOf(wanted, atUs) * this.#ratio) / this.#ratio}px)`;
   }
 
@@ -99,7 +104,7 @@ export class DiagramCanvas {
     const source = this.#source();
     const { messages, snapshots: moments } = source;
     const sinceUs = Math.min(moments.sinceUs, messages.firstUs);
-    const isEmpty = !this.isLogical && cone === undefined && sinceUs <= view.fromUs;
+    const isEmpty = !this.isLogical && cone === undefined && this.focus === undefined && sinceUs <= view.fromUs;
     const key = isEmpty
       ? ''
       : [
@@ -108,13 +113,15 @@ export class DiagramCanvas {
           this.isLogical && atUs,
           sinceUs,
           messages.version,
+          this.focus && source.lanes.version,
           source.families,
           colour('text'),
           cone?.of.id,
           !cone?.hiddenEntries,
         ].join();
-    if (key === this.#overlayKey) return;
+    if (key === this.#overlayKey && this.focus === this.#paintedFocus) return;
     this.#overlayKey = key;
+    this.#paintedFocus = this.focus;
     this.#layers.canvas.hidden = isEmpty;
     this.#ctx.clearRect(0, 0, view.width, this.#height);
     if (this.isLogical) {
@@ -122,8 +129,13 @@ export class DiagramCanvas {
       paintLogical(this.#ctx, this.rows, scene, view.width, ({ message }) => cone && relationColour(cone, message.id));
       return;
     }
-    if (cone !== undefined) this.#paintCone(view, cone);
-    else this.#hatch(view, 0, xOf(view, sinceUs), sinceUs > 0 ? 'not retained' : '');
+    if (cone !== undefined) {
+      this.#paintCone(view, cone);
+      return;
+    }
+    this.#hatch(view, 0, xOf(view, sinceUs), sinceUs > 0 ? 'not retained' : '');
+    if (this.focus !== undefined)
+      paintFocus(this.#ctx, sceneOf(view, this.rows, source), this.focus, { view, rows: this.rows, height: this.#height - axisHeight });
   }
 
   #paintCone(view: Viewport, cone: Cone): void {

@@ -17,7 +17,7 @@ const maxArrows = 2_500;
 /** An arrow gets a label if it is at least this long and only a few arrows are drawn. */
 const minLabelledArrowPx = 70;
 const maxLabels = 40;
-const arrowheadPx = 6;
+const arrowheadPx = 8;
 /** The maximum distance by which an arrowhead or a cross extends beyond its end point. */
 const endPx = 12;
 /** A diagram taller than this is probably on a projector or a large screen, and gets larger fonts. */
@@ -44,7 +44,7 @@ function paintBackground(ctx: CanvasRenderingContext2D): void {
 }
 
 /** Items that end to the left of `sinceX` are already painted, and are skipped. */
-export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: readonly AxisTick[], sinceX: number): void {
+export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: readonly AxisTick[], sinceX: number, hasLabels: boolean): void {
   const { faults, spans, arrows, expectedArrows, seconds } = scene;
   paintBackground(ctx);
   ctx.fillStyle = colour('grid');
@@ -58,9 +58,10 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
   // The label of a term is at the place where the winner's announcement arrows start. If there are few arrows, the label is painted first, so that it
   // does not hide them.
   const isSparse = expectedArrows <= maxLabels;
-  if (isSparse) labelTerms();
+  if (hasLabels && isSparse) labelTerms();
   if (expectedArrows > maxArrows) paintDensity(ctx, densityOf(arrows));
   else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, expectedArrows <= maxArrowheads);
+  if (!hasLabels) return;
   /** The positions of the labels so far. A label that would cover another is omitted. */
   const labelPositions: (readonly [number, number])[] = [];
   if (arrows.length <= maxLabels) for (const arrow of arrows) labelArrow(ctx, arrow, labelPositions);
@@ -117,7 +118,7 @@ function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: Fa
   ctx.globalAlpha = 1;
 }
 
-function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps }: Span): void {
+function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps, isPaused }: Span): void {
   const { y } = row;
   const width = Math.max(1.5, to - from);
   const box = (top: number, height: number, fill: string): void => {
@@ -129,7 +130,8 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
       ctx.globalAlpha = 0.75;
       box(y - 1.5, 3, `hue-${row.hue}`);
       ctx.globalAlpha = 1;
-      paintStartAndStop(ctx, bar.label === 'started' ? from : undefined, to, y, row.hue);
+      if (bar.label === 'started') paintStart(ctx, from, y, row.hue);
+      if (!isPaused) drawCross(ctx, to, y, 5);
       return;
     case 'stalled':
       box(y - 1.5, 3, 'ground');
@@ -168,17 +170,13 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
   }
 }
 
-/** Marks a node's start with a triangle, and its stop with a cross. */
-function paintStartAndStop(ctx: CanvasRenderingContext2D, from: number | undefined, to: number, y: number, hue: number): void {
-  if (from !== undefined) {
-    ctx.fillStyle = colour(`hue-${hue}`);
-    ctx.beginPath();
-    ctx.moveTo(from, y - 5);
-    ctx.lineTo(from + 7, y);
-    ctx.lineTo(from, y + 5);
-    ctx.fill();
-  }
-  drawCross(ctx, to, y, 5);
+function paintStart(ctx: CanvasRenderingContext2D, x: number, y: number, hue: number): void {
+  ctx.fillStyle = colour(`hue-${hue}`);
+  ctx.beginPath();
+  ctx.moveTo(x, y - 5);
+  ctx.lineTo(x + 7, y);
+  ctx.lineTo(x, y + 5);
+  ctx.fill();
 }
 
 function paintSeconds(ctx: CanvasRenderingContext2D, seconds: readonly SecondMark[]): void {

@@ -37,6 +37,8 @@ export interface FrameContext {
   readonly isLive: boolean;
   /** The viewer's offset from UTC, in minutes. */
   readonly utcOffset: number;
+  /** False if the labels are painted on top of the tiles instead. */
+  readonly hasLabels: boolean;
 }
 
 export class Sheet {
@@ -70,7 +72,7 @@ export class Sheet {
 
   #updateTile(tile: Tile, frame: FrameContext): HTMLCanvasElement {
     const { messages, lanes, wallUs, families } = frame.source;
-    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset} ${families}`;
+    const key = `${tile.index} ${tile.view.usPerPx} ${colour('text')} ${wallUs} ${frame.utcOffset} ${families} ${frame.hasLabels}`;
     const uptoUs = Math.min(messages.uptoUs, lanes.uptoUs);
     const version = isFinal(tile, uptoUs) ? `all of ${messages.runs}` : `${messages.version} ${lanes.version}`;
     const before = this.#tiles.get(key);
@@ -100,7 +102,7 @@ export class Sheet {
   }
 
   /** Paints from `sinceX` on. If that is not 0, the part to its left and the axis labels are already painted. */
-  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, utcOffset }: FrameContext): void {
+  #paint(canvas: HTMLCanvasElement, { view }: Tile, sinceX: number, { source, utcOffset, hasLabels }: FrameContext): void {
     const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
     const lanesHeight = this.#height - axisHeight;
     const around: Viewport = { ...view, fromUs: instantAt(view, -labelOverhangPx), width: tileWidth + 2 * labelOverhangPx };
@@ -110,7 +112,7 @@ export class Sheet {
     ctx.beginPath();
     ctx.rect(sinceX, 0, tileWidth, lanesHeight);
     ctx.clip();
-    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), ticks, sinceX);
+    paintScene(ctx, sceneOf(view, this.#rows, source, sinceX), ticks, sinceX, hasLabels);
     ctx.restore();
   }
 }

@@ -157,11 +157,12 @@ const describers: Readonly<Record<string, Describer>> = {
   ...electionDescribers,
   ...mutexDescribers,
   'clock.status': (e, name) => ({
-    text: `${name} is ${text(e.status)}${e.status === 'synchronized' ? '' : reasonSuffix(e.why)}`,
+    // A synchronised node may still have a large correction to make.
+    text: e.status === 'synchronized' ? `${name} knows its offset, within an error bound` : `${name} is ${text(e.status)}${reasonSuffix(e.why)}`,
     tone: e.status === 'synchronized' ? 'good' : e.status === 'disrupted' ? 'bad' : 'warn',
   }),
   'berkeley.round-finished': (e, name) => ({
-    text: `${name}’s round ${text(e.round)}: ${text(e.agreeing)} of ${text(e.heard)} clocks agree; their average is ${formatSigned(toNumber(e.average))} from its own clock`,
+    text: `${name}’s round ${text(e.round)} uses ${text(e.agreeing)} of ${text(e.heard)} clocks; their average after pending corrections is ${formatSigned(toNumber(e.average))} from its own clock`,
     tone: 'plain',
     routine: true,
   }),

@@ -16,7 +16,7 @@ import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../..
 import { defaultUsPerPx, followPlayhead, instantAt, zoomViewport } from '../../playback/viewport.ts';
 import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
 import { everyFrame, requestRepaint } from '../../state/animation.ts';
-import { fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../state/diagram-span.ts';
+import { currentFocus, fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../state/diagram-span.ts';
 import { shownFamilies } from '../../state/display.ts';
 import { allNodes, diagram as diagramState, prefersReducedMotion, store, utcOffsetMinutes, view } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
@@ -184,6 +184,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
     shownUs = toUs;
     drawing.isLogical = isLogical.peek();
     drawing.isLive = isLive;
+    drawing.focus = currentFocus();
     drawing.draw(diagramState.view, atUs, utcOffsetMinutes(), selectedCone.peek());
   };
   const stop = everyFrame(draw);

@@ -5,6 +5,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { displayNameOf } from '../../../../shared/model/message-names.ts';
 import { shownBetween } from '../../spacetime/scene.ts';
 import { everyFrame, isThrottled } from '../../state/animation.ts';
+import { fittedSpan } from '../../state/diagram-span.ts';
 import { shownFamilies } from '../../state/display.ts';
 import { prefersReducedMotion, store } from '../../state/model.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
@@ -49,9 +50,11 @@ export function MessageLayer({ layout, width, height }: { readonly layout: Layou
       const motion = playback.motion.peek();
       const isPaused = motion === 'still';
       const drawn: DrawnMessage[] = [];
+      // A lost message stays marked for a while. If it is not in a fitted diagram, its mark would look like a cut link.
+      const markedSinceUs = fittedSpan.peek()?.fromUs ?? Number.NEGATIVE_INFINITY;
       for (const message of shownBetween({ messages, families }, atUs - lookBackUs * Math.max(1, speed), atUs)) {
         const flight = flightAt(message, atUs, speed, isPaused);
-        if (flight !== undefined) drawn.push({ message, flight });
+        if (flight !== undefined && (message.outcome === 'received' || message.sentUs >= markedSinceUs)) drawn.push({ message, flight });
       }
       if (drawn.length === 0 && wasEmpty) return;
       wasEmpty = drawn.length === 0;

@@ -78,6 +78,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const shownNode = (): NodeView | undefined => store.shown.peek()?.nodes.find((node) => node.id === id);
   const activity = usePlayhead((atUs) => shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs)), [id]);
   const isLeader = usePlayhead(() => isLeading(shownNode()), [id]);
+  const isNodePaused = usePlayhead(() => isPaused(store.shown.peek(), name), [name]);
   // Reusing the same element lets Preact skip the diff of the clock face.
   const hasClock = showsClocks.value;
   const face = useMemo(
@@ -88,7 +89,10 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   if (position === undefined) return null;
   const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (
-    <li class={`node ${role} hue-${hue} ${activity}`} style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}>
+    <li
+      class={`node ${role} hue-${hue} ${activity}${isNodePaused ? ' paused' : ''}`}
+      style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}
+    >
       <button
         type="button"
         style={{ top: `${-radius}px` }}
@@ -125,9 +129,10 @@ function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock,
   // While a lesson is open, the panel that normally shows the fencing token is hidden, so this label shows the token.
   if (activity === 'inside' && isLessonOpen.value && mutex?.token) return `${statusLabels.inside}, token ${formatShortToken(mutex.token)}`;
   if (activity !== 'idle') return statusLabels[activity];
-  if (role === 'ledger') return state?.ledger?.value == null ? 'empty' : `value ${state.ledger.value}`;
+  if (role === 'ledger') return state?.ledger?.value == null ? 'shared resource' : `value ${state.ledger.value}`;
   if (leader === null) return 'no leader';
   if (!showsClocks.value) return `follows ${leader}`;
+  if (clock.status === 'unknown') return 'not in sync yet';
   return clock.status !== 'synchronized' ? clock.status : Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'out of sync' : 'in sync';
 }
 /** A clock that is further than this from the leader's is shown as out of sync, whatever status the node reports. */

@@ -117,7 +117,7 @@ describe('events', () => {
     store.apply(frame, 0);
     store.apply(frame, 0);
     store.apply(tick(1_000_000), 0);
-    expect(texts()).toEqual(['kmc is synchronized', 'kmc started']);
+    expect(texts()).toEqual(['kmc knows its offset, within an error bound', 'kmc started']);
     expect(store.lastSeq()).toBe(2);
   });
 

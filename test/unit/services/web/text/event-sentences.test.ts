@@ -71,7 +71,7 @@ describe('a sentence', () => {
     ['node.lies', { by: 50_000, to: [2, 3] }, 'kmc lies about its clock by +50.00 ms, to mit, tapmi', 'bad'],
     ['node.lies', { by: -50_000, to: [] }, 'kmc lies about its clock by −50.00 ms, to all nodes', 'bad'],
     ['node.lies', { by: 0, to: [] }, 'kmc reports its real clock again', 'good'],
-    ['clock.status', { status: 'synchronized', why: 'a sample was accepted' }, 'kmc is synchronized', 'good'],
+    ['clock.status', { status: 'synchronized', why: 'a sample was accepted' }, 'kmc knows its offset, within an error bound', 'good'],
     [
       'clock.status',
       { status: 'disrupted', why: 'a clock jumped: -41.000ms against the leader' },

@@ -1,0 +1,153 @@
+/**
+ * Chooses the labels of a fitted space-time diagram, and their positions. A fitted diagram does not scroll, so its labels are laid out for the whole
+ * view at once, in order of importance. A label without a free position is omitted.
+ */
+import { displayNameOf } from '../../../shared/model/message-names.ts';
+import type { BarKind } from '../history/lanes.ts';
+import { type Viewport, xOf } from '../playback/viewport.ts';
+import { familyOf } from '../styles/message-style.ts';
+import type { Focus } from './focus.ts';
+import { Placement, type Position } from './placement.ts';
+import type { Arrow, Row, Scene, Span } from './scene.ts';
+
+export interface Label extends Position {
+  readonly text: string;
+  /** The name of the colour. */
+  readonly colour: string;
+  /** The number of an arrow, which is drawn in a disc. */
+  readonly isNumber?: true;
+}
+
+export interface LabelArea {
+  readonly view: Viewport;
+  readonly rows: readonly Row[];
+  /** The height of all lanes, in pixels. */
+  readonly height: number;
+  /** Returns the width of a text, in pixels. */
+  readonly measure: (text: string) => number;
+}
+
+type AddLabel = (label: Omit<Label, keyof Position>, candidates: readonly Position[], maxCovered?: number, own?: Arrow) => boolean;
+
+/** With more arrows than this, no label could be matched with its arrow. */
+const maxLabelledArrows = 60;
+export const numberRadius = 9;
+/** The distance of a bracket below its lane, in pixels. */
+export const bracketPx = 9;
+const gapPx = 6;
+
+/** The positions along an arrow that are tried, as fractions of its length, starting in the middle. */
+const fractions = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
+
+const barLabels: Readonly<Partial<Record<BarKind, { readonly text: (label: string) => string; readonly colour: string }>>> = {
+  leads: { text: (term) => `leader in ${term}`, colour: 'election' },
+  lapsed: { text: (label) => label, colour: 'warn' },
+  held: { text: (token) => (token === '' ? 'holds the lock' : `holds the lock, token ${token}`), colour: 'lock' },
+  wanted: { text: () => 'wants the lock', colour: 'lock' },
+  election: { text: () => 'in an election', colour: 'election' },
+  stalled: { text: () => 'paused', colour: 'soft' },
+};
+
+/** Returns the arrows that the focus numbers, in its order. */
+export const numberedArrows = ({ arrows }: Scene, { numbered = [] }: Focus): readonly Arrow[] =>
+  numbered.flatMap(({ id }) => arrows.find(({ message }) => message.id === id) ?? []);
+
+export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly Label[] {
+  const { view, rows, height, measure } = area;
+  const width = Math.min(view.width, xOf(view, focus.toUs));
+  const numbered = numberedArrows(scene, focus);
+  const shown = numbered.length > 0 ? numbered : scene.arrows.filter(({ from }) => from[0] < width);
+  const arrows = shown.length <= maxLabelledArrows ? shown : [];
+  const placement = new Placement(width, height, arrows);
+  const labels: Label[] = [];
+  const add: AddLabel = (label, candidates, maxCovered, own) => {
+    const position = placement.place(candidates, label.isNumber ? 2 * numberRadius + 4 : measure(label.text) + gapPx, maxCovered, own);
+    if (position !== undefined) labels.push({ ...label, ...position });
+    return position !== undefined;
+  };
+  /** The positions of a text inside a time span, from left to right. */
+  const within = (text: string, from: number, to: number, y: number): readonly Position[] => {
+    const [first, last] = [Math.max(0, from) + measure(text) / 2 + gapPx, Math.min(width, to) - measure(text) / 2 - gapPx];
+    return Array.from({ length: Math.max(0, Math.floor((last - first) / 20) + 1) }, (_, i) => ({ x: first + 20 * i, y }));
+  };
+  const after = (text: string, x: number, y: number): Position => ({ x: x + measure(text) / 2 + gapPx, y });
+  const before = (text: string, x: number, y: number): Position => ({ x: Math.min(width, x) - measure(text) / 2 - gapPx, y });
+
+  for (const [i, arrow] of numbered.entries())
+    add(
+      { text: `${i + 1}`, colour: familyOf(arrow.message.kind), isNumber: true },
+      fractions.map((t) => pointOn(arrow, t)),
+      undefined,
+      arrow,
+    );
+  for (const { node, fromUs, toUs, text } of focus.brackets ?? []) {
+    const [from, to, y] = [xOf(view, fromUs), xOf(view, toUs), (rows.find(({ id }) => id === node)?.y ?? 0) + bracketPx + 2];
+    add({ text, colour: 'text' }, [...within(text, from, to, y).toReversed(), before(text, from, y)]);
+  }
+  for (const { label: text, from, to, isPartition } of scene.faults)
+    if (from < width && to > 0)
+      add(
+        { text, colour: isPartition ? 'bad' : 'warn' },
+        [8, 23].flatMap((y) => [after(text, Math.max(0, from), y), before(text, from, y)]),
+      );
+  const spans = scene.spans.filter(({ from, to }) => from < width && to > 0);
+  for (const span of spans)
+    for (const [text, x] of changesOf(span, scene))
+      if (x > 0 && x < width) add({ text, colour: 'text' }, [after(text, x, span.row.y - 10), before(text, x, span.row.y - 10)]);
+  const unlabelled = labelEachKind(arrows, measure, add);
+  for (const { bar, row, from, to } of spans) {
+    const style = barLabels[bar.kind];
+    if (style === undefined) continue;
+    const [text, y] = [style.text(bar.label), row.y - (bar.kind === 'leads' ? 12 : 8)];
+    // The picture of the nodes also shows who waits, so those labels give way to arrows.
+    const isMinor = bar.kind === 'election' || bar.kind === 'wanted';
+    const label = { text, colour: style.colour };
+    if (!add(label, within(text, from, to, y), isMinor ? 0 : undefined) && !isMinor) add(label, [before(text, from, y), after(text, to, y)]);
+  }
+  for (const arrow of unlabelled) add(nameOf(arrow), along(arrow, measure), 0, arrow);
+  return labels;
+}
+
+/** Returns the changes that a bar's ends stand for, each with its x. */
+function changesOf({ bar, row, from, to, isPaused }: Span, { spans }: Scene): readonly (readonly [text: string, x: number])[] {
+  if (bar.kind === 'up') return [...(bar.label === 'started' ? [['starts', from] as const] : []), ...(isPaused ? [] : [['down', to] as const])];
+  const continues = (kind: BarKind): boolean =>
+    spans.some((other) => other.row === row && other.bar.kind === kind && other.from <= to && to < other.to);
+  return bar.kind === 'leads' && to > from && continues('up') && !continues('leads') ? [['steps down', to]] : [];
+}
+
+/** Labels one arrow of each kind of message, even if the label covers other arrows. Returns the other arrows. */
+function labelEachKind(arrows: readonly Arrow[], measure: LabelArea['measure'], add: AddLabel): readonly Arrow[] {
+  const labelled = new Set<Arrow>();
+  for (const ofKind of Map.groupBy(arrows, ({ message }) => message.kind).values()) {
+    const tryAll = (positionsOf: typeof along, maxCovered: number): Arrow | undefined =>
+      ofKind.find((arrow) => add(nameOf(arrow), positionsOf(arrow, measure), maxCovered, arrow));
+    const arrow = tryAll(along, 0) ?? tryAll(beside, 0) ?? tryAll(along, 1) ?? tryAll(along, 3);
+    if (arrow !== undefined) labelled.add(arrow);
+  }
+  return arrows.filter((arrow) => !labelled.has(arrow));
+}
+
+const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({ text: displayNameOf(kind), colour: familyOf(kind) });
+const pointOn = ({ from, to }: Arrow, t: number): Position => ({ x: from[0] + (to[0] - from[0]) * t, y: from[1] + (to[1] - from[1]) * t });
+/** The other arrows are drawn shorter than the way to their receiver. */
+const isComplete = ({ message: { outcome } }: Arrow): boolean => outcome === 'received' || outcome === 'unanswered';
+
+/** The positions of a label that is parallel to its arrow. There are none if the arrow is too steep to read along. */
+function along(arrow: Arrow, measure: LabelArea['measure']): readonly Position[] {
+  const [dx, dy] = [arrow.to[0] - arrow.from[0], arrow.to[1] - arrow.from[1]];
+  const angle = Math.atan2(dy, dx);
+  if (!isComplete(arrow) || Math.abs(dy) > 1.5 * dx) return [];
+  const end = (measure(nameOf(arrow).text) / 2 + gapPx) / Math.hypot(dx, dy);
+  return fractions
+    .filter((t) => t >= end && t <= 1 - end)
+    .map((t) => pointOn(arrow, t))
+    .map(({ x, y }) => ({ x: x + 8 * Math.sin(angle), y: y - 8 * Math.cos(angle), angle }));
+}
+
+/** The positions of a horizontal label to the right or the left of a steep arrow. */
+function beside(arrow: Arrow, measure: LabelArea['measure']): readonly Position[] {
+  const distance = measure(nameOf(arrow).text) / 2 + gapPx + 2;
+  if (!isComplete(arrow) || Math.abs(arrow.to[1] - arrow.from[1]) < (arrow.to[0] - arrow.from[0]) / 2) return [];
+  return fractions.map((t) => pointOn(arrow, t)).flatMap(({ x, y }) => [distance, -distance].map((by) => ({ x: x + by, y })));
+}

@@ -1,0 +1,59 @@
+/** Places labels in a diagram, so that none covers another or leaves the visible area, and each covers as few arrows as possible. Units are pixels. */
+import { distanceToSegment } from './hit.ts';
+import type { Arrow } from './scene.ts';
+
+/** The centre of a label, and its rotation in radians. */
+export interface Position {
+  readonly x: number;
+  readonly y: number;
+  readonly angle?: number;
+}
+
+/** A label is treated as a row of discs with this radius. */
+const radius = 7;
+
+function discsOf({ x, y, angle = 0 }: Position, width: number): readonly Position[] {
+  const length = Math.max(0, width - 2 * radius);
+  const gaps = Math.max(1, Math.ceil(length / radius));
+  return Array.from({ length: gaps + 1 }, (_, i) => {
+    const distance = length * (i / gaps - 0.5);
+    return { x: x + distance * Math.cos(angle), y: y + distance * Math.sin(angle) };
+  });
+}
+
+export class Placement {
+  readonly #width: number;
+  readonly #height: number;
+  readonly #arrows: readonly Arrow[];
+  readonly #occupied: Position[] = [];
+
+  constructor(width: number, height: number, arrows: readonly Arrow[]) {
+    this.#width = width;
+    this.#height = height;
+    this.#arrows = arrows;
+  }
+
+  /**
+   * Reserves the free candidate that covers the fewest arrows apart from `own`, and returns it. The earlier candidate wins a tie. Returns `undefined`
+   * if none is free, or if all cover more than `maxCovered` arrows.
+   */
+  place(candidates: readonly Position[], width: number, maxCovered = Number.POSITIVE_INFINITY, own?: Arrow): Position | undefined {
+    let best: { readonly position: Position; readonly discs: readonly Position[]; readonly covered: number } | undefined;
+    for (const position of candidates) {
+      const discs = discsOf(position, width);
+      if (!discs.every((disc) => this.#isFree(disc))) continue;
+      const covered = this.#arrows.filter(
+        (arrow) => arrow !== own && discs.some(({ x, y }) => distanceToSegment(arrow.from, arrow.to, x, y) < radius),
+      ).length;
+      if (covered <= maxCovered && (best === undefined || covered < best.covered)) best = { position, discs, covered };
+      if (covered === 0) break;
+    }
+    this.#occupied.push(...(best?.discs ?? []));
+    return best?.position;
+  }
+
+  #isFree({ x, y }: Position): boolean {
+    const isInside = x >= radius && x <= this.#width - radius && y >= radius && y <= this.#height - radius;
+    return isInside && this.#occupied.every((other) => Math.hypot(other.x - x, other.y - y) >= 2 * radius);
+  }
+}

@@ -1,0 +1,61 @@
+/** Tests the labels of a fitted space-time diagram. */
+import { expect, it } from 'vitest';
+import { Lanes } from '../../../../../services/web/history/lanes.ts';
+import { Messages } from '../../../../../services/web/history/messages.ts';
+import { SnapshotHistory } from '../../../../../services/web/history/snapshots.ts';
+import { labelsOf } from '../../../../../services/web/spacetime/labels.ts';
+import { sceneOf } from '../../../../../services/web/spacetime/scene.ts';
+import { families } from '../../../../../services/web/styles/message-style.ts';
+
+const rows = [1, 2, 3, 4, 5].map((id) => ({ id, name: `p${id}`, hue: id, y: 25 * id }));
+/** The scale is one pixel per microsecond. */
+const view = { fromUs: 1_000, usPerPx: 1, width: 1_000 };
+const measure = (text) => 6 * text.length;
+
+function sourceOf(...events) {
+  const lanes = new Lanes();
+  for (const [node, trueUs, kind, fields] of events) lanes.addEvent({ node, incarnation: 1, seq: 1, kind, trueUs, ...fields });
+  return { lanes, messages: new Messages(), snapshots: new SnapshotHistory(), wallUs: 0, families };
+}
+const labels = (source, highlights = {}) =>
+  labelsOf(sceneOf(view, rows, source), { fromUs: 1_000, toUs: 1_900, ...highlights }, { view, rows, height: 140, measure });
+const texts = (source) => labels(source).map(({ text }) => text);
+
+it('numbers every highlighted arrow, and no number covers another', () => {
+  const source = sourceOf();
+  const pairs = rows.flatMap((from) => rows.flatMap((to) => (from === to ? [] : [[from.id, to.id]])));
+  const sent = pairs.map(([from, to], id) => [id, 0, from, to, 1_400, 480, 0]);
+  source.messages.addFrame({ uptoUs: 2_000, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
+  const numbers = labels(source, { numbered: source.messages.between(1_000, 2_000) }).filter(({ isNumber }) => isNumber);
+  expect(numbers.map(({ text }) => text)).toEqual(pairs.map((_, i) => `${i + 1}`));
+  for (const a of numbers) for (const b of numbers) if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThanOrEqual(14);
+});
+
+it('labels a steep arrow, and keeps the label before the end of the span', () => {
+  const source = sourceOf();
+  source.messages.addFrame({ uptoUs: 2_000, kinds: ['bully.ok'], rows: [0, 0, 1, 5, 1_880, 5, 0], more: [] });
+  const [label] = labels(source);
+  expect(label.text).toBe('bully.ok');
+  expect(label.x + measure(label.text) / 2).toBeLessThan(900);
+});
+
+it('labels a bar and a fault that began before the view', () => {
+  const source = sourceOf([2, 10, 'mutex.entered']);
+  source.lanes.faults.set(1, { fault: { verb: 'partition', args: [] }, verb: 'partition', label: 'cut off: p5', fromUs: 500, toUs: 5_000 });
+  expect(texts(source)).toEqual(['cut off: p5', 'holds the lock']);
+  for (const { x, text } of labels(source)) expect(x - measure(text) / 2).toBeGreaterThan(0);
+});
+
+const wins = (trueUs, number) => [5, trueUs, 'election.elected', { leader: 5, term: { number, node: 5, incarnation: 1 } }];
+
+it('says that a leader steps down, but not if it crashes or wins again', () => {
+  expect(texts(sourceOf(wins(10, 1), [5, 1_500, 'election.stepped-down']))).toEqual(['steps down', 'leader in term 1']);
+  expect(texts(sourceOf(wins(10, 1), [5, 1_500, 'node.silent']))).toEqual(['down', 'leader in term 1']);
+  expect(texts(sourceOf(wins(10, 1), wins(1_500, 2)))).toEqual(['leader in term 1', 'leader in term 2']);
+});
+
+it('does not call a paused node down', () => {
+  const source = sourceOf([1, 10, 'node.heard'], [1, 1_500, 'node.silent']);
+  source.lanes.faults.set(1, { fault: { verb: 'pause', args: ['p1'] }, verb: 'pause', label: 'p1 paused', fromUs: 1_480, toUs: 5_000 });
+  expect(texts(source)).toEqual(['p1 paused']);
+});
