@@ -39,13 +39,16 @@ const gapPx = 6;
 /** The positions along an arrow that are tried, as fractions of its length, starting in the middle. */
 const fractions = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
 
-const barLabels: Readonly<Partial<Record<BarKind, { readonly text: (label: string) => string; readonly colour: string }>>> = {
-  leads: { text: (term) => `leader in ${term}`, colour: 'election' },
-  lapsed: { text: (label) => label, colour: 'warn' },
-  held: { text: (token) => (token === '' ? 'holds the lock' : `holds the lock, token ${token}`), colour: 'lock' },
-  wanted: { text: () => 'wants the lock', colour: 'lock' },
-  election: { text: () => 'in an election', colour: 'election' },
-  stalled: { text: () => 'paused', colour: 'soft' },
+/** `texts` returns the alternatives, longest first. The picture of the nodes also shows who waits, so a `minor` label gives way to arrows. */
+const barLabels: Readonly<
+  Partial<Record<BarKind, { readonly texts: (label: string) => readonly string[]; readonly colour: string; readonly minor?: true }>>
+> = {
+  leads: { texts: (term) => [`leader in ${term}`, term], colour: 'election' },
+  lapsed: { texts: (label) => [label], colour: 'warn' },
+  held: { texts: (token) => [...(token === '' ? [] : [`holds the lock, token ${token}`]), 'holds the lock'], colour: 'lock' },
+  wanted: { texts: () => ['wants the lock'], colour: 'lock', minor: true },
+  election: { texts: () => ['in an election'], colour: 'election', minor: true },
+  stalled: { texts: () => ['paused'], colour: 'soft', minor: true },
 };
 
 /** Returns the arrows that the focus numbers, in its order. */
@@ -85,10 +88,10 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
     add({ text, colour: 'text' }, [...within(text, from, to, y).toReversed(), before(text, from, y)]);
   }
   for (const { label: text, from, to, isPartition } of scene.faults)
-    if (from < width && to > 0)
+    if (from < width && (isPartition ? to : from) > 0)
       add(
         { text, colour: isPartition ? 'bad' : 'warn' },
-        [8, 23].flatMap((y) => [after(text, Math.max(0, from), y), before(text, from, y)]),
+        [8, 23, 38].flatMap((y) => [after(text, Math.max(0, from), y), before(text, from, y)]),
       );
   const spans = scene.spans.filter(({ from, to }) => from < width && to > 0);
   for (const span of spans)
@@ -97,12 +100,9 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   const unlabelled = labelEachKind(arrows, measure, add);
   for (const { bar, row, from, to } of spans) {
     const style = barLabels[bar.kind];
-    if (style === undefined) continue;
-    const [text, y] = [style.text(bar.label), row.y - (bar.kind === 'leads' ? 12 : 8)];
-    // The picture of the nodes also shows who waits, so those labels give way to arrows.
-    const isMinor = bar.kind === 'election' || bar.kind === 'wanted';
-    const label = { text, colour: style.colour };
-    if (!add(label, within(text, from, to, y), isMinor ? 0 : undefined) && !isMinor) add(label, [before(text, from, y), after(text, to, y)]);
+    if (style === undefined || (style.minor && numbered.length > 0)) continue;
+    const y = row.y - (bar.kind === 'leads' ? 12 : 8);
+    style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from, to, y), style.minor && 0));
   }
   for (const arrow of unlabelled) add(nameOf(arrow), along(arrow, measure), 0, arrow);
   return labels;
