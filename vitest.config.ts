@@ -1,7 +1,7 @@
 /**
  * The test suites: unit (one function or formula), golden (transcripts, byte for byte), sim (whole clusters in the simulator) and integration (real
  * processes and sockets on loopback). `npm test` runs these four and needs only npm. swarm runs random clusters for a given time, and endurance runs
- * real processes for a long time. browser and e2e need Chromium and a Docker engine; `test/run.ts` checks for them first.
+ * real processes for a long time. browser, e2e and kubernetes need Chromium, a Docker engine and a cluster; `test/run.ts` checks for them first.
  *
  * A test that lacks CPU time gives unreliable results. So the pure suites share at most two workers, and suites that start their own processes run
  * afterwards, one file at a time.
@@ -42,6 +42,7 @@ const suites: readonly Suite[] = [
   { name: 'endurance', workers: 1, group: 3, limit: 180 },
   { name: 'browser', workers: 1, group: 4, limit: 240 },
   { name: 'e2e', workers: 1, group: 5, limit: 300 },
+  { name: 'kubernetes', workers: 1, group: 6, limit: 900 },
 ];
 
 export default defineConfig({
@@ -51,6 +52,8 @@ export default defineConfig({
         name,
         include: [...include],
         environment: 'node',
+        // If the shell named a Kubernetes context, the commands that tests run would act on that cluster.
+        env: { LOCKSTEP_KUBERNETES: '' },
         pool: 'forks',
         maxWorkers: workers,
         isolate,

@@ -1,6 +1,6 @@
 /**
- * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e`, `matrix` or `package`. It first reports any missing tool and how to get
- * it, because a silently skipped suite looks like one that passed.
+ * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e`, `matrix`, `package` or `kubernetes`. It first reports any missing tool
+ * and how to get it, because a silently skipped suite looks like one that passed.
  */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants } from 'node:fs';
@@ -24,6 +24,7 @@ const suites: Readonly<Record<string, Suite>> = {
   e2e: { missing: missingForContainers, prepare: [] },
   matrix: { missing: missingForContainers, prepare: [], part: ['e2e', 'test/e2e/matrix.test.ts'], env: { MATRIX: 'all' } },
   package: { missing: missingForContainers, prepare: [], part: ['endurance', 'test/endurance/installed.test.ts'], env: { INSTALL: 'all' } },
+  kubernetes: { missing: missingForKubernetes, prepare: [] },
 };
 
 /** The path of Chromium: the value of CHROMIUM if that is set, and otherwise the first match on the path. */
@@ -51,6 +52,15 @@ function missingForContainers(): readonly string[] {
     ...(engine === undefined ? ['a Docker engine: `docker version` must reach one; start it, or set DOCKER_HOST.'] : []),
     ...(compose === undefined || !/^v?([2-9]|\d\d)/.test(compose) ? ['Compose v2 or later: `docker compose version` must answer.'] : []),
   ];
+}
+
+/** The current context of kubectl may be any cluster, so it is not contacted. */
+function missingForKubernetes(): readonly string[] {
+  const context = process.env.KUBERNETES_TEST_CONTEXT;
+  if (!context) return ['a Kubernetes cluster: set KUBERNETES_TEST_CONTEXT to its context in kubectl. See docs/development/testing.md#kubernetes.'];
+  if (outputOf('kubectl', ['version', '--client']) === undefined) return ['kubectl, on the PATH.'];
+  const answer = outputOf('kubectl', [`--context=${context}`, 'get', '--raw=/readyz']);
+  return answer === undefined ? [`a Kubernetes cluster that answers: \`kubectl --context=${context} get --raw=/readyz\` must succeed.`] : [];
 }
 
 function outputOf(program: string, args: readonly string[]): string | undefined {

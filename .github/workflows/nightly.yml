@@ -28,8 +28,12 @@ jobs:
       - name: Install chrony for the NTP tests
         run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends chrony
       - run: npm ci
+      - name: Start a cluster for the part "kubernetes"
+        if: inputs.parts == '' || contains(inputs.parts, 'kubernetes')
+        run: kind create cluster && docker compose build key && kind load docker-image lockstep/node:dev
       - name: npm run test:long
         env:
+          KUBERNETES_TEST_CONTEXT: kind-kind
           PARTS: ${{ inputs.parts }}
         run: |
           read -ra parts <<<"$PARTS"

@@ -27,10 +27,16 @@ spec:
           image: lockstep/node
           command: [node, services/console/main.ts]
           envFrom: [{configMapRef: {name: cluster}}]
-          env: [{name: RUNTIME, value: docker}]
+          env:
+            - {name: RUNTIME, value: docker}
+            - {name: KUBERNETES_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+            # `lockstep --kubernetes` reads the operator token from this file.
+            - {name: TOKEN_FILE, value: /tmp/token}
           ports: [{name: http, containerPort: 8080}, {name: metrics, containerPort: 4100}]
-          readinessProbe: {httpGet: {path: /readyz, port: metrics}, periodSeconds: 2}
-          livenessProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 10, timeoutSeconds: 5}
+          startupProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 150}
+          # Not /readyz, which needs a node: Prometheus must reach the console also while all nodes are down.
+          readinessProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 5, timeoutSeconds: 3}
+          livenessProbe: {httpGet: {path: /healthz, port: metrics}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
           resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {cpu: "1", memory: 256Mi}}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:

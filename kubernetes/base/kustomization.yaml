@@ -1,8 +1,4 @@
-# The cluster on Kubernetes: see docs/deploy/several-hosts.md.
-#
-#   head -c 32 /dev/urandom > kubernetes/base/cluster.key
-#   kubectl apply -k kubernetes/base
-#   kubectl -n lockstep port-forward service/console 8080
+# The nodes and the console: see docs/deploy/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: lockstep
@@ -14,9 +10,9 @@ resources: [namespace.yaml, nodes.yaml, console.yaml, network.yaml]
 configMapGenerator:
   - name: cluster
     envs: [cluster.env]
-  # One line per pod, in the order of their ordinals.
+  # The file `nodes` has one line per pod, in the order of their ordinals.
   - name: nodes
-    files: [nodes]
+    files: [nodes, supervise.sh, control.sh, alive.sh]
 # The key with which nodes authenticate each other. A new key changes the Secret's name, which restarts all pods.
 secretGenerator:
   - name: cluster-key

@@ -4,7 +4,7 @@ kind: Service
 metadata: {name: nodes}
 spec:
   clusterIP: None
-  # Nodes must find each other before they are ready, because readiness requires a majority.
+  # Nodes must find each other before they are ready, and a paused node must keep its name.
   publishNotReadyAddresses: true
   selector: {app.kubernetes.io/component: node}
   ports: [{name: peers, port: 4100}]
@@ -35,17 +35,15 @@ spec:
       containers:
         - name: node
           image: lockstep/node
-          command: [bash, -c]
-          args:
-            - |
-              { for _ in $(seq 0 "${HOSTNAME##*-}"); do read -r NODE_ID NODE_NAME OFFSET_MS DRIFT_PPM; done; } < /etc/lockstep/nodes
-              export NODE_ID NODE_NAME OFFSET_MS DRIFT_PPM
-              exec node services/node/main.ts
+          command: [/etc/lockstep/supervise.sh]
           envFrom: [{configMapRef: {name: cluster}}]
+          env: [{name: KUBERNETES_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}]
           ports: [{name: peers, containerPort: 4100}]
-          readinessProbe: {httpGet: {path: /readyz, port: peers}, periodSeconds: 2}
-          # Longer than the pauses that the lessons inject.
-          livenessProbe: {httpGet: {path: /healthz, port: peers}, periodSeconds: 10, timeoutSeconds: 5, failureThreshold: 6}
+          # Eleven minutes: a node can be paused for ten as soon as it listens.
+          startupProbe: {httpGet: {path: /healthz, port: peers}, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 330}
+          # Not /readyz, which needs a majority. The first pod with a new key reaches no peer, and a rollout waits until that pod is ready.
+          readinessProbe: {httpGet: {path: /healthz, port: peers}, periodSeconds: 5, timeoutSeconds: 3}
+          livenessProbe: {exec: {command: [/etc/lockstep/alive.sh, "4100"]}, periodSeconds: 20, timeoutSeconds: 15, failureThreshold: 3}
           resources: {requests: {cpu: 50m, memory: 128Mi}, limits: {cpu: 500m, memory: 192Mi}}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts:
@@ -55,7 +53,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: key, secret: {secretName: cluster-key, defaultMode: 0440}}
-        - {name: nodes, configMap: {name: nodes}}
+        - {name: nodes, configMap: {name: nodes, defaultMode: 0555}}
         - {name: tmp, emptyDir: {medium: Memory, sizeLimit: 16Mi}}
   volumeClaimTemplates:
     - metadata: {name: state}

@@ -2,6 +2,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../base]
+# For Prometheus and Grafana, add: components: [../components/monitoring]
 patches:
   - target: {kind: StatefulSet, name: node}
     patch: '[{"op": "add", "path": "/spec/template/spec/containers/0/imagePullPolicy", "value": "Never"}]'

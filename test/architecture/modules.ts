@@ -527,6 +527,7 @@ export const architecture: Architecture = {
   'test/integration/lab/': { description: 'The command line.' },
   'test/integration/node/': { description: 'The node.' },
   'test/interface/': { description: 'Compares the public interface with the records of releases.' },
+  'test/kubernetes/': { description: 'The whole lab on a Kubernetes cluster.' },
   'test/long/': { description: 'The parts of `npm run test:long`, and their runner.' },
   'test/mutation/': { description: 'One-line bugs that the tests must find.' },
   'test/programs/': { description: 'Programs that solve the assignments.' },
@@ -549,7 +550,10 @@ export const architecture: Architecture = {
 
   'kubernetes/': { description: 'The cluster on Kubernetes.' },
   'kubernetes/base/': { description: 'The manifests, for Kustomize.' },
+  'kubernetes/components/': { description: 'Optional parts, as Kustomize components.' },
+  'kubernetes/components/monitoring/': { description: 'Prometheus and Grafana.' },
   'kubernetes/kind/': { description: 'An overlay for kind.' },
+  'kubernetes/monitoring/': { description: 'An overlay with Prometheus and Grafana.' },
 
   'docs/': { description: 'The manual.' },
   'docs/algorithms/': { description: 'How the algorithms work, and their limits.' },

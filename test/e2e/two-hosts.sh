@@ -136,8 +136,18 @@ ip -n "$b" link set "v$tag" up
 ip -n "$b" route replace default dev "v$tag"
 wait_until 90 'it is back, and sols leads again' is 'inStep && state.leader === "sols"'
 
-on "$a" service scale --detach lockstep_sols=0 >/dev/null
+# follow_hint COMMAND : sends a command for sols that the console cannot execute, and runs the shell command that the console suggests instead.
+follow_hint() {
+  local hint
+  hint=$(ip netns exec "$a" node -e '
+    const headers = { authorization: "Bearer " + process.env.OPERATOR_TOKEN, "content-type": "application/json" };
+    const body = JSON.stringify({ id: process.argv[1], verb: process.argv[1], args: ["sols"] });
+    fetch("http://127.0.0.1:8080/api/commands", { method: "POST", headers, body }).then((answer) => answer.json()).then(({ error }) => console.log(error))' "$1")
+  log "$hint"
+  DOCKER_HOST="unix://$work/$a/docker.sock" timeout 120 bash -c "${hint#run: }" >/dev/null
+}
+follow_hint stop
 wait_until 60 'sols is scaled away, and tapmi leads' is 'state.leader === "tapmi"'
-on "$a" service scale --detach lockstep_sols=1 >/dev/null
+follow_hint restart
 wait_until 90 'sols is back' is 'inStep && state.leader === "sols"'
 wait_until 1 'no verdict is a bug' is 'bugs.length === 0'

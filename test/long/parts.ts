@@ -78,6 +78,7 @@ export const parts: readonly Part[] = [
     description: 'the container tests that are in neither .ci/run nor another part',
     commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, matrix, upgrade])]],
   },
+  { name: 'kubernetes', description: 'the whole lab on the Kubernetes cluster in KUBERNETES_TEST_CONTEXT', commands: [['test:kubernetes']] },
   {
     name: 'hours',
     description: '300 simulated cluster-hours with random faults, on all cores',
