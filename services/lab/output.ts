@@ -1,13 +1,36 @@
 /**
  * Output files that a command writes when it finishes. They are opened before the command starts, so that a file that is not writable is reported
- * before a long run. If the write itself fails, the command still prints its results.
+ * before a long run. If the write itself fails, the file keeps its old content, and the command still prints its results.
  */
-import { type BigIntStats, closeSync, fstatSync, ftruncateSync, openSync, statSync, writeSync } from 'node:fs';
-import { Failure, reasonOf, usageFailure } from './failure.ts';
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import {
+  accessSync,
+  type BigIntStats,
+  closeSync,
+  constants,
+  fchmodSync,
+  fchownSync,
+  fstatSync,
+  ftruncateSync,
+  openSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { Failure, isSystemError, reasonOf, usageFailure } from './failure.ts';
+import type { Spool } from './spool.ts';
 
 export interface Output {
-  /** Returns the error message if the write fails. */
-  write(text: string): string | undefined;
+  readonly path: string;
+  /** The folder of the file, if temporary files can be created there. */
+  readonly folder: string | undefined;
+  /** Replaces the content by the parts, one after another. Returns the error message if the write fails. */
+  write(...parts: readonly (string | Spool)[]): string | undefined;
 }
 
 /**
@@ -41,11 +64,16 @@ export function openOutput(path: string): Output {
   } catch (error) {
     throw new Failure(formatError(error));
   }
+  const replaceable = findReplaceable(path, file);
   return {
-    write(text) {
+    path,
+    folder: replaceable && dirname(replaceable),
+    write(...parts) {
       try {
-        truncate(file);
-        for (let rest = Buffer.from(text); rest.length > 0; ) rest = rest.subarray(writeSync(file, rest));
+        if (replaceable === undefined || !replaceFile(replaceable, parts)) {
+          truncate(file);
+          writeParts(file, parts);
+        }
         closeSync(file);
         return undefined;
       } catch (error) {
@@ -53,6 +81,68 @@ export function openOutput(path: string): Output {
       }
     },
   };
+}
+
+/** Returns the real path if another file can take its place. That excludes devices, pipes, files with hard links, and redirected streams. */
+function findReplaceable(path: string, file: number): string | undefined {
+  try {
+    const stats = fstatSync(file);
+    if (!stats.isFile() || stats.nlink !== 1 || /^\/(dev\/(std|fd\/)|proc\/)/.test(path)) return undefined;
+    const real = realpathSync(path);
+    accessSync(dirname(real), constants.W_OK);
+    return real;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * Writes a new file beside `path`, and renames it. Returns false if the system allows only writing in place, as for a file of another user, or one
+ * that is mounted into a container.
+ */
+function replaceFile(path: string, parts: readonly (string | Spool)[]): boolean {
+  const temporary = join(dirname(path), `.lockstep-${randomUUID()}`);
+  try {
+    const { mode, uid, gid } = statSync(path);
+    const file = openSync(temporary, 'wx', 0o600);
+    try {
+      fchownSync(file, uid, gid);
+      fchmodSync(file, mode);
+      writeParts(file, parts);
+    } finally {
+      closeSync(file);
+    }
+    renameSync(temporary, path);
+    return true;
+  } catch (error) {
+    rmSync(temporary, { force: true });
+    if (isSystemError(error) && ['EPERM', 'EACCES', 'EBUSY', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EXDEV'].includes(error.code ?? '')) return false;
+    throw error;
+  }
+}
+
+function writeParts(file: number, parts: readonly (string | Spool)[]): void {
+  for (const part of parts)
+    for (const chunk of typeof part === 'string' ? [Buffer.from(part)] : part.chunks())
+      for (let written = 0; written < chunk.length; ) written += writeSync(file, chunk, written);
+}
+
+const charactersPerPrint = 32 * 1024;
+
+/** Prints any number of lines on standard output. It waits for a slow reader, so that the lines do not accumulate in memory. */
+export async function printLines(...sections: readonly Iterable<string>[]): Promise<void> {
+  let batch: string[] = [];
+  let characters = 0;
+  for (const section of sections)
+    for (const line of section) {
+      batch.push(line);
+      characters += line.length + 1;
+      if (characters < charactersPerPrint) continue;
+      console.log(batch.join('\n'));
+      [batch, characters] = [[], 0];
+      await (process.stdout.writableNeedDrain ? once(process.stdout, 'drain') : setImmediate());
+    }
+  if (batch.length > 0) console.log(batch.join('\n'));
 }
 
 /** Pipes and devices cannot be truncated. */

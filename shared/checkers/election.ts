@@ -113,9 +113,13 @@ export class ElectionChecker {
   }
 }
 
+/** A checker whose `last(forever)` is the single election of a run in which elections start only on command. */
+export const createManualElectionChecker = (config: ElectionConfig, equalDelays: boolean): ElectionChecker =>
+  new ElectionChecker(config, { equalDelays, quiet: forever as number as Duration });
+
 /** The single election of a run in which elections start only on command. */
 export function manualElectionOf(history: readonly HistoryEvent[], config: ElectionConfig, equalDelays: boolean): FinishedElection | undefined {
-  const checker = new ElectionChecker(config, { equalDelays, quiet: forever as number as Duration });
+  const checker = createManualElectionChecker(config, equalDelays);
   for (const event of history) checker.observe(event);
   return checker.last(forever);
 }

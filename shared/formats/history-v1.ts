@@ -11,12 +11,6 @@ import { messages } from '../wire/messages.ts';
 export type Fields = Readonly<Record<string, unknown>>;
 export const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** A version 1 file has no version marker. It is recognised by its `clock.line` events, which have no frequency correction. */
-export function looksLikeVersion1(lines: readonly Fields[]): boolean {
-  const segments = lines.filter(({ kind }) => kind === 'clock.line');
-  return segments.length > 0 && segments.every((segment) => !('frequencyPpm' in segment));
-}
-
 interface Migration {
   readonly add?: (message: Fields) => Fields;
   /** Fields of the current message that version 1 did not record, or recorded in another shape. */

@@ -19,13 +19,18 @@ export type HistoryFile = HistoryHeader & {
 };
 
 /** The lines of a file can be in any order. Within one microsecond, `seq` gives the order in which the events were recorded. */
-export const inTimeOrder = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
-  events.toSorted((a, b) => a.trueUs - b.trueUs || a.seq - b.seq);
+export const compareEvents = (a: EventPosition, b: EventPosition): number => a.trueUs - b.trueUs || a.seq - b.seq;
+export type EventPosition = Pick<HistoryEvent, 'trueUs' | 'seq'>;
 
-export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
-  const header = { format: historyFormat.id, version, ...(run && { eventCount: events.length, run }) };
-  return events.map((event, i) => `${JSON.stringify(i === 0 ? { ...header, ...event } : event)}\n`).join('');
-}
+export const inTimeOrder = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted(compareEvents);
+
+export const writeHistory = (header: HistoryHeader, events: readonly object[]): string =>
+  events.map((event, i) => (i === 0 ? writeFirstLine(header, events.length, event) : writeLine(event))).join('');
+
+export const writeLine = (event: object): string => `${JSON.stringify(event)}\n`;
+
+export const writeFirstLine = ({ version, run }: HistoryHeader, eventCount: number, event: object): string =>
+  writeLine({ format: historyFormat.id, version, ...(run && { eventCount, run }), ...event });
 
 /** The part of a run from the first of `events` to `untilUs`. It must have every node's events up to `untilUs`. */
 export interface HistorySpan {

@@ -2,8 +2,11 @@
 
 const mebibyte = 1024 * 1024;
 
+/** These two limits apply only if the whole history is held in memory, as in the web UI. */
 export const maxHistoryBytes = 256 * mebibyte;
 export const maxHistoryLines = 500_000;
+/** The command line copies a history from a pipe to a temporary file, and a pipe may never end. */
+export const maxPipedGibibytes = 4;
 /** In characters. The first line is the longest, because it also holds the configuration of the run. */
 export const maxLineLength = 4 * mebibyte;
 /** The nesting depth of objects and arrays. It is limited because the code that copies or writes a value is recursive. */
@@ -40,5 +43,7 @@ export function lineCountError(text: string, source: string): string | undefined
 
 export function isNestedTooDeeply(value: unknown, levelsLeft = maxNesting): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  return levelsLeft === 0 || Object.values(value).some((inner) => isNestedTooDeeply(inner, levelsLeft - 1));
+  if (levelsLeft === 0) return true;
+  for (const key in value) if (isNestedTooDeeply(value[key as keyof object], levelsLeft - 1)) return true;
+  return false;
 }

@@ -30,12 +30,36 @@ export function silentNodes(history: readonly HistoryEvent[]): ReadonlySet<numbe
 
 /** Adds a crash after the last event of an incarnation if the node started again later, or if the node is in `down`. */
 export function addStops(history: readonly HistoryEvent[], down: ReadonlySet<number>): readonly HistoryEvent[] {
-  const newest = new Map(history.map(({ node, incarnation }) => [node, incarnation]));
-  const last = new Set(new Map(history.map((event) => [`${event.node}/${event.incarnation}`, event])).values());
-  return history.flatMap((event) => {
-    const isOver = last.has(event) && event.kind !== 'node.stopped' && (newest.get(event.node) !== event.incarnation || down.has(event.node));
-    return isOver ? [event, withStampsOf(event, { kind: 'node.stopped', how: 'crashed' })] : [event];
-  });
+  const incarnations = new Incarnations();
+  for (const event of history) incarnations.observe(event);
+  return history.flatMap(incarnations.createStopInserter(down));
+}
+
+/** Finds the last event of each incarnation, in a first pass over a history. */
+export class Incarnations {
+  /** For each node, its latest incarnation, and the position in the history of each incarnation's last event. */
+  readonly #byNode = new Map<NodeId, { newest: number; readonly lastPositions: Map<number, number> }>();
+  #count = 0;
+
+  observe({ node, incarnation }: HistoryEvent): void {
+    let known = this.#byNode.get(node);
+    if (known === undefined) {
+      known = { newest: incarnation, lastPositions: new Map() };
+      this.#byNode.set(node, known);
+    }
+    known.newest = incarnation;
+    known.lastPositions.set(incarnation, this.#count++);
+  }
+
+  /** Returns a function for a second pass. It takes the same events in the same order, and returns each with the crash that `addStops` adds. */
+  createStopInserter(down: ReadonlySet<number>): (event: HistoryEvent) => readonly HistoryEvent[] {
+    const ends = new Set<number>();
+    for (const [node, { newest, lastPositions }] of this.#byNode)
+      for (const [incarnation, last] of lastPositions) if (incarnation !== newest || down.has(node)) ends.add(last);
+    let position = 0;
+    return (event) =>
+      ends.has(position++) && event.kind !== 'node.stopped' ? [event, withStampsOf(event, { kind: 'node.stopped', how: 'crashed' })] : [event];
+  }
 }
 
 export const firstEvents = (history: readonly HistoryEvent[]): ReadonlyMap<number, HistoryEvent> =>
@@ -54,10 +78,20 @@ export function beginsAtStart(history: readonly HistoryEvent[], nodes: readonly 
  * `clock.line` event.
  */
 export function addStarts(history: readonly HistoryEvent[], nodes: readonly NamedNode[], switches: readonly Switch[] = []): readonly HistoryEvent[] {
+  const added = inferStarts(history, nodes, switches);
+  return added.length === 0 ? history : [...added, ...history];
+}
+
+/** The events that `addStarts` adds. */
+export function inferStarts(
+  history: readonly HistoryEvent[],
+  nodes: readonly NamedNode[],
+  switches: readonly Switch[] = [],
+): readonly HistoryEvent[] {
   const trueUs = history[0]?.trueUs ?? (0 as TrueTime);
   const first = firstEvents(history);
   const switched = switches.findLast((one) => one.trueUs < trueUs);
-  const added = nodes.flatMap(({ id, name, role }) => {
+  return nodes.flatMap(({ id, name, role }) => {
     const firstEvent = first.get(id);
     if (firstEvent === undefined || firstEvent.kind === 'node.started') return [];
     const payloads: readonly EventBody[] = [
@@ -67,7 +101,6 @@ export function addStarts(history: readonly HistoryEvent[], nodes: readonly Name
     ];
     return payloads.map((payload) => ({ ...withStampsOf(firstEvent, payload), seq: 0, trueUs }));
   });
-  return added.length === 0 ? history : [...added, ...history];
 }
 
 const switchEvents = ({ trueUs, ...choice }: Switch): readonly EventBody[] => [

@@ -3,18 +3,25 @@ import { settlingTimeOf } from '../checkers/election.ts';
 import { isFailure, type Verdict } from '../checkers/verdict.ts';
 import { isElectionKind } from '../elections/index.ts';
 import { parseDelay } from '../faults/delay.ts';
-import { type HistoryFile, inTimeOrder } from '../formats/history.ts';
+import { type HistoryFile, type HistoryHeader, inTimeOrder } from '../formats/history.ts';
 import type { RunRecord, ScenarioRecord } from '../formats/run-record.ts';
-import { isNote } from '../history.ts';
-import { type CheckResult, compareWithExpectations, type Run, type Scenario, verdictsOf } from '../scenario/scenario.ts';
+import { type HistoryEvent, isNote } from '../history.ts';
+import { type CheckResult, compareWithExpectations, endOf, type Run, type RunContext, type Scenario, verdictsOf } from '../scenario/scenario.ts';
 import { parseLinkLine, parseTimelineLine } from '../scenario/timeline.ts';
-import { type Duration, elapsed, later, none, ppm, type TrueTime } from '../time.ts';
+import { type Duration, elapsed, none, ppm, type TrueTime } from '../time.ts';
 import { electionConfigOf } from '../tuning.ts';
 import { guessScenario, unnamedScenario } from './guess.ts';
-import { addStarts, addStops, beginsAtStart, silentNodes } from './inferred-events.ts';
+import { addStops, beginsAtStart, inferStarts, silentNodes } from './inferred-events.ts';
 
-export interface Replay {
+export interface Replay extends ReplayPlan {
   readonly run: Run;
+}
+
+/** Everything that must be known about a history before its first event is checked. */
+export interface ReplayPlan {
+  readonly run: RunContext;
+  /** The inferred events that come before the recorded ones. */
+  readonly starts: readonly HistoryEvent[];
   /** Whether the run has a scenario's expectations. Without them, the run fails only on the verdicts `bug` and `inconclusive`. */
   readonly hasExpectations: boolean;
   /** Reasons why events may be missing or out of order. They affect every invariant. */
@@ -30,23 +37,30 @@ const missingStartCaveat = 'the history does not include the start of every node
 
 /** `given` replaces the scenario that the file records. */
 export function replayOf(file: HistoryFile, given?: Scenario): Replay {
-  const { run: record } = file;
   const sorted = inTimeOrder(file.events);
+  const plan = planReplay(file, sorted, given);
+  const recorded = sorted.filter(({ kind }) => !isNote(kind));
+  return { ...plan, run: { ...plan.run, history: [...plan.starts, ...addStops(recorded, silentNodes(sorted))] } };
+}
+
+/** `sorted` is the history in time order, or its outline (`HistorySurvey`). */
+export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[], given?: Scenario): ReplayPlan {
+  const { run: record } = header;
   const recorded = sorted.filter(({ kind }) => !isNote(kind));
   const fileScenario = record === undefined ? guessScenario(sorted) : recordedScenario(record);
-  const history = addStarts(addStops(recorded, silentNodes(sorted)), fileScenario.nodes, record?.switches);
   const from = (record?.fromUs ?? sorted[0]?.trueUs ?? 0) as TrueTime;
   const span = elapsed(from, (record?.untilUs ?? sorted.at(-1)?.trueUs ?? from) as TrueTime);
   const jitter = (record?.scenario?.jitterUs ?? none) as Duration;
   return {
-    run: { scenario: { ...(given ?? fileScenario), span }, history, from, epoch: 0, jitter },
+    run: { scenario: { ...(given ?? fileScenario), span }, from, epoch: 0, jitter },
+    starts: inferStarts(recorded, fileScenario.nodes, record?.switches),
     hasExpectations: given !== undefined || record?.scenario !== undefined,
     caveats: [...new Set([...(record?.caveats ?? []), ...(beginsAtStart(recorded, fileScenario.nodes) ? [] : [missingStartCaveat])])],
-    unknownSettings: explainUnknownSettings(file, given),
+    unknownSettings: explainUnknownSettings(header, given),
   };
 }
 
-function explainUnknownSettings({ version }: HistoryFile, given: Scenario | undefined): string | undefined {
+function explainUnknownSettings({ version }: HistoryHeader, given: Scenario | undefined): string | undefined {
   if (version === 1) return 'a version 1 history records neither its configuration nor every field that this check reads';
   if (version === 2 && given === undefined) return 'a version 2 history does not record its configuration (replay --of SCENARIO supplies it)';
   return undefined;
@@ -72,7 +86,10 @@ function recordedScenario({ config, scenario }: RunRecord): Scenario {
       seed: scenario.seed,
       ...recordedFaults(scenario, nodes),
       lessons: scenario.verdicts,
-      expectations: scenario.expectations.map(({ says, met, instead }) => ({ says, met: () => met, ...(instead && { instead: () => instead }) })),
+      expectations: scenario.expectations.map(({ says, met, instead }) => {
+        const answers = { met: () => met, ...(instead && { instead: () => instead }) };
+        return { says, ...answers, fold: () => answers };
+      }),
     }),
   };
 }
@@ -101,20 +118,21 @@ export function qualifyVerdicts<V extends Pick<Verdict, 'rule' | 'verdict' | 'de
 export function checkReplay(replay: Replay): CheckResult {
   const { run, hasExpectations } = replay;
   const verdicts = qualifyVerdicts(verdictsOf(run), replay);
-  if (hasExpectations) return compareWithExpectations(run, verdicts);
-  const decided = endsDuringElection(run) ? verdicts.filter(({ rule }) => rule !== 'election.counts') : verdicts;
-  return {
-    verdicts: decided,
-    expectations: [],
-    unexpected: [],
-    held: !decided.some(isFailure),
-  };
+  return hasExpectations
+    ? compareWithExpectations(run, verdicts)
+    : resultWithoutExpectations(run, verdicts, run.history.findLast(isElectionActivity));
 }
 
-/** A history can be saved at any instant, and the messages of an unfinished election cannot be counted. */
-function endsDuringElection({ scenario, history, from }: Run): boolean {
-  const last = history.findLast(
-    (event) => event.kind === 'election.started' || (event.kind === 'message.sent' && isElectionKind(event.message.kind)),
-  );
-  return last !== undefined && elapsed(last.trueUs, later(from, scenario.span)) < settlingTimeOf(electionConfigOf(scenario), scenario.nodes.length);
+export const isElectionActivity = (event: HistoryEvent): boolean =>
+  event.kind === 'election.started' || (event.kind === 'message.sent' && isElectionKind(event.message.kind));
+
+/**
+ * The result of a history that can end at any instant. The messages of an unfinished election cannot be counted, so this needs the last event for
+ * which `isElectionActivity` is true.
+ */
+export function resultWithoutExpectations(run: RunContext, verdicts: readonly Verdict[], lastActivity: HistoryEvent | undefined): CheckResult {
+  const settlingTime = settlingTimeOf(electionConfigOf(run.scenario), run.scenario.nodes.length);
+  const endsDuringElection = lastActivity !== undefined && elapsed(lastActivity.trueUs, endOf(run)) < settlingTime;
+  const decided = endsDuringElection ? verdicts.filter(({ rule }) => rule !== 'election.counts') : verdicts;
+  return { verdicts: decided, expectations: [], unexpected: [], held: !decided.some(isFailure) };
 }

@@ -8,8 +8,8 @@ import type { Verdict } from '../checkers/verdict.ts';
 import type { HistoryEvent } from '../history.ts';
 import { fullNameOf } from '../model/message-names.ts';
 import { formatTerm } from '../protocol.ts';
-import type { CheckResult, Run } from '../scenario/scenario.ts';
-import { elapsed, later, type TrueTime } from '../time.ts';
+import { type CheckResult, endOf, type Run } from '../scenario/scenario.ts';
+import { type Duration, elapsed, type TrueTime } from '../time.ts';
 import { Waits } from './waits.ts';
 
 export interface Figures {
@@ -26,61 +26,90 @@ export interface Figures {
   readonly verdicts: Readonly<Record<string, Verdict['verdict']>>;
 }
 
-export function figuresOf(
-  { history, from, scenario }: Pick<Run, 'history' | 'from' | 'scenario'>,
-  { verdicts }: Pick<CheckResult, 'verdicts'>,
-): Figures {
-  const received = history.filter((event) => event.kind === 'message.received');
-  const messages = Object.fromEntries(
-    [...Map.groupBy(received, ({ message }) => fullNameOf(message))].map(([kind, events]) => [kind, events.length]).sort(),
-  );
-  // A cluster that is stuck records no events, so the last event can be long before the end.
-  const end = Math.max(later(from, scenario.span), history.at(-1)?.trueUs ?? from) as TrueTime;
-  return {
-    messages,
-    delivered: received.length,
-    lost: history.filter(({ kind }) => kind === 'message.dropped').length,
-    // Count only the leaders' own events: followers accept a configured leader before they know its incarnation, which is part of the term.
-    elections: new Set(history.flatMap((event) => (event.kind === 'election.elected' && event.leader === event.node ? [formatTerm(event.term)] : [])))
-      .size,
-    leaderless: measureLeaderless(history, from, end),
-    entries: history.filter(({ kind }) => kind === 'mutex.entered').length,
-    waits: waitsOf(history, end),
-    verdicts: Object.fromEntries(verdicts.map(({ rule, verdict }) => [rule, verdict])),
-  };
+export function figuresOf(run: Pick<Run, 'history' | 'from' | 'scenario'>, result: Pick<CheckResult, 'verdicts'>): Figures {
+  const fold = new FiguresFold(run);
+  for (const event of run.history) fold.observe(event);
+  return fold.figures(result);
 }
 
-function waitsOf(history: readonly HistoryEvent[], end: TrueTime): Figures['waits'] {
-  const waits = new Waits();
-  for (const event of history) waits.observe(event);
-  const ms = waits.durations(end).map((us) => us / 1e3);
-  return {
-    meanMs: ms.length === 0 ? 0 : ms.reduce((a, b) => a + b, 0) / ms.length,
-    longestMs: ms.reduce((a, b) => Math.max(a, b), 0),
-    pending: waits.pending,
-  };
-}
+/** Computes the figures from the events of a run, ordered by true time. */
+export class FiguresFold {
+  readonly #messages = new Map<string, number>();
+  readonly #terms = new Set<string>();
+  readonly #cluster = new Cluster();
+  readonly #waits = new Waits();
+  readonly #counts = { delivered: 0, lost: 0, entries: 0 };
+  #waited: Totals = noDurations;
+  #leaderless: Totals = noDurations;
+  #leaderlessSince: TrueTime | undefined;
+  /** A cluster that is stuck records no events, so the last event can be long before the end. */
+  #end: TrueTime;
 
-function measureLeaderless(history: readonly HistoryEvent[], from: TrueTime, end: TrueTime): Figures['leaderless'] {
-  const cluster = new Cluster();
-  let since: TrueTime | undefined = from;
-  let longestMs = 0;
-  let totalMs = 0;
-  const endInterval = (at: TrueTime): void => {
-    if (since === undefined || at < since) return;
-    const ms = elapsed(since, at) / 1e3;
-    longestMs = Math.max(longestMs, ms);
-    totalMs += ms;
-  };
-  for (const event of history) {
-    cluster.observe(event);
-    const { live } = cluster;
-    const leaders = new Set(live.map((id) => cluster.follows.get(id)?.leader));
-    const [leader] = leaders;
-    const hasAgreedLeader = leaders.size === 1 && leader !== undefined && live.includes(leader);
-    if (hasAgreedLeader) endInterval(event.trueUs);
-    since = hasAgreedLeader ? undefined : (since ?? event.trueUs);
+  constructor(run: Pick<Run, 'from' | 'scenario'>) {
+    this.#leaderlessSince = run.from;
+    this.#end = endOf(run);
   }
-  endInterval(end);
-  return { longestMs, totalMs };
+
+  observe(event: HistoryEvent): void {
+    if (event.trueUs > this.#end) this.#end = event.trueUs;
+    this.#count(event);
+    this.#waits.observe(event);
+    this.#waited = this.#waits.takeEnded().reduce(addDuration, this.#waited);
+    this.#cluster.observe(event);
+    const isAgreed = hasAgreedLeader(this.#cluster);
+    if (isAgreed) this.#leaderless = this.#leaderlessUntil(event.trueUs);
+    this.#leaderlessSince = isAgreed ? undefined : (this.#leaderlessSince ?? event.trueUs);
+  }
+
+  figures({ verdicts }: Pick<CheckResult, 'verdicts'>): Figures {
+    const { delivered, lost, entries } = this.#counts;
+    const { longestMs, totalMs } = this.#leaderlessUntil(this.#end);
+    const waited = this.#waits.durations(this.#end).reduce(addDuration, this.#waited);
+    return {
+      messages: Object.fromEntries([...this.#messages].sort()),
+      delivered,
+      lost,
+      elections: this.#terms.size,
+      leaderless: { longestMs, totalMs },
+      entries,
+      waits: { meanMs: waited.count === 0 ? 0 : waited.totalMs / waited.count, longestMs: waited.longestMs, pending: this.#waits.pending },
+      verdicts: Object.fromEntries(verdicts.map(({ rule, verdict }) => [rule, verdict])),
+    };
+  }
+
+  #count(event: HistoryEvent): void {
+    if (event.kind === 'message.received') {
+      const name = fullNameOf(event.message);
+      this.#messages.set(name, (this.#messages.get(name) ?? 0) + 1);
+      this.#counts.delivered += 1;
+    }
+    if (event.kind === 'message.dropped') this.#counts.lost += 1;
+    if (event.kind === 'mutex.entered') this.#counts.entries += 1;
+    // Count only the leaders' own events: followers accept a configured leader before they know its incarnation, which is part of the term.
+    if (event.kind === 'election.elected' && event.leader === event.node) this.#terms.add(formatTerm(event.term));
+  }
+
+  #leaderlessUntil(at: TrueTime): Totals {
+    const since = this.#leaderlessSince;
+    return since === undefined || at < since ? this.#leaderless : addDuration(this.#leaderless, elapsed(since, at));
+  }
+}
+
+interface Totals {
+  readonly count: number;
+  readonly totalMs: number;
+  readonly longestMs: number;
+}
+
+const noDurations: Totals = { count: 0, totalMs: 0, longestMs: 0 };
+
+const addDuration = ({ count, totalMs, longestMs }: Totals, us: Duration): Totals => ({
+  count: count + 1,
+  totalMs: totalMs + us / 1e3,
+  longestMs: Math.max(longestMs, us / 1e3),
+});
+
+function hasAgreedLeader({ live, follows }: Cluster): boolean {
+  const leader = live[0] === undefined ? undefined : follows.get(live[0])?.leader;
+  return leader !== undefined && live.includes(leader) && live.every((id) => follows.get(id)?.leader === leader);
 }

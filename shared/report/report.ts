@@ -1,8 +1,10 @@
 /** Formats the report of a run: its transcript, the final clocks, a legend, the verdicts, the expectations, and the lab sheet's output. */
-import { type CheckResult, finalClocks, namesOf, type Run } from '../scenario/scenario.ts';
+import type { ClockAt } from '../oracle.ts';
+import type { NodeId } from '../protocol.ts';
+import { type CheckResult, finalClocks, namesOf, type Run, type RunContext } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
 import { type Duration, formatOffset as format, formatBound } from '../time.ts';
-import { formatTranscript, nameOf, nameWidth, printable } from './transcript.ts';
+import { formatTranscript, type Names, nameOf, nameWidth, printable } from './transcript.ts';
 
 export interface ReportOptions {
   /** Whether to include the transcript of all messages and events. */
@@ -20,18 +22,37 @@ const legend: readonly string[] = [
   "term A.B.C     the election number, the leader's id, and the leader's incarnation (which grows at each restart)",
 ];
 
+/** The parts of a report that come from the history. */
+export interface ReportParts {
+  /** Its lines must be printable, as those of `createLineFormatter` are. */
+  readonly transcript: Iterable<string> | undefined;
+  readonly clocks: ReadonlyMap<NodeId, ClockAt>;
+  readonly labSheet: readonly string[] | undefined;
+}
+
 export function formatRunReport(run: Run, result: CheckResult, { withTranscript, stamps = false }: ReportOptions): readonly string[] {
-  const { scenario, history, from, jitter } = run;
-  const names = namesOf(scenario);
+  const { scenario, history, from } = run;
+  const transcript = withTranscript ? formatTranscript(history, namesOf(scenario), from, { stamps }) : undefined;
+  return [...reportLines(run, result, { transcript, clocks: finalClocks(run), labSheet: scenario.labSheet?.(run) })];
+}
+
+export function* reportLines(run: RunContext, result: CheckResult, parts: ReportParts): Generator<string> {
+  yield printable(`# ${run.scenario.name}: ${run.scenario.title}`);
+  if (parts.transcript !== undefined) {
+    yield* formatSection('Transcript', []);
+    yield* parts.transcript;
+  }
+  yield* formatFindings(run, result, parts);
+}
+
+function formatFindings({ scenario, jitter }: RunContext, result: CheckResult, { clocks, labSheet }: ReportParts): readonly string[] {
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);
   const expected = [
     ...result.expectations.map(({ met, says, instead }) => `${met ? 'met    ' : 'NOT MET'} ${says}${instead ? `; instead, ${instead}` : ''}`),
     ...result.unexpected.map((message) => `NOT MET ${message}`),
   ];
   return [
-    `# ${scenario.name}: ${scenario.title}`,
-    ...(withTranscript ? formatSection('Transcript', formatTranscript(history, names, from, { stamps })) : []),
-    ...formatSection('Clocks at the end', formatClocks(run)),
+    ...formatSection('Clocks at the end', formatClocks(clocks, namesOf(scenario))),
     ...formatSection('Legend', legend),
     ...formatSection('Verdicts', formatLabelled(verdicts, 'expected-violation'.length)),
     ...(expected.length === 0 ? [] : formatSection('Expectations', expected)),
@@ -41,7 +62,7 @@ export function formatRunReport(run: Run, result: CheckResult, { withTranscript,
           '',
           `Messages took up to ${format(jitter).slice(1)} longer than their link delay, so results may differ from calculated values by that much.`,
         ]),
-    ...(scenario.labSheet === undefined ? [] : formatSection('As on the lab sheet', scenario.labSheet(run))),
+    ...(labSheet === undefined ? [] : formatSection('As on the lab sheet', labSheet)),
   ].map(printable);
 }
 
@@ -50,9 +71,8 @@ const formatSection = (heading: string, lines: readonly string[]): readonly stri
 const formatLabelled = (rows: readonly (readonly string[])[], labelWidth: number): readonly string[] =>
   formatTable(rows, { leftColumns: 2, gap: ' ', minWidths: [labelWidth] });
 
-function formatClocks(run: Run): readonly string[] {
-  const names = namesOf(run.scenario);
-  const rows = [...finalClocks(run)].map(([id, { errorUs, offsetUs, trueOffsetUs, boundUs }]) => {
+function formatClocks(clocks: ReportParts['clocks'], names: Names): readonly string[] {
+  const rows = [...clocks].map(([id, { errorUs, offsetUs, trueOffsetUs, boundUs }]) => {
     const estimate =
       boundUs === null ? 'no error bound' : `offset ${formatOffset(offsetUs)} ${formatBound(boundUs)}, true offset ${formatOffset(trueOffsetUs)}`;
     return [printable(nameOf(names, id)), `error ${format(errorUs)}, ${estimate}`];

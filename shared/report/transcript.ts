@@ -14,12 +14,16 @@ import { type Duration, elapsed, formatBound, formatOffset, type TrueTime } from
 export type Names = ReadonlyMap<NodeId, string>;
 
 /** Formats `history` with times in seconds since `from`. */
-export function formatTranscript(history: readonly HistoryEvent[], names: Names, from: TrueTime, { stamps = false } = {}): readonly string[] {
+export const formatTranscript = (history: readonly HistoryEvent[], names: Names, from: TrueTime, { stamps = false } = {}): readonly string[] =>
+  history.map(createLineFormatter(names, from, { stamps }));
+
+/** Returns a function that formats one line of the transcript. */
+export function createLineFormatter(names: Names, from: TrueTime, { stamps = false } = {}): (event: HistoryEvent) => string {
   const width = nameWidth(names);
-  return history.map((event) => {
+  return (event) => {
     const stamp = stamps ? `  ${formatStamps(event, names, from)}` : '';
     return `${formatElapsed(from, event.trueUs)} ${printable(nameOf(names, event.node)).padEnd(width)} ${printable(describeEvent(event, names))}${stamp}`;
-  });
+  };
 }
 
 function formatStamps({ lamport, vector, hybrid }: EventHeader, names: Names, from: TrueTime): string {

@@ -27,6 +27,11 @@ export class Waits {
     return [...this.#ended, ...[...this.#pending.values()].map((since) => elapsed(since, end))];
   }
 
+  /** Removes and returns the waits that have ended, so that a long run does not accumulate them. */
+  takeEnded(): readonly Duration[] {
+    return this.#ended.splice(0);
+  }
+
   #end(node: NodeId, waited: Duration): void {
     this.#pending.delete(node);
     this.#ended.push(waited);

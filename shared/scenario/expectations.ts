@@ -1,12 +1,17 @@
-/** The expectations that a scenario file can state. They are built from plain data, which can be sent to a worker. */
+/**
+ * The expectations that a scenario file can state. They are built from plain data, which can be sent to a worker. Each is a fold, because a file can
+ * describe a run whose history does not fit into memory.
+ */
 import { Cluster } from '../checkers/cluster.ts';
 import { formatTimes, pluralise } from '../checkers/plural.ts';
+import type { HistoryEvent } from '../history.ts';
 import { fullNameOf } from '../model/message-names.ts';
 import { partOf } from '../node/routing.ts';
 import { errorAt, pendingAt } from '../oracle.ts';
+import type { NodeId } from '../protocol.ts';
 import { type Duration, formatOffset, later, sum } from '../time.ts';
-import { describeFinalLeaders, finalLeaders } from './final-leaders.ts';
-import type { Expectation, Run, ScenarioNode } from './scenario.ts';
+import { describeFinalLeaders, finalLeaders, leaderKinds } from './final-leaders.ts';
+import type { Expectation, ExpectationFold, Run, RunContext, ScenarioNode } from './scenario.ts';
 import { formatExact } from './text.ts';
 
 /** The `expect` field of a file, with its names resolved. */
@@ -26,42 +31,64 @@ export const expectationsOf = ({ leader, leaders, entries, messages, clocks }: E
   ...clocks.map(({ node, offset, within }) => expectClock(node, offset, within)),
 ];
 
-/** `null` expects that no member follows a leader. */
-const expectLeader = (leader: ScenarioNode | null): Expectation => ({
-  says: leader === null ? 'there is no leader at the end' : `all members follow ${leader.name} at the end`,
-  met: (run) => {
-    const leaders = [...finalLeaders(run).values()];
-    return leaders.length > 0 && leaders.every((id) => id === leader?.id);
-  },
-  instead: describeFinalLeaders,
-  field: { leader: leader === null ? 'nobody' : leader.name },
-});
+type Fold = Required<ExpectationFold>;
 
-function maxLeaderCount({ history }: Run): number {
-  const cluster = new Cluster();
-  let max = 0;
-  for (const event of history) {
-    cluster.observe(event);
-    max = Math.max(max, cluster.leaders.length);
-  }
-  return max;
+/** Derives `met` and `instead` from the fold. */
+function defineExpectation(says: string, field: NonNullable<Expectation['field']>, fold: () => Fold): Expectation {
+  const foldHistory = ({ history }: Run): Fold => {
+    const started = fold();
+    for (const event of history) started.observe(event);
+    return started;
+  };
+  return { says, field, fold, met: (run) => foldHistory(run).met(run), instead: (run) => foldHistory(run).instead(run) };
 }
 
-const expectLeaderCount = (leaders: number): Expectation => ({
-  says: `the maximum number of simultaneous leaders is ${leaders}`,
-  met: (run) => maxLeaderCount(run) === leaders,
-  instead: (run) => `it is ${maxLeaderCount(run)}`,
-  field: { leaders },
-});
+/** The fold of a check that depends only on each node's last event of `kinds`. */
+function foldLastEvents(kinds: readonly HistoryEvent['kind'][], met: (run: Run) => boolean, instead: (run: Run) => string): Fold {
+  const last = new Map<NodeId, HistoryEvent>();
+  const withHistory = (run: RunContext): Run => ({ ...run, history: [...last.values()] });
+  return {
+    observe: (event) => kinds.includes(event.kind) && last.set(event.node, event),
+    met: (run) => met(withHistory(run)),
+    instead: (run) => instead(withHistory(run)),
+  };
+}
 
-const entryCount = ({ history }: Run): number => history.filter(({ kind }) => kind === 'mutex.entered').length;
+/** `null` expects that no member follows a leader. */
+function expectLeader(leader: ScenarioNode | null): Expectation {
+  const says = leader === null ? 'there is no leader at the end' : `all members follow ${leader.name} at the end`;
+  const met = (run: Run): boolean => {
+    const leaders = [...finalLeaders(run).values()];
+    return leaders.length > 0 && leaders.every((id) => id === leader?.id);
+  };
+  return defineExpectation(says, { leader: leader === null ? 'nobody' : leader.name }, () => foldLastEvents(leaderKinds, met, describeFinalLeaders));
+}
 
-const expectMinEntries = (entries: number): Expectation => ({
-  says: `the critical section is entered at least ${formatTimes(entries)}`,
-  met: (run) => entryCount(run) >= entries,
-  instead: (run) => `it is entered ${formatTimes(entryCount(run))}`,
-  field: { entries },
-});
+const expectLeaderCount = (leaders: number): Expectation =>
+  defineExpectation(`the maximum number of simultaneous leaders is ${leaders}`, { leaders }, () => {
+    const cluster = new Cluster();
+    let max = 0;
+    return {
+      observe: (event) => {
+        cluster.observe(event);
+        if (event.kind === 'election.elected') max = Math.max(max, cluster.leaders.length);
+      },
+      met: () => max === leaders,
+      instead: () => `it is ${max}`,
+    };
+  });
+
+const expectMinEntries = (entries: number): Expectation =>
+  defineExpectation(`the critical section is entered at least ${formatTimes(entries)}`, { entries }, () => {
+    let count = 0;
+    return {
+      observe: ({ kind }) => {
+        if (kind === 'mutex.entered') count += 1;
+      },
+      met: () => count >= entries,
+      instead: () => `it is entered ${formatTimes(count)}`,
+    };
+  });
 
 /**
  * The names by which `expect.messages` can count a kind of message: the kind (`bully.ok`), its algorithm (`bully`) and its part of a node
@@ -70,33 +97,35 @@ const expectMinEntries = (entries: number): Expectation => ({
 export const groupsOf = (kind: string): readonly string[] => [kind, kind.slice(0, kind.indexOf('.')), partOf(kind)];
 
 function expectMessages(group: string, [min, max]: readonly [number, number]): Expectation {
-  const kindsIn = ({ history }: Run): readonly string[] =>
-    history.flatMap((event) => {
-      if (event.kind !== 'message.received') return [];
-      const name = fullNameOf(event.message);
-      return name === group || groupsOf(event.message.kind).includes(group) ? [name] : [];
-    });
-  return {
-    says: `${min === max ? '' : `${min} to `}${pluralise(max, `${group} message is`, `${group} messages are`)} delivered`,
-    met: (run) => {
-      const { length } = kindsIn(run);
-      return length >= min && length <= max;
-    },
-    instead: (run) => {
-      const kinds = kindsIn(run);
-      const parts = [...Map.groupBy(kinds, (kind) => kind)].map(([kind, { length }]) => `${length} ${kind}`);
-      return `${pluralise(kinds.length, 'is', 'are')} delivered${parts.length > 1 ? ` (${parts.join(', ')})` : ''}`;
-    },
-    field: { messages: { [group]: min === max ? min : `${min}:${max}` } },
-  };
+  const says = `${min === max ? '' : `${min} to `}${pluralise(max, `${group} message is`, `${group} messages are`)} delivered`;
+  return defineExpectation(says, { messages: { [group]: min === max ? min : `${min}:${max}` } }, () => {
+    const countByName = new Map<string, number>();
+    let total = 0;
+    return {
+      observe: (event) => {
+        if (event.kind !== 'message.received') return;
+        const name = fullNameOf(event.message);
+        if (name !== group && !groupsOf(event.message.kind).includes(group)) return;
+        countByName.set(name, (countByName.get(name) ?? 0) + 1);
+        total += 1;
+      },
+      met: () => total >= min && total <= max,
+      instead: () => {
+        const parts = [...countByName].map(([name, count]) => `${count} ${name}`);
+        return `${pluralise(total, 'is', 'are')} delivered${parts.length > 1 ? ` (${parts.join(', ')})` : ''}`;
+      },
+    };
+  });
 }
+
+const clockKinds: readonly HistoryEvent['kind'][] = ['clock.line', 'node.stopped'];
 
 /**
  * How far a clock is ahead of true time at the end, or `undefined` if the node is down. A correction that is still being applied gradually counts as
  * complete.
  */
 function finalOffset({ history, from, scenario }: Run, { id }: ScenarioNode): Duration | undefined {
-  const last = history.findLast(({ kind, node }) => node === id && (kind === 'clock.line' || kind === 'node.stopped'));
+  const last = history.findLast(({ kind, node }) => node === id && clockKinds.includes(kind));
   if (last?.kind !== 'clock.line') return undefined;
   const end = later(from, scenario.span);
   return sum(errorAt(last, end), pendingAt(last, end));
@@ -111,10 +140,9 @@ function expectClock(node: ScenarioNode | null, offset: Duration, within: Durati
       found === undefined || Math.abs(found - offset) <= within + run.jitter ? [] : [`${name} ends at ${formatOffset(found)}`],
     );
   };
-  return {
-    says: `${node === null ? 'every clock' : `the clock of ${node.name}`} ends at ${formatOffset(offset)} from true time, within ${formatExact(within)}`,
-    met: (run) => differencesIn(run).length === 0,
-    instead: (run) => differencesIn(run).join(', '),
-    field: { clocks: { [node?.name ?? 'all']: formatExact(offset) }, within: formatExact(within) },
-  };
+  const says = `${node === null ? 'every clock' : `the clock of ${node.name}`} ends at ${formatOffset(offset)} from true time, within ${formatExact(within)}`;
+  const met = (run: Run): boolean => differencesIn(run).length === 0;
+  const instead = (run: Run): string => differencesIn(run).join(', ');
+  const field = { clocks: { [node?.name ?? 'all']: formatExact(offset) }, within: formatExact(within) };
+  return defineExpectation(says, field, () => foldLastEvents(clockKinds, met, instead));
 }

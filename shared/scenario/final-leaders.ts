@@ -1,6 +1,10 @@
 /** The leaders that the members follow at the end of a run. */
+import type { HistoryEvent } from '../history.ts';
 import type { NodeId } from '../protocol.ts';
 import { namesOf, type Run } from './scenario.ts';
+
+/** `finalLeaders` depends only on each node's last event of these kinds. */
+export const leaderKinds: readonly HistoryEvent['kind'][] = ['election.elected', 'election.stepped-down', 'node.started', 'node.stopped'];
 
 /** Has an entry for each member that is running at the end. Its value is `undefined` if the member follows no leader. */
 export function finalLeaders({ history, scenario }: Run): ReadonlyMap<NodeId, NodeId | undefined> {

@@ -5,10 +5,11 @@
  * same checkers and expectations.
  */
 
+import { forever } from '../checkers/broken-assumptions.ts';
 import { progressLimitsOf } from '../checkers/clock/progress.ts';
 import { type ClockAssumptions, ClockChecker } from '../checkers/clock.ts';
 import { heartbeatFaults } from '../checkers/election/heartbeat-faults.ts';
-import { ElectionChecker, manualElectionOf } from '../checkers/election.ts';
+import { createManualElectionChecker, ElectionChecker } from '../checkers/election.ts';
 import { MutexChecker } from '../checkers/mutex.ts';
 import type { Verdict, VerdictKind } from '../checkers/verdict.ts';
 import type { ElectionConfig } from '../elections/config.ts';
@@ -102,14 +103,27 @@ export interface Expectation {
   readonly met: (run: Run) => boolean;
   /** Describes what happened in a run that does not meet the expectation. */
   readonly instead?: (run: Run) => string;
+  /** Starts the same check as a fold over the events. If an expectation has no fold, `RunChecker` retains the whole history for it. */
+  readonly fold?: () => ExpectationFold;
   /** The expectation as part of the `expect` field of a scenario file, if a file can state it. */
   readonly field?: Readonly<Record<string, string | number | Readonly<Record<string, string | number>>>>;
 }
 
+/** Receives the events of one run in order, and then answers like the `Expectation` itself. */
+export interface ExpectationFold {
+  readonly observe?: (event: HistoryEvent) => void;
+  readonly met: (run: RunContext) => boolean;
+  readonly instead?: (run: RunContext) => string;
+}
+
 /** The result of running a scenario. The history is ordered by true time. */
-export interface Run {
-  readonly scenario: Scenario;
+export interface Run extends RunContext {
   readonly history: readonly HistoryEvent[];
+}
+
+/** A run without its history. */
+export interface RunContext {
+  readonly scenario: Scenario;
   readonly from: TrueTime;
   /** Wall-clock microseconds since 1970 at true time zero, to print clocks as times of day. */
   readonly epoch: number;
@@ -207,12 +221,60 @@ export class Checkers {
   }
 }
 
+/** Computes the verdicts and the final clocks of a run from its events, ordered by true time. */
+export class VerdictFold {
+  readonly #scenario: Scenario;
+  readonly #checkers: Checkers;
+  /** Counts the messages of a manually started election. */
+  readonly #electionCost: ElectionChecker | undefined;
+  #lastUs: TrueTime | undefined;
+
+  /** `switchesLockOn`: see `Checkers`. */
+  constructor({ scenario, from }: Pick<RunContext, 'scenario' | 'from'>, switchesLockOn: boolean) {
+    const { election, delay } = scenario;
+    const config = electionConfigOf(scenario);
+    const isCounted = election !== undefined && election.algorithm !== 'program' && config.begins === 'when-told';
+    this.#scenario = scenario;
+    this.#checkers = new Checkers(scenario, switchesLockOn, from);
+    this.#electionCost = isCounted ? createManualElectionChecker(config, delay.distribution === 'constant') : undefined;
+  }
+
+  observe(event: HistoryEvent): void {
+    this.#lastUs = event.trueUs;
+    this.#checkers.observe(event);
+    this.#electionCost?.observe(event);
+  }
+
+  /** Call this once, after the last event. `end` is the end of the run. */
+  verdicts(end: TrueTime): readonly Verdict[] {
+    const counted = this.#electionCost?.last(forever);
+    return [...this.#checkers.verdicts(end, this.#lastUs), ...(counted === undefined ? [] : [counted.verdict])];
+  }
+
+  /** The clock of every running node at `at`, which must not be before the last event. */
+  clocks(at: TrueTime | undefined = this.#lastUs): ReadonlyMap<NodeId, ClockAt> {
+    if (at === undefined) return new Map();
+    const clocks = this.#scenario.nodes.map(({ id }) => [id, this.#checkers.clocks.bound.at(id, at)] as const);
+    return new Map(clocks.filter((entry): entry is readonly [NodeId, ClockAt] => entry[1] !== undefined));
+  }
+}
+
+export const switchesToLock = (event: HistoryEvent): boolean => event.kind === 'node.switched' && event.mutex !== null;
+
+export const endOf = ({ from, scenario }: Pick<RunContext, 'scenario' | 'from'>): TrueTime => later(from, scenario.span);
+
+function foldVerdicts(run: Run): VerdictFold {
+  const fold = new VerdictFold(run, run.scenario.mutex === undefined && run.history.some(switchesToLock));
+  for (const event of run.history) fold.observe(event);
+  return fold;
+}
+
 export const checkRun = (run: Run): CheckResult => compareWithExpectations(run, verdictsOf(run));
 
-export function verdictsOf(run: Run): readonly Verdict[] {
-  const { history, scenario, from } = run;
-  return [...runCheckers(run).verdicts(later(from, scenario.span), history.at(-1)?.trueUs), ...electionCostVerdicts(run)];
-}
+export const verdictsOf = (run: Run): readonly Verdict[] => foldVerdicts(run).verdicts(endOf(run));
+
+/** The clock of every node that is running at the end of the history. */
+export const finalClocks = (run: Run): ReadonlyMap<NodeId, ClockAt> => foldVerdicts(run).clocks();
 
 /** Compares the verdicts and the run with what the scenario expects. */
 export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]): CheckResult {
@@ -231,29 +293,4 @@ export function compareWithExpectations(run: Run, verdicts: readonly Verdict[]):
     met(run) ? { says, met: true } : { says, met: false, ...(instead && { instead: instead(run) }) },
   );
   return { verdicts, expectations, unexpected, held: unexpected.length === 0 && expectations.every(({ met }) => met) };
-}
-
-/** The verdict on the message cost of a manually started election. */
-function electionCostVerdicts({ history, scenario }: Run): readonly Verdict[] {
-  if (scenario.election === undefined || scenario.election.algorithm === 'program') return [];
-  const config = electionConfigOf(scenario);
-  const counted = config.begins === 'when-told' ? manualElectionOf(history, config, scenario.delay.distribution === 'constant') : undefined;
-  return counted === undefined ? [] : [counted.verdict];
-}
-
-function runCheckers({ history, scenario, from }: Run): Checkers {
-  const switchesLockOn = scenario.mutex === undefined && history.some((event) => event.kind === 'node.switched' && event.mutex !== null);
-  const checkers = new Checkers(scenario, switchesLockOn, from);
-  for (const event of history) checkers.observe(event);
-  return checkers;
-}
-
-/** The clock of every node that is running at the end of the history. */
-export function finalClocks(run: Run): ReadonlyMap<NodeId, ClockAt> {
-  const end = run.history.at(-1)?.trueUs;
-  if (end === undefined) return new Map();
-  const { bound } = runCheckers(run).clocks;
-  bound.check(end);
-  const clocks = run.scenario.nodes.map((n) => [n.id, bound.at(n.id, end)] as const);
-  return new Map(clocks.filter((entry): entry is readonly [NodeId, ClockAt] => entry[1] !== undefined));
 }

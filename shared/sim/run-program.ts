@@ -35,26 +35,9 @@ const stepsPerSecond = 500;
 export function runProgram(scenario: Scenario, launch: Launch, { answerMs, vectors = true }: ProgramRunOptions = {}): ProgramRun {
   const history: HistoryEvent[] = [];
   const steps: ProgramStep[] = [];
-  const members: ProgramMember[] = [];
   const run = { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
   let now = (): TrueTime => 0 as TrueTime;
-
-  function observe(exchange: Exchange): void {
-    const at = now();
-    const limit = Math.max(programLimits.stepsPerRun, Math.floor((stepsPerSecond * at) / 1e6));
-    if (steps.push({ ...exchange, at }) <= limit) return;
-    const { node: id, input } = exchange;
-    const reason = `the program took more than ${limit} steps in one run; look for messages that never stop, or a timer with a very short delay`;
-    throw new ProgramError(reason, '', { node: id, step: input.step, input: input.type });
-  }
-
-  function protocolOf(config: NodeConfig): Protocol<Node> {
-    if (config.role !== 'member') return node(config);
-    const member = programMember(config, launch, { answerMs, observe });
-    members.push(member);
-    return member;
-  }
-
+  const { protocolOf, end } = createProgramMembers(launch, { answerMs, now: () => now(), onStep: (step) => steps.push(step) });
   try {
     const sim = createScenarioSimulator(scenario, { seed: scenario.seed, protocolOf, vectors, observe: (event) => history.push(event) });
     now = () => sim.now();
@@ -64,6 +47,46 @@ export function runProgram(scenario: Scenario, launch: Launch, { answerMs, vecto
     if (error instanceof ProgramError) return { run, steps, error, endedAt: now() };
     throw error;
   } finally {
-    for (const member of members) member.end();
+    end();
   }
+}
+
+interface MemberOptions extends Pick<ProgramRunOptions, 'answerMs'> {
+  readonly now: () => TrueTime;
+  readonly onStep: (step: ProgramStep) => void;
+}
+
+export interface ProgramMembers {
+  /** For `createScenarioSimulator`. A step of a member throws a `ProgramError` if its program fails or takes too many steps. */
+  readonly protocolOf: (config: NodeConfig) => Protocol<Node>;
+  /** Ends every program. */
+  readonly end: () => void;
+}
+
+export function createProgramMembers(launch: Launch, { answerMs, now, onStep }: MemberOptions): ProgramMembers {
+  const members: ProgramMember[] = [];
+  let stepCount = 0;
+
+  function observe(exchange: Exchange): void {
+    const at = now();
+    const limit = Math.max(programLimits.stepsPerRun, Math.floor((stepsPerSecond * at) / 1e6));
+    onStep({ ...exchange, at });
+    stepCount += 1;
+    if (stepCount <= limit) return;
+    const { node: id, input } = exchange;
+    const reason = `the program took more than ${limit} steps in one run; look for messages that never stop, or a timer with a very short delay`;
+    throw new ProgramError(reason, '', { node: id, step: input.step, input: input.type });
+  }
+
+  return {
+    protocolOf(config) {
+      if (config.role !== 'member') return node(config);
+      const member = programMember(config, launch, { answerMs, observe });
+      members.push(member);
+      return member;
+    },
+    end() {
+      for (const member of members) member.end();
+    },
+  };
 }

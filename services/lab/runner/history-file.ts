@@ -1,4 +1,4 @@
-/** Loads a history from a file or from standard input. */
+/** Loads a whole history into memory, from a file or from standard input. `withHistoryStream` reads a history of any length. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import type { HistoryFile } from '../../../shared/formats/history.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';

@@ -10,16 +10,18 @@ import { maxDelayOf } from '../../../shared/faults/delay.ts';
 import { type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
 import { partOf } from '../../../shared/node/routing.ts';
 import { workloadOf } from '../../../shared/program/member.ts';
-import type { Run, Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
+import { Incarnations } from '../../../shared/replay/inferred-events.ts';
+import type { Run, RunContext, Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
-import { type Duration, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
+import { type Duration, elapsed, later, longest, milliseconds, seconds, sum, type TrueTime } from '../../../shared/time.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchState } from '../client/console-client.ts';
 import { waitForResult } from '../client/wait.ts';
 import { cannotStart, Failure } from '../failure.ts';
 import { requireWorkingProgram } from '../launcher/own-program.ts';
-import { prepareHistory } from './collected-history.ts';
 import { simulatorOnlySettings } from './environment.ts';
+import { EventSorter } from './event-sorter.ts';
+import { collectHistory } from './history-collector.ts';
 import { watchProgram } from './program-watch.ts';
 import { type OwnProgram, type RealRuntime, startRealCluster } from './runtimes.ts';
 import { executeTimeline } from './timeline.ts';
@@ -47,11 +49,34 @@ const defaultSettle = milliseconds(500);
 /** The delay that the timers of an idle machine occasionally add. */
 const minJitter = milliseconds(2);
 
+export interface RealTimeOptions {
+  readonly program?: OwnProgram | undefined;
+  /** Ends the run early. If the scenario has not begun, `recordInRealTime` throws the signal's reason. */
+  readonly interrupt?: AbortSignal;
+  /** Called when all nodes are up, with the instant at which the scenario begins. */
+  readonly onStart?: (from: TrueTime) => void;
+}
+
+export interface Recorded {
+  readonly run: RunContext;
+  /** Ordered by true time. They can be read once. */
+  readonly events: Iterable<HistoryEvent>;
+  /** Present if the run was interrupted. The events end there. */
+  readonly interruptedAfter: Duration | undefined;
+}
+
+/** Like `recordInRealTime`, with the whole history in memory. */
+export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number, program?: OwnProgram): Promise<Run> {
+  const { run, events } = await recordInRealTime(scenario, on, seed, { program });
+  return { ...run, history: [...events] };
+}
+
 /**
  * Runs the scenario in real time, and returns when its duration has passed and the cluster has stopped. If the user's program fails, the run ends
  * early.
  */
-export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: number, program?: OwnProgram): Promise<Run> {
+export async function recordInRealTime(scenario: Scenario, on: RealRuntime, seed: number, options: RealTimeOptions): Promise<Recorded> {
+  const { program } = options;
   const unsupported = simulatorOnlySettings(scenario);
   if (unsupported.length > 0)
     throw cannotStart(`${scenario.name} uses settings that only the simulator supports (${unsupported.join(', ')}): run it --on simulator`);
@@ -59,17 +84,27 @@ export async function runInRealTime(scenario: Scenario, on: RealRuntime, seed: n
   // Test the program only if it runs on this host. In containers it may use an interpreter that the image has and the host lacks.
   if (program !== undefined && part !== undefined && on === 'processes') requireWorkingProgram({ command: program.command, folder: '.' }, part);
   for (const startUpWait of startUpWaits[on]) {
-    const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0), program);
+    const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0), options);
     if (run !== undefined) return run;
   }
   throw new Failure(`not every node of ${scenario.name} started in time: this machine is too busy`);
 }
 
 /** Returns `undefined` if clock corrections began before all nodes were up. */
-async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, startUpWait: Duration, program?: OwnProgram): Promise<Run | undefined> {
+async function attemptRun(
+  scenario: Scenario,
+  on: RealRuntime,
+  seed: number,
+  startUpWait: Duration,
+  { program, interrupt, onStart }: RealTimeOptions,
+): Promise<Recorded | undefined> {
   const cluster = await startRealCluster(scenario, on, seed, sum(defaultSettle, startUpWait), program);
   const watch = program && watchProgram(cluster.console);
-  const signal = watch?.signal ?? new AbortController().signal;
+  const signal = AbortSignal.any([watch?.signal, interrupt].filter((each) => each !== undefined));
+  const sorter = new EventSorter(JSON.parse);
+  const collector = collectHistory(cluster.console, sorter);
+  let interruptedAt: TrueTime | undefined;
+  interrupt?.addEventListener('abort', () => (interruptedAt = trueNow()));
   try {
     await waitUntilAllUp(cluster.console, signal);
     const hasElections = scenario.election !== undefined;
@@ -77,6 +112,7 @@ async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, sta
       ? await waitUntilAllTrusted(scenario, cluster.console, signal)
       : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
     if (!hasElections && trueNow() > from) return undefined;
+    onStart?.(from);
     const onStep = (entry: TimelineEntry, error: string | undefined): void => {
       // The cluster may decline a `switch` or `scramble` command. That is a result of the run and not an error, as in the simulator.
       if (error === undefined || entry.verb === 'switch' || entry.verb === 'scramble') return;
@@ -84,16 +120,21 @@ async function attemptRun(scenario: Scenario, on: RealRuntime, seed: number, sta
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
     };
     const down = await executeTimeline({ ...scenario, from, onStep, signal }, cluster);
-    signal.throwIfAborted();
+    if (interruptedAt === undefined || interruptedAt < from) signal.throwIfAborted();
+    // A later interrupt is too late to shorten the run.
+    const untilUs = interruptedAt;
+    await collector.finish();
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
-    const collected = prepareHistory(await fetchHistory(cluster.console), killed);
-    const history = hasElections ? collected.filter((event) => event.trueUs > from || !isStartUpNoise(event)) : collected;
-    return { scenario, history, from, epoch: wallNow() - trueNow(), jitter: jitterOf(scenario, history, from) };
+    const { jitter, events } = prepareEvents(sorter, { scenario, from }, killed, untilUs);
+    const interruptedAfter = untilUs === undefined ? undefined : elapsed(from, untilUs);
+    return { run: { scenario, from, epoch: wallNow() - trueNow(), jitter }, events, interruptedAfter };
   } catch (error) {
+    sorter.close();
     // A failed program also makes later commands fail, so it is the cause to report.
     throw signal.aborted ? signal.reason : error;
   } finally {
     watch?.stop();
+    collector.stop();
     await cluster.stop();
   }
 }
@@ -102,13 +143,33 @@ const slowestLink = ({ delay, links = [] }: Scenario): Duration =>
   longest(maxDelayOf(delay), ...links.flatMap((entry) => (entry.verb === 'delay' ? [maxDelayOf(entry.delay)] : [])));
 
 /**
- * Returns the largest amount by which a message's delay exceeded the configured maximum, and at least `minJitter`. A busy machine makes all delays
- * longer.
+ * Adds the stops of killed nodes, and removes the noise of the start. The jitter is the largest amount by which a message's delay exceeded the
+ * configured maximum, and at least `minJitter`. A busy machine makes all delays longer.
  */
-function jitterOf(scenario: Scenario, history: readonly HistoryEvent[], from: TrueTime): Duration {
+function prepareEvents(
+  sorter: EventSorter,
+  { scenario, from }: Pick<RunContext, 'scenario' | 'from'>,
+  killed: ReadonlySet<number>,
+  untilUs: number = Number.POSITIVE_INFINITY,
+): Pick<RunContext, 'jitter'> & Pick<Recorded, 'events'> {
+  const collected = (): Iterable<HistoryEvent> => sorter.sorted().filter(({ trueUs }) => trueUs <= untilUs);
+  const incarnations = new Incarnations();
   const maxDelay = slowestLink(scenario);
-  const excesses = history.flatMap((e) => (e.kind === 'message.received' && e.trueUs > from ? [e.delayUs - maxDelay] : []));
-  return excesses.reduce<number>((max, excess) => Math.max(max, excess), minJitter) as Duration;
+  let jitter = minJitter;
+  for (const event of collected()) {
+    incarnations.observe(event);
+    if (event.kind === 'message.received' && event.trueUs > from) jitter = longest(jitter, (event.delayUs - maxDelay) as Duration);
+  }
+  function* events(): Generator<HistoryEvent> {
+    const withStop = incarnations.createStopInserter(killed);
+    const isRetained = (event: HistoryEvent): boolean => scenario.election === undefined || event.trueUs > from || !isStartUpNoise(event);
+    try {
+      for (const event of collected()) yield* withStop(event).filter(isRetained);
+    } finally {
+      sorter.close();
+    }
+  }
+  return { jitter, events: events() };
 }
 
 /** Waits until the console reports every node as up. */

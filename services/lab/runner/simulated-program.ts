@@ -1,30 +1,48 @@
 /** Runs a scenario in the simulator, with a user's program as child processes. */
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
-import { type ProgramRun, runProgram } from '../../../shared/sim/run-program.ts';
+import { ProgramError } from '../../../shared/program/process.ts';
+import { namesOf, type Scenario } from '../../../shared/scenario/scenario.ts';
+import { createProgramMembers, type ProgramStep } from '../../../shared/sim/run-program.ts';
+import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import type { SimulatorSetup } from '../../../shared/sim/simulator.ts';
+import type { Duration, TrueTime } from '../../../shared/time.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';
 import { usageFailure } from '../failure.ts';
-import { refuseLargeRun } from './simulated.ts';
+import type { OwnProgram } from './runtimes.ts';
+import { refuseLargeRun, runWholeInstants } from './simulated.ts';
 
-export function simulateWithProgram(scenario: Scenario, seed: number, command: string, answerMs: number | undefined): ProgramRun {
-  refuseLargeRun(scenario);
-  const launcher = createProgramLauncher(command);
-  try {
-    const result = runProgram({ ...scenario, seed }, launcher.launch, { answerMs });
-    if (result.error !== undefined && isStartFailure(result.error.reason)) throw usageFailure(result.error.reason);
-    return result;
-  } finally {
-    launcher.close();
-  }
+interface ProgramSetup extends Pick<SimulatorSetup, 'seed' | 'vectors' | 'observe'> {
+  /** Receives each line that the program prints, with its time and node. A history does not contain these lines. */
+  readonly onPrinted: (line: string) => void;
+  /** Called if the program breaks the protocol, which ends the run. */
+  readonly onError: (message: string) => void;
 }
 
-/** What the program printed, which a history does not contain. */
-export function formatPrinted({ run, steps }: ProgramRun): readonly string[] {
-  const names = new Map<number, string>(run.scenario.nodes.map(({ id, name }) => [id, name]));
-  const lines = steps.flatMap(({ at, node, actions }) =>
-    actions
-      .flatMap((action) => (action.type === 'log' ? action.text.split('\n') : []))
-      .map((text) => `${(at / 1e6).toFixed(6).padStart(12)}  ${names.get(node)}  ${text}`),
-  );
-  return lines.length === 0 ? [] : ['', 'The program printed:', ...lines];
+/** Like `simulateInSlices`. One step of a program can take seconds, so each instant is a slice. */
+export function* simulateWithProgram(
+  scenario: Scenario,
+  { command, answerMs }: OwnProgram,
+  { onPrinted, onError, ...setup }: ProgramSetup,
+): Generator<Duration> {
+  refuseLargeRun(scenario, false);
+  const names: ReadonlyMap<number, string> = namesOf(scenario);
+  function onStep({ at, node, actions }: ProgramStep): void {
+    for (const text of actions.flatMap((action) => (action.type === 'log' ? action.text.split('\n') : [])))
+      onPrinted(`${(at / 1e6).toFixed(6).padStart(12)}  ${names.get(node)}  ${text}`);
+  }
+  let now = (): TrueTime => 0 as TrueTime;
+  const launcher = createProgramLauncher(command);
+  const { protocolOf, end } = createProgramMembers(launcher.launch, { answerMs, now: () => now(), onStep });
+  try {
+    const sim = createScenarioSimulator({ ...scenario, seed: setup.seed }, { ...setup, protocolOf });
+    now = () => sim.now();
+    yield* runWholeInstants(sim, scenario.span, () => true);
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    if (isStartFailure(error.reason)) throw usageFailure(error.reason);
+    onError(`${error.message}\n${error.output}`.trimEnd());
+  } finally {
+    end();
+    launcher.close();
+  }
 }

@@ -2,9 +2,10 @@
 import { getHeapStatistics } from 'node:v8';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
-import type { Run, Scenario } from '../../../shared/scenario/scenario.ts';
+import type { Run, RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
 import { createScenarioSimulator, labSheetEpoch } from '../../../shared/sim/run-scenario.ts';
-import { none, type TrueTime } from '../../../shared/time.ts';
+import type { Simulator, SimulatorSetup } from '../../../shared/sim/simulator.ts';
+import { type Duration, elapsed, none, type TrueTime } from '../../../shared/time.ts';
 import { type Failure, usageFailure } from '../failure.ts';
 
 export interface Limits {
@@ -17,7 +18,7 @@ export const maxSteps = 200_000_000;
 const defaultLimits: Limits = { heapBytes: getHeapStatistics().heap_size_limit, steps: maxSteps };
 /** A run may fill only this share of the heap: Node's limit includes the space for new objects, and the checkers need memory too. */
 const usableShareOfHeap = 0.85;
-const stepsBetweenHeapChecks = 1_024;
+const stepsPerSlice = 1_024;
 
 const formatGigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
@@ -25,11 +26,11 @@ const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
 const sizeFailure = ({ name, nodes, span }: Scenario, reason: string): Failure =>
   usageFailure(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
 
-/** Throws if the estimated size of the run exceeds the limits. */
-export function refuseLargeRun(scenario: Scenario, limits: Limits = defaultLimits): void {
+/** Throws if the estimated size of the run exceeds the limits. `retainsHistory`: whether the caller holds every event in memory. */
+export function refuseLargeRun(scenario: Scenario, retainsHistory: boolean, limits: Limits = defaultLimits): void {
   const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
   const { events, bytes, heartbeats } = estimateRunSize(scenario);
-  if (bytes > limits.heapBytes)
+  if (retainsHistory && bytes > limits.heapBytes)
     throw tooLarge(
       `its history needs about ${formatGigabytes(bytes)}, and the limit is Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`,
     );
@@ -37,19 +38,33 @@ export function refuseLargeRun(scenario: Scenario, limits: Limits = defaultLimit
     throw tooLarge(`it takes about ${Math.round(events + heartbeats)} steps, and the limit is ${limits.steps}; ${shrinkHint}`);
 }
 
+export const simulatedContextOf = (scenario: Scenario): RunContext => ({ scenario, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none });
+
+/** Returns the run with its whole history. */
 export function simulateWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
+  refuseLargeRun(scenario, true, limits);
+  const history: HistoryEvent[] = [];
+  for (const _ of simulateInSlices(scenario, { seed, vectors: true, observe: (event) => history.push(event) }, limits));
+  return { ...simulatedContextOf(scenario), history };
+}
+
+/** Passes the events to `observe`, and retains none. Yields the simulated time after each slice of about a thousand steps. */
+export function* simulateInSlices(
+  scenario: Scenario,
+  setup: Pick<SimulatorSetup, 'seed' | 'vectors' | 'observe'>,
+  limits: Limits = defaultLimits,
+): Generator<Duration> {
   const { name, nodes, span, timeline } = scenario;
   const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
-  refuseLargeRun(scenario, limits);
-  const history: HistoryEvent[] = [];
-  const sim = createScenarioSimulator(scenario, { seed, vectors: true, observe: (event) => history.push(event) });
+  refuseLargeRun(scenario, false, limits);
+  const sim = createScenarioSimulator(scenario, setup);
   // With no link delay, a whole election or clock round happens in one instant. `maxStepsAtOnce` is large enough for that.
   const { berkeley, cristian } = scenario.tuning ?? {};
   const exchanges = Math.max(berkeley?.probes ?? 0, cristian?.attempts ?? 0, 8);
   const maxStepsAtOnce = 10_000 + timeline.length + nodes.length * (20 * nodes.length + 4 * exchanges);
   let [steps, stepsAtOnce, instant] = [0, 0, sim.now()];
   const moment = (): string => `at ${sim.now() / 1e6} s`;
-  sim.run(span, () => {
+  yield* runWholeInstants(sim, span, () => {
     steps += 1;
     stepsAtOnce = sim.now() === instant ? stepsAtOnce + 1 : 0;
     instant = sim.now();
@@ -58,9 +73,26 @@ export function simulateWithinLimits(scenario: Scenario, seed: number, limits: L
         `${name} never ends: ${moment()}, more than ${maxStepsAtOnce} steps took no time; use a delay, a hold time and timeouts above zero`,
       );
     if (steps > limits.steps) throw tooLarge(`${moment()} it reached the limit of ${limits.steps} steps; ${shrinkHint}`);
-    if (steps % stepsBetweenHeapChecks === 0 && getHeapStatistics().used_heap_size > usableShareOfHeap * limits.heapBytes)
-      throw tooLarge(`${moment()} its history filled Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`);
-    return false;
+    if (steps % stepsPerSlice !== 0) return false;
+    if (getHeapStatistics().used_heap_size > usableShareOfHeap * limits.heapBytes)
+      throw tooLarge(`${moment()} it filled Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`);
+    return true;
   });
-  return { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
+}
+
+/**
+ * Runs a new simulator for `span`. `endsSlice` is called after each step. A slice always includes every step of its last instant, so a caller that
+ * stops there has the history of a shorter run.
+ */
+export function* runWholeInstants(sim: Simulator, span: Duration, endsSlice: () => boolean): Generator<Duration> {
+  const done = (): Duration => elapsed(0 as TrueTime, sim.now());
+  for (;;) {
+    sim.run(elapsed(sim.now(), span as number as TrueTime), endsSlice);
+    sim.run(none, () => {
+      endsSlice();
+      return false;
+    });
+    if (done() === span) return;
+    yield done();
+  }
 }

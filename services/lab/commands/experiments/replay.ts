@@ -1,16 +1,16 @@
 /** `lockstep replay` checks a recorded history again, and `lockstep diff` compares two histories. */
 import { type Command, Option } from 'commander';
-import type { HistoryFile } from '../../../../shared/formats/history.ts';
-import { isNote } from '../../../../shared/history.ts';
-import { checkReplay, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
-import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
-import { formatRunReport } from '../../../../shared/report/report.ts';
+import { type Figures, FiguresFold } from '../../../../shared/report/figures.ts';
 import { formatComparison } from '../../../../shared/report/side-by-side.ts';
-import type { Run } from '../../../../shared/scenario/scenario.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { Duration } from '../../../../shared/time.ts';
-import { exitCodes, usageFailure } from '../../failure.ts';
+import { exitCodes, Failure, usageFailure } from '../../failure.ts';
 import { parseDurationOption } from '../../options.ts';
+import { printLines } from '../../output.ts';
 import { loadHistory } from '../../runner/history-file.ts';
+import { withHistoryStream } from '../../runner/history-stream.ts';
+import { checkStream, planStream } from '../../runner/replay-stream.ts';
+import { formatPartialNotice } from '../../runner/run-report.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 
 interface Flags {
@@ -42,15 +42,10 @@ export function registerReplay(program: Command): void {
     .option('--from <time>', 'with --web and --until: start the diagram at this time of the run (default: 0s)', parseDurationOption)
     .option('--until <time>', 'with --web: pause at this time of the run, and end the diagram there', parseDurationOption)
     .action(async (path: string, flags: Flags) => {
-      const { of, transcript = false, json, web, from, until } = flags;
+      const { web, from, until } = flags;
       if (web === true) return showInWebUi(path, flags);
       if (from !== undefined || until !== undefined) throw usageFailure('--from and --until apply only with --web');
-      const { file } = loadHistory(path);
-      const replay = replayAs(file, of);
-      const result = checkReplay(replay);
-      if (json === true) console.log(JSON.stringify({ events: file.events.length, ...result }));
-      else console.log(formatRunReport(withNotes(replay.run, file), result, { withTranscript: transcript }).join('\n'));
-      process.exitCode = result.held ? exitCodes.success : exitCodes.failed;
+      await replay(path, flags);
     });
   program
     .command('diff <history> <other>')
@@ -58,14 +53,42 @@ export function registerReplay(program: Command): void {
     .addHelpText('before', '\nExamples:\n  npx lockstep diff before.jsonl after.jsonl\n')
     .addOption(scenarioOption())
     .option('--json', 'print one JSON object')
-    .action((path: string, other: string, { of, json }: Flags) => {
-      const runs = [path, other].map((historyPath): readonly [string, Figures] => {
-        const replay = replayAs(loadHistory(historyPath).file, of);
-        return [historyPath, figuresOf(replay.run, checkReplay(replay))];
-      });
-      console.log(json === true ? JSON.stringify(Object.fromEntries(runs)) : formatComparison(runs).join('\n'));
+    .action(async (path: string, other: string, flags: Flags) => {
+      const runs: (readonly [string, Figures])[] = [];
+      for (const each of [path, other]) runs.push([each, await measure(each, flags)]);
+      console.log(flags.json === true ? JSON.stringify(Object.fromEntries(runs)) : formatComparison(runs).join('\n'));
     });
 }
+
+const givenScenario = ({ of }: Flags): Scenario | undefined => (of === undefined ? undefined : loadScenario(of));
+
+async function replay(path: string, flags: Flags): Promise<void> {
+  const { json = false, transcript = false } = flags;
+  const { plan, run, result, report, eventCount, interruptedAfter } = await withHistoryStream(path, flags, async (history, task) => {
+    const plan = planStream(history, givenScenario(flags));
+    return { plan, ...(await checkStream(history, plan, task, { withTranscript: transcript && !json })) };
+  });
+  // The process exits at once if the reader closes the pipe, so the exit code is set before printing.
+  process.exitCode = result.held ? exitCodes.success : exitCodes.failed;
+  if (interruptedAfter !== undefined) process.exitCode = exitCodes.interrupted;
+  const notice = interruptedAfter === undefined ? [] : [formatPartialNotice(interruptedAfter, plan.run.scenario.span)];
+  try {
+    if (json) console.log(JSON.stringify({ events: eventCount, ...result, ...(notice.length > 0 && { partial: true }) }));
+    else await printLines(notice, report.lines(run, result));
+  } finally {
+    report.close();
+  }
+}
+
+const measure = (path: string, flags: Flags): Promise<Figures> =>
+  withHistoryStream(path, flags, async (history, task) => {
+    const plan = planStream(history, givenScenario(flags));
+    const fold = new FiguresFold(plan.run);
+    const { result, interruptedAfter } = await checkStream(history, plan, task, { observe: (event) => fold.observe(event) });
+    if (interruptedAfter !== undefined)
+      throw new Failure('Interrupted. A part of a history cannot be compared with a whole one.', exitCodes.interrupted);
+    return fold.figures(result);
+  });
 
 async function showInWebUi(path: string, { from, until }: Flags): Promise<void> {
   if (from !== undefined && (until === undefined || from >= until)) throw usageFailure('--from needs a later --until');
@@ -73,15 +96,4 @@ async function showInWebUi(path: string, { from, until }: Flags): Promise<void> 
   const { serveHistory } = await import('../../runner/history-server.ts');
   const url = await serveHistory(history, until === undefined ? undefined : { fromUs: from ?? 0, untilUs: until });
   console.log(`Open this URL in your browser. Press Ctrl-C when you are done.\n${url}`);
-}
-
-const replayAs = (file: HistoryFile, of: string | undefined): Replay => replayOf(file, of === undefined ? undefined : loadScenario(of));
-
-/**
- * Adds the events that the console itself recorded ("notes"), such as the results of commands. The transcript shows them, but the checkers ignore
- * them.
- */
-function withNotes(run: Run, { events }: HistoryFile): Run {
-  const notes = events.filter(({ kind }) => isNote(kind));
-  return { ...run, history: [...run.history, ...notes].sort((a, b) => a.trueUs - b.trueUs) };
 }

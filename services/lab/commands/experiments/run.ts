@@ -1,22 +1,20 @@
 /** `lockstep run`: runs a scenario in one of the runtimes and checks it. The exit code reports the result. */
 
 import { Argument, type Command, Option } from 'commander';
-import { writeHistory } from '../../../../shared/formats/history.ts';
-import { fileTooLarge, lineCountError, maxHistoryBytes } from '../../../../shared/formats/limits.ts';
-import { scenarioRunRecord } from '../../../../shared/formats/run-record.ts';
-import { formatRunReport } from '../../../../shared/report/report.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
-import { type CheckResult, checkRun, type Run, type Scenario } from '../../../../shared/scenario/scenario.ts';
-import { version } from '../../../common/package.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { exitCodes, Failure } from '../../failure.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
+import { runLongTask } from '../../long-task.ts';
 import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
-import { type Output, openOutput, refuseToOverwrite } from '../../output.ts';
-import { runInRealTime } from '../../runner/real-time.ts';
+import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
+import { HistoryWriter } from '../../runner/history-writer.ts';
+import { startPlayback } from '../../runner/play.ts';
+import { cutRun, formatPartialNotice, RunReport } from '../../runner/run-report.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
-import { simulateWithinLimits } from '../../runner/simulated.ts';
+import { withSmallHeap } from '../../runner/small-heap.ts';
 import { applyProgramFlags, type ProgramFlags } from '../../runner/with-program.ts';
+import { Spool } from '../../spool.ts';
 
 interface Flags extends ProgramFlags {
   readonly on: Runtime;
@@ -58,63 +56,55 @@ export function registerRun(program: Command): void {
       const loaded = loadScenario(name);
       const scenario = applyProgramFlags(loaded, flags);
       if (flags.history !== undefined && !scenarios.includes(loaded)) refuseToOverwrite(name, flags.history);
-      const output = flags.history === undefined ? undefined : openOutput(flags.history);
-      const runSeed = flags.seed ?? scenario.seed;
-      if (flags.on !== 'simulator') exitWhenInterrupted();
-      const { run, printed = [], programError } = await play(scenario, runSeed, flags);
-      const result = checkRun(run);
-      const writeError = output && saveHistory(output, formatHistory(run, result, flags.on, runSeed));
-      if (programError !== undefined) throw new Failure([programError, ...(writeError === undefined ? [] : [writeError])].join('\n'));
-      const detail = { withTranscript: flags.transcript === true || flags.stamps === true, stamps: flags.stamps === true };
-      if (flags.json === true) console.log(formatJson(run, result, flags.on, runSeed));
-      else
-        console.log(
-          [
-            `Ran ${runtimePhrases[flags.on]}, seed ${runSeed}`,
-            '',
-            ...formatRunReport(run, result, detail),
-            ...(detail.withTranscript ? printed : []),
-          ].join('\n'),
-        );
-      if (writeError !== undefined) console.error(writeError);
+      await withSmallHeap(() => runAndReport(scenario, flags));
       if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(formatNpmHint(name));
-      process.exitCode = result.held && writeError === undefined ? exitCodes.success : exitCodes.failed;
     });
 }
 
-interface Played {
-  readonly run: Run;
-  /** What a user's program printed. */
-  readonly printed?: readonly string[];
-  /** Present if a user's program broke the protocol, which ended the run. */
-  readonly programError?: string | undefined;
-}
-
-async function play(scenario: Scenario, seed: number, { on, program, timeout }: Flags): Promise<Played> {
-  if (on !== 'simulator')
-    return { run: await runInRealTime(scenario, on, seed, program === undefined ? undefined : { command: program, answerMs: timeout }) };
-  if (program === undefined) return { run: simulateWithinLimits(scenario, seed) };
-  const { formatPrinted, simulateWithProgram } = await import('../../runner/simulated-program.ts');
-  const played = simulateWithProgram(scenario, seed, program, timeout);
-  const { run, error } = played;
-  return { run, printed: formatPrinted(played), programError: error && `${error.message}\n${error.output}`.trimEnd() };
+async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
+  const { on, seed = scenario.seed, json = false, stamps = false } = flags;
+  const withTranscript = !json && (flags.transcript === true || stamps);
+  const program = flags.program === undefined ? undefined : { command: flags.program, answerMs: flags.timeout };
+  const writer = flags.history === undefined ? undefined : new HistoryWriter(openOutput(flags.history));
+  const printed = new Spool();
+  const onPrinted = (line: string): void => {
+    if (withTranscript) printed.write(`${printed.size === 0 ? '\nThe program printed:\n' : ''}${line}\n`);
+  };
+  // The checker of a lock has no verdict unless a node requests the lock, so a switch that the cluster declines does no harm.
+  const switchesLockOn = scenario.timeline.some(({ verb }) => verb === 'switch');
+  let report: RunReport | undefined;
+  let events = 0;
+  try {
+    const { result, interruptedAfter, writeError, lines } = await runLongTask(flags, async (task) => {
+      const playback = await startPlayback(scenario, { on, seed, program, vectors: stamps || writer !== undefined, onPrinted }, task);
+      const started = new RunReport(playback.run, switchesLockOn, { withTranscript, stamps });
+      report = started;
+      const { interruptedAfter, programError } = await playback.play((event) => {
+        events += 1;
+        started.observe(event);
+        writer?.observe(event);
+      });
+      const isWhole = interruptedAfter === undefined;
+      const run = isWhole ? playback.run : cutRun(playback.run, interruptedAfter);
+      const result = started.result(run, isWhole);
+      const writeError = isWhole
+        ? writer?.save(run, result, { runtime: on, seed })
+        : writer && `${flags.history} was not written, because the run was interrupted`;
+      if (programError !== undefined) throw new Failure([programError, ...(writeError === undefined ? [] : [writeError])].join('\n'));
+      return { result, interruptedAfter, writeError, lines: json ? [] : started.lines(run, result) };
+    });
+    // The process exits at once if the reader closes the pipe, so the exit code is set before printing.
+    process.exitCode = result.held && writeError === undefined ? exitCodes.success : exitCodes.failed;
+    if (interruptedAfter !== undefined) process.exitCode = exitCodes.interrupted;
+    const notice = interruptedAfter === undefined ? [] : [formatPartialNotice(interruptedAfter, scenario.span)];
+    if (json)
+      console.log(JSON.stringify({ scenario: scenario.name, world: on, seed, events, ...result, ...(notice.length > 0 && { partial: true }) }));
+    else await printLines(notice, [`Ran ${runtimePhrases[on]}, seed ${seed}`, ''], lines, printed.lines());
+    if (writeError !== undefined) console.error(writeError);
+  } finally {
+    for (const resource of [report, writer, printed]) resource?.close();
+  }
 }
 
 /** npm treats `--on` as an abbreviation of its own `--only`, and removes it. So Lockstep cannot tell whether the user typed `--on`. */
 const formatNpmHint = (name: string): string => `(If you wrote --on, npm took it as its own option. Use: npx lockstep run ${name} --on processes)`;
-
-/**
- * A history that is too large for Lockstep to read is still written, because other programs can read it. Returns the error message if the write
- * fails.
- */
-function saveHistory(output: Output, text: string): string | undefined {
-  const excess = Buffer.byteLength(text) > maxHistoryBytes ? fileTooLarge('it') : lineCountError(text, 'it');
-  if (excess !== undefined) console.error(`Lockstep cannot open this history again: ${excess}`);
-  return output.write(text);
-}
-
-const formatHistory = (run: Run, result: CheckResult, runtime: Flags['on'], runSeed: number): string =>
-  writeHistory({ version: 3, run: scenarioRunRecord(run, result, { release: version, runtime, seed: runSeed }) }, run.history);
-
-const formatJson = ({ scenario, history }: Run, result: CheckResult, runtime: Flags['on'], runSeed: number): string =>
-  JSON.stringify({ scenario: scenario.name, world: runtime, seed: runSeed, events: history.length, ...result });

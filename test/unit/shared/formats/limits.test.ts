@@ -15,11 +15,22 @@ const textOf = (events) => events.map((event) => `${JSON.stringify(event)}\n`).j
 const errorOf = (text, options) => readHistory(text, 'h.jsonl', options).error;
 
 describe('a history', () => {
-  it.each([['replay'], ['export', '--csv']])('that is too large is refused by %s', async (command, ...flags) => {
+  it.each([
+    ['replay', '--web'],
+    ['export', '--svg'],
+  ])('that is too large for memory is refused by %s %s', async (command, ...flags) => {
     const path = join(temporaryFolder(), 'large.jsonl');
     writeFileSync(path, '');
     truncateSync(path, limits.maxHistoryBytes + 1);
     expect(await lockstep(command, path, ...flags)).toMatchObject({ code: 2, err: expect.stringContaining('large.jsonl is larger than 256 MiB') });
+  });
+
+  it('is streamed beyond the limits of memory, but not beyond the limit of a line', async () => {
+    const path = join(temporaryFolder(), 'large.jsonl');
+    writeFileSync(path, '\n'.repeat(limits.maxHistoryLines) + textOf([start]));
+    expect(await lockstep('replay', path, '--json')).toMatchObject({ code: 0, out: expect.stringContaining('"events":1,') });
+    truncateSync(path, limits.maxHistoryBytes + 1);
+    expect(await lockstep('replay', path)).toMatchObject({ code: 2, err: expect.stringMatching(/line 500002.*longer than 4,194,304 characters/) });
   });
 
   it('can have as many lines as the limit, and no more', () => {

@@ -1,0 +1,120 @@
+/**
+ * Reads a history file of any length in bounded memory. It accepts and refuses the same contents as `readHistory`, with the same messages.
+ *
+ * The first pass validates the file and surveys it. If the lines are out of order, or the file turns out to have version 1, two more passes sort and
+ * survey it. Each call of `events` is another pass.
+ */
+import { compareEvents, type HistoryHeader } from '../../../shared/formats/history.ts';
+import { emptyHistoryError, HeaderReader, type Line, LineError, parseLines, readEvent, rereadEvent } from '../../../shared/formats/history-reader.ts';
+import { historyFormat } from '../../../shared/formats/version.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
+import { HistorySurvey } from '../../../shared/replay/survey.ts';
+import { exitCodes, Failure, usageFailure } from '../failure.ts';
+import { type LongTask, runLongTask } from '../long-task.ts';
+import { EventSorter } from './event-sorter.ts';
+import { changedWhileRead, type HistorySource, openHistorySource } from './history-source.ts';
+import { withSmallHeap } from './small-heap.ts';
+
+export interface HistoryStream {
+  readonly source: HistorySource;
+  readonly header: HistoryHeader;
+  readonly eventCount: number;
+  readonly survey: HistorySurvey;
+  /** In time order, with the console's notes. */
+  events(): Iterable<HistoryEvent>;
+}
+
+/** Opens the history at `path`, runs `work` as a long task, and closes the history. Ctrl-C before `work` starts throws a `Failure`. */
+export function withHistoryStream<T>(
+  path: string,
+  flags: { readonly json?: boolean | undefined },
+  work: (history: HistoryStream, task: LongTask) => Promise<T>,
+): Promise<T> {
+  return withSmallHeap(async () => {
+    // Reading a pipe blocks the thread. Ctrl-C must then end the process, so the task starts afterwards.
+    const source = openHistorySource(path);
+    let sorter: EventSorter | undefined;
+    try {
+      return await runLongTask(flags, async (task) => {
+        const { header, eventCount, survey } = await scan(source, task);
+        if (survey !== undefined) return work({ source, header, eventCount, survey, events: () => reread(source) }, task);
+        const sorted = new EventSorter((line) => rereadEvent(line, header.version));
+        sorter = sorted;
+        await forEachLine(source, task, 'Sorting', (line) => sorted.add(readEvent(line, header.version), line.text));
+        const history = { source, header, eventCount, survey: new HistorySurvey(), events: () => sorted.sorted() };
+        await forEachEvent(history, task, 'Merging', (event) => history.survey.observe(event));
+        return work(history, task);
+      });
+    } catch (error) {
+      throw error instanceof LineError ? usageFailure(error.describe(source.name)) : error;
+    } finally {
+      sorter?.close();
+      source.close();
+    }
+  });
+}
+
+/** Returns a survey only if every line is a valid event in time order, and needs no migration. */
+async function scan(
+  source: HistorySource,
+  task: LongTask,
+): Promise<Pick<HistoryStream, 'header' | 'eventCount'> & { survey: HistorySurvey | undefined }> {
+  const reader = new HeaderReader();
+  let survey: HistorySurvey | undefined = new HistorySurvey();
+  let previous: HistoryEvent | undefined;
+  await forEachLine(source, task, 'Reading', (line) => {
+    reader.add(line);
+    if (survey === undefined) return;
+    const event = tryToReadEvent(line);
+    if (event === undefined || (previous !== undefined && compareEvents(previous, event) > 0)) survey = undefined;
+    else survey.observe(event);
+    previous = event;
+  });
+  if (reader.lineCount === 0) throw usageFailure(emptyHistoryError(source.name));
+  const header = reader.header();
+  return { header, eventCount: reader.lineCount, survey: header.version === 1 ? undefined : survey };
+}
+
+/** Whether the line is really invalid depends on the version, which is known only after the last line. */
+function tryToReadEvent(line: Line): HistoryEvent | undefined {
+  try {
+    return readEvent(line, historyFormat.version);
+  } catch (error) {
+    if (error instanceof LineError) return undefined;
+    throw error;
+  }
+}
+
+function* reread(source: HistorySource): Generator<HistoryEvent> {
+  try {
+    for (const line of source.lines()) if (line.trim() !== '') yield rereadEvent(line, historyFormat.version);
+  } catch (error) {
+    throw error instanceof SyntaxError ? changedWhileRead(source.name) : error;
+  }
+}
+
+async function forEachLine(source: HistorySource, task: LongTask, activity: string, visit: (line: Line) => void): Promise<void> {
+  let characters = 0;
+  for (const line of parseLines(source.lines())) {
+    visit(line);
+    characters += line.text.length + 1;
+    if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${source.name}`, characters / source.size);
+  }
+}
+
+/** Throws a `Failure` on Ctrl-C. */
+export async function forEachEvent(history: HistoryStream, task: LongTask, activity: string, visit: (event: HistoryEvent) => void): Promise<void> {
+  let count = 0;
+  for (const event of history.events()) {
+    visit(event);
+    count += 1;
+    if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${history.source.name}`, count / history.eventCount);
+  }
+}
+
+async function pauseOrThrow(task: LongTask, text: string, fraction: number): Promise<void> {
+  task.show(text, fraction);
+  await task.pause();
+  if (task.signal.aborted)
+    throw new Failure(`Interrupted before there was a result. ${text} was ${Math.floor(100 * fraction)} % complete.`, exitCodes.interrupted);
+}

@@ -1,0 +1,52 @@
+/**
+ * Writes the history file of a run without holding its events in memory. The first line holds the number of events and the results of the
+ * expectations, which are known only at the end. So the other lines wait in a spool, and the file is written after the run.
+ */
+import { writeFirstLine, writeLine } from '../../../shared/formats/history.ts';
+import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
+import type { CheckResult, RunContext } from '../../../shared/scenario/scenario.ts';
+import { version } from '../../common/package.ts';
+import { Failure } from '../failure.ts';
+import type { Output } from '../output.ts';
+import { Spool } from '../spool.ts';
+
+export class HistoryWriter {
+  readonly #output: Output;
+  readonly #spool: Spool;
+  readonly #switches: HistoryEvent[] = [];
+  #first: HistoryEvent | undefined;
+  #count = 0;
+  #error: string | undefined;
+
+  constructor(output: Output) {
+    this.#output = output;
+    // The system's temporary folder may be small, or held in memory.
+    this.#spool = new Spool(output.folder);
+  }
+
+  /** A full disk does not end the run. `save` reports it. */
+  observe(event: HistoryEvent): void {
+    this.#count += 1;
+    if (event.kind === 'node.switched') this.#switches.push(event);
+    try {
+      if (this.#first === undefined) this.#first = event;
+      else if (this.#error === undefined) this.#spool.write(writeLine(event));
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      this.#error = `${this.#output.path} was not written, because ${error.message}`;
+      this.#spool.close();
+    }
+  }
+
+  /** Returns the error message if the write fails. */
+  save(run: RunContext, result: CheckResult, { runtime, seed }: { readonly runtime: string; readonly seed: number }): string | undefined {
+    const record = scenarioRunRecord({ ...run, history: this.#switches }, result, { release: version, runtime, seed });
+    const firstLine = this.#first === undefined ? '' : writeFirstLine({ version: 3, run: record }, this.#count, this.#first);
+    return this.#error ?? this.#output.write(firstLine, this.#spool);
+  }
+
+  close(): void {
+    this.#spool.close();
+  }
+}

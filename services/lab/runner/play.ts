@@ -1,0 +1,99 @@
+/** Runs a scenario for `lockstep run`, in any runtime, and passes its events on without retaining them. */
+import type { HistoryEvent } from '../../../shared/history.ts';
+import type { RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
+import { type Duration, elapsed, type TrueTime } from '../../../shared/time.ts';
+import { trueNow } from '../../common/clock.ts';
+import { exitCodes, Failure } from '../failure.ts';
+import type { LongTask } from '../long-task.ts';
+import type { Runtime } from './runtime-names.ts';
+import type { OwnProgram, RealRuntime } from './runtimes.ts';
+import { simulatedContextOf, simulateInSlices } from './simulated.ts';
+
+export interface PlayOptions {
+  readonly on: Runtime;
+  readonly seed: number;
+  readonly program: OwnProgram | undefined;
+  /** Whether the simulator records vector clocks. */
+  readonly vectors: boolean;
+  /** Receives each line that a user's program prints in the simulator. */
+  readonly onPrinted: (line: string) => void;
+}
+
+export interface Playback {
+  readonly run: RunContext;
+  /** Passes every event to `observe`, in time order. Call it once. */
+  play(observe: (event: HistoryEvent) => void): Promise<Ending>;
+}
+
+export interface Ending {
+  /** Present after Ctrl-C. */
+  readonly interruptedAfter?: Duration | undefined;
+  /** Present if a user's program broke the protocol, which ended the run. */
+  readonly programError?: string | undefined;
+}
+
+/** A real cluster runs during this call, because its start and its jitter are known only afterwards. The simulator runs during `play`. */
+export async function startPlayback(scenario: Scenario, options: PlayOptions, task: LongTask): Promise<Playback> {
+  if (options.on !== 'simulator') return recordCluster(scenario, options.on, options, task);
+  return { run: simulatedContextOf(scenario), play: (observe) => simulate(scenario, options, observe, task) };
+}
+
+function showTime(task: LongTask, { name, span }: Scenario, done: Duration): void {
+  task.show(`Running ${name}: ${Math.floor(done / 1e6)} s of ${span / 1e6} s`, done / span);
+}
+
+async function simulate(
+  scenario: Scenario,
+  { seed, program, vectors, onPrinted }: PlayOptions,
+  observe: (event: HistoryEvent) => void,
+  task: LongTask,
+): Promise<Ending> {
+  let programError: string | undefined;
+  const onError = (message: string): void => {
+    programError = message;
+  };
+  const slices =
+    program === undefined
+      ? simulateInSlices(scenario, { seed, vectors, observe })
+      : (await import('./simulated-program.ts')).simulateWithProgram(scenario, program, { seed, vectors, observe, onPrinted, onError });
+  for (const done of slices) {
+    if (!task.shouldPause()) continue;
+    showTime(task, scenario, done);
+    await task.pause();
+    if (task.signal.aborted) return { interruptedAfter: done };
+  }
+  return { programError };
+}
+
+const progressIntervalMs = 200;
+
+async function recordCluster(scenario: Scenario, on: RealRuntime, { seed, program }: PlayOptions, task: LongTask): Promise<Playback> {
+  const { recordInRealTime } = await import('./real-time.ts');
+  let from: TrueTime | undefined;
+  const timer = setInterval(() => {
+    const done = from === undefined ? undefined : elapsed(from, trueNow());
+    if (done === undefined || done < 0) task.show(`Starting the nodes of ${scenario.name}`);
+    else if (done < scenario.span) showTime(task, scenario, done);
+    else task.show(`Stopping the nodes of ${scenario.name}`);
+  }, progressIntervalMs);
+  try {
+    const { run, events, interruptedAfter } = await recordInRealTime(scenario, on, seed, {
+      program,
+      interrupt: task.signal,
+      onStart: (at) => (from = at),
+    });
+    async function play(observe: (event: HistoryEvent) => void): Promise<Ending> {
+      task.show(`Checking ${scenario.name}`);
+      for (const event of events) {
+        observe(event);
+        if (task.shouldPause()) await task.pause();
+      }
+      return { interruptedAfter };
+    }
+    return { run, play };
+  } catch (error) {
+    throw task.signal.aborted ? new Failure('Interrupted before there was a result.', exitCodes.interrupted) : error;
+  } finally {
+    clearInterval(timer);
+  }
+}

@@ -1,0 +1,80 @@
+/** Checks a history file in bounded memory, with the same result as `checkReplay`. */
+import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import { silentNodes } from '../../../shared/replay/inferred-events.ts';
+import { planReplay, qualifyVerdicts, type ReplayPlan } from '../../../shared/replay/replay.ts';
+import { type CheckResult, type RunContext, type Scenario, switchesToLock } from '../../../shared/scenario/scenario.ts';
+import { type Duration, elapsed, longest, none } from '../../../shared/time.ts';
+import type { LongTask } from '../long-task.ts';
+import type { HistoryStream } from './history-stream.ts';
+import { cutRun, RunReport } from './run-report.ts';
+
+export interface StreamedReplay {
+  /** After Ctrl-C, only the part that was checked. */
+  readonly run: RunContext;
+  readonly result: CheckResult;
+  /** The caller closes it. */
+  readonly report: RunReport;
+  /** The number of the file's events that were checked. */
+  readonly eventCount: number;
+  /** Present after Ctrl-C. */
+  readonly interruptedAfter: Duration | undefined;
+}
+
+export const planStream = ({ header, survey }: HistoryStream, given: Scenario | undefined): ReplayPlan => planReplay(header, survey.outline(), given);
+
+interface ReplayOptions {
+  readonly withTranscript?: boolean;
+  /** Receives the same events as the checkers. */
+  readonly observe?: (event: HistoryEvent) => void;
+}
+
+export async function checkStream(
+  history: HistoryStream,
+  plan: ReplayPlan,
+  task: LongTask,
+  { withTranscript = false, observe }: ReplayOptions,
+): Promise<StreamedReplay> {
+  const outline = history.survey.outline();
+  const report = new RunReport(plan.run, [...plan.starts, ...outline].some(switchesToLock), { withTranscript });
+  const withStop = history.survey.incarnations.createStopInserter(silentNodes(outline));
+  /** The notes of the current instant. The transcript shows them after its other events. */
+  const notes: HistoryEvent[] = [];
+  let [eventCount, now] = [0, outline[0]?.trueUs ?? plan.run.from];
+  let interruptedAfter: Duration | undefined;
+
+  function check(events: readonly HistoryEvent[]): void {
+    for (const event of events) {
+      report.observe(event);
+      observe?.(event);
+    }
+  }
+  function showNotes(): void {
+    for (let note = notes.shift(); note !== undefined; note = notes.shift()) report.observe(note);
+  }
+
+  let starts = plan.starts;
+  for (const event of history.events()) {
+    if (event.trueUs > now) {
+      showNotes();
+      if (task.shouldPause()) {
+        task.show(`Checking ${history.source.name}`, eventCount / history.eventCount);
+        await task.pause();
+        if (task.signal.aborted) {
+          interruptedAfter = longest(none, elapsed(plan.run.from, now));
+          break;
+        }
+      }
+    }
+    now = event.trueUs;
+    eventCount += 1;
+    if (isNote(event.kind)) notes.push(event);
+    else {
+      check(starts.length === 0 ? withStop(event) : [...starts, ...withStop(event)]);
+      starts = [];
+    }
+  }
+  showNotes();
+  const run = interruptedAfter === undefined ? plan.run : cutRun(plan.run, interruptedAfter);
+  const result = report.result(run, plan.hasExpectations && interruptedAfter === undefined, (verdicts) => qualifyVerdicts(verdicts, plan));
+  return { run, result, report, eventCount, interruptedAfter };
+}

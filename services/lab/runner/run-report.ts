@@ -1,0 +1,56 @@
+/** Checks the events of a run as they arrive, and prints the report of `run` and `replay`. The transcript waits in a spool until the run has ended. */
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import { isElectionActivity, resultWithoutExpectations } from '../../../shared/replay/replay.ts';
+import { type ReportOptions, reportLines } from '../../../shared/report/report.ts';
+import { createLineFormatter } from '../../../shared/report/transcript.ts';
+import { RunChecker } from '../../../shared/scenario/run-checker.ts';
+import { type CheckResult, namesOf, type RunContext } from '../../../shared/scenario/scenario.ts';
+import type { Duration, TrueTime } from '../../../shared/time.ts';
+import { Spool } from '../spool.ts';
+
+export class RunReport {
+  readonly #checker: RunChecker;
+  readonly #transcript: { readonly format: (event: HistoryEvent) => string; readonly spool: Spool } | undefined;
+  #lastUs: TrueTime | undefined;
+  #lastElectionActivity: HistoryEvent | undefined;
+
+  /** `switchesLockOn`: see `RunChecker`. */
+  constructor(run: Pick<RunContext, 'scenario' | 'from'>, switchesLockOn: boolean, { withTranscript, stamps = false }: ReportOptions) {
+    this.#checker = new RunChecker(run, switchesLockOn);
+    this.#transcript = withTranscript ? { format: createLineFormatter(namesOf(run.scenario), run.from, { stamps }), spool: new Spool() } : undefined;
+  }
+
+  /** The console's notes appear in the transcript, but the checkers do not receive them. */
+  observe(event: HistoryEvent): void {
+    this.#lastUs = event.trueUs;
+    this.#transcript?.spool.write(`${this.#transcript.format(event)}\n`);
+    if (isNote(event.kind)) return;
+    if (isElectionActivity(event)) this.#lastElectionActivity = event;
+    this.#checker.observe(event);
+  }
+
+  /** Call this once, after the last event. */
+  result(run: RunContext, hasExpectations: boolean, qualify = (verdicts: readonly Verdict[]) => verdicts): CheckResult {
+    const verdicts = qualify(this.#checker.verdicts(run));
+    return hasExpectations ? this.#checker.compare(run, verdicts) : resultWithoutExpectations(run, verdicts, this.#lastElectionActivity);
+  }
+
+  lines(run: RunContext, result: CheckResult): Iterable<string> {
+    const [clocks, labSheet] = [this.#checker.clocks(this.#lastUs), this.#checker.labSheet(run)];
+    return reportLines(run, result, { transcript: this.#transcript?.spool.lines(), clocks, labSheet });
+  }
+
+  close(): void {
+    this.#transcript?.spool.close();
+  }
+}
+
+/** The part of a run before Ctrl-C. Its expectations and its lab sheet describe the whole run, so they do not apply. */
+export function cutRun(run: RunContext, span: Duration): RunContext {
+  const { labSheet, ...scenario } = run.scenario;
+  return { ...run, scenario: { ...scenario, span, expectations: [] } };
+}
+
+export const formatPartialNotice = (done: Duration, span: Duration): string =>
+  `Partial result: interrupted after ${done / 1e6} s of ${span / 1e6} s.`;

@@ -1,0 +1,53 @@
+/**
+ * Checks a run event by event, so that memory does not grow with the length of the run. The results equal those of `checkRun` for the whole history.
+ *
+ * The history is retained only for code that takes a whole `Run`: a lab sheet, or an expectation without a fold. Only built-in scenarios have such
+ * code.
+ */
+import type { Verdict } from '../checkers/verdict.ts';
+import type { HistoryEvent } from '../history.ts';
+import type { ClockAt } from '../oracle.ts';
+import type { NodeId } from '../protocol.ts';
+import type { TrueTime } from '../time.ts';
+import { type CheckResult, compareWithExpectations, type ExpectationFold, endOf, type RunContext, VerdictFold } from './scenario.ts';
+
+export class RunChecker {
+  readonly #verdicts: VerdictFold;
+  /** In the order of the scenario's expectations. */
+  readonly #folds: readonly (ExpectationFold | undefined)[];
+  readonly #history: HistoryEvent[] | undefined;
+
+  /** `switchesLockOn`: whether a switch may give a lock to a cluster that starts without one. */
+  constructor(run: Pick<RunContext, 'scenario' | 'from'>, switchesLockOn: boolean) {
+    const { expectations, labSheet } = run.scenario;
+    this.#verdicts = new VerdictFold(run, switchesLockOn);
+    this.#folds = expectations.map(({ fold }) => fold?.());
+    this.#history = labSheet !== undefined || this.#folds.includes(undefined) ? [] : undefined;
+  }
+
+  observe(event: HistoryEvent): void {
+    this.#verdicts.observe(event);
+    for (const fold of this.#folds) fold?.observe?.(event);
+    this.#history?.push(event);
+  }
+
+  /** Call this once, after the last event. */
+  verdicts(run: RunContext): readonly Verdict[] {
+    return this.#verdicts.verdicts(endOf(run));
+  }
+
+  /** Compares the verdicts and the events with what the scenario expects. */
+  compare(run: RunContext, verdicts: readonly Verdict[]): CheckResult {
+    const expectations = run.scenario.expectations.map((expectation, i) => ({ ...expectation, ...this.#folds[i] }));
+    return compareWithExpectations({ ...run, scenario: { ...run.scenario, expectations }, history: this.#history ?? [] }, verdicts);
+  }
+
+  /** The clock of every running node. By default, `at` is the time of the last event. */
+  clocks(at?: TrueTime): ReadonlyMap<NodeId, ClockAt> {
+    return this.#verdicts.clocks(at);
+  }
+
+  labSheet(run: RunContext): readonly string[] | undefined {
+    return run.scenario.labSheet?.({ ...run, history: this.#history ?? [] });
+  }
+}

@@ -1,0 +1,27 @@
+/** Collects the events of a console that retains only its newest ones. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { expect, it, onTestFinished } from 'vitest';
+import { EventSorter } from '../../../../../services/lab/runner/event-sorter.ts';
+import { collectHistory } from '../../../../../services/lab/runner/history-collector.ts';
+
+it('has every event once and in time order, although the console has dropped the old ones', async () => {
+  const eventOf = (seq, trueUs, kind = 'mutex.entered') => ({ seq, trueUs, kind });
+  let retained = [eventOf(1, 20), eventOf(2, 10), eventOf(3, 30, 'command.result')];
+  let lastSince = 0;
+  const server = createServer((request, response) => {
+    lastSince = Number(new URL(request.url, 'http://console').searchParams.get('since'));
+    response.end(JSON.stringify({ events: retained.filter(({ seq }) => seq > lastSince), next: retained.at(-1).seq }));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const sorter = new EventSorter(JSON.parse);
+  const collector = collectHistory({ consoleUrl: `http://127.0.0.1:${server.address().port}` }, sorter, 1);
+  onTestFinished(() => {
+    collector.stop();
+    server.close();
+  });
+  await expect.poll(() => lastSince).toBe(3);
+  retained = [eventOf(4, 15)];
+  await collector.finish();
+  expect([...sorter.sorted().map(({ seq }) => seq)]).toEqual([2, 4, 1]);
+});
