@@ -1,15 +1,19 @@
 /** Events as CSV, quoted as in RFC 4180. */
-import { nameOf } from '../report/transcript.ts';
-import { type Excerpt, type ExportResult, eventsInSpan, namesIn } from './excerpt.ts';
+import type { HistoryEvent } from '../history.ts';
+import { type Names, nameOf } from '../report/transcript.ts';
+import { type Excerpt, type ExportedNode, type ExportFold, type ExportResult, exportWithFold, namesIn } from './excerpt.ts';
 
-export function exportCsv(excerpt: Excerpt): ExportResult {
-  const names = namesIn(excerpt);
-  const rows = eventsInSpan(excerpt).map(({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }) =>
-    // An event that the console added has `null` as its clock. `join` writes that as an empty field.
-    [seq, trueUs, clockUs, textField(nameOf(names, node)), kind, lamport, textField(JSON.stringify(details))].join(),
-  );
-  return { text: ['seq,trueUs,clockUs,node,kind,lamport,details', ...rows].join('\n') };
+export const exportCsv = (excerpt: Excerpt): ExportResult => exportWithFold(foldCsv, excerpt);
+
+export function foldCsv(nodes: readonly ExportedNode[], writeLine: (line: string) => void): ExportFold {
+  const names = namesIn({ nodes });
+  writeLine('seq,trueUs,clockUs,node,kind,lamport,details');
+  return { observe: (event) => writeLine(formatRow(event, names)), finish: () => undefined };
 }
+
+/** An event that the console added has `null` as its clock. `join` writes that as an empty field. */
+const formatRow = ({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, kind, ...details }: HistoryEvent, names: Names): string =>
+  [seq, trueUs, clockUs, textField(nameOf(names, node)), kind, lamport, textField(JSON.stringify(details))].join();
 
 /** A spreadsheet evaluates a field that starts like a formula, even in quotes. An apostrophe in front makes it text. */
 export function textField(value: string): string {

@@ -29,6 +29,23 @@ export interface ExportResult {
   readonly warning?: string;
 }
 
+/** Exports the events of a span one by one, so that they need not be in memory together. */
+export interface ExportFold {
+  observe(event: HistoryEvent): void;
+  /** Writes the last lines, and returns the warning of an `ExportResult`. */
+  finish(): string | undefined;
+}
+
+export type StartExportFold = (nodes: readonly ExportedNode[], writeLine: (line: string) => void) => ExportFold;
+
+export function exportWithFold(start: StartExportFold, excerpt: Excerpt): ExportResult {
+  const lines: string[] = [];
+  const fold = start(excerpt.nodes, (line) => lines.push(line));
+  for (const event of eventsInSpan(excerpt)) fold.observe(event);
+  const warning = fold.finish();
+  return { text: lines.join('\n'), ...(warning !== undefined && { warning }) };
+}
+
 export const eventsInSpan = ({ events, fromUs, untilUs }: Excerpt): readonly HistoryEvent[] =>
   events.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
 
@@ -39,7 +56,7 @@ export const nodeEvents = (events: readonly HistoryEvent[]): readonly HistoryEve
     silentNodes(events),
   );
 
-export const namesIn = ({ nodes }: Excerpt): Names => new Map(nodes.map(({ id, name }) => [id as NodeId, name]));
+export const namesIn = ({ nodes }: Pick<Excerpt, 'nodes'>): Names => new Map(nodes.map(({ id, name }) => [id as NodeId, name]));
 
 /** The order in which diagrams show nodes: members, then devices, then the ledger. */
 export function inDisplayOrder<T extends ExportedNode>(nodes: readonly T[]): readonly T[] {

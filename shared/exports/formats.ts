@@ -1,8 +1,8 @@
 /** The formats that a history can be exported to, in addition to its own JSONL. docs/reference/exports.md describes them. */
 
-import { exportCsv } from './csv.ts';
-import { type Excerpt, type ExportResult, eventsInSpan, namesIn, nodeEvents } from './excerpt.ts';
-import { exportMermaid } from './mermaid.ts';
+import { exportCsv, foldCsv } from './csv.ts';
+import { type Excerpt, type ExportResult, eventsInSpan, namesIn, nodeEvents, type StartExportFold } from './excerpt.ts';
+import { exportMermaid, foldMermaid } from './mermaid.ts';
 import { formatShivizLog, formatTsvizLog } from './shiviz.ts';
 import { exportSvg, type SvgStyle } from './svg.ts';
 
@@ -13,6 +13,8 @@ export interface ExportFormat {
   readonly extension: string;
   readonly mediaType: string;
   write(excerpt: Excerpt, style?: SvgStyle): ExportResult;
+  /** Present if the format can be written event by event. */
+  readonly fold?: StartExportFold;
 }
 
 const logExporter =
@@ -23,7 +25,7 @@ const logExporter =
 
 /** Keyed by the name of the command-line flag. */
 export const exportFormats = {
-  csv: { title: 'CSV', description: 'a table with one row for each event', extension: 'csv', mediaType: 'text/csv', write: exportCsv },
+  csv: { title: 'CSV', description: 'a table with one row for each event', extension: 'csv', mediaType: 'text/csv', write: exportCsv, fold: foldCsv },
   shiviz: {
     title: 'ShiViz',
     description: 'a log for ShiViz, which draws the happened-before relation',
@@ -44,6 +46,7 @@ export const exportFormats = {
     extension: 'mmd',
     mediaType: 'text/plain',
     write: exportMermaid,
+    fold: foldMermaid,
   },
   svg: { title: 'SVG', description: 'a space-time diagram', extension: 'svg', mediaType: 'image/svg+xml', write: exportSvg },
 } as const satisfies Readonly<Record<string, ExportFormat>>;

@@ -3,33 +3,40 @@
 import type { HistoryEvent } from '../history.ts';
 import { displayNameOf, fullNameOf } from '../model/message-names.ts';
 import { printable } from '../report/transcript.ts';
-import { type Excerpt, type ExportResult, eventsInSpan, inDisplayOrder } from './excerpt.ts';
+import { type Excerpt, type ExportedNode, type ExportFold, type ExportResult, exportWithFold, inDisplayOrder } from './excerpt.ts';
 
 /** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */
 export const maxMermaidLength = 50_000;
 /** The characters reserved for the note about omitted messages. */
 const noteLength = 200;
-const separator = '\n  ';
+const indent = '  ';
 
-export function exportMermaid(excerpt: Excerpt): ExportResult {
-  const nodes = inDisplayOrder(excerpt.nodes);
+export const exportMermaid = (excerpt: Excerpt): ExportResult => exportWithFold(foldMermaid, excerpt);
+
+export function foldMermaid(exported: readonly ExportedNode[], writeLine: (line: string) => void): ExportFold {
+  const nodes = inDisplayOrder(exported);
   // A name can be a keyword such as `end`, or contain an arrow, so it appears only as a label.
-  const lines = ['sequenceDiagram', ...nodes.map(({ id, name }) => `participant n${id} as ${escapeLabel(name.trim() === '' ? `node ${id}` : name)}`)];
-  const arrows = eventsInSpan(excerpt).flatMap(arrowOf);
-  let remaining = maxMermaidLength - noteLength - lines.join(separator).length;
-  let shown = 0;
-  for (const arrow of arrows) {
-    remaining -= separator.length + arrow.length;
-    if (remaining < 0) break;
-    lines.push(arrow);
-    shown += 1;
-  }
-  if (shown === arrows.length) return { text: lines.join(separator) };
-  const omission = `Only the first ${shown} of ${arrows.length} messages are shown`;
-  lines.push(`Note over n${nodes[0]?.id},n${nodes.at(-1)?.id}: ${omission}`);
+  const participants = nodes.map(({ id, name }) => `${indent}participant n${id} as ${escapeLabel(name.trim() === '' ? `node ${id}` : name)}`);
+  const heading = ['sequenceDiagram', ...participants];
+  for (const line of heading) writeLine(line);
+  let remaining = maxMermaidLength - noteLength - heading.join('\n').length;
+  let [shown, total] = [0, 0];
   return {
-    text: lines.join(separator),
-    warning: `${omission}, because Mermaid draws at most ${maxMermaidLength} characters. Choose a shorter span.`,
+    observe(event) {
+      for (const arrow of arrowOf(event)) {
+        total += 1;
+        remaining -= `\n${indent}`.length + arrow.length;
+        if (remaining < 0) continue;
+        writeLine(`${indent}${arrow}`);
+        shown += 1;
+      }
+    },
+    finish() {
+      if (shown === total) return undefined;
+      const omission = `Only the first ${shown} of ${total} messages are shown`;
+      writeLine(`${indent}Note over n${nodes[0]?.id},n${nodes.at(-1)?.id}: ${omission}`);
+      return `${omission}, because Mermaid draws at most ${maxMermaidLength} characters. Choose a shorter span.`;
+    },
   };
 }
 

@@ -1,18 +1,21 @@
 /** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
 import { type Command, Option } from 'commander';
-import { type Excerpt, type ExportedNode, type ExportResult, eventsInSpan, nodeEvents } from '../../../../shared/exports/excerpt.ts';
-import { type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
-import { headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
+import { type Excerpt, type ExportedNode, eventsInSpan, nodeEvents, type StartExportFold } from '../../../../shared/exports/excerpt.ts';
+import { type ExportFormat, type ExportFormatName, exportFormatNames, exportFormats } from '../../../../shared/exports/formats.ts';
+import { type HistoryHeader, headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
 import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
 import { nodesIn } from '../../../../shared/replay/guess.ts';
 import type { Duration } from '../../../../shared/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
+import type { LongTask } from '../../long-task.ts';
 import { parseDurationOption } from '../../options.ts';
-import { openOutput, refuseToOverwrite } from '../../output.ts';
+import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
 import { commonSpan } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
+import { forEachEvent, type HistoryStream, withHistoryStream } from '../../runner/history-stream.ts';
+import { Spool } from '../../spool.ts';
 import { addClusterOptions } from '../live.ts';
 
 type FormatName = ExportFormatName | 'jsonl';
@@ -25,12 +28,11 @@ interface Flags extends ClusterFlags, Readonly<Partial<Record<FormatName, boolea
 }
 
 interface Source {
-  /** Ordered by true time, and never empty. */
+  /** Ordered by true time, and never empty. For a file that is streamed, only its outline. */
   readonly events: readonly HistoryEvent[];
   readonly nodes: readonly ExportedNode[];
   /** The end of the run, which can be later than its last event. */
   readonly endUs: number | undefined;
-  readonly jsonl: () => string;
 }
 
 const examples = `
@@ -65,27 +67,92 @@ export function registerExport(program: Command): void {
       const format = formatNames.find((name) => flags[name] === true);
       if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
       if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
-      const source = path === undefined ? await loadFromConsole(flags) : loadFromFile(path);
-      const { text, warning }: ExportResult = format === 'jsonl' ? { text: source.jsonl() } : exportFormats[format].write(excerptOf(source, flags));
-      if (flags.to === undefined) process.stdout.write(`${text}\n`);
-      else {
-        const error = openOutput(flags.to).write(`${text}\n`);
-        if (error !== undefined) throw new Failure(error);
+      const text = new Spool();
+      try {
+        const writeLine = (line: string): void => text.write(`${line}\n`);
+        const warning = await (path === undefined ? exportCluster(format, flags, writeLine) : exportFile(path, format, flags, writeLine));
+        if (flags.to === undefined) await printLines(text.lines());
+        else {
+          const error = openOutput(flags.to).write(text);
+          if (error !== undefined) throw new Failure(error);
+        }
+        if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
+      } finally {
+        text.close();
       }
-      if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
     });
 }
 
-function excerptOf({ events, nodes, endUs = 0 }: Source, { from, until }: Flags): Excerpt {
-  const firstUs = events[0]?.trueUs ?? 0;
-  const lengthUs = Math.max(endUs, events.at(-1)?.trueUs ?? 0) - firstUs;
-  if (from !== undefined && until !== undefined && from >= until) throw usageFailure('--from must be earlier than --until');
-  const excerpt = { events, nodes, fromUs: firstUs + (from ?? 0), untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs) };
-  if (eventsInSpan(excerpt).length === 0) throw usageFailure(`there is no event between --from and --until. The history is ${lengthUs / 1e6}s long.`);
-  return excerpt;
+type WriteLine = (line: string) => void;
+/** The warning of an `ExportResult`. */
+type Warning = string | undefined;
+
+async function exportCluster(format: FormatName, flags: Flags, writeLine: WriteLine): Promise<Warning> {
+  const source = await loadFromConsole(flags);
+  if (format !== 'jsonl') return exportFromMemory(source, exportFormats[format], flags, writeLine);
+  writeLine(source.jsonl());
+  return undefined;
 }
 
-async function loadFromConsole(flags: ClusterFlags): Promise<Source> {
+async function exportFile(path: string, name: FormatName, flags: Flags, writeLine: WriteLine): Promise<Warning> {
+  if (name === 'jsonl') return withHistoryStream(path, {}, async (history) => copyLines(history, writeLine));
+  const format: ExportFormat = exportFormats[name];
+  const { fold } = format;
+  if (fold !== undefined) return withHistoryStream(path, {}, (history, task) => exportStream(history, task, fold, flags, writeLine));
+  const { file } = loadHistory(path);
+  return exportFromMemory(sourceOf(file, inTimeOrder(file.events)), format, flags, writeLine);
+}
+
+function exportFromMemory(source: Source, format: ExportFormat, flags: Flags, writeLine: WriteLine): Warning {
+  const excerpt = excerptOf(source, flags);
+  if (eventsInSpan(excerpt).length === 0) throw emptySpanFailure(source);
+  const { text, warning } = format.write(excerpt);
+  writeLine(text);
+  return warning;
+}
+
+async function exportStream(history: HistoryStream, task: LongTask, start: StartExportFold, flags: Flags, writeLine: WriteLine): Promise<Warning> {
+  const source = sourceOf(history.header, history.survey.outline());
+  const { fromUs, untilUs } = excerptOf(source, flags);
+  const fold = start(source.nodes, writeLine);
+  let isEmpty = true;
+  await forEachEvent(history, task, 'Exporting', (event) => {
+    if (event.trueUs < fromUs || event.trueUs > untilUs) return;
+    isEmpty = false;
+    fold.observe(event);
+  });
+  if (isEmpty) throw emptySpanFailure(source);
+  return fold.finish();
+}
+
+/**
+ * A file that is exported as JSONL keeps its format version and its lines. It cannot be converted to a newer version, which requires fields that an
+ * older file lacks.
+ */
+function copyLines({ source }: HistoryStream, writeLine: WriteLine): Warning {
+  for (const line of source.lines()) if (line.trim() !== '') writeLine(line.trim());
+  return undefined;
+}
+
+const sourceOf = ({ run }: HistoryHeader, events: readonly HistoryEvent[]): Source => ({
+  events,
+  nodes: run?.config.nodes ?? nodesIn(events),
+  endUs: run?.untilUs,
+});
+
+const lengthOf = ({ events, endUs = 0 }: Source): number => Math.max(endUs, events.at(-1)?.trueUs ?? 0) - (events[0]?.trueUs ?? 0);
+
+const emptySpanFailure = (source: Source): Failure =>
+  usageFailure(`there is no event between --from and --until. The history is ${lengthOf(source) / 1e6}s long.`);
+
+function excerptOf(source: Source, { from, until }: Flags): Excerpt {
+  const { events, nodes } = source;
+  const [firstUs, lengthUs] = [events[0]?.trueUs ?? 0, lengthOf(source)];
+  if (from !== undefined && until !== undefined && from >= until) throw usageFailure('--from must be earlier than --until');
+  return { events, nodes, fromUs: firstUs + (from ?? 0), untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs) };
+}
+
+async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl(): string }> {
   const { console: endpoint } = await openCluster(flags);
   const { nodes } = await fetchState(endpoint);
   // A console of release 0.1.0 reports neither `run` nor `completeUntilUs`.
@@ -98,19 +165,4 @@ async function loadFromConsole(flags: ClusterFlags): Promise<Source> {
   const jsonl = (): string =>
     writeHistorySpan({ header: headerOf(run), events: commonSpan(nodeEvents(events), nodes, run?.switches), untilUs }).trimEnd();
   return { events, nodes, endUs: completeUntilUs, jsonl };
-}
-
-/**
- * A file that is exported as JSONL keeps its format version and its lines. It cannot be converted to a newer version, which requires fields that an
- * older file lacks.
- */
-function loadFromFile(path: string): Source {
-  const { file, text } = loadHistory(path);
-  const events = inTimeOrder(file.events);
-  const jsonl = (): string =>
-    text
-      .split('\n')
-      .flatMap((line) => line.trim() || [])
-      .join('\n');
-  return { events, nodes: file.run?.config.nodes ?? nodesIn(events), endUs: file.run?.untilUs, jsonl };
 }
