@@ -474,6 +474,7 @@ export const architecture: Architecture = {
     mayImportAnyType: true,
   },
   'services/lab/bench/': { description: 'Benchmarks.' },
+  'services/lab/bench/against/': { description: 'Compares this checkout with another one.' },
   'services/lab/check/': { description: 'Checks a user’s program against an assignment, and writes the reports.' },
   'services/lab/client/': { description: 'Finds a running cluster and sends it requests.' },
   'services/lab/commands/': { description: 'The subcommands.' },

@@ -13,6 +13,7 @@ import { type LeaderFault, leaderFaults } from '../../bench/subject.ts';
 import { formatFailoverTable } from '../../bench/summary.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import type { RealRuntime } from '../../runner/runtimes.ts';
+import { registerAgainstBench } from './bench-against.ts';
 import { registerCheckBench } from './bench-check.ts';
 import { registerClockBench } from './bench-clock.ts';
 import { runBenchmark } from './bench-run.ts';
@@ -27,6 +28,7 @@ Examples:
   npx lockstep bench clock
   npx lockstep bench simulator
   npx lockstep bench check bully -- python3 bully.py
+  npx lockstep bench against ../before
   npx lockstep bench failover --json
 `;
 
@@ -43,7 +45,7 @@ interface Flags {
 export function registerBench(program: Command): void {
   const bench = program
     .command('bench')
-    .description('benchmark failover, locks, clocks, the simulator or the `check` command')
+    .description('benchmark failover, locks, clocks, the simulator or `check`, or compare two checkouts')
     .addHelpText('before', examples);
   bench
     .command('failover')
@@ -83,6 +85,7 @@ export function registerBench(program: Command): void {
     .option('--slower <n>', 'slow the clusters down by this factor, and simulate this many minutes of each', integerIn(1, 240), 1)
     .option('--json', 'print one JSON object, and nothing else')
     .action(benchSimulator);
+  registerAgainstBench(bench);
 }
 
 async function benchSimulator({
