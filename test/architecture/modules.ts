@@ -17,6 +17,7 @@ const scenarios = [
   'shared/scenario/file/',
   'shared/scenario/text.ts',
   'shared/scenario/final-leaders.ts',
+  'shared/scenario/run-checker.ts',
   'shared/scenario/expectations.ts',
   ...commandParsers,
   'shared/scenario/timeline.ts',
@@ -244,9 +245,13 @@ export const architecture: Architecture = {
       'shared/scenario/final-leaders.ts',
     ],
   },
+  'shared/scenario/run-checker.ts': {
+    description: 'Checks a run event by event.',
+    imports: [...foundations, ...records, 'shared/checkers/', 'shared/scenario/scenario.ts'],
+  },
   'shared/scenario/final-leaders.ts': {
     description: 'The leaders at the end of a run.',
-    imports: [...foundations, 'shared/scenario/scenario.ts'],
+    imports: [...foundations, ...records, 'shared/scenario/scenario.ts'],
   },
   'shared/scenario/command-parser.ts': {
     description: 'The parser of commands for a cluster.',
