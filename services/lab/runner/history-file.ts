@@ -1,10 +1,11 @@
 /** Loads a whole history into memory, from a file or from standard input. `withHistoryStream` reads a history of any length. */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, fstatSync, openSync } from 'node:fs';
 import type { HistoryFile } from '../../../shared/formats/history.ts';
 import { readHistory } from '../../../shared/formats/history-reader.ts';
 import { fileTooLarge, maxHistoryBytes } from '../../../shared/formats/limits.ts';
 import { decodeText } from '../../../shared/formats/text.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
+import { readWhenReady } from './history-source.ts';
 
 /** `path` is a file, or `-` for standard input. */
 export function loadHistory(path: string): { readonly file: HistoryFile; readonly text: string } {
@@ -40,7 +41,7 @@ function readWithinLimit(file: number): Buffer | undefined {
   const buffer = Buffer.allocUnsafe(1024 * 1024);
   const chunks: Buffer[] = [];
   for (let total = 0; total <= maxHistoryBytes; ) {
-    const length = readSync(file, buffer);
+    const length = readWhenReady(file, buffer);
     if (length === 0) return Buffer.concat(chunks);
     chunks.push(Buffer.from(buffer.subarray(0, length)));
     total += length;

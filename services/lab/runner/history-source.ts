@@ -3,7 +3,7 @@ import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { LineError, parseLines } from '../../../shared/formats/history-reader.ts';
 import { maxLineLength, maxPipedGibibytes } from '../../../shared/formats/limits.ts';
 import { decodeLines } from '../../../shared/formats/text.ts';
-import { type Failure, reasonOf, usageFailure } from '../failure.ts';
+import { type Failure, isSystemError, reasonOf, usageFailure } from '../failure.ts';
 import { chunkBytes, Spool } from '../spool.ts';
 
 export interface HistorySource {
@@ -14,6 +14,8 @@ export interface HistorySource {
   lines(): Iterable<string>;
   close(): void;
 }
+
+const retryMs = 1;
 
 export const changedWhileRead = (name: string): Failure => usageFailure(`${name} changed while it was read`);
 
@@ -50,7 +52,7 @@ function copyPipe(pipe: number, path: string, name: string): HistorySource {
       let length = 0;
       // A pipe can deliver half of a byte order mark.
       while (!isOver && length < 2) {
-        const added = tryToRead(path, () => readSync(pipe, buffer, length, chunkBytes - length, null));
+        const added = tryToRead(path, () => readWhenReady(pipe, buffer.subarray(length)));
         isOver = added === 0;
         length += added;
       }
@@ -70,6 +72,18 @@ function copyPipe(pipe: number, path: string, name: string): HistorySource {
     throw error instanceof LineError ? usageFailure(error.describe(name)) : error;
   }
   return { name, size: copy.size, lines: () => copy.lines(), close: () => copy.close() };
+}
+
+/** Returns 0 at the end of the file. Standard input can be a non-blocking pipe, which fails with EAGAIN while its writer is behind. */
+export function readWhenReady(file: number, buffer: Uint8Array): number {
+  for (;;) {
+    try {
+      return readSync(file, buffer);
+    } catch (error) {
+      if (!isSystemError(error) || error.code !== 'EAGAIN') throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, retryMs);
+    }
+  }
 }
 
 function tryToRead<T>(path: string, read: () => T): T {
