@@ -27,8 +27,10 @@ export const maxRunNodes = 100;
 /** Formats 500000 as `500,000`. */
 export const groupDigits = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ',');
 
+const longHistoryHint = 'Record a shorter run, or keep its first lines only. lockstep replay checks a history of any length.';
+
 export const fileTooLarge = (source: string): string =>
-  `${source} is larger than ${maxHistoryBytes / mebibyte} MiB, the limit for a history. Record a shorter run, or keep its first lines only.`;
+  `${source} is larger than ${maxHistoryBytes / mebibyte} MiB, the limit for a history in memory. ${longHistoryHint}`;
 
 /** Returns an error message if the text has too many lines for a history. It parses nothing, so it is fast for any text. */
 export function lineCountError(text: string, source: string): string | undefined {
@@ -38,7 +40,7 @@ export function lineCountError(text: string, source: string): string | undefined
     if (end === 0) return undefined;
   }
   if (end === text.length) return undefined;
-  return `${source} has more than ${groupDigits(maxHistoryLines)} lines, the limit for a history. Record a shorter run, or keep its first lines only.`;
+  return `${source} has more than ${groupDigits(maxHistoryLines)} lines, the limit for a history in memory. ${longHistoryHint}`;
 }
 
 export function isNestedTooDeeply(value: unknown, levelsLeft = maxNesting): boolean {
