@@ -6,7 +6,7 @@
  */
 import type { Status } from './clocks/sync-state.ts';
 import type { NodeId } from './protocol.ts';
-import { type Duration, driftOver, elapsed, type Ppm, ppm, type TrueTime } from './time.ts';
+import { type Duration, driftOver, elapsed, minus, type Ppm, ppm, type TrueTime } from './time.ts';
 
 /** One node's clock from `trueUs` until its next segment. Times are in microseconds, and rates are relative to true time. */
 export interface ClockSegment {
@@ -59,16 +59,12 @@ export const errorAt = (segment: ClockSegment, at: TrueTime): Duration => extrap
  * only, so there is no true offset if the terms differ.
  */
 export function clockAt(segment: ClockSegment, leader: ClockSegment | undefined, at: TrueTime): ClockAt {
-  return {
-    errorUs: errorAt(segment, at),
-    offsetUs: segment.offsetUs === null ? null : extrapolate(segment, segment.offsetUs, segment.offsetPpm, at),
-    trueOffsetUs:
-      leader === undefined || leader.term !== segment.term
-        ? null
-        : elapsed(errorAt(segment, at) as number as TrueTime, errorAt(leader, at) as number as TrueTime),
-    boundUs: segment.boundUs === null ? null : extrapolate(segment, segment.boundUs, segment.boundPpm, at),
-    ...(segment.steadyUs === undefined ? {} : { steadyUs: extrapolate(segment, segment.steadyUs, segment.steadyPpm ?? ppm(0), at) }),
-  };
+  const errorUs = errorAt(segment, at);
+  const offsetUs = segment.offsetUs === null ? null : extrapolate(segment, segment.offsetUs, segment.offsetPpm, at);
+  const trueOffsetUs = leader === undefined || leader.term !== segment.term ? null : minus(errorAt(leader, at), errorUs);
+  const boundUs = segment.boundUs === null ? null : extrapolate(segment, segment.boundUs, segment.boundPpm, at);
+  if (segment.steadyUs === undefined) return { errorUs, offsetUs, trueOffsetUs, boundUs };
+  return { errorUs, offsetUs, trueOffsetUs, boundUs, steadyUs: extrapolate(segment, segment.steadyUs, segment.steadyPpm ?? ppm(0), at) };
 }
 
 /**

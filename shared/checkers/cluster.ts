@@ -97,12 +97,11 @@ export class Cluster {
   }
   /** The nodes that consider themselves leader. */
   get leaders(): readonly NodeId[] {
-    return [...this.follows.values()].flatMap(({ node, leader }) => (leader === node ? [node] : []));
+    return [...this.follows.values()].filter(({ node, leader }) => leader === node).map(({ node }) => node);
   }
   /** Whether every running member trusts every other running member. */
   get allTrusted(): boolean {
-    const { live } = this;
-    this.#allTrusted ??= live.every((id) => live.every((peer) => peer === id || this.detectorStateOf(id).get(peer) === 'trusted'));
+    this.#allTrusted ??= this.live.every((id, _, live) => live.every((peer) => peer === id || this.detectorStateOf(id).get(peer) === 'trusted'));
     return this.#allTrusted;
   }
   /** A node that is up but suspected, such as a restarted node whose first heartbeat has not arrived yet. */

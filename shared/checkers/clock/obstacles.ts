@@ -31,7 +31,7 @@ export function trackObstacles(
   /** By node: its latest obstacle, the latest obstacle that affects all its followers, and the time of its latest event. */
   const own = new Map<NodeId, Obstacle & { readonly at: number }>();
   const ofLeader = new Map<NodeId, Obstacle & { readonly at: number }>();
-  const lastEventAt = new Map<NodeId, TrueTime>();
+  const lastEvents = new Map<NodeId, { at: TrueTime }>();
   /** Berkeley coordinators that have received a report since their last refused or finished round. */
   const answered = new Set<NodeId>();
 
@@ -60,12 +60,19 @@ export function trackObstacles(
       noteLink(event, from, 'bounded-delay', `a message from ${name(from)} reached ${name(node)} too late`);
   }
 
+  /** Must be called for every event. */
+  function noteActivity(node: NodeId, at: TrueTime): void {
+    const last = lastEvents.get(node);
+    if (last === undefined) {
+      lastEvents.set(node, { at });
+      return;
+    }
+    if (at - last.at > maxSilence) noteNode(node, at - maxSilence, 'no-long-pause', describeSilence(node, at - last.at));
+    last.at = at;
+  }
+  const silenceOf = (node: NodeId, at: TrueTime): number => at - (lastEvents.get(node)?.at ?? at);
+
   const on = {
-    each: ({ node, trueUs: at }) => {
-      const length = at - (lastEventAt.get(node) ?? at);
-      if (length > maxSilence) noteNode(node, at - maxSilence, 'no-long-pause', describeSilence(node, length));
-      lastEventAt.set(node, at);
-    },
     'clock.line': ({ node, leader, term, trueUs }) => {
       const before = segments.get(node);
       if (before?.leader !== leader || before.term !== term) noteNode(node, trueUs, 'stable-leader', `the leader of ${name(node)} changed`);
@@ -99,12 +106,12 @@ export function trackObstacles(
       return { assumption: 'stable-leader', description: `it follows ${name(leader)}, which is not the leader` };
     const recorded = [own.get(node), ofLeader.get(leader)].find((obstacle) => obstacle !== undefined && obstacle.at >= since);
     if (recorded !== undefined) return recorded;
-    const silent = [leader, node].find((id) => at - (lastEventAt.get(id) ?? at) > maxSilence);
-    if (silent !== undefined) return { assumption: 'no-long-pause', description: describeSilence(silent, at - (lastEventAt.get(silent) ?? at)) };
+    const silent = [leader, node].find((id) => silenceOf(id, at) > maxSilence);
+    if (silent !== undefined) return { assumption: 'no-long-pause', description: describeSilence(silent, silenceOf(silent, at)) };
     return brokenAssumptions.findExplanation(observed, { since, at, of: [node, leader] }) as Obstacle | undefined;
   }
 
-  return { on, find };
+  return { on, noteActivity, find };
 }
 
 /** The assumptions that the observer tracks for every invariant. */

@@ -56,8 +56,8 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
   let corrections = 0;
 
   const isLeader = (node: NodeId): boolean => segments.get(node)?.leader === node;
-  const isOverdue = ({ kind, node, trueUs }: HistoryEvent, at: TrueTime): boolean =>
-    at - trueUs > (kind === 'node.started' ? limits.settle : 0) + window && !isLeader(node);
+  const isOverdue = (last: HistoryEvent, at: TrueTime): boolean =>
+    at - last.trueUs > (last.kind === 'node.started' ? limits.settle : 0) + window && !isLeader(last.node);
   const describe = ({ node, trueUs }: HistoryEvent, at: TrueTime): string =>
     `${cluster.name(node)} was not corrected for ${((at - trueUs) / 1e6).toFixed(1)} s`;
 
@@ -94,10 +94,10 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
   return {
     on: {
       ...tracker.on,
-      each: (event) => {
-        const last = latest.get(event.node);
-        if (last !== undefined && isOverdue(last, event.trueUs)) check(last, event.trueUs);
-        tracker.on.each(event);
+      each: ({ node, trueUs: at }) => {
+        const last = latest.get(node);
+        if (last !== undefined && isOverdue(last, at)) check(last, at);
+        tracker.noteActivity(node, at);
       },
       'node.started': (event) => event.role !== 'ledger' && latest.set(event.node, event),
       'node.stopped': ({ node }) => latest.delete(node),

@@ -29,8 +29,9 @@ export class RecordedLinkFaults {
   observe(event: HistoryEvent): void {
     // When a node starts, its link faults end, and those that are still active are applied again. `seq` 0 marks a start that was inferred and not
     // reported by the node. Such a start ends no fault.
-    if (event.kind === 'node.started' && event.seq !== 0) this.#end(event.node, event.trueUs);
-    if (event.kind !== 'link.shaped') return;
+    const { kind } = event;
+    if (kind === 'node.started' && event.seq !== 0) this.#end(event.node, event.trueUs);
+    if (kind !== 'link.shaped') return;
     if (event.verb === 'heal') this.#end(event.node, event.trueUs);
     else this.#begin(event);
   }

@@ -46,6 +46,13 @@ export function trackActiveLocks(configured: Lock) {
     if (!isSame(lock, newest)) newest = lock;
   }
 
+  function isRelevantMessage({ kind, node, message }: MessageTrafficEvent): boolean {
+    const { mutex, generation } = checked;
+    // A node that runs another lock ignores the message.
+    const isOfChecked = (message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, checked));
+    return isOfChecked || mutex === null || !isKindOfLock(mutex, message.kind);
+  }
+
   return {
     checked: () => checked,
     lockOf: (node: NodeId): MutexAlgorithm | undefined => lockByNode.get(node)?.mutex ?? checked.mutex ?? undefined,
@@ -70,16 +77,11 @@ export function trackActiveLocks(configured: Lock) {
 
     /** Whether the checkers of the current lock should receive this event. */
     isRelevant(event: HistoryEvent): boolean {
-      const { kind, node } = event;
+      const { kind } = event;
+      if (kind === 'message.sent' || kind === 'message.received' || isMessageEvent(kind)) return isRelevantMessage(event as MessageTrafficEvent);
+      const { node } = event;
       if (kind === 'node.started' || kind === 'node.stopped') known.delete(node);
       if (kind === 'node.started' && event.seq > 0) known.add(node);
-      if (isMessageEvent(kind)) {
-        const { message } = event as MessageTrafficEvent;
-        const { mutex, generation } = checked;
-        if (mutex === null || !isKindOfLock(mutex, message.kind)) return true;
-        // A node that runs another lock ignores the message.
-        return (message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, checked));
-      }
       if (!isMutexEvent(kind)) return true;
       if (!isRunBy(node, checked)) return false;
       if (kind === 'mutex.requested') known.add(node);

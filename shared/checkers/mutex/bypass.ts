@@ -31,12 +31,13 @@ interface Wait {
 
 export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCounted, purposeOf }: LockRun) {
   const findings = observer.createFindings('mutex.bypass', []);
-  const waits = new WeakMap<Requested, Wait>();
+  /** The wait of each node's latest request. */
+  const waits = new Map<NodeId, Wait>();
   /** The nodes that the ring's token has visited, each with the disturbance count at that time. */
   const visited = new Map<NodeId, number>();
   let [largest, sum, entered] = [0, 0, 0];
   const limit = (): number => (descriptor.fairness === 'bounded-bypass' ? cluster.members.size - 1 : Number.POSITIVE_INFINITY);
-  const waitOf = (node: NodeId): Wait | undefined => waits.get(waiting.get(node) as Requested);
+  const waitOf = (node: NodeId): Wait | undefined => (waiting.has(node) ? waits.get(node) : undefined);
 
   /** In a history of format version 1, a request has no epoch. */
   function handleRequest(node: NodeId, from: NodeId, epoch: Term | undefined): void {
@@ -71,7 +72,7 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
   return {
     on: {
       'mutex.requested': (event: Requested) =>
-        waits.set(event, { disturbances: observer.disturbances, passed: 0, counted: 0, epoch: undefined, receivedBy: new Set() }),
+        waits.set(event.node, { disturbances: observer.disturbances, passed: 0, counted: 0, epoch: undefined, receivedBy: new Set() }),
       'message.received': ({ node, from, message }: EventOf<'message.received'>) => {
         if (!isCounted(message.kind)) return;
         if (descriptor.topology === 'ring') visited.set(node, observer.disturbances);
@@ -79,8 +80,8 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
           handleRequest(node, from, 'epoch' in message ? (message.epoch ?? undefined) : undefined);
       },
       'mutex.entered': (event: Entered) => {
-        for (const [node, request] of waiting) {
-          const wait = waits.get(request);
+        for (const node of waiting.keys()) {
+          const wait = waits.get(node);
           if (wait === undefined) continue;
           if (node !== event.node) countBypass(node, wait, event);
           else [entered, sum] = [entered + 1, sum + wait.passed];

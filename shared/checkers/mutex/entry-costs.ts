@@ -7,6 +7,7 @@
  */
 import type { EventOf } from '../../history.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
+import type { LamportTime } from '../../logical/lamport.ts';
 import type { Purpose } from '../../model/descriptor.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
@@ -52,7 +53,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   /** The entry of each node's latest request. */
   const current = new Map<NodeId, EntryCost>();
   /** The entry that each message in transit serves, by sender and Lamport send time. */
-  const inTransit = new Map<string, EntryCost>();
+  const inTransit = new Map<NodeId, Map<LamportTime, EntryCost>>();
   const handshakes = trackHandshakes(run);
   /** For each node, the number (`count`) of the last lease that it asked to renew. The reply may arrive while the node waits for its next lease. */
   const renewing = new Map<NodeId, number>();
@@ -91,8 +92,10 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     totals.messages += delivered;
     totals.least += least;
     totals.most += most;
-    const description = `the message cost of an entry by ${cluster.name(requested.node)} was ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
-    if (each && !fits) findings.record({ at: until, since: requested.trueUs, description, proof: [requested] });
+    if (each && !fits) {
+      const description = `the message cost of an entry by ${cluster.name(requested.node)} was ${delivered}, expected ${exactly?.join(' or ') ?? `${least} to ${most}`}`;
+      findings.record({ at: until, since: requested.trueUs, description, proof: [requested] });
+    }
   }
 
   /** Excludes the node's current request from the check. */
@@ -123,21 +126,23 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   /** Assigns the message to the current request of its receiver if it is a reply, and otherwise to that of its sender. */
   function handleSent(event: EventOf<'message.sent'>): void {
     const { node, to, lamport, message } = event;
-    handshakes.on['message.sent'](event);
     const purpose = run.purposeOf(message.kind);
-    if (purpose === undefined || isRenewal(event, purpose)) return;
+    if (purpose === undefined) return;
+    handshakes.on['message.sent'](event);
+    if (isRenewal(event, purpose)) return;
     if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPastEpoch(message.epoch)) return;
     const entry = current.get(chargedToSender.includes(purpose) ? node : to);
     if (entry === undefined) return;
-    inTransit.set(`${node}/${lamport}`, entry);
+    if (!inTransit.has(node)) inTransit.set(node, new Map());
+    inTransit.get(node)?.set(lamport, entry);
     entry.inTransit += 1;
   }
 
   function handleReceived({ from, sentLamport }: EventOf<'message.received'>): void {
-    const key = `${from}/${sentLamport}`;
-    const entry = inTransit.get(key);
+    const ofSender = inTransit.get(from);
+    const entry = ofSender?.get(sentLamport);
     if (entry === undefined) return;
-    inTransit.delete(key);
+    ofSender?.delete(sentLamport);
     entry.inTransit -= 1;
     entry.delivered += 1;
   }

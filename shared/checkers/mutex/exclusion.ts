@@ -147,7 +147,7 @@ export function checkExclusion(
     const { node, trueUs, token } = event;
     const term = token?.term ?? cluster.follows.get(node)?.term;
     const section = { entered: event, since: cluster.requested.get(node)?.trueUs ?? trueUs, algorithm: algorithmOf(node), term };
-    const others = [...cluster.inside.keys()].flatMap((id) => (id === node ? [] : (sections.get(id) ?? [])));
+    const others = cluster.inside.size === 0 ? [] : [...cluster.inside.keys()].flatMap((id) => (id === node ? [] : (sections.get(id) ?? [])));
     sections.set(node, section);
     figures.entries += 1;
     if (others.length > 0) figures.overlaps += 1;

@@ -16,7 +16,7 @@ import type { Cause } from '../broken-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
-import { type Entered, recoveryTime, sectionKey } from './run.ts';
+import { type Entered, isWriteOf, recoveryTime } from './run.ts';
 
 interface AcceptedWrite {
   readonly generation: number;
@@ -26,6 +26,9 @@ interface AcceptedWrite {
 
 /** The broken assumptions that can explain why the ledger knows a higher token than the newest grant, including a lease that arrived late. */
 const higherTokenCauses = ['stable-storage', 'one-coordinator', 'accurate-detector', 'no-long-pause', 'bounded-delay'] as const;
+
+const isSameSection = (a: EventOf<'ledger.accepted'>, b: EventOf<'ledger.accepted'>): boolean =>
+  a.from === b.from && a.start === b.start && a.request === b.request;
 
 export function checkFencing(observer: Observer): InvariantChecker {
   const { cluster } = observer;
@@ -42,17 +45,25 @@ export function checkFencing(observer: Observer): InvariantChecker {
 
   function handleAccepted(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
     accepted += 1;
-    const [section, name] = [sectionKey(event), cluster.name(event.from)];
     const entry = entered.get(event.from);
-    const isOwn = entry !== undefined && sectionKey(entry) === section;
+    const isOwn = entry !== undefined && isWriteOf(event, entry);
     const generation = isOwn ? entry.generation : (highest?.generation ?? 0);
     const order = highest === undefined ? 1 : generation - highest.generation || compareTokens(token, highest.token);
-    const before = highest === undefined ? 'a higher one' : formatToken(highest.token);
-    const recordViolation = (description: string): boolean => findings.recordEvent(event, description, { after: highest?.event });
-    if (order < 0 || event.stale) recordViolation(`the ledger accepted fencing token ${formatToken(token)} from ${name} after ${before}`);
-    else if (order === 0 && highest !== undefined && sectionKey(highest.event) !== section)
-      recordViolation(`fencing token ${before} was used by both ${cluster.name(highest.event.from)} and ${name}`);
+    const isShared = order === 0 && highest !== undefined && !isSameSection(highest.event, event);
+    if (order < 0 || event.stale) recordViolation(event, token, 'stale');
+    else if (isShared) recordViolation(event, token, 'shared');
     if (order > 0) highest = { generation, token, event };
+  }
+
+  /** Records a write whose token is stale, or has served another critical section. */
+  function recordViolation(event: EventOf<'ledger.accepted'>, token: FencingToken, problem: 'stale' | 'shared'): void {
+    const name = cluster.name(event.from);
+    const before = highest === undefined ? 'a higher one' : formatToken(highest.token);
+    const description =
+      problem === 'stale' || highest === undefined
+        ? `the ledger accepted fencing token ${formatToken(token)} from ${name} after ${before}`
+        : `fencing token ${before} was used by both ${cluster.name(highest.event.from)} and ${name}`;
+    findings.recordEvent(event, description, { after: highest?.event });
   }
 
   /**
@@ -60,7 +71,7 @@ export function checkFencing(observer: Observer): InvariantChecker {
    */
   function handleRefused(event: EventOf<'ledger.refused'>): void {
     refused += 1;
-    if (last === undefined || sectionKey(last) !== sectionKey(event)) return;
+    if (last === undefined || !isWriteOf(event, last)) return;
     const { node: ledger, trueUs: at } = event;
     if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
     const isOverdue = later(refusing.since, recoveryTime) < at;

@@ -17,6 +17,10 @@ export type Entered = EventOf<'mutex.entered'>;
 export const sectionKey = (event: Entered | EventOf<'mutex.written' | 'ledger.accepted' | 'ledger.refused'>): string =>
   'from' in event ? `${event.from}/${event.start}/${event.request}` : `${event.node}/${event.incarnation}/${event.request}`;
 
+/** Whether a ledger write belongs to the critical section of this entry. */
+export const isWriteOf = ({ from, start, request }: EventOf<'ledger.accepted' | 'ledger.refused'>, entry: Entered): boolean =>
+  from === entry.node && start === entry.incarnation && request === entry.request;
+
 /** A wait may last for this many critical sections of each member. */
 const maxRounds = 2;
 /** Within this time, lost messages have been retransmitted and a lost token has been searched for. */
@@ -49,7 +53,7 @@ export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (n
     waiting,
     on,
     /** Whether all members are up, trust each other and run this lock, so that a broadcast reaches all of them. */
-    isHealthy: (): boolean => cluster.down.length === 0 && cluster.allTrusted && cluster.live.every(isRunBy),
+    isHealthy: (): boolean => cluster.allTrusted && [...cluster.members].every((id) => cluster.up.has(id) && isRunBy(id)),
     /** The maximum time that the nodes ahead in the queue may spend in the critical section. */
     maxQueueTime: (): number => maxRounds * cluster.members.size * lock.workload.longest,
     /** Whether the message kind counts towards this lock's message cost. */

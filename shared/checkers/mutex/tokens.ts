@@ -67,10 +67,16 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   /** For each receiver, the latest token arrival that may still be refused. */
   const arrived = new Map<NodeId, Arrived>();
   let transfers = 0;
+  /** The location of the newest epoch's token, which nearly every event is about. `locations` has it too. */
+  let newestLocation: TokenLocation | undefined;
 
-  const locationOf = (epoch: Term): TokenLocation | undefined => locations.get(formatTerm(epoch));
-  const put = (location: TokenLocation): void => void locations.set(formatTerm(location.epoch), location);
-  const newest = (): TokenLocation | undefined => [...locations.values()].toSorted((a, b) => compareTerms(b.epoch, a.epoch))[0];
+  const newest = (): TokenLocation | undefined => newestLocation;
+  const locationOf = (epoch: Term): TokenLocation | undefined =>
+    newestLocation !== undefined && compareTerms(epoch, newestLocation.epoch) === 0 ? newestLocation : locations.get(formatTerm(epoch));
+  function put(location: TokenLocation): void {
+    locations.set(formatTerm(location.epoch), location);
+    if (newestLocation === undefined || compareTerms(location.epoch, newestLocation.epoch) >= 0) newestLocation = location;
+  }
   const describeLocation = ({ holder, sender }: TokenLocation): string =>
     holder === undefined ? `in transit from ${cluster.name(sender)}` : `held by ${cluster.name(holder)}`;
   const recordViolation = (event: HistoryEvent, problem: string): boolean =>
@@ -83,6 +89,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
 
   /** An arrival counts as accepted unless the receiver's very next event refuses it. */
   function settleArrivals(event: HistoryEvent): void {
+    if (arrived.size === 0) return;
     for (const [node, arrival] of arrived) {
       if (node !== event.node && arrival.trueUs === event.trueUs) continue;
       arrived.delete(node);
@@ -103,7 +110,8 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
       recordViolation(event, `accepted transfer ${hop} of token ${formatTerm(token.epoch)} again, but the token is ${describeLocation(location)}`);
     else
       put({
-        ...token,
+        epoch: token.epoch,
+        hop,
         holder: node,
         sender,
         start: location?.hop === hop ? location.start : cluster.up.get(sender),
@@ -121,7 +129,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     if (location !== undefined && location.hop >= token.hop && (location.sender === sender || location.hop > token.hop)) return;
     if (location !== undefined && (location.holder !== sender || token.hop !== location.hop + 1))
       recordViolation(event, `passed on token ${formatTerm(token.epoch)}, but the token is ${describeLocation(location)}`);
-    put({ ...token, holder: undefined, sender, start: incarnation, since, origin: location?.origin });
+    put({ epoch: token.epoch, hop: token.hop, holder: undefined, sender, start: incarnation, since, origin: location?.origin });
   }
 
   /** Regenerating a token that a running node holds is a violation, unless a broken assumption hid the holder. */

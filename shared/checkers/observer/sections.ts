@@ -13,6 +13,8 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
   const { lease } = tracker.limits;
   /** For each node, when its lease expires at the coordinator, however late the grant arrives. */
   const leases = new Map<NodeId, TrueTime>();
+  /** The nodes that have entered their current critical section without the permission of a running peer. */
+  const hasSkipped = new Set<NodeId>();
   /** The ledgers that have persisted a write. */
   const written = new Set<NodeId>();
   /** Each node's last critical section that ended without a reply from the ledger. Its write may still be in transit. */
@@ -38,7 +40,7 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
   function handleExit({ node, trueUs: at }: HistoryEvent): void {
     leases.delete(node);
     brokenAssumptions.end('unexpired-lease', [node], at);
-    for (const peer of cluster.members) brokenAssumptions.end('all-permissions', [node, peer], at);
+    if (hasSkipped.delete(node)) for (const peer of cluster.members) brokenAssumptions.end('all-permissions', [node, peer], at);
   }
 
   /** A write without a fencing token is accepted however late it arrives (Kleppmann 2016). */
@@ -63,15 +65,16 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
       handleExit(event);
     },
     'mutex.unwritten': (event) => abandoned.set(event.node, event),
-    'message.sent': ({ to, trueUs, message }) => isLease(message.kind) && recordLease(to, trueUs),
+    ...(lease !== undefined && { 'message.sent': ({ to, trueUs, message }) => isLease(message.kind) && recordLease(to, trueUs) }),
     'mutex.entered': handleEntry,
     'mutex.exited': handleExit,
     'mutex.regenerated': (event) => tracker.recordDisturbance(event),
     'mutex.skipped': (event) => {
       const { node, past: skipped } = event;
       const description = `${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which was running, so mutual exclusion depends on the failure detector`;
-      if (cluster.up.has(skipped))
-        tracker.beginBroken(event, 'all-permissions', [node, skipped], description + cuts.between(skipped, node, event.trueUs));
+      if (!cluster.up.has(skipped)) return;
+      hasSkipped.add(node);
+      tracker.beginBroken(event, 'all-permissions', [node, skipped], description + cuts.between(skipped, node, event.trueUs));
     },
     'ledger.accepted': handleAccepted,
     'ledger.recovered': (event) => {
