@@ -33,7 +33,7 @@ export const square = (x: number): number => x * x;
 
 /** The middle value, or the mean of the middle two. `values` must not be empty. */
 export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((a, b) => a - b);
+  const sorted = new Float64Array(values).sort();
   return ((sorted[Math.floor((sorted.length - 1) / 2)] as number) + (sorted[Math.floor(sorted.length / 2)] as number)) / 2;
 }
 

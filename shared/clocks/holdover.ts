@@ -10,7 +10,7 @@ import { median, square } from '../maths.ts';
 import type { Reading } from '../protocol.ts';
 import { type Duration, elapsed, type Ppm, ppm, type RawTime } from '../time.ts';
 import type { DisciplineDescriptor, FittedLine } from './disciplines/descriptor.ts';
-import { rateWander } from './disciplines/strip/strip.ts';
+import { rateWander } from './disciplines/strip/plot.ts';
 import { type Exchange, halfWidthOf } from './estimation/exchange.ts';
 import { matchingFrequency, type TargetClock, targetAt } from './estimation/remote-target.ts';
 import { maxExchanges, type Track } from './estimation/track.ts';

@@ -1,5 +1,6 @@
 /** The deadlines of an election's timers. A timer that fires late shows that this node was paused. */
 import { maxTimerLateness } from '../detector/stalls.ts';
+import { withEntry } from '../model/sets.ts';
 import type { Effect, ProtocolTypes, Reading } from '../protocol.ts';
 import { elapsed, later, type MonoTime } from '../time.ts';
 
@@ -10,8 +11,9 @@ export function recordDeadlines<W extends ProtocolTypes>(
   effects: readonly Effect<W>[],
   now: Reading,
 ): Deadlines<W['timer']> {
-  const set = effects.flatMap((e) => (e.kind === 'set-timer' ? [[e.timer, later(now.mono, e.after)] as const] : []));
-  return set.length === 0 ? due : new Map([...due, ...set]);
+  let next = due;
+  for (const effect of effects) if (effect.kind === 'set-timer') next = withEntry(next, effect.timer, later(now.mono, effect.after));
+  return next;
 }
 
 export function isLate<T extends string>(due: Deadlines<T>, timer: T, now: Reading): boolean {

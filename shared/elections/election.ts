@@ -29,6 +29,7 @@ import {
   chainTransition,
   compareTerms,
   type Incarnation,
+  joinTransitions,
   type Member,
   type NodeId,
   type Protocol,
@@ -36,6 +37,7 @@ import {
   type Reading,
   type Step,
   type Term,
+  unchanged,
   unreachable,
 } from '../protocol.ts';
 import type { Duration } from '../time.ts';
@@ -120,11 +122,11 @@ export function election(config: ElectionConfig): ElectionProtocol {
   };
 
   function receive(state: ElectionState, from: NodeId, message: Election['message'], now: Reading): Step<Election> {
-    if (message.kind !== 'heartbeat.beat' && message.kind !== 'heartbeat.ack')
-      return applyStep(state, variant.receive(state, from, message, now), now);
-    const step = message.kind === 'heartbeat.beat' ? handleHeartbeat(state, from, message, now) : { state, effects: [] };
+    const { kind } = message;
+    if (kind !== 'heartbeat.beat' && kind !== 'heartbeat.ack') return applyStep(state, variant.receive(state, from, message, now), now);
+    const step = kind === 'heartbeat.beat' ? handleHeartbeat(state, from, message, now) : unchanged(state);
     const variantStep = variant.handleHeartbeat?.(step.state, from, message, now);
-    return variantStep === undefined ? step : chainTransition(step, (next) => applyStep(next, variantStep, now));
+    return variantStep === undefined ? step : joinTransitions(step, applyStep(step.state, variantStep, now));
   }
 
   /** A heartbeat names its sender's leader. So a node learns of a leader whose announcement was lost, and two rival leaders learn of each other. */
@@ -136,12 +138,12 @@ export function election(config: ElectionConfig): ElectionProtocol {
       return from === leader || isLeader(leadership) ? applyStep(before, variant.rival(state), now) : { state: before, effects: [] };
     if (leader === from && term.node === from) {
       // A stale leader learns of its successor from the other nodes' heartbeats, so its own heartbeats need no refusal.
-      if (isStale(leadership, term) || isFollowed(leadership, term)) return { state, effects: [] };
+      if (isStale(leadership, term) || isFollowed(leadership, term)) return unchanged(state);
       return applyStep(state, applyLeadership(state, handleClaim(leadership, term, 'heartbeat.beat', descriptor.anyLeads), variant.endElection), now);
     }
     if (leadership.leader === from) return listen({ ...state, leadership: { ...leadership, leader: undefined } }, listenTimeout());
     // In safe mode, only votes and announcements raise the highest term seen; a follower's heartbeat does not.
-    if (config.mode === 'safe' || !isLeader(leadership) || !isNewer(leadership, term)) return { state, effects: [] };
+    if (config.mode === 'safe' || !isLeader(leadership) || !isNewer(leadership, term)) return unchanged(state);
     const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} leads by now`);
     const ended: Step<Election> = { state: { ...state, leadership: withoutLeader }, effects };
     return chainTransition(ended, (next) => listen(next, listenTimeout()));

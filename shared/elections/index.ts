@@ -62,6 +62,9 @@ const owners: ReadonlyMap<string, Algorithm> = new Map(
   ),
 );
 
+/** The message kinds and timers of all election algorithms. */
+export const electionKindsAndTimers: readonly string[] = [...owners.keys()];
+
 /** Whether a message makes its receiver join an election. */
 export const isJoinKind = (kind: string): boolean => electionOfKind(kind)?.joinKind === kind;
 

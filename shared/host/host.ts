@@ -67,17 +67,19 @@ export class Host implements DriverContext<Node>, Sender {
     const from = member.self;
     const message = links.applyLies(from, to, original);
     const recorded = toRecordedMessage(message);
+    // A retransmission is not recorded, so a recorded message is counted under the name that link rules match.
+    const kind = carriedKind(message);
     if (recorded !== null) {
-      counts.recordAttempt(fullNameOf(recorded));
+      counts.recordAttempt(kind);
       this.#recorder.recordSent(to, recorded, stamp);
     }
     const sent = this.#clocks.now;
     const envelope: Envelope = { from, to, message, recorded, stamp, departed: this.#setup.clock.raw(sent), sent, repeated: false };
-    const outcome = links.decideOutcome({ from, to, kind: carriedKind(message) }, sent);
+    const outcome = links.decideOutcome({ from, to, kind }, sent);
     if (typeof outcome === 'string') {
       if (outcome === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
       if (recorded === null) return;
-      counts.recordOutcome(fullNameOf(recorded), 'dropped');
+      counts.recordOutcome(kind, 'dropped');
       this.#recordEvent({ kind: 'message.dropped', to, message: recorded, why: outcome });
       return;
     }

@@ -81,6 +81,6 @@ export function withEpochs<S, M extends Message, T extends string = never>(lock:
     if (s.inner === undefined || epoch === undefined) return [s];
     const [inner, ...effects] = move(s.inner);
     const stamped = effects.map((effect) => ('to' in effect ? { to: effect.to, message: { ...effect.message, epoch } } : effect));
-    return [{ ...s, inner }, ...stamped];
+    return [inner === s.inner ? s : { ...s, inner }, ...stamped];
   }
 }

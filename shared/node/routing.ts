@@ -5,7 +5,7 @@
 
 import { clockAlgorithms } from '../clocks/index.ts';
 import type { Algorithm } from '../elections/config.ts';
-import { electionDescriptorOf, electionOfName } from '../elections/index.ts';
+import { electionDescriptorOf, electionKindsAndTimers, electionOfName } from '../elections/index.ts';
 import { upkeepKinds } from '../locks/index.ts';
 import type { Choice, Since } from './setup.ts';
 import type { Node } from './types.ts';
@@ -21,6 +21,7 @@ const detectorKinds: readonly Message[] = ['heartbeat.beat', 'heartbeat.ack'];
 const nodeKinds: readonly Message[] = ['node.leader', 'node.switch', 'node.switched', 'node.outrun'];
 
 const parts: ReadonlyMap<string, Part> = new Map([
+  ...assignTo('election', electionKindsAndTimers),
   ...clockDescriptors.flatMap(({ purposes, timers }) => assignTo('clock', [...Object.keys(purposes), ...timers])),
   ...assignTo('detector', [...detectorKinds, 'heartbeat.check'] satisfies readonly (Message | Timer | string)[]),
   ...assignTo('election', ['election.call', 'election.listen', 'election.retry'] satisfies readonly (Node['command']['kind'] | Timer)[]),
@@ -29,7 +30,7 @@ const parts: ReadonlyMap<string, Part> = new Map([
 ]);
 
 /** `name` is the kind of a message or a command, or a timer. */
-export const partOf = (name: string): Part => parts.get(name) ?? (electionOfName(name) === undefined ? 'mutex' : 'election');
+export const partOf = (name: string): Part => parts.get(name) ?? 'mutex';
 
 /** The switchable part that a message belongs to. Heartbeats, node messages and ledger messages belong to none. */
 export function switchedPartOf(kind: string): keyof Since | undefined {

@@ -8,6 +8,7 @@
  * end of its lease. No check by the holder can help, because it may be paused between the check and the write (Kleppmann 2016, "How to do distributed
  * locking").
  */
+import { withEntry } from '../model/sets.ts';
 import { compareTokens, type FencingToken, type NodeId, type PersistentState, type Protocol, type Register, type Step } from '../protocol.ts';
 
 /** `open` reads the register; `close` stores `value` in it. */
@@ -117,7 +118,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<LedgerTypes> {
     const keep: PersistentState = { term: null, register };
     const event = { kind: 'ledger.accepted', from, start: incarnation, request, part, token, value, stale } as const;
     return {
-      state: { ...register, lastWrites: new Map(state.lastWrites).set(from, { write, answer }) },
+      state: { value, generation: seen.generation, highest: seen.highest, lastWrites: withEntry(state.lastWrites, from, { write, answer }) },
       // Persist before replying, so that a crash cannot lose an acknowledged write.
       effects: [
         { kind: 'persist', keep },
@@ -132,7 +133,7 @@ export function ledger({ fencing }: LedgerConfig): Protocol<LedgerTypes> {
     const { generation, highest } = state;
     const answer: Refused = { kind: 'ledger.refused', incarnation, request, part, generation, highest };
     return {
-      state: { ...state, lastWrites: new Map(state.lastWrites).set(from, { write, answer }) },
+      state: { ...state, lastWrites: withEntry(state.lastWrites, from, { write, answer }) },
       effects: [
         { kind: 'emit', event: { kind: 'ledger.refused', from, start: incarnation, request, part, token, highest } },
         { kind: 'send', to: from, message: answer },

@@ -1,6 +1,7 @@
 /**
  * The coordinator's side of a round: poll every peer, average the clocks that agree, send each peer an adjustment, and finally correct its own clock.
  */
+import { withEntry } from '../../model/sets.ts';
 import { type Adjustment, type Effect, type NodeId, peers, type Reading, type Step } from '../../protocol.ts';
 import { type Duration, elapsed, minus, none, type Ppm, ppm, type RawTime, sum } from '../../time.ts';
 import { median } from '../agreement.ts';
@@ -58,12 +59,12 @@ export function handleReport(config: Config, state: State, from: NodeId, report:
     followed:
       config.discipline === 'offset'
         ? state.followed
-        : new Map(state.followed).set(from, spread.trackReport(config, state.followed.get(from), report, departed, now)),
+        : withEntry(state.followed, from, spread.trackReport(config, state.followed.get(from), report, departed, now)),
     gathering: {
       ...gathering,
-      incarnations: new Map(gathering.incarnations).set(from, incarnation),
-      probed: new Map(gathering.probed).set(from, summary),
-      inStep: inStep === null ? gathering.inStep : new Map(gathering.inStep).set(from, inStep),
+      incarnations: withEntry(gathering.incarnations, from, incarnation),
+      probed: withEntry(gathering.probed, from, summary),
+      inStep: inStep === null ? gathering.inStep : withEntry(gathering.inStep, from, inStep),
     },
   };
   if (gathering.spread > 0) return { state: updated, effects: [] };

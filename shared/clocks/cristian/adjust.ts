@@ -13,7 +13,7 @@ import type { Config, Cristian, CurrentReading, Event, State } from './types.ts'
 
 export function completeReading(
   config: Config,
-  { exchanges: _, ...before }: State,
+  before: State,
   { samples: [first, ...rest], newest, attempts }: CurrentReading,
   now: Reading,
 ): Step<Cristian> {

@@ -16,27 +16,31 @@ export function lowerEdge(points: readonly Point[], slope: number): number {
   return min;
 }
 
-/** The lower convex hull (Andrew 1979): the only points that can be the minimum along some slope. `points` must be ordered by age. */
-export function lowerHull(points: readonly Point[]): readonly Point[] {
-  const vertices: Point[] = [];
-  // The hull so far is the first `size` vertices.
+/**
+ * The lower convex hull (Andrew 1979): the only points that can be the minimum along some slope. The points are given as two lists, because most of
+ * them never need an object. They must be ordered by age, ascending or descending. Those before the index `first` are left out.
+ */
+export function lowerHull(ages: readonly number[], values: readonly number[], first = 0): readonly Point[] {
+  const age = (i: number): number => ages[i] as number;
+  const value = (i: number): number => values[i] as number;
+  /** Whether point `b` lies below the line from `a` to `c`. */
+  const isBelowChord = (a: number, b: number, c: number): boolean =>
+    ((age(b) - age(a)) * (value(c) - value(a)) - (value(b) - value(a)) * (age(c) - age(a))) * Math.sign(age(c) - age(a)) > 0;
+
+  // The hull so far consists of the points whose indices are the first `size` of `vertices`.
+  const vertices: number[] = [];
   let size = 0;
-  for (let i = 0; i < points.length; i += 1) {
-    const next = points[i] as Point;
-    if (size > 0 && (vertices[size - 1] as Point).age === next.age) {
-      if ((vertices[size - 1] as Point).value <= next.value) continue;
+  for (let next = first; next < ages.length; next += 1) {
+    if (size > 0 && age(vertices[size - 1] as number) === age(next)) {
+      if (value(vertices[size - 1] as number) <= value(next)) continue;
       size -= 1;
     }
-    while (size > 1 && !isBelowChord(vertices[size - 2] as Point, vertices[size - 1] as Point, next)) size -= 1;
+    while (size > 1 && !isBelowChord(vertices[size - 2] as number, vertices[size - 1] as number, next)) size -= 1;
     vertices[size] = next;
     size += 1;
   }
-  return vertices.slice(0, size);
+  return vertices.slice(0, size).map((i) => ({ age: age(i), value: value(i) }));
 }
-
-/** Whether `b` lies below the line from `a` to `c`. Ages may ascend or descend. */
-const isBelowChord = (a: Point, b: Point, c: Point): boolean =>
-  ((b.age - a.age) * (c.value - a.value) - (b.value - a.value) * (c.age - a.age)) * Math.sign(c.age - a.age) > 0;
 
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 /** Enough steps for a precision of 0.01 ppm in a range of ±1000 ppm. */

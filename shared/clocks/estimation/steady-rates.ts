@@ -8,7 +8,7 @@
  * (Moon, Skelly and Towsley 1999 find the line itself in this way).
  */
 import { elapsed, type Ppm, ppm, seconds } from '../../time.ts';
-import { findMaximum, lowerEdge, lowerHull, type Point } from '../disciplines/edges.ts';
+import { findMaximum, lowerEdge, lowerHull } from '../disciplines/edges.ts';
 import type { Exchange } from './exchange.ts';
 import { maxDivergenceRate, type OffsetBounds } from './offset-bounds.ts';
 
@@ -30,22 +30,30 @@ function maxDeviation(age: number): number {
   return (omega * (paddedAge * Math.sqrt(paddedAge) - 1)) / 1.5;
 }
 
-/** The upper limit that a measurement from `age` seconds ago sets, widened by the possible deviation since. */
-const limitAt = (age: number, value: number): Point => ({ age, value: value + maxDeviation(age) + 1 });
+/** The limits that measurements set: the age of each in seconds, and its value, widened by the possible deviation since. */
+interface Limits {
+  readonly ages: number[];
+  readonly values: number[];
+}
+
+function addLimit({ ages, values }: Limits, age: number, value: number): void {
+  ages.push(age);
+  values.push(value + maxDeviation(age) + 1);
+}
 
 /** Computes the bounds as of the last exchange. Returns `undefined` if the recent exchanges are impossible with steady oscillators. */
 export function steadyOffsetBounds(exchanges: readonly Exchange[], rho: Ppm): SteadyOffsetBounds | undefined {
   const at = exchanges.at(-1)?.at;
   if (at === undefined) return undefined;
-  const requestPoints: Point[] = [];
-  const replyPoints: Point[] = [];
+  const upper: Limits = { ages: [], values: [] };
+  const lower: Limits = { ages: [], values: [] };
   for (const exchange of exchanges) {
     if (elapsed(exchange.asked, at) > steadyWindow) continue;
-    requestPoints.push(limitAt(elapsed(exchange.asked, at) / 1e6, exchange.high));
-    replyPoints.push(limitAt(elapsed(exchange.at, at) / 1e6, -exchange.low));
+    addLimit(upper, elapsed(exchange.asked, at) / 1e6, exchange.high);
+    addLimit(lower, elapsed(exchange.at, at) / 1e6, -exchange.low);
   }
-  const requests = lowerHull(requestPoints);
-  const replies = lowerHull(replyPoints);
+  const requests = lowerHull(upper.ages, upper.values);
+  const replies = lowerHull(lower.ages, lower.values);
   const high = (rate: number): number => lowerEdge(requests, rate);
   const low = (rate: number): number => -lowerEdge(replies, -rate);
   const gap = (rate: number): number => high(rate) - low(rate);

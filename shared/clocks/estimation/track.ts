@@ -57,8 +57,8 @@ export function addExchange(track: Track, exchange: Exchange, rho: Ppm): Track {
   const before = ageBounds(track.bounds, at, rho);
   const bounds = { at, high: Math.min(high, before.high), low: Math.max(low, before.low) };
   if (bounds.low <= bounds.high) {
-    const exchanges = track.exchanges.slice(1 - maxExchanges);
-    exchanges.push(exchange);
+    const kept = track.exchanges.length < maxExchanges ? track.exchanges : track.exchanges.slice(1 - maxExchanges);
+    const exchanges = kept.toSpliced(kept.length, 0, exchange);
     const nextProbation = exchanges.length === maxExchanges ? initialProbation : track.nextProbation;
     return { ...track, exchanges, bounds, contradicted: false, probation: Math.max(0, track.probation - 1), nextProbation };
   }

@@ -10,6 +10,7 @@
  */
 
 import { detectorTimeout } from '../../detector/heartbeat.ts';
+import { withEntry } from '../../model/sets.ts';
 import { compareTerms, type NodeId, type PersistentState, type Reading, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, maxDriftOver, minus, none, ppm } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
@@ -73,7 +74,7 @@ export function recordVote(v: Votes, config: ElectionOptions, voter: NodeId, ask
   const usable = minus(minus(config.lease, maxDriftOver(config.lease, ppm(2 * config.leaseRho))), config.leaseMargin);
   const until = later(asked, usable);
   const before = v.grants.get(voter);
-  return before !== undefined && before >= until ? v : { ...v, grants: new Map([...v.grants, [voter, until]]) };
+  return before !== undefined && before >= until ? v : { ...v, grants: withEntry(v.grants, voter, until) };
 }
 
 export const majority = (size: number): number => Math.floor(size / 2) + 1;
@@ -82,5 +83,9 @@ export const majority = (size: number): number => Math.floor(size / 2) + 1;
 export function leaseEnd({ grants }: Votes, size: number): MonoTime {
   const needed = majority(size) - 1;
   if (needed === 0) return Number.POSITIVE_INFINITY as MonoTime;
-  return [...grants.values()].toSorted((a, b) => b - a)[needed - 1] ?? (Number.NEGATIVE_INFINITY as MonoTime);
+  const ends = [...grants.values()];
+  // The latest end that enough grants reach. A leader asks before every input, and this is faster than sorting the few grants.
+  let latest = Number.NEGATIVE_INFINITY as MonoTime;
+  for (const end of ends) if (end > latest && ends.reduce((count, other) => count + Number(other >= end), 0) >= needed) latest = end;
+  return latest;
 }

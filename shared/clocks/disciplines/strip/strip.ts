@@ -10,11 +10,10 @@
 import { elapsed, type Ppm, ppm } from '../../../time.ts';
 import type { Exchange } from '../../estimation/exchange.ts';
 import type { FittedLine } from '../descriptor.ts';
-import { findMaximum, lowerEdge, lowerHull, type Point } from '../edges.ts';
+import { findMaximum, lowerEdge, lowerHull } from '../edges.ts';
 import { centreLine, logLikelihood, maxStripRate, type Strip, weightedMeanLine } from './likelihood.ts';
+import { type Plot, plotExchanges } from './plot.ts';
 
-/** The random walk of an oscillator's rate, in ppm per square root of a second. */
-export const rateWander = 0.5;
 /**
  * Recent exchanges indicate a change of rate if a separate line for them raises the log-likelihood by more than the threshold. That test needs at
  * least `minExchanges`.
@@ -49,32 +48,12 @@ function hasRateChange(line: Strip, recent: Strip, exchanges: readonly Exchange[
   return Math.min(...clearances) < line.margin + line.slack;
 }
 
-/** For each exchange, a point for its request and one for its reply. The replies are mirrored, so that both lie above the strip. */
-interface Plot {
-  readonly exchanges: readonly Exchange[];
-  readonly requests: readonly Point[];
-  readonly replies: readonly Point[];
-}
-
-/** Each point is moved away from the strip by as much as the rate may have wandered since. */
-function plotExchanges(exchanges: readonly Exchange[]): Plot {
-  const { at } = exchanges.at(-1) as Exchange;
-  const requests: Point[] = [];
-  const replies: Point[] = [];
-  for (const exchange of exchanges) {
-    const age = elapsed(exchange.at, at) / 1e6;
-    const wander = (rateWander * age * Math.sqrt(age)) / Math.sqrt(3);
-    requests.push({ age, value: exchange.high + wander });
-    replies.push({ age, value: wander - exchange.low });
-  }
-  return { exchanges, requests, replies };
-}
-
 /** The widest strip of the last `count` exchanges. */
 function findWidestStrip(plot: Plot, count: number, expected: Ppm): Strip {
   const { at } = plot.exchanges.at(-1) as Exchange;
-  const requests = lowerHull(plot.requests.slice(-count));
-  const replies = lowerHull(plot.replies.slice(-count));
+  const first = plot.exchanges.length - count;
+  const requests = lowerHull(plot.ages, plot.requests, first);
+  const replies = lowerHull(plot.ages, plot.replies, first);
   // `slackAt` estimates the mean delay above the minimum, given the width of the strip at that rate.
   const meanRoundTrip = plot.exchanges.slice(-count).reduce((sum, { high, low }) => sum + high - low, 0) / count;
   const slackAt = (rate: number): number => Math.max(1, (meanRoundTrip - lowerEdge(requests, rate) - lowerEdge(replies, -rate)) / 2);

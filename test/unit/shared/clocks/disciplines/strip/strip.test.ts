@@ -33,7 +33,11 @@ describe('the convex hull of a set of points', () => {
     fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 60 }), fc.integer({ min: -1_000, max: 1_000 }), (points, slope) => {
         const sorted: readonly Point[] = points.toSorted((a, b) => b.age - a.age);
-        expect(lowerEdge(lowerHull(sorted), slope)).toBe(Math.min(...points.map(({ age, value }) => value + slope * age)));
+        const hull = lowerHull(
+          sorted.map(({ age }) => age),
+          sorted.map(({ value }) => value),
+        );
+        expect(lowerEdge(hull, slope)).toBe(Math.min(...points.map(({ age, value }) => value + slope * age)));
       }),
     );
   });

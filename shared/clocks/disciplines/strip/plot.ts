@@ -1,0 +1,28 @@
+/** Plots exchanges (requests with their replies) as the points between which a strip is fitted. */
+import { elapsed } from '../../../time.ts';
+import type { Exchange } from '../../estimation/exchange.ts';
+
+/** The random walk of an oscillator's rate, in ppm per square root of a second. */
+export const rateWander = 0.5;
+
+/** For each exchange: its age in seconds, and the heights of its request and its reply. The replies are mirrored, so that both lie above the strip. */
+export interface Plot {
+  readonly exchanges: readonly Exchange[];
+  readonly ages: readonly number[];
+  readonly requests: readonly number[];
+  readonly replies: readonly number[];
+}
+
+/** Each point is moved away from the strip by as much as the rate may have wandered since. */
+export function plotExchanges(exchanges: readonly Exchange[]): Plot {
+  const { at } = exchanges.at(-1) as Exchange;
+  const plot = { exchanges, ages: [] as number[], requests: [] as number[], replies: [] as number[] };
+  for (const exchange of exchanges) {
+    const age = elapsed(exchange.at, at) / 1e6;
+    const wander = (rateWander * age * Math.sqrt(age)) / Math.sqrt(3);
+    plot.ages.push(age);
+    plot.requests.push(exchange.high + wander);
+    plot.replies.push(wander - exchange.low);
+  }
+  return plot;
+}
