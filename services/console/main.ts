@@ -9,6 +9,7 @@ import { switchable } from '../../shared/node/switch-arguments.ts';
 import { structureOf } from '../../shared/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
+import { tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog } from '../common/log.ts';
 import { startProcessMetrics } from '../common/metrics/process.ts';
@@ -47,6 +48,7 @@ else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
   const { access, cluster, runtime, orchestrator } = config;
+  tuneEngine();
   initTrueTime(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);

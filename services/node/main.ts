@@ -3,6 +3,7 @@
 import closeWithGrace from 'close-with-grace';
 import { ProgramError } from '../../shared/program/process.ts';
 import { readConfig } from '../common/config/node-config.ts';
+import { tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog } from '../common/log.ts';
 import { version } from '../common/package.ts';
@@ -25,6 +26,7 @@ if (Number(process.versions.node.split('.')[0]) < 24) exitWithErrors([`this is N
 const result = readConfig(process.env);
 if (!result.ok) exitWithErrors(result.errors);
 
+tuneEngine();
 const { config } = result;
 const { port } = config.self;
 const hostClock = initTrueTime(config.trueTime);

@@ -186,7 +186,10 @@ export class NodeRuntime implements Ports {
 
   /** Returns the instant up to which all events have been recorded. */
   recordedUpTo(): TrueTime {
-    return this.#host.segment().trueUs;
+    const now = trueNow();
+    // Reading the clock records the segments that have begun since the last input.
+    this.#host.reading(now);
+    return now;
   }
 
   snapshot(at: TrueTime = trueNow()): LocalSnapshot {
