@@ -1,7 +1,7 @@
 /**
  * The standard `process_*` and `nodejs_*` metrics, with the names, types and labels of the Prometheus client for Node.
  *
- * That library needs its own timers and formats every line anew for each scrape. With one scrape a second, it takes a tenth of an idle node's CPU time.
+ * That library is too costly for one scrape a second: it has timers of its own, and formats every line again for each scrape.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
