@@ -223,7 +223,7 @@ function paintMarkerLines(ctx: CanvasRenderingContext2D, markers: readonly Marke
   }
 }
 
-/** Each label goes to the right of its line if it fits there, and otherwise to the left. It takes the first row in which it overlaps no other. */
+/** Each label goes into the first row in which it overlaps no other. An outline keeps it legible on top of lines. */
 function paintMarkerLabels(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, width: number): void {
   const rows: number[] = [];
   const pen = { font: '11px system-ui, sans-serif', textAlign: 'left', textBaseline: 'alphabetic', lineJoin: 'round', lineWidth: 4 };
@@ -232,7 +232,7 @@ function paintMarkerLabels(ctx: CanvasRenderingContext2D, markers: readonly Mark
     const x = xOf(atUs / 1e6);
     if (x < 0 || x > width) continue;
     const widthPx = ctx.measureText(label).width;
-    const start = x + widthPx + 8 <= width ? x + 4 : x - widthPx - 4;
+    const start = Math.min(x + 4, width - widthPx - 4);
     const free = rows.findIndex((end) => end < start);
     const row = free === -1 ? rows.length : free;
     rows[row] = start + widthPx + 8;

@@ -88,7 +88,8 @@ export const asymmetryLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findState(context, (_, atUs) => atUs >= (findStatus(context, 'synchronized')?.atUs ?? 0) + 800_000),
-          ({ state }) => `${context.node('mobile').label} sent eight requests and corrected its clock by the fastest reply. ${describeClock(state)}.`,
+          ({ state }) =>
+            `${context.node('mobile').label} has read the clock of ${context.leader.label}. It assumed that both directions took equally long. ${describeClock(state)}.`,
         ),
     },
     {
@@ -96,8 +97,8 @@ export const asymmetryLesson: Lesson = {
       findResult(context) {
         const errors = context.states.map(({ state }) => deviceClock(state)?.errorUs ?? 0);
         const meanUs = errors.reduce((sum, error) => sum + error, 0) / errors.length;
-        return resultAt(context.states.at(-1), ({ atUs }) => ({
-          text: `After ${formatRoughDuration(atUs)} the mean of all errors so far is ${formatSigned(meanUs)}. More readings do not remove it: a round-trip time does not show how long each direction took. The bound still holds.`,
+        return resultAt(context.states.at(-1), ({ atUs, state }) => ({
+          text: `After ${formatRoughDuration(atUs)} the error is still ${formatSigned(deviceClock(state)?.errorUs)}. More readings do not remove it: a round-trip time does not show how long each direction took. The bound still holds.`,
           answer: -meanUs < 5_000 ? 'none of it' : -meanUs < 15_000 ? 'about half of it' : 'all of it',
         }));
       },

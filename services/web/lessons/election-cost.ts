@@ -1,6 +1,7 @@
 /** Lessons that count the messages of an election: Bully and Ring as in the lab sheet, and the worst case of the running algorithm. */
 import { electCommand, killCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
+import type { TimeSpan } from '../playback/viewport.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
 import { formatLimits } from '../text/format.ts';
 import { textbookCluster } from './clusters.ts';
@@ -20,13 +21,19 @@ import {
   type StepResult,
 } from './lesson.ts';
 
-/** The result that shows and numbers exactly these messages, from the first sending to the last arrival. */
+/** The time from the first sending to the last arrival. */
+const spanOf = (messages: readonly Message[]): TimeSpan => ({
+  fromUs: Math.min(...messages.map(({ sentUs }) => sentUs)),
+  toUs: Math.max(...messages.map(({ sentUs, delayUs }) => sentUs + delayUs)),
+});
+
+/** The result that shows and numbers exactly these messages. */
 const resultOver = (messages: readonly Message[], text: string, answer?: string): StepResult | undefined =>
   messages.length === 0
     ? undefined
     : {
-        fromUs: Math.min(...messages.map(({ sentUs }) => sentUs)),
-        atUs: Math.max(...messages.map(({ sentUs, delayUs }) => sentUs + delayUs)),
+        fromUs: spanOf(messages).fromUs,
+        atUs: spanOf(messages).toUs,
         text,
         highlights: { numbered: messages.toSorted((a, b) => a.sentUs - b.sentUs) },
         ...(answer !== undefined && { answer }),
@@ -64,7 +71,10 @@ export const bullyLesson: Lesson = {
       commands: () => [electCommand('p5')],
       findResult(context) {
         const sent = deliveredOf(context, 'bully', 'request').filter(({ from }) => from === 5);
-        return resultOver(sent, `p5 sends ELECTION to every higher id. ${sent.length} arrive. The one to p10 is lost, so it ends in a circle.`);
+        return resultOver(
+          sent,
+          `p5 sends ELECTION to every higher id, and ${sent.length} of them arrive. The one to p10 is lost, so it ends in a circle.`,
+        );
       },
     },
     {
@@ -107,11 +117,15 @@ export const bullyLesson: Lesson = {
         const all = [...election, ...ok, ...coordinator];
         const result = resultOver(
           all,
-          `${election.length} ELECTION + ${ok.length} OK + ${coordinator.length} COORDINATOR = ${all.length} messages. The higher the initiator, the fewer messages are needed.`,
+          `The earlier steps add up to ${election.length} ELECTION + ${ok.length} OK + ${coordinator.length} COORDINATOR = ${all.length} messages. The higher the initiator, the fewer messages are needed.`,
           `${all.length}`,
         );
         // The timeout takes most of this span, so the arrows are too close together for numbers.
-        return result && { ...result, highlights: {} };
+        const brackets = [
+          { node: 4, ...spanOf([...election, ...ok]), text: `${election.length} ELECTION + ${ok.length} OK` },
+          { node: 9, ...spanOf(coordinator), text: `${coordinator.length} COORDINATOR` },
+        ];
+        return result && { ...result, highlights: { brackets } };
       },
     },
   ],
@@ -150,7 +164,7 @@ export const ringLesson: Lesson = {
         const winner = context.node(findWin(context)?.node).label;
         return resultOver(
           lap,
-          `Each node adds its id. After ${lap.length} arrows the list is back: ${lap.map(({ from }) => from).join(', ')}. The highest id on it wins, so ${winner} is the leader.`,
+          `Each node adds its id. After ${lap.length} arrows the list is back: ${lap.map(({ from }) => context.node(from).name).join(', ')}. The highest id on it wins, so ${winner} is the leader.`,
           winner,
         );
       },
@@ -231,7 +245,7 @@ export const worstCaseLesson: Lesson = {
         const count = last?.delivered ?? messages.length;
         return resultOver(
           messages,
-          `${count} messages were delivered. The worst case is ${algorithm?.worst?.form} = ${algorithm?.worst?.messages[members.length - 1]} messages.${last === undefined ? '' : ` For this election, theory predicts ${formatLimits(last.expected)}.`}`,
+          `${count} messages were delivered. For n = ${members.length} members, the worst case is ${algorithm?.worst?.form} = ${algorithm?.worst?.messages[members.length - 1]} messages.${last === undefined ? '' : ` Theory allows ${formatLimits(last.expected)} for this election, depending on the timing.`}`,
           messageRanges.find(([max]) => count <= max)?.[1],
         );
       },

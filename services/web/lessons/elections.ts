@@ -1,6 +1,7 @@
 /** Lessons on leaders: a crashed leader, a paused leader, split brain, and the majority votes that prevent it. */
-import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
 import { killCommand, partitionCommand, pauseCommand, restartCommand, switchCommand } from '../control/commands.ts';
+import type { Bracket } from '../playback/focus.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
 import { formatTermNumber, formatTimeSpan } from '../text/format.ts';
 import { electionCluster } from './clusters.ts';
@@ -54,6 +55,14 @@ const successorQuestion = (fault: string): QuestionStep => ({
   }),
 });
 
+/** Marks the time before an event in which the leader was silent, on the lane of the event's node. */
+const silenceOf = (leader: LessonNode, { node, trueUs }: ConsoleEvent, lengthUs: number): Bracket => ({
+  node,
+  fromUs: trueUs - lengthUs,
+  toUs: trueUs,
+  text: `${leader.name} silent for ${formatTimeSpan(lengthUs)}`,
+});
+
 const successorStep: EventStep = {
   preview: () => 'The other members react.',
   findResult(context) {
@@ -65,6 +74,7 @@ const successorStep: EventStep = {
         text: `${node(e.node).label} leads in term ${termNumber(e)}${silentUs === undefined ? '' : `. It won ${formatTimeSpan(e.trueUs - silentUs)} after ${leader.label} went silent`}. ${allowsAnyLeader(context) ? 'It was the first candidate' : 'It has the highest id of the nodes that answer'}.`,
         fromUs: findEvent(context, 'election.started')?.trueUs,
         answer: node(e.node).label,
+        highlights: { brackets: silentUs === undefined ? [] : [silenceOf(leader, e, e.trueUs - silentUs)] },
       }),
       announcementUs,
     );
@@ -111,12 +121,14 @@ export const leaderCrashLesson: Lesson = {
         const { leader, node } = context;
         const suspected = findEvent(context, 'heartbeat.suspected', undefined, (e) => e.peer === leader.id);
         if (suspected === undefined) return undefined;
+        const brackets = suspected.why === 'unreachable' ? [] : [silenceOf(leader, suspected, Number(suspected.silent))];
         const why = suspected.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${formatTimeSpan(Number(suspected.silent))}`;
         return resultAt(
           findEvent(context, 'election.started'),
           (e) => ({
             text: `${node(suspected.node).label} is the first to suspect ${leader.label}: ${why}. ${node(e.node).label} starts an election.`,
             fromUs: e.trueUs,
+            highlights: { brackets },
           }),
           sendingUs,
         );
@@ -156,7 +168,7 @@ export const leaderPauseLesson: Lesson = {
         resultAt(
           findEvent(context, 'heartbeat.stalled', context.leader),
           (e) => ({
-            text: `${context.leader.label} resumes after ${formatTimeSpan(Number(e.gap))}. Only now can it read the messages that have waited for it, and learn that there was an election.`,
+            text: `${context.leader.label} resumes. Only now can it learn of the election that it has missed. The diagram shows what it sends first.`,
             fromUs: e.trueUs,
           }),
           sendingUs,

@@ -8,8 +8,8 @@ import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/
 import type { OperatorCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
 import type { TimedState } from '../history/snapshots.ts';
+import type { Highlights } from '../playback/focus.ts';
 import type { Experiment } from '../simulation/experiment/experiment.ts';
-import type { Highlights } from '../spacetime/focus.ts';
 import type { Store } from '../state/store.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../text/algorithms.ts';
 import { nameWithId } from '../text/nodes.ts';

@@ -1,6 +1,5 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, a lock without a coordinator, and a holder that outlasts its lease. */
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { describeLockCost } from '../analysis/lock-cost.ts';
 import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
 import { formatShortToken } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';
@@ -72,11 +71,10 @@ export const contentionLesson: Lesson = {
         const order = [...new Set(contendedEntries(context, 2).map(({ node }) => node))];
         if (new Set(entriesIn(context).map(({ node }) => node)).size < context.members.length) return undefined;
         const exitUs = findEvent(context, 'mutex.exited', context.node(order.at(-1)))?.trueUs ?? Number.POSITIVE_INFINITY;
-        // The message counts of a snapshot are up to a second old.
         return resultAt(
-          findState(context, (_, atUs) => atUs > exitUs + 1e6),
-          ({ state }) => ({
-            text: `The order was ${labelsOf(order.map(context.node))}. No two were inside at once. ${describeLockCost(state) ?? ''}`,
+          findState(context, (_, atUs) => atUs > exitUs),
+          () => ({
+            text: `The order was ${labelsOf(order.map(context.node))}. The solid bars never overlap: no two nodes held the lock at once.`,
             fromUs: findEvent(context, 'mutex.requested')?.trueUs,
           }),
         );
@@ -97,7 +95,8 @@ export const permissionLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findState(context, ({ setup }) => setup?.mutex === 'ricart-agrawala'),
-          () => 'The lock is ricart-agrawala. It has no coordinator: to enter the critical section, a node needs the permission of all others.',
+          () =>
+            'The lock is ricart-agrawala. The leader has no special role in it: to enter the critical section, a node needs the permission of all other members.',
         ),
     },
     {

@@ -8,9 +8,9 @@
 
 import type { Cone } from '../analysis/cone.ts';
 import type { Message } from '../history/messages.ts';
+import type { Focus } from '../playback/focus.ts';
 import { instantAt, snapToPixel, type Viewport, xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
-import type { Focus } from './focus.ts';
 import { arrowAt, hitRadiusPx } from './hit.ts';
 import { logicalScene } from './logical.ts';
 import { barsPx, paintArrow, paintLogical } from './paint.ts';

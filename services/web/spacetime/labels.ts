@@ -4,9 +4,9 @@
  */
 import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { BarKind } from '../history/lanes.ts';
+import type { Focus } from '../playback/focus.ts';
 import { type Viewport, xOf } from '../playback/viewport.ts';
 import { familyOf } from '../styles/message-style.ts';
-import type { Focus } from './focus.ts';
 import { Placement, type Position } from './placement.ts';
 import type { Arrow, Row, Scene, Span } from './scene.ts';
 

@@ -1,7 +1,8 @@
 /** Paints the labels, numbered arrows and brackets of a fitted space-time diagram, on top of its tiles. */
+
+import type { Focus } from '../playback/focus.ts';
 import { xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
-import type { Focus } from './focus.ts';
 import { bracketPx, type Label, type LabelArea, labelsOf, numberedArrows, numberRadius } from './labels.ts';
 import { paintArrow } from './paint.ts';
 import type { Scene } from './scene.ts';

@@ -3,8 +3,8 @@
  * fitted while the playhead (the displayed instant) is inside that span.
  */
 import { signal } from '@preact/signals';
+import type { Focus } from '../playback/focus.ts';
 import { defaultUsPerPx, fitViewport, type Viewport, withMargins, xOf, zoomViewport } from '../playback/viewport.ts';
-import type { Focus } from '../spacetime/focus.ts';
 import type { Family } from '../styles/message-style.ts';
 
 export const fittedSpan = signal<Focus | undefined>(undefined);

@@ -1,6 +1,6 @@
 /** What a fitted space-time diagram points out. */
 import type { Message } from '../history/messages.ts';
-import type { TimeSpan } from '../playback/viewport.ts';
+import type { TimeSpan } from './viewport.ts';
 
 /** A named time span of one node, such as its lease. It is drawn as a bracket below the node's lane. */
 export interface Bracket extends TimeSpan {
