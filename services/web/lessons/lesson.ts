@@ -17,7 +17,7 @@ import { nameWithId } from '../text/nodes.ts';
 export interface LessonNode {
   readonly id: number;
   readonly name: string;
-  /** The name with the id, for sentences. */
+  /** The name for sentences. That of a member includes its id. */
   readonly label: string;
 }
 
@@ -99,7 +99,7 @@ export interface LessonCluster {
 
 /** Returns `undefined` if there is no leader. */
 export function assignRoles({ nodes, leader, setup }: StateView): Roles | undefined {
-  const all = nodes.map((view) => ({ ...view, label: nameWithId(view) }));
+  const all = nodes.map((view) => ({ ...view, label: view.role === 'member' ? nameWithId(view) : view.name }));
   const node = (key: unknown): LessonNode => all.find(({ id, name }) => id === key || name === key) ?? { id: -1, name: `${key}`, label: `${key}` };
   const members = all.filter(({ role, up }) => role === 'member' && up);
   const [lowest] = members;

@@ -35,6 +35,8 @@ export const numberRadius = 9;
 /** The distance of a bracket below its lane, in pixels. */
 export const bracketPx = 9;
 const gapPx = 6;
+/** This much of each end of a bar stays visible beside its label. */
+const endPx = 6;
 
 /** The positions along an arrow that are tried, as fractions of its length, starting in the middle. */
 const fractions = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
@@ -97,13 +99,18 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   for (const span of spans)
     for (const [text, x] of changesOf(span, scene))
       if (x > 0 && x < width) add({ text, colour: 'text' }, [after(text, x, span.row.y - 10), before(text, x, span.row.y - 10)]);
-  const unlabelled = labelEachKind(arrows, measure, add);
-  for (const { bar, row, from, to } of spans) {
+  const labelBar = ({ bar, row, from, to }: Span): void => {
     const style = barLabels[bar.kind];
-    if (style === undefined || (style.minor && numbered.length > 0)) continue;
+    if (style === undefined || (style.minor && numbered.length > 0)) return;
     const y = row.y - (bar.kind === 'leads' ? 12 : 8);
-    style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from, to, y), style.minor && 0));
-  }
+    style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from + endPx, to - endPx, y), style.minor && 0));
+  };
+  // A critical section is often shorter than a label, so no other label may cover its bar.
+  const sections = spans.filter(({ bar }) => bar.kind === 'held' || bar.kind === 'lapsed');
+  for (const span of sections) labelBar(span);
+  for (const { row, from, to } of sections) placement.reserve(Math.max(0, from), Math.min(width, to), row.y - 8);
+  const unlabelled = labelEachKind(arrows, measure, add);
+  for (const span of spans) if (!sections.includes(span)) labelBar(span);
   for (const arrow of unlabelled) add(nameOf(arrow), along(arrow, measure), 0, arrow);
   return labels;
 }

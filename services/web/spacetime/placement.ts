@@ -52,6 +52,11 @@ export class Placement {
     return best?.position;
   }
 
+  /** Keeps later labels away from a horizontal line. */
+  reserve(fromX: number, toX: number, y: number): void {
+    this.#occupied.push(...discsOf({ x: (fromX + toX) / 2, y }, toX - fromX));
+  }
+
   #isFree({ x, y }: Position): boolean {
     const isInside = x >= radius && x <= this.#width - radius && y >= radius && y <= this.#height - radius;
     return isInside && this.#occupied.every((other) => Math.hypot(other.x - x, other.y - y) >= 2 * radius);

@@ -59,3 +59,9 @@ it('does not call a paused node down', () => {
   source.lanes.faults.set(1, { fault: { verb: 'pause', args: ['p1'] }, verb: 'pause', label: 'p1 paused', fromUs: 1_480, toUs: 5_000 });
   expect(texts(source)).toEqual(['p1 paused']);
 });
+
+it('does not cover a short critical section with another label', () => {
+  const [label] = labels(sourceOf(wins(10, 1), [5, 1_020, 'mutex.entered'], [5, 1_080, 'mutex.exited']));
+  expect(label.text).toBe('leader in term 1');
+  expect(label.x - measure(label.text) / 2).toBeGreaterThan(80);
+});
