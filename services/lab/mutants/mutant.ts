@@ -8,8 +8,9 @@ import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Node } from '../../../shared/node.ts';
 import type { Protocol } from '../../../shared/protocol.ts';
-import { checkRun, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { endOf, type Scenario, VerdictFold } from '../../../shared/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import type { TrueTime } from '../../../shared/time.ts';
 
 export interface Mutant {
   /** The mutated part and the bug, such as `lamport/does-not-queue`. */
@@ -40,17 +41,15 @@ export interface MutantResult {
 }
 
 /** Runs the scenario with the bug, and returns its `bug` verdicts. */
-export function findBugs({ baseline, mutated = baseline, mutate, mutateEvent }: Mutant): readonly Verdict[] {
-  const run = runScenario(mutated, mutated.seed, mutate);
-  return bugVerdicts(checkRun(mutateEvent === undefined ? run : { ...run, history: run.history.map(mutateEvent) }).verdicts);
-}
+export const findBugs = ({ baseline, mutated = baseline, mutate, mutateEvent }: Mutant): readonly Verdict[] =>
+  checkScenario(mutated, mutate, mutateEvent);
 
 /** Many mutants share a baseline scenario, so its verdicts are cached. */
 const baselineAlarms = new WeakMap<Scenario, readonly Verdict[]>();
 
 /** Runs the scenario without the bug, and returns its `bug` verdicts. */
 export function findAlarms({ baseline }: Mutant): readonly Verdict[] {
-  const alarms = baselineAlarms.get(baseline) ?? bugVerdicts(checkRun(runScenario(baseline)).verdicts);
+  const alarms = baselineAlarms.get(baseline) ?? checkScenario(baseline);
   baselineAlarms.set(baseline, alarms);
   return alarms;
 }
@@ -61,4 +60,17 @@ export function toMutantResult({ name, says, rule }: Mutant, caughtBy: readonly 
 
 export const runMutant = (mutant: Mutant): MutantResult => toMutantResult(mutant, findBugs(mutant), findAlarms(mutant));
 
-const bugVerdicts = (verdicts: readonly Verdict[]): readonly Verdict[] => verdicts.filter(({ verdict }) => verdict === 'bug');
+/** Returns the `bug` verdicts. The run retains no event and has no vector clocks, because no checker reads them. */
+function checkScenario(
+  scenario: Scenario,
+  mutate: Mutant['mutate'] = (protocol) => protocol,
+  mutateEvent: Mutant['mutateEvent'] = (event) => event,
+): readonly Verdict[] {
+  const run = { scenario, from: 0 as TrueTime };
+  const fold = new VerdictFold(
+    run,
+    scenario.timeline.some(({ verb }) => verb === 'switch'),
+  );
+  createScenarioSimulator(scenario, { seed: scenario.seed, mutate, observe: (event) => fold.observe(mutateEvent(event)) }).run(scenario.span);
+  return fold.verdicts(endOf(run)).filter(({ verdict }) => verdict === 'bug');
+}

@@ -7,17 +7,20 @@ import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { type NemesisKind, nemesisKinds, planNemesis } from '../../../../shared/faults/nemesis.ts';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
-import { type Figures, figuresOf } from '../../../../shared/report/figures.ts';
+import type { Figures } from '../../../../shared/report/figures.ts';
 import { formatComparison } from '../../../../shared/report/side-by-side.ts';
-import { checkRun, type Scenario } from '../../../../shared/scenario/scenario.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, milliseconds, minus, ppm, seconds } from '../../../../shared/time.ts';
 import { choices } from '../../../../shared/wire.ts';
 import { exitCodes, usageFailure } from '../../failure.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
+import { runLongTask } from '../../long-task.ts';
 import { integerIn, listOf, parseSeedOption, parseSpanOption } from '../../options.ts';
-import { simulateWithinLimits } from '../../runner/simulated.ts';
+import { job } from '../../parallel/compare-job.ts';
+import { runJob } from '../../parallel/run-job.ts';
+import { chooseThreadCount, createJobsOption, type JobsFlag, jobsOf } from '../../parallel/threads.ts';
 
-interface Flags {
+interface Flags extends JobsFlag {
   readonly election?: readonly Algorithm[];
   readonly mutex?: readonly MutexAlgorithm[];
   readonly kinds?: readonly NemesisKind[];
@@ -36,6 +39,8 @@ Examples:
 /** No fault is injected during `startUpTime`, in which the nodes connect, or during `recoveryTime` at the end of the run. */
 const startUpTime = seconds(4);
 const recoveryTime = seconds(12);
+/** Heartbeats and lock messages, roughly. */
+const stepsPerLinkAndSecond = 12;
 
 export function registerCompare(program: Command): void {
   program
@@ -48,8 +53,9 @@ export function registerCompare(program: Command): void {
     .option('--nodes <n>', 'number of members', integerIn(2, 20), 5)
     .addOption(new Option('--for <time>', 'how long each run lasts').argParser(parseSpanOption).default(seconds(60), '60s'))
     .option('--seed <n>', 'random seed; the same seed gives the same faults', parseSeedOption, 1)
+    .addOption(createJobsOption())
     .option('--json', 'print one JSON object')
-    .action((flags: Flags) => {
+    .action(async (flags: Flags) => {
       const { election, mutex, json } = flags;
       if (flags.for <= startUpTime + recoveryTime)
         throw usageFailure(`--for: give more than ${(startUpTime + recoveryTime) / 1e6}s, so that there is time for faults`);
@@ -60,26 +66,40 @@ export function registerCompare(program: Command): void {
         throw usageFailure(
           `seed ${flags.seed} draws no fault in a run of ${flags.for / 1e6}s, whose first ${startUpTime / 1e6}s and last ${recoveryTime / 1e6}s are kept free of faults: give a longer --for or another --seed`,
         );
-      const runs = names.map((name): readonly [string, Figures] => {
-        const run = simulateWithinLimits(
-          {
-            ...base,
-            ...(election === undefined
-              ? { mutex: { ...base.mutex, algorithm: name as MutexAlgorithm } }
-              : { election: { algorithm: name as Algorithm } }),
-          },
-          base.seed,
-        );
-        return [name, figuresOf(run, checkRun(run))];
-      });
+      const runs = await runAlgorithms(base, names, flags);
+      const isPartial = runs.length < names.length;
       const lines = [
+        ...(isPartial ? [`Partial result: interrupted after ${runs.length} of ${pluralise(names.length, 'algorithm')}.`] : []),
         `${pluralise(base.timeline.length, 'fault')} in ${flags.for / 1e6} s, seed ${flags.seed}, the same for every algorithm`,
-        '',
-        ...formatComparison(runs),
+        ...(runs.length === 0 ? [] : ['', ...formatComparison(runs)]),
       ];
-      console.log(json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs) }) : lines.join('\n'));
-      process.exitCode = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug')) ? exitCodes.failed : exitCodes.success;
+      console.log(
+        json === true ? JSON.stringify({ seed: flags.seed, runs: Object.fromEntries(runs), ...(isPartial && { partial: true }) }) : lines.join('\n'),
+      );
+      const hasBug = runs.some(([, { verdicts }]) => Object.values(verdicts).includes('bug'));
+      process.exitCode = isPartial ? exitCodes.interrupted : hasBug ? exitCodes.failed : exitCodes.success;
     });
+}
+
+/** After Ctrl-C, returns the runs that have finished. */
+async function runAlgorithms(base: Scenario, names: readonly string[], flags: Flags): Promise<readonly (readonly [string, Figures])[]> {
+  const scenarios = names.map(
+    (name): Scenario =>
+      flags.election === undefined
+        ? { ...base, mutex: { ...base.mutex, algorithm: name as MutexAlgorithm } }
+        : { ...base, election: { algorithm: name as Algorithm } },
+  );
+  const steps = names.length * flags.nodes ** 2 * (flags.for / 1e6) * stepsPerLinkAndSecond;
+  const runs: (readonly [string, Figures])[] = [];
+  await runLongTask(flags, (task) =>
+    runJob(job, scenarios, {
+      threads: chooseThreadCount({ parts: names.length, steps }, jobsOf(flags)),
+      task,
+      describe: () => `Comparing ${pluralise(names.length, 'algorithm')}`,
+      onResult: (figures, part) => runs.push([names[part] as string, figures]),
+    }),
+  );
+  return runs;
 }
 
 function scenarioOf({ nodes: count, for: length, seed: runSeed, kinds }: Flags): Scenario {

@@ -1,0 +1,25 @@
+/** The runs of `lockstep compare` as a job. Each part simulates and checks one scenario, and retains no event. */
+import type { HistoryEvent } from '../../../shared/history.ts';
+import { type Figures, FiguresFold } from '../../../shared/report/figures.ts';
+import { endOf, type Scenario, VerdictFold } from '../../../shared/scenario/scenario.ts';
+import type { Sliced } from '../../../shared/sim/slices.ts';
+import { simulatedContextOf, simulateInSlices } from '../runner/simulated.ts';
+import type { JobDefinition } from './job.ts';
+
+/** Returns `undefined` if it is stopped, because the figures of runs with different lengths cannot be compared. */
+function* measureScenario(scenario: Scenario): Sliced<Figures | undefined> {
+  const run = simulatedContextOf(scenario);
+  const verdicts = new VerdictFold(run, false);
+  const figures = new FiguresFold(run);
+  function observe(event: HistoryEvent): void {
+    verdicts.observe(event);
+    figures.observe(event);
+  }
+  for (const done of simulateInSlices(scenario, { seed: scenario.seed, vectors: false, observe })) if (yield done / scenario.span) return undefined;
+  return figures.figures({ verdicts: verdicts.verdicts(endOf(run)) });
+}
+
+export const job: JobDefinition<readonly Scenario[], Figures> = {
+  url: import.meta.url,
+  create: (scenarios) => ({ parts: scenarios.length, run: (part) => measureScenario(scenarios[part] as Scenario) }),
+};
