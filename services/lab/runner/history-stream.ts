@@ -9,10 +9,11 @@ import { emptyHistoryError, HeaderReader, type Line, LineError, parseLines, read
 import { historyFormat } from '../../../shared/formats/version.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { HistorySurvey } from '../../../shared/replay/survey.ts';
-import { exitCodes, Failure, usageFailure } from '../failure.ts';
+import { usageFailure } from '../failure.ts';
 import { type LongTask, runLongTask } from '../long-task.ts';
 import { EventSorter } from './event-sorter.ts';
 import { changedWhileRead, type HistorySource, openHistorySource } from './history-source.ts';
+import { interruptedEarly } from './partial.ts';
 import { withSmallHeap } from './small-heap.ts';
 
 export interface HistoryStream {
@@ -22,7 +23,17 @@ export interface HistoryStream {
   readonly survey: HistorySurvey;
   /** In time order, with the console's notes. */
   events(): Iterable<HistoryEvent>;
+  /** The share of the whole work that remains after the history has been opened. */
+  readonly remaining: Share;
 }
+
+/** A part of the progress line's range, which is from 0 to 1. */
+type Share = readonly [from: number, to: number];
+/** Rough shares of the time. Whether the file must be sorted is known only after it has been read. */
+const shares = { read: [0, 0.5], useAsRead: [0.5, 1], sort: [0.5, 0.75], merge: [0.75, 0.85], useSorted: [0.85, 1] } as const;
+
+/** The progress when `fraction` of `share` is done. */
+export const progressOf = ([from, to]: Share, fraction: number): number => from + (to - from) * fraction;
 
 /** Opens the history at `path`, runs `work` as a long task, and closes the history. Ctrl-C before `work` starts throws a `Failure`. */
 export function withHistoryStream<T>(
@@ -37,12 +48,13 @@ export function withHistoryStream<T>(
     try {
       return await runLongTask(flags, async (task) => {
         const { header, eventCount, survey } = await scan(source, task);
-        if (survey !== undefined) return work({ source, header, eventCount, survey, events: () => reread(source) }, task);
+        if (survey !== undefined)
+          return work({ source, header, eventCount, survey, events: () => reread(source), remaining: shares.useAsRead }, task);
         const sorted = new EventSorter((line) => rereadEvent(line, header.version));
         sorter = sorted;
-        await forEachLine(source, task, 'Sorting', (line) => sorted.add(readEvent(line, header.version), line.text));
-        const history = { source, header, eventCount, survey: new HistorySurvey(), events: () => sorted.sorted() };
-        await forEachEvent(history, task, 'Merging', (event) => history.survey.observe(event));
+        await forEachLine(source, task, 'Sorting', shares.sort, (line) => sorted.add(readEvent(line, header.version), line.text));
+        const history = { source, header, eventCount, survey: new HistorySurvey(), events: () => sorted.sorted(), remaining: shares.useSorted };
+        await forEachEvent({ ...history, remaining: shares.merge }, task, 'Sorting', (event) => history.survey.observe(event));
         return work(history, task);
       });
     } catch (error) {
@@ -62,7 +74,7 @@ async function scan(
   const reader = new HeaderReader();
   let survey: HistorySurvey | undefined = new HistorySurvey();
   let previous: HistoryEvent | undefined;
-  await forEachLine(source, task, 'Reading', (line) => {
+  await forEachLine(source, task, 'Reading', shares.read, (line) => {
     reader.add(line);
     if (survey === undefined) return;
     const event = tryToReadEvent(line);
@@ -93,12 +105,12 @@ function* reread(source: HistorySource): Generator<HistoryEvent> {
   }
 }
 
-async function forEachLine(source: HistorySource, task: LongTask, activity: string, visit: (line: Line) => void): Promise<void> {
+async function forEachLine(source: HistorySource, task: LongTask, activity: string, share: Share, visit: (line: Line) => void): Promise<void> {
   let characters = 0;
   for (const line of parseLines(source.lines())) {
     visit(line);
     characters += line.text.length + 1;
-    if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${source.name}`, characters / source.size);
+    if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${source.name}`, progressOf(share, characters / source.size));
   }
 }
 
@@ -108,13 +120,12 @@ export async function forEachEvent(history: HistoryStream, task: LongTask, activ
   for (const event of history.events()) {
     visit(event);
     count += 1;
-    if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${history.source.name}`, count / history.eventCount);
+    if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${history.source.name}`, progressOf(history.remaining, count / history.eventCount));
   }
 }
 
 async function pauseOrThrow(task: LongTask, text: string, fraction: number): Promise<void> {
   task.show(text, fraction);
   await task.pause();
-  if (task.signal.aborted)
-    throw new Failure(`Interrupted before there was a result. ${text} was ${Math.floor(100 * fraction)} % complete.`, exitCodes.interrupted);
+  if (task.signal.aborted) throw interruptedEarly();
 }

@@ -2,14 +2,19 @@
  * Writes the history file of a run without holding its events in memory. The first line holds the number of events and the results of the
  * expectations, which are known only at the end. So the other lines wait in a spool, and the file is written after the run.
  */
+import { statfsSync } from 'node:fs';
 import { writeFirstLine, writeLine } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
-import type { CheckResult, RunContext } from '../../../shared/scenario/scenario.ts';
+import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
+import type { CheckResult, RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
 import { version } from '../../common/package.ts';
-import { Failure } from '../failure.ts';
+import { Failure, usageFailure } from '../failure.ts';
 import type { Output } from '../output.ts';
 import { Spool } from '../spool.ts';
+import { formatGigabytes } from './simulated.ts';
+
+const minBytesToCheck = 1e8;
 
 export class HistoryWriter {
   readonly #output: Output;
@@ -19,7 +24,9 @@ export class HistoryWriter {
   #count = 0;
   #error: string | undefined;
 
-  constructor(output: Output) {
+  /** Throws if the history clearly does not fit on the disk. */
+  constructor(output: Output, scenario: Scenario) {
+    refuseLargeHistory(output, scenario);
     this.#output = output;
     // The system's temporary folder may be small, or held in memory.
     this.#spool = new Spool(output.folder);
@@ -49,4 +56,15 @@ export class HistoryWriter {
   close(): void {
     this.#spool.close();
   }
+}
+
+/** An event as JSON takes at least half of its size in memory, and it is on the disk twice: in the spool and in the file. */
+function refuseLargeHistory({ path, folder }: Output, scenario: Scenario): void {
+  const { bytes } = estimateRunSize(scenario);
+  if (folder === undefined || bytes < minBytesToCheck) return;
+  const { bavail, bsize, blocks } = statfsSync(folder);
+  // Some network file systems report no size.
+  if (blocks === 0 || bytes <= bavail * bsize) return;
+  const [needed, free] = [bytes, bavail * bsize].map(formatGigabytes);
+  throw usageFailure(`writing ${path} needs at least ${needed}, and its disk has ${free} free; use a shorter span, or leave out --history`);
 }

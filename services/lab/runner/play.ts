@@ -3,8 +3,8 @@ import type { HistoryEvent } from '../../../shared/history.ts';
 import type { RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
-import { exitCodes, Failure } from '../failure.ts';
 import type { LongTask } from '../long-task.ts';
+import { interruptedEarly } from './partial.ts';
 import type { Runtime } from './runtime-names.ts';
 import type { OwnProgram, RealRuntime } from './runtimes.ts';
 import { simulatedContextOf, simulateInSlices } from './simulated.ts';
@@ -92,7 +92,7 @@ async function recordCluster(scenario: Scenario, on: RealRuntime, { seed, progra
     }
     return { run, play };
   } catch (error) {
-    throw task.signal.aborted ? new Failure('Interrupted before there was a result.', exitCodes.interrupted) : error;
+    throw task.signal.aborted ? interruptedEarly() : error;
   } finally {
     clearInterval(timer);
   }

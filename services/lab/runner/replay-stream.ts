@@ -5,8 +5,9 @@ import { planReplay, qualifyVerdicts, type ReplayPlan } from '../../../shared/re
 import { type CheckResult, type RunContext, type Scenario, switchesToLock } from '../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, longest, none } from '../../../shared/time.ts';
 import type { LongTask } from '../long-task.ts';
-import type { HistoryStream } from './history-stream.ts';
-import { cutRun, RunReport } from './run-report.ts';
+import { type HistoryStream, progressOf } from './history-stream.ts';
+import { cutRun } from './partial.ts';
+import { RunReport } from './run-report.ts';
 
 export interface StreamedReplay {
   /** After Ctrl-C, only the part that was checked. */
@@ -57,7 +58,7 @@ export async function checkStream(
     if (event.trueUs > now) {
       showNotes();
       if (task.shouldPause()) {
-        task.show(`Checking ${history.source.name}`, eventCount / history.eventCount);
+        task.show(`Checking ${history.source.name}`, progressOf(history.remaining, eventCount / history.eventCount));
         await task.pause();
         if (task.signal.aborted) {
           interruptedAfter = longest(none, elapsed(plan.run.from, now));

@@ -6,7 +6,7 @@ import { type ReportOptions, reportLines } from '../../../shared/report/report.t
 import { createLineFormatter } from '../../../shared/report/transcript.ts';
 import { RunChecker } from '../../../shared/scenario/run-checker.ts';
 import { type CheckResult, namesOf, type RunContext } from '../../../shared/scenario/scenario.ts';
-import type { Duration, TrueTime } from '../../../shared/time.ts';
+import type { TrueTime } from '../../../shared/time.ts';
 import { Spool } from '../spool.ts';
 
 export class RunReport {
@@ -45,12 +45,3 @@ export class RunReport {
     this.#transcript?.spool.close();
   }
 }
-
-/** The part of a run before Ctrl-C. Its expectations and its lab sheet describe the whole run, so they do not apply. */
-export function cutRun(run: RunContext, span: Duration): RunContext {
-  const { labSheet, ...scenario } = run.scenario;
-  return { ...run, scenario: { ...scenario, span, expectations: [] } };
-}
-
-export const formatPartialNotice = (done: Duration, span: Duration): string =>
-  `Partial result: interrupted after ${done / 1e6} s of ${span / 1e6} s.`;

@@ -20,7 +20,7 @@ const defaultLimits: Limits = { heapBytes: getHeapStatistics().heap_size_limit, 
 const usableShareOfHeap = 0.85;
 const stepsPerSlice = 1_024;
 
-const formatGigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
+export const formatGigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
 
 const sizeFailure = ({ name, nodes, span }: Scenario, reason: string): Failure =>
@@ -29,7 +29,11 @@ const sizeFailure = ({ name, nodes, span }: Scenario, reason: string): Failure =
 /** Throws if the estimated size of the run exceeds the limits. `retainsHistory`: whether the caller holds every event in memory. */
 export function refuseLargeRun(scenario: Scenario, retainsHistory: boolean, limits: Limits = defaultLimits): void {
   const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
-  const { events, bytes, heartbeats } = estimateRunSize(scenario);
+  const { events, bytes, stateBytes, heartbeats } = estimateRunSize(scenario);
+  if (stateBytes > limits.heapBytes)
+    throw tooLarge(
+      `its nodes need about ${formatGigabytes(stateBytes)}, and the limit is Node's heap of ${formatGigabytes(limits.heapBytes)}; use fewer nodes`,
+    );
   if (retainsHistory && bytes > limits.heapBytes)
     throw tooLarge(
       `its history needs about ${formatGigabytes(bytes)}, and the limit is Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`,

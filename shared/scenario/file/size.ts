@@ -8,7 +8,10 @@ import { configOf, type Scenario } from '../scenario.ts';
 export interface RunSize {
   /** The number of events in the history. */
   readonly events: number;
+  /** The memory of the history, if it is retained. */
   readonly bytes: number;
+  /** The memory of the nodes themselves, each of which has state for every other. */
+  readonly stateBytes: number;
   /** Heartbeats cost time but no memory, because the history does not record them. */
   readonly heartbeats: number;
 }
@@ -16,6 +19,8 @@ export interface RunSize {
 /** Heap sizes measured on Node 24, rounded down. An event holds a vector clock with an entry for each node. */
 const bytesPerEvent = 500;
 const bytesPerVectorEntry = 8;
+const bytesPerPair = 100;
+const bytesPerPairWithHeartbeats = 600;
 
 export function estimateRunSize(scenario: Scenario): RunSize {
   const { span, nodes, delay, loss } = scenario;
@@ -45,7 +50,8 @@ export function estimateRunSize(scenario: Scenario): RunSize {
   const beats = election === undefined ? 0 : Math.floor(span / election.detector.every);
   // Each member records once that it trusts each other member.
   const events = 2 * nodes.length + clockEvents + 3 * entries + (beats > 0 && loss < 1 ? pairs : 0);
-  return { events, bytes: events * (bytesPerEvent + bytesPerVectorEntry * running), heartbeats: beats * pairs };
+  const stateBytes = pairs * (beats > 0 ? bytesPerPairWithHeartbeats : bytesPerPair);
+  return { events, bytes: events * (bytesPerEvent + bytesPerVectorEntry * running), stateBytes, heartbeats: beats * pairs };
 }
 
 function nodesThatStayDown({ timeline }: Scenario): ReadonlySet<string> {

@@ -4,13 +4,13 @@ import { type Figures, FiguresFold } from '../../../../shared/report/figures.ts'
 import { formatComparison } from '../../../../shared/report/side-by-side.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { Duration } from '../../../../shared/time.ts';
-import { exitCodes, Failure, usageFailure } from '../../failure.ts';
+import { exitCodes, usageFailure } from '../../failure.ts';
 import { parseDurationOption } from '../../options.ts';
 import { printLines } from '../../output.ts';
 import { loadHistory } from '../../runner/history-file.ts';
 import { withHistoryStream } from '../../runner/history-stream.ts';
+import { formatPartialNotice, interruptedEarly } from '../../runner/partial.ts';
 import { checkStream, planStream } from '../../runner/replay-stream.ts';
-import { formatPartialNotice } from '../../runner/run-report.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 
 interface Flags {
@@ -85,8 +85,8 @@ const measure = (path: string, flags: Flags): Promise<Figures> =>
     const plan = planStream(history, givenScenario(flags));
     const fold = new FiguresFold(plan.run);
     const { result, interruptedAfter } = await checkStream(history, plan, task, { observe: (event) => fold.observe(event) });
-    if (interruptedAfter !== undefined)
-      throw new Failure('Interrupted. A part of a history cannot be compared with a whole one.', exitCodes.interrupted);
+    // A part of a history cannot be compared with a whole one.
+    if (interruptedAfter !== undefined) throw interruptedEarly();
     return fold.figures(result);
   });
 

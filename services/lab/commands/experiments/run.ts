@@ -8,8 +8,9 @@ import { runLongTask } from '../../long-task.ts';
 import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
 import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
 import { HistoryWriter } from '../../runner/history-writer.ts';
+import { cutRun, formatPartialNotice } from '../../runner/partial.ts';
 import { startPlayback } from '../../runner/play.ts';
-import { cutRun, formatPartialNotice, RunReport } from '../../runner/run-report.ts';
+import { RunReport } from '../../runner/run-report.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
 import { loadScenario, parseScenarioArgument } from '../../runner/scenario-argument.ts';
 import { withSmallHeap } from '../../runner/small-heap.ts';
@@ -53,10 +54,12 @@ export function registerRun(program: Command): void {
     .addOption(new Option('--mutex <algorithm>', "replace the scenario's lock with your program").choices(['program']))
     .option('--timeout <duration>', 'real time for each answer of the program (default: 2s)', parseTimeoutOption)
     .action(async (name: string, flags: Flags, command: Command) => {
-      const loaded = loadScenario(name);
-      const scenario = applyProgramFlags(loaded, flags);
-      if (flags.history !== undefined && !scenarios.includes(loaded)) refuseToOverwrite(name, flags.history);
-      await withSmallHeap(() => runAndReport(scenario, flags));
+      await withSmallHeap(() => {
+        const loaded = loadScenario(name);
+        const scenario = applyProgramFlags(loaded, flags);
+        if (flags.history !== undefined && !scenarios.includes(loaded)) refuseToOverwrite(name, flags.history);
+        return runAndReport(scenario, flags);
+      });
       if (command.getOptionValueSource('on') === 'default' && process.env.npm_lifecycle_event === 'lab') console.error(formatNpmHint(name));
     });
 }
@@ -65,7 +68,7 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
   const { on, seed = scenario.seed, json = false, stamps = false } = flags;
   const withTranscript = !json && (flags.transcript === true || stamps);
   const program = flags.program === undefined ? undefined : { command: flags.program, answerMs: flags.timeout };
-  const writer = flags.history === undefined ? undefined : new HistoryWriter(openOutput(flags.history));
+  const writer = flags.history === undefined ? undefined : new HistoryWriter(openOutput(flags.history), scenario);
   const printed = new Spool();
   const onPrinted = (line: string): void => {
     if (withTranscript) printed.write(`${printed.size === 0 ? '\nThe program printed:\n' : ''}${line}\n`);

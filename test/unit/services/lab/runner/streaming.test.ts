@@ -62,6 +62,18 @@ describe('run', () => {
     expect((await lockstep('run', name, '--json')).out).toBe(`${JSON.stringify(json)}\n`);
   });
 
+  it('is refused at once if its nodes cannot fit into memory', async () => {
+    const scenario = write('s.yaml', 'lockstep: 2\nname: huge\nnodes: 9999\nelection: bully\nspan: 250ms');
+    expect(await lockstep('run', scenario)).toMatchObject({ code: 2, err: expect.stringContaining('its nodes need about') });
+  });
+
+  it('is refused if its history cannot fit on the disk', async () => {
+    const scenario = write('s.yaml', 'lockstep: 2\nname: huge\nnodes: 9999\nspan: 1000h');
+    const path = write('h.jsonl', 'old');
+    expect(await lockstep('run', scenario, '--history', path)).toMatchObject({ code: 2, err: expect.stringMatching(/needs at least .* GB free/) });
+    expect(readFileSync(path, 'utf8')).toBe('old');
+  });
+
   it('that is interrupted has the events of a shorter run', async () => {
     const scenario = loadScenario(scenarioFile('election: bully\nmutex: lamport\nspan: 1h'));
     const events = [];
