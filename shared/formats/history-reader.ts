@@ -8,7 +8,16 @@ import { events } from '../wire/events.ts';
 import type { HistoryFile, HistoryHeader } from './history.ts';
 import { type Fields, isObject, migrateVersion1, version1Schemas } from './history-v1.ts';
 import { parseJson } from './json.ts';
-import { groupDigits, isNestedTooDeeply, lineCountError, maxLineLength, maxNesting, maxViewedHours, maxViewedNodes } from './limits.ts';
+import {
+  groupDigits,
+  isNestedTooDeeply,
+  lineCountError,
+  maxLineLength,
+  maxNesting,
+  maxViewedHours,
+  maxViewedNodes,
+  mayBeNestedTooDeeply,
+} from './limits.ts';
 import type { RunRecord } from './run-record.ts';
 import { runRecord } from './run-record-schema.ts';
 import { historyFormat, savedRunFormat, versionError } from './version.ts';
@@ -72,7 +81,7 @@ export function* parseLines(texts: Iterable<string>): Generator<Line> {
     if (text.length > maxLineLength) throw notAnEvent(number, `it is longer than ${groupDigits(maxLineLength)} characters`);
     if (text.trim() === '') continue;
     const fields = parseJson(text);
-    if (isNestedTooDeeply(fields)) throw notAnEvent(number, `it is nested more than ${maxNesting} levels deep`);
+    if (mayBeNestedTooDeeply(text) && isNestedTooDeeply(fields)) throw notAnEvent(number, `it is nested more than ${maxNesting} levels deep`);
     if (!isObject(fields)) throw notAnEvent(number, fields === undefined ? 'it is not JSON' : 'expected a JSON object');
     // The marker (the keys `format` and `version`) is checked at once, because in a later version the lines after it may have any syntax.
     const error = markerError(fields);

@@ -45,7 +45,12 @@ export function lineCountError(text: string, source: string): string | undefined
 
 export function isNestedTooDeeply(value: unknown, levelsLeft = maxNesting): boolean {
   if (typeof value !== 'object' || value === null) return false;
-  if (levelsLeft === 0) return true;
-  for (const key in value) if (isNestedTooDeeply(value[key as keyof object], levelsLeft - 1)) return true;
-  return false;
+  return levelsLeft === 0 || Object.values(value).some((inner) => isNestedTooDeeply(inner, levelsLeft - 1));
+}
+
+/** Whether JSON text has enough brackets to be nested too deeply. This is much faster than `isNestedTooDeeply`. */
+export function mayBeNestedTooDeeply(json: string): boolean {
+  let count = 0;
+  for (const bracket of ['{', '[']) for (let at = json.indexOf(bracket); at !== -1; at = json.indexOf(bracket, at + 1)) count += 1;
+  return count > maxNesting;
 }
