@@ -1,14 +1,15 @@
 /**
- * Holds the metrics of `shared/metrics.ts` for one program.
+ * Registers the metrics of `shared/metrics.ts` with the Prometheus client.
  *
  * Every series starts at zero, because Prometheus sees no increase in a series whose first value is 1. Label values come from fixed lists, so a
  * message from a peer cannot create a series. When the cluster switches to another algorithm, the new algorithm's series are added and the old
  * algorithm's series are removed. If the cluster switches back, the old counters continue from their previous values.
  */
+import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 import type { RunningLabels } from '../../shared/metrics/kinds.ts';
 import type { Sample } from '../../shared/metrics/samples.ts';
 import { type Exporter, type LabelValues, type Metric, type MetricName, metrics } from '../../shared/metrics.ts';
-import { contentType, type Labels, MetricFamily, type MetricText } from './metrics/exposition.ts';
+import type { Labels, MetricText } from './metrics/exposition.ts';
 
 /** The label values that depend on this program. The program's version is not listed here: it is passed to `Meters.set` as a label. */
 export type OwnLabels = RunningLabels & Readonly<Record<'peers' | 'members' | 'rules', readonly string[]>>;
@@ -24,37 +25,108 @@ export interface Meters {
   readonly contentType: string;
 }
 
-/** `processMetrics` gives the standard metrics, which are exported first. */
-export function createMeters(exporter: Exporter, own: OwnLabels, processMetrics: MetricText = () => ''): Meters {
-  const families = new Map<MetricName, MetricFamily>();
+/** `processMetrics` gives the text of the standard metrics, which are exported first. */
+export function createMeters(exporter: Exporter, own: OwnLabels, processMetrics?: MetricText): Meters {
+  const registry = new Registry();
+  const byName = new Map<MetricName, Meter>();
   let labelValues = own;
-  for (const [name, { on, labels, ...metric }] of Object.entries(metrics) as [MetricName, Metric][]) {
-    if (!on.includes(exporter)) continue;
-    const family = new MetricFamily(name, { ...metric, labelNames: Object.keys(labels), isOpen: hasFreeLabels(labels) });
-    family.setSeries(combinations(labels, own));
-    families.set(name, family);
+  for (const [name, metric] of Object.entries(metrics) as [MetricName, Metric][]) {
+    if (!metric.on.includes(exporter)) continue;
+    const created = new Meter(name, metric, registry);
+    created.setSeries(combinations(metric.labels, own));
+    byName.set(name, created);
   }
 
   return {
-    add: ({ metric, labels, value }) => families.get(metric)?.record(labels, value),
-    set: (metric, labels, value) => families.get(metric)?.record(labels, value),
-    setLabels(changed) {
-      labelValues = { ...labelValues, ...changed };
-      for (const [name, family] of families) {
-        const { labels } = metrics[name];
-        if (!hasFreeLabels(labels)) family.setSeries(combinations(labels, labelValues));
-      }
+    add: ({ metric, labels, value }) => byName.get(metric)?.record(labels, value),
+    set: (metric, labels, value) => byName.get(metric)?.record(labels, value),
+    setLabels(labels) {
+      labelValues = { ...labelValues, ...labels };
+      for (const [name, created] of byName) created.setSeries(combinations(metrics[name].labels, labelValues));
     },
     async text() {
-      const texts = [processMetrics()];
-      for (const family of families.values()) texts.push(family.text());
-      return texts.join('');
+      const standard = processMetrics?.() ?? '';
+      const texts = [];
+      for (const text of Array.from(byName.values(), (meter) => meter.text())) texts.push(typeof text === 'string' ? text : await text);
+      return `${standard}${texts.join('\n\n')}\n`;
     },
-    contentType,
+    contentType: registry.contentType,
   };
 }
 
-const hasFreeLabels = (labels: Metric['labels']): boolean => Object.values(labels).includes('own');
+/** One metric and the series that it exports. Few metrics change between two scrapes, so each retains its text until it does. */
+class Meter {
+  readonly #name: MetricName;
+  readonly #registry: Registry;
+  readonly #metric: Counter<string> | Gauge<string> | Histogram<string>;
+  readonly #labelNames: readonly string[];
+  readonly #hasFreeLabels: boolean;
+  #exported = new Map<string, Labels>();
+  /** The total of each counter, also while it is not exported, or the value of each exported gauge. */
+  readonly #values = new Map<string, number>();
+  #text: string | Promise<string> | undefined;
+
+  constructor(name: MetricName, { kind, help, labels, buckets = [] }: Metric, registry: Registry) {
+    const options = { name, help, labelNames: Object.keys(labels), registers: [registry] };
+    this.#name = name;
+    this.#registry = registry;
+    this.#metric = kind === 'histogram' ? new Histogram({ ...options, buckets: [...buckets] }) : new (kind === 'gauge' ? Gauge : Counter)(options);
+    this.#labelNames = options.labelNames;
+    this.#hasFreeLabels = Object.values(labels).includes('own');
+  }
+
+  setSeries(wanted: readonly Labels[]): void {
+    const metric = this.#metric;
+    const next = new Map(wanted.map((labels) => [this.#keyOf(labels), labels]));
+    for (const [key, labels] of this.#exported) if (!next.has(key)) metric.remove(labels);
+    for (const [key, labels] of next) {
+      if (this.#exported.has(key)) continue;
+      if (metric instanceof Histogram) metric.zero(labels);
+      else if (metric instanceof Counter) metric.inc(labels, this.#values.get(key) ?? 0);
+      else this.#setGauge(metric, key, labels, 0);
+    }
+    this.#exported = next;
+    this.#text = undefined;
+  }
+
+  /** Records a value. Prometheus sees the value only while its series is exported. */
+  record(labels: Labels, value: number): void {
+    const metric = this.#metric;
+    const key = this.#keyOf(labels);
+    const isExported = this.#hasFreeLabels || this.#exported.has(key);
+    if (metric instanceof Gauge) {
+      if (!isExported || Object.is(this.#values.get(key), value)) return;
+      this.#setGauge(metric, key, labels, value);
+    } else if (metric instanceof Counter) {
+      if (value === 0) return;
+      this.#values.set(key, (this.#values.get(key) ?? 0) + value);
+      if (isExported) metric.inc(labels, value);
+    } else if (isExported) metric.observe(labels, value);
+    this.#text = undefined;
+  }
+
+  text(): string | Promise<string> {
+    if (this.#text !== undefined) return this.#text;
+    const pending = this.#registry.getSingleMetricAsString(this.#name).then((text) => {
+      // The metric may have changed while it was formatted.
+      if (this.#text === pending) this.#text = text;
+      return text;
+    });
+    this.#text = pending;
+    return pending;
+  }
+
+  #setGauge(gauge: Gauge<string>, key: string, labels: Labels, value: number): void {
+    gauge.set(labels, value);
+    this.#values.set(key, value);
+  }
+
+  /** A key for a set of labels, independent of their order. */
+  #keyOf(labels: Labels): string {
+    const names = this.#labelNames;
+    return names.length < 2 ? (labels[names[0] ?? ''] ?? '') : names.map((name) => labels[name]).join('\n');
+  }
+}
 
 /** Every combination of label values. A metric without labels has one empty combination. */
 function combinations(labels: Metric['labels'], own: OwnLabels): readonly Labels[] {

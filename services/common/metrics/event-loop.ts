@@ -50,7 +50,6 @@ function utilisationMetrics(ticker: Pick<Ticker, 'onTick'>): MetricText {
   const help = 'Share of each second in which the event loop was busy.';
   const buckets = [0.01, 0.05, 0.1, 0.25, 0.5, 0.6, 0.7, 0.75, 0.8, 0.9, 0.95, 0.99, 1];
   const histogram = new MetricFamily('nodejs_eventloop_utilization_histogram', { kind: 'histogram', help, labelNames: [], buckets });
-  histogram.setSeries([{}]);
   const summary = 'nodejs_eventloop_utilization_summary';
   const header = headerOf(summary, 'summary', help);
   const prefixes = quantiles.map((q) => `${summary}{quantile="${q}"} `);

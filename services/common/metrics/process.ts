@@ -1,7 +1,7 @@
 /**
  * The standard `process_*` and `nodejs_*` metrics, with the names, types and labels of the Prometheus client for Node.
  *
- * That library is too costly for one scrape a second: it has timers of its own, and formats every line again for each scrape.
+ * The library's own collectors are too costly for one scrape a second: they have timers of their own, and format every line again for each scrape.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
@@ -68,7 +68,7 @@ function heapMetrics(): MetricText {
   const external = singleValue('nodejs_external_memory_bytes', 'gauge', 'Memory of JavaScript objects outside the heap.');
   const labels = getHeapSpaceStatistics().map(({ space_name }) => ({ space: space_name.replace(/_space$/, '') }));
   const bySpace = (name: string, help: string, read: (space: HeapSpaceInfo) => number) => {
-    const family = new MetricFamily(`nodejs_heap_space_size_${name}_bytes`, { kind: 'gauge', help, labelNames: ['space'], isOpen: true });
+    const family = new MetricFamily(`nodejs_heap_space_size_${name}_bytes`, { kind: 'gauge', help, labelNames: ['space'] });
     return (spaces: readonly HeapSpaceInfo[]): string => {
       for (let i = 0; i < spaces.length; i++) family.record(labels[i] ?? {}, read(spaces[i] as HeapSpaceInfo));
       return family.text();
@@ -124,7 +124,6 @@ function gcMetrics(): MetricText {
     help: 'Duration of garbage collections.',
     labelNames: ['kind'],
     buckets: [0.001, 0.01, 0.1, 1, 2, 5],
-    isOpen: true,
   });
   new PerformanceObserver((list) => {
     for (const { detail, duration } of list.getEntries() as (PerformanceEntry & { readonly detail: { readonly kind: number } })[])

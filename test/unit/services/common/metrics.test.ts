@@ -105,6 +105,26 @@ describe('the set of exported series', () => {
   });
 });
 
+describe('a scrape', () => {
+  it('shows every change since the last one, also a change during that scrape', async () => {
+    const meters = createMeters('member', labels);
+    const change = (value: number): void => {
+      meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
+      meters.add({ metric: 'lockstep_link_delay_seconds', labels: { peer: 'kmc' }, value: 0.005 });
+      meters.set('lockstep_election_term', {}, value);
+    };
+    for (const round of [1, 2, 3]) {
+      const during = round === 2 ? meters.text() : undefined;
+      change(round);
+      await during;
+      const text = await meters.text();
+      for (const name of ['lockstep_stalls_total', 'lockstep_link_delay_seconds_count{peer="kmc"}', 'lockstep_election_term'])
+        expect(text).toContain(`\n${name} ${round}\n`);
+      expect(await meters.text()).toBe(text);
+    }
+  });
+});
+
 describe('an event', () => {
   it.each([
     [

@@ -1,9 +1,9 @@
 /** The text format and the standard metrics, compared with those of the Prometheus client. */
 import fc from 'fast-check';
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
 import { describe, expect, it, vi } from 'vitest';
 import { eventLoopMetrics } from '../../../../services/common/metrics/event-loop.ts';
-import { contentType, MetricFamily } from '../../../../services/common/metrics/exposition.ts';
+import { MetricFamily } from '../../../../services/common/metrics/exposition.ts';
 import { startProcessMetrics } from '../../../../services/common/metrics/process.ts';
 
 const valuesOf = (text: string) => Object.fromEntries([...text.matchAll(/^([^#\n].*) (\S+)$/gm)].map(([, series, value]) => [series, Number(value)]));
@@ -24,7 +24,6 @@ describe('a metric', () => {
   const any = fc.oneof(finite, fc.constantFrom(-1, Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY));
 
   it.each([
-    ['counter', Counter, 'inc', finite],
     ['gauge', Gauge, 'set', any],
     ['histogram', Histogram, 'observe', finite],
   ] as const)('of kind %s has the same text as in the Prometheus client, after every change', async (kind, Theirs, method, value) => {
@@ -32,14 +31,11 @@ describe('a metric', () => {
       const options = { help: 'Two\nlines \\.', labelNames: ['peer', 'outcome'], buckets: [0.5, 2] };
       const registry = new Registry();
       const [ours, theirs] = [new MetricFamily('m', { ...options, kind }), new Theirs({ ...options, name: 'm', registers: [registry] })];
-      ours.setSeries(series);
-      for (const labels of series) theirs[kind === 'histogram' ? 'zero' : method](labels, 0);
       for (const [labels, sample] of samples) {
         ours.record({ outcome: labels.outcome, peer: labels.peer }, sample);
         theirs[method](labels, sample);
         expect(ours.text()).toBe(await registry.metrics());
       }
-      expect(contentType).toBe(registry.contentType);
     });
     await fc.assert(property, { seed: 1, numRuns: 30 });
   });
