@@ -131,10 +131,11 @@ export class NodeRuntime implements Ports {
   publish(event: HistoryEvent): void {
     this.#setup.record(event);
     if (event.kind !== 'clock.line') return;
-    const { kind, seq, node, incarnation, clockUs, lamport, vector, hybrid, ...line } = event;
-    const isLeader = line.leader === node;
+    const isLeader = event.leader === event.node;
     // A former leader sends one more segment, which shows that it no longer leads.
-    if (isLeader || this.#wasLeader) this.#setup.mesh.broadcast({ type: 'line', line });
+    if (!isLeader && !this.#wasLeader) return;
+    const { kind, seq, node, incarnation, clockUs, lamport, vector, hybrid, ...line } = event;
+    this.#setup.mesh.broadcast({ type: 'line', line });
     this.#wasLeader = isLeader;
   }
 

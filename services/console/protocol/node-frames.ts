@@ -84,11 +84,7 @@ export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | u
   const parsed = frame.safeParse(parseJson(raw)).data;
   if (parsed?.type === 'events') {
     const read = parsed.events.map((event) => toConsoleTime(readEvent(event, sender), sender));
-    return {
-      type: 'events',
-      events: read.flatMap((r) => (r.ok ? [r.event] : [])),
-      unreadable: read.filter((r) => !r.ok),
-    };
+    return { type: 'events', events: read.filter((r) => r.ok).map(({ event }) => event), unreadable: read.filter((r) => !r.ok) };
   }
   if (parsed === undefined || findImplausibleNumber(parsed, maxPlausibleNumber(sender.wallUs)) !== undefined) return undefined;
   if (parsed.type !== 'upto') return parsed as NodeFrame;

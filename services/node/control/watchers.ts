@@ -60,8 +60,9 @@ interface Watcher {
   sent: number | undefined;
   /** The number of consecutive ticks after which some events had still not been sent to this console. */
   ticksBehind: number;
-  /** Whether this console accepts an `upto` frame without the message counts. */
-  readonly remembersCounts: boolean;
+  /** Whether this console accepts an `upto` frame that leaves out what has not changed. */
+  readonly acceptsChanges: boolean;
+  hostSent: HostClock | undefined;
   /** The sum of the message counts that were last sent. Counts only grow, so the sum changes whenever one of them does. */
   countsSent: number | undefined;
 }
@@ -69,6 +70,9 @@ interface Watcher {
 const maxBatchCharacters = 60 * 1024;
 const maxQueueBytes = 1024 * 1024;
 const maxTicksBehind = 30;
+
+const isSameHostClock = (a: HostClock, b: HostClock | undefined): boolean =>
+  a.source === b?.source && a.estimatedUs === b.estimatedUs && a.maximumUs === b.maximumUs;
 
 export class Watchers {
   readonly #node: WatchedNode;
@@ -86,7 +90,7 @@ export class Watchers {
 
   /** Adds an authenticated console. `wire` is the version of the network protocol on this connection. */
   add(socket: WebSocket, wire: number): void {
-    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0, remembersCounts: wire >= 2, countsSent: undefined };
+    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0, acceptsChanges: wire >= 2, hostSent: undefined, countsSent: undefined };
     this.#watchers.add(watcher);
     keepAlive(socket, slowKeepAlive(this.#node.pingMs));
     socket.on('close', () => this.#watchers.delete(watcher));
@@ -153,9 +157,16 @@ export class Watchers {
     const counts = this.#node.counts();
     let sum = 0;
     for (const { attempted, delivered, dropped, unanswered } of counts.values()) sum += attempted + delivered + dropped + unanswered;
-    const messages = watcher.remembersCounts && watcher.countsSent === sum ? undefined : Object.fromEntries(counts);
+    const [host, awaits] = [this.#node.host(), this.#node.awaits()];
+    const isFull = !watcher.acceptsChanges;
+    let text = `{"type":"upto","trueUs":${trueUs}`;
+    if (isFull || !isSameHostClock(host, watcher.hostSent)) text += `,"host":${JSON.stringify(host)}`;
+    if (isFull || sum !== watcher.countsSent) text += `,"messages":${JSON.stringify(Object.fromEntries(counts))}`;
+    // A frame without `awaits` means that the node waits for nobody.
+    if (isFull || awaits.length > 0) text += `,"awaits":[${awaits.join(',')}]`;
     watcher.countsSent = sum;
-    watcher.socket.send(JSON.stringify({ type: 'upto', trueUs, host: this.#node.host(), messages, awaits: this.#node.awaits() }));
+    watcher.hostSent = host;
+    watcher.socket.send(`${text}}`);
   }
 
   #disconnect(watcher: Watcher, code: number, reason: string): void {

@@ -10,17 +10,21 @@ import { FakeSocket } from '../fake-socket.ts';
 let history: History;
 let watchers: Watchers;
 let counter: MessageCounter;
+let maximumUs: number | null;
+let awaits: number[];
 beforeEach(() => {
   vi.useFakeTimers();
   history = new History();
   counter = new MessageCounter(['bully.ok']);
+  maximumUs = null;
+  awaits = [];
   watchers = new Watchers({
     hello: () => ({ version: '1', wire: 1, bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
     history,
     recordedUpTo: () => 5 as TrueTime,
-    host: () => ({ source: 'counter', estimatedUs: null, maximumUs: null }),
+    host: () => ({ source: 'counter', estimatedUs: null, maximumUs }),
     counts: () => counter.byKind,
-    awaits: () => [],
+    awaits: () => awaits,
     pingMs: 500,
     handleCommand: (verb) => ({ ok: verb === 'step' }),
   });
@@ -66,9 +70,10 @@ describe('a console', () => {
     ['message.received', 'berkeley.poll'],
     ['message.received', 'cristian.reply'],
     ['berkeley.sampled', undefined],
+    ['clock.line', undefined],
   ])('receives %s %s with the next tick, or with the next event that may not wait', (kind, message) => {
     const socket = connect();
-    history.record({ seq: 1, kind, message: { kind: message } });
+    history.record({ seq: 1, node: 1, leader: 5, kind, message: { kind: message } });
     vi.advanceTimersByTime(99);
     expect(receivedSeqs(socket)).toEqual([]);
     vi.advanceTimersByTime(1);
@@ -84,15 +89,14 @@ describe('a console', () => {
     ['ledger.accepted', undefined],
     ['election.elected', undefined],
     ['clock.line', undefined],
-    ['message.sent', 'berkeley.poll'],
-    ['message.sent', 'cristian.reply'],
+    ['message.sent', 'berkeley.adjust'],
     ['message.sent', 'central-lease.grant'],
     ['message.received', 'berkeley.adjust'],
     ['message.received', 'bully.ok'],
     ['message.dropped', 'berkeley.report'],
   ])('receives %s %s at once, because a kill must not lose it', (kind, message) => {
     const socket = connect();
-    history.record({ seq: 1, kind, message: { kind: message } });
+    history.record({ seq: 1, node: 5, leader: 5, kind, message: { kind: message } });
     vi.advanceTimersByTime(1);
     expect(receivedSeqs(socket)).toEqual([1]);
   });
@@ -106,6 +110,19 @@ describe('a console', () => {
     const late = connect();
     vi.advanceTimersByTime(100);
     expect([socket, old, late].map(delivered)).toEqual([[0, undefined, 1, undefined], [0, 0, 1, 1], [1]]);
+  });
+
+  it('receives the error of the host after each change, and the awaited nodes while there are any', () => {
+    const socket = connect();
+    vi.advanceTimersByTime(200);
+    [maximumUs, awaits] = [40, [2, 3]];
+    vi.advanceTimersByTime(200);
+    expect(socket.frames.slice(1).map((frame) => [frame.host?.maximumUs, frame.awaits])).toEqual([
+      [null, undefined],
+      [undefined, undefined],
+      [40, [2, 3]],
+      [undefined, [2, 3]],
+    ]);
   });
 
   it('receives only the newest missed events if it sets a size limit, and all new events', () => {
