@@ -182,7 +182,7 @@ test('control.sh kills and restarts the leader', async () => {
 test("the leader's pod is deleted", async () => {
   const before = await state();
   await terminal.run(blocksOf('Inject faults')[2]);
-  await kubectl(`wait --for=create --for=condition=Ready pod/node-4 --timeout=${podMs}ms`);
+  for (const condition of ['create', 'condition=Ready']) await kubectl(`wait --for=${condition} pod/node-4 --timeout=${podMs}ms`);
   await settle('the deletion of a pod', before, ['master']);
 });
 
