@@ -29,7 +29,7 @@ RUN rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx /us
  && install -d -o node -g node -m 0700 /run/lockstep /var/lib/lockstep \
  && install -d -o node -g node -m 0755 /etc/lockstep /app/compiled
 WORKDIR /app
-ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-size=2 --disable-proto=delete" NODE_COMPILE_CACHE=/app/compiled
+ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-size=1 --disable-proto=delete" NODE_COMPILE_CACHE=/app/compiled
 # Nodes redial peers by name until they answer. The name of a stopped container is forwarded to the host's DNS servers, which may not
 # respond. That takes ten seconds by default, and four such lookups would block all threads, so no running peer could be resolved.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
