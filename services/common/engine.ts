@@ -12,6 +12,8 @@ const flags: readonly string[] = [
   '--invocation-count-for-maglev-with-delay=30',
   '--minimum-invocations-after-ic-update=20',
   '--no-baseline-batch-compilation',
+  // The second optimiser costs more than it saves, except for code that runs very often.
+  '--invocation-count-for-turbofan=20000',
   // The space for new objects is small. Waking helper threads costs more than collecting it, and on a busy machine the program waits for them.
   '--no-parallel-scavenge',
 ];

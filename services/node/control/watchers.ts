@@ -13,6 +13,7 @@ import type { TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { HostClock } from '../../common/host-clock.ts';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
+import { sendTexts } from '../../common/net/send.ts';
 import { closeCodes } from '../mesh/link.ts';
 import { TokenBucket } from '../mesh/rate-limit.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
@@ -128,14 +129,22 @@ export class Watchers {
     for (const watcher of this.#watchers) this.#sendEvents(watcher);
   }
 
-  /** Sends the events that the console has not received, until the socket's buffer is full. */
   #sendEvents(watcher: Watcher): void {
-    const { socket } = watcher;
-    while (watcher.sent !== undefined && watcher.sent < this.#node.history.last && socket.bufferedAmount < maxQueueBytes) {
+    sendTexts(watcher.socket, this.#takeEvents(watcher));
+  }
+
+  /** Returns frames with the events that the console has not received, as many as fit into the socket's buffer. They count as sent. */
+  #takeEvents(watcher: Watcher): string[] {
+    const frames: string[] = [];
+    let queued = watcher.socket.bufferedAmount;
+    while (watcher.sent !== undefined && watcher.sent < this.#node.history.last && queued < maxQueueBytes) {
       const { lines, last } = this.#node.history.after(watcher.sent, maxBatchCharacters);
-      socket.send(`{"type":"events","events":[${lines.join(',')}]}`);
+      const frame = `{"type":"events","events":[${lines.join(',')}]}`;
+      frames.push(frame);
+      queued += frame.length;
       watcher.sent = last;
     }
+    return frames;
   }
 
   /** Sends the remaining events and the `upto` frame. Call this on every tick. */
@@ -143,17 +152,19 @@ export class Watchers {
     if (this.#watchers.size === 0) return;
     const trueUs = this.#node.recordedUpTo();
     for (const watcher of this.#watchers) {
-      this.#sendEvents(watcher);
+      const frames = this.#takeEvents(watcher);
       // Only a console that has been sent every event gets the `upto` frame.
       const caughtUp = watcher.sent === this.#node.history.last;
       watcher.ticksBehind = caughtUp ? 0 : watcher.ticksBehind + 1;
-      if (caughtUp) this.#sendWatermark(watcher, trueUs);
-      else if (watcher.sent !== undefined && watcher.ticksBehind > maxTicksBehind)
+      if (caughtUp) frames.push(this.#takeWatermark(watcher, trueUs));
+      sendTexts(watcher.socket, frames);
+      if (watcher.sent !== undefined && watcher.ticksBehind > maxTicksBehind)
         this.#disconnect(watcher, closeCodes.slow, 'the receiver reads too slowly');
     }
   }
 
-  #sendWatermark(watcher: Watcher, trueUs: TrueTime): void {
+  /** Returns the `upto` frame. Its contents count as sent. */
+  #takeWatermark(watcher: Watcher, trueUs: TrueTime): string {
     const counts = this.#node.counts();
     let sum = 0;
     for (const { attempted, delivered, dropped, unanswered } of counts.values()) sum += attempted + delivered + dropped + unanswered;
@@ -166,7 +177,7 @@ export class Watchers {
     if (isFull || awaits.length > 0) text += `,"awaits":[${awaits.join(',')}]`;
     watcher.countsSent = sum;
     watcher.hostSent = host;
-    watcher.socket.send(`${text}}`);
+    return `${text}}`;
   }
 
   #disconnect(watcher: Watcher, code: number, reason: string): void {
