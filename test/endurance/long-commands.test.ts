@@ -42,7 +42,7 @@ describe('Ctrl-C prints a partial result in place of the progress line', () => {
       /^Partial result: interrupted after [1-9]\d* of 1000000 runs\.\nseed 1,/,
     ],
     ['simulate --mutex maekawa --entries 1000000', /1 run \([1-9]\d* %/, /^Partial result: .* the start of one run\.\n[\s\S]*\nentries +[1-9]/],
-    ['compare --election bully,ring --for 100h', /2 algorithms \(/, /^Partial result: interrupted after 0 of 2 algorithms\.\n/],
+    ['compare --election bully,ring --for 3h', /2 algorithms \(/, /^Partial result: interrupted after 0 of 2 algorithms\.\n/],
     ['mutants', /caught/, /^caught [\s\S]*\n\nPartial result: interrupted after \d+ of \d+ mutants\.\n/],
     ['search ricart-agrawala --nodes 5 --entries 2', /at depth/, /^Partial result: interrupted after \d+ states\. A counterexample may exist, .*\n$/],
   ])('%s', async (line, when, result) => {
