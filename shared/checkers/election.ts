@@ -67,10 +67,9 @@ export class ElectionChecker {
     // A node that has just started or switched has no leader yet under the new algorithm. That must not count against the old algorithm, so take the
     // verdicts before handling the event. Before the first switch, a start cannot change the algorithm. The verdicts are then skipped, because they
     // compare all pairs of members and are slow.
-    this.#wasSwitched ||= event.kind === 'node.switched';
-    const found =
-      event.kind === 'node.switched' || (event.kind === 'node.started' && this.#wasSwitched) ? this.#invariants.verdicts(event.trueUs) : undefined;
-    this.#linkFaults.observe(event);
+    const { kind } = event;
+    this.#wasSwitched ||= kind === 'node.switched';
+    const found = kind === 'node.switched' || (kind === 'node.started' && this.#wasSwitched) ? this.#invariants.verdicts(event.trueUs) : undefined;
     this.#dispatch(event);
     if (found !== undefined) this.#switchTo(this.observer.cluster.electionConfig(this.#configured), found);
   }
@@ -100,7 +99,10 @@ export class ElectionChecker {
       detectorInvariant(observer, config.detector, this.#unrecorded, this.#linkFaults),
     ]);
     const tracker = this.#elections === undefined ? [] : [this.#elections.on];
-    return [invariants, dispatchTo([...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on])];
+    return [
+      invariants,
+      dispatchTo([this.#linkFaults.on, ...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on]),
+    ];
   }
 
   /** Changes the invariants when a node switches to another election algorithm or mode. The other nodes follow soon. */

@@ -22,7 +22,8 @@ export class Hosts {
   }
 
   uncertaintyBetween(a: NodeId, b: NodeId): Duration {
-    const [one, other] = [this.#hosts.get(a), this.#hosts.get(b)];
+    const one = this.#hosts.get(a);
+    const other = this.#hosts.get(b);
     return one === undefined || other === undefined || one.host === other.host ? none : sum(one.within, other.within);
   }
 }

@@ -8,6 +8,11 @@ export type EventHandlers = {
 } & {
   /** Called for every event, before the handler for its kind. */
   readonly each?: (event: HistoryEvent) => void;
+  /**
+   * Selects the message kinds for which the handlers of `message.sent` and `message.received` are called. Default: all. The answer for a kind must
+   * never change.
+   */
+  readonly readsMessage?: (kind: string) => boolean;
 };
 
 export interface InvariantChecker {
@@ -27,25 +32,36 @@ export const combineCheckers = (checkers: readonly InvariantChecker[]): Invarian
 
 export type HistoryListener = (event: HistoryEvent) => void;
 
-/** Returns a listener that passes each event to the handlers in order. Most handlers ignore most kinds, so the list for each kind is cached. */
+/**
+ * Returns a listener that passes each event to the handlers in order. Most handlers ignore most events, so the list for each kind of event is cached.
+ * Seven in ten events are sends and receipts, and their lists are cached for each kind of message.
+ */
 export function dispatchTo(handlers: readonly EventHandlers[]): HistoryListener {
-  const listenersByKind = new Map<HistoryEvent['kind'], readonly HistoryListener[]>();
-  const findListeners = (kind: HistoryEvent['kind']): readonly HistoryListener[] => {
+  const byKind = new Map<string, readonly HistoryListener[]>();
+  const bySentKind: typeof byKind = new Map();
+  const byReceivedKind: typeof byKind = new Map();
+
+  function findListeners(cache: typeof byKind, kind: HistoryEvent['kind'], messageKind?: string): readonly HistoryListener[] {
     const listeners: HistoryListener[] = [];
     for (const on of handlers) {
       if (on.each !== undefined) listeners.push(on.each);
-      if (on[kind] !== undefined) listeners.push(on[kind] as HistoryListener);
+      const handler = on[kind] as HistoryListener | undefined;
+      if (handler !== undefined && (messageKind === undefined || on.readsMessage?.(messageKind) !== false)) listeners.push(handler);
     }
-    listenersByKind.set(kind, listeners);
+    cache.set(messageKind ?? kind, listeners);
     return listeners;
-  };
-  // Seven in ten events are of these two kinds.
-  const ofSent = findListeners('message.sent');
-  const ofReceived = findListeners('message.received');
-  return (event) => {
+  }
+
+  function listenersOf(event: HistoryEvent): readonly HistoryListener[] {
     const { kind } = event;
-    const listeners =
-      kind === 'message.sent' ? ofSent : kind === 'message.received' ? ofReceived : (listenersByKind.get(kind) ?? findListeners(kind));
+    if (kind !== 'message.sent' && kind !== 'message.received') return byKind.get(kind) ?? findListeners(byKind, kind);
+    const cache = kind === 'message.sent' ? bySentKind : byReceivedKind;
+    const messageKind = event.message.kind;
+    return cache.get(messageKind) ?? findListeners(cache, kind, messageKind);
+  }
+
+  return (event) => {
+    const listeners = listenersOf(event);
     for (let i = 0; i < listeners.length; i += 1) (listeners[i] as HistoryListener)(event);
   };
 }

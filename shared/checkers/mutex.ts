@@ -87,9 +87,11 @@ export class MutexChecker {
 
   observe(event: HistoryEvent): void {
     this.#now = event.trueUs;
-    if (this.#activeLocks.opens(event)) this.#switchLock(event.trueUs);
+    const { kind } = event;
+    if ((kind === 'node.started' || kind === 'node.switched' || kind === 'node.opened') && this.#activeLocks.opens(event))
+      this.#switchLock(event.trueUs);
     this.#dispatch(event);
-    if (event.kind === 'node.started' && this.observer.cluster.latestSwitch === undefined && this.#activeLocks.resetToConfigured())
+    if (kind === 'node.started' && this.observer.cluster.latestSwitch === undefined && this.#activeLocks.resetToConfigured())
       this.#switchLock(event.trueUs);
   }
 

@@ -48,7 +48,6 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   function checkSegment(segment: SegmentEvent, at: TrueTime): void {
     const { node, leader } = segment;
     const clock = clockAt(segment, leaderOf(segment), at);
-    const of = leader === null ? [node] : [node, leader];
     const hostUncertainty = leader === null ? none : hosts.uncertaintyBetween(node, leader);
     const { offsetUs, trueOffsetUs } = clock;
     if (offsetUs === null || trueOffsetUs === null) return;
@@ -60,6 +59,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
       if (leader !== node) boundKind.ofFollowers += 1;
       if (isWithinBound({ offsetUs, trueOffsetUs, boundUs: minus(bound, hostUncertainty) })) boundKind.contained += 1;
       else {
+        const of = leader === null ? [node] : [node, leader];
         const unsure = isWithinBound({ offsetUs, trueOffsetUs, boundUs: sum(bound, hostUncertainty) })
           ? { unsure: hostClockUncertainty(of, at, hostUncertainty) }
           : {};

@@ -80,10 +80,11 @@ export function trackObstacles(
     'node.switched': ({ node, trueUs }) => noteNode(node, trueUs, 'stable-leader', `${name(node)} switched algorithms`),
     'message.dropped': handleLoss,
     'message.unanswered': handleLoss,
+    readsMessage: isClockKind,
     'message.received': (event) => {
       const { node, from, message, delayUs } = event;
       if (message.kind === 'berkeley.report') answered.add(node);
-      if (delayUs < limits.longestDelay || !isClockKind(message.kind)) return;
+      if (delayUs < limits.longestDelay) return;
       const says = `${message.kind} from ${name(from)} to ${name(node)} took ${formatMs(delayUs)}, but timeouts allow for only ${formatMs(limits.longestDelay)}`;
       noteLink(event, from, 'bounded-delay', says);
     },

@@ -5,11 +5,12 @@
 import type { DetectorConfig } from '../../detector/heartbeat.ts';
 import { parseLinkFaultArguments } from '../../faults/link-fault-text.ts';
 import { rulesOfFault } from '../../faults/types.ts';
-import type { EventOf, HistoryEvent } from '../../history.ts';
+import type { EventOf } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, seconds, type TrueTime } from '../../time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
 import { brokenBy } from './heartbeat-faults.ts';
 
 /** How long a fault is kept after its end. An older fault cannot explain a suspicion. */
@@ -26,15 +27,12 @@ export class RecordedLinkFaults {
     this.#name = name;
   }
 
-  observe(event: HistoryEvent): void {
+  readonly on: EventHandlers = {
     // When a node starts, its link faults end, and those that are still active are applied again. `seq` 0 marks a start that was inferred and not
     // reported by the node. Such a start ends no fault.
-    const { kind } = event;
-    if (kind === 'node.started' && event.seq !== 0) this.#end(event.node, event.trueUs);
-    if (kind !== 'link.shaped') return;
-    if (event.verb === 'heal') this.#end(event.node, event.trueUs);
-    else this.#begin(event);
-  }
+    'node.started': ({ node, seq, trueUs }) => seq !== 0 && this.#end(node, trueUs),
+    'link.shaped': (event) => (event.verb === 'heal' ? this.#end(event.node, event.trueUs) : this.#begin(event)),
+  };
 
   /** A fault that affected the heartbeats from `sender` to `receiver` at some time between `since` and `at`. */
   find(sender: NodeId, receiver: NodeId, since: TrueTime, at: TrueTime): BrokenAssumption | undefined {

@@ -3,7 +3,7 @@
  * counted from the deliveries in the history, not taken from the messages.
  */
 
-import { electionOfKind } from '../../elections/index.ts';
+import { electionOfKind, isElectionKind } from '../../elections/index.ts';
 import type { HistoryEvent } from '../../history.ts';
 import { kindFor, type Purpose } from '../../model/descriptor.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
@@ -41,6 +41,14 @@ export function ringInvariants(observer: Observer): InvariantChecker {
   let farthest = 0;
   const maxHops = (): number => 2 * cluster.members.size;
 
+  /** Starts the hop counts of a message, which becomes the newest one. */
+  function resetHops(key: string): Map<NodeId, number> {
+    const hops = new Map<NodeId, number>();
+    hopsAt.delete(key);
+    dropOldest(hopsAt.set(key, hops));
+    return hops;
+  }
+
   function checkWinner(event: HistoryEvent, ringMessage: RingMessage, { number, node: leader }: Term): void {
     const election = `${keyOf(ringMessage)}/${number}`;
     // The participants are the nodes that received the election message. The list of ids in that message is not trusted.
@@ -56,6 +64,7 @@ export function ringInvariants(observer: Observer): InvariantChecker {
 
   return {
     on: {
+      readsMessage: isElectionKind,
       'message.sent': (event) => {
         const { node, lamport, message } = event;
         if (!('hops' in message)) return;
@@ -64,19 +73,18 @@ export function ringInvariants(observer: Observer): InvariantChecker {
         if ('list' in message && 'term' in message) checkWinner(event, ringMessage, message.term);
         // The message starts at this node, so its hop count is reset. A probe (in Hirschberg-Sinclair) also resets the count of its reply.
         if (ownerOf(ringMessage) === node) {
-          hopsAt.set(key, new Map());
+          resetHops(key);
           if ('way' in message && purposeOf(ringMessage) === 'request')
-            hopsAt.set(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'reply'), way: -message.way }), new Map());
+            resetHops(keyOf({ ...ringMessage, kind: siblingOf(ringMessage, 'reply'), way: -message.way }));
         }
         sent.set(`${node}/${lamport}`, hopsAt.get(key)?.get(node) ?? 0);
-        const [oldest] = sent.keys();
-        if (sent.size > maxInFlight && oldest !== undefined) sent.delete(oldest);
+        dropOldest(sent);
       },
       'message.received': (event) => {
         if (!('hops' in event.message)) return;
         const key = keyOf(event.message);
         const hops = (sent.get(`${event.from}/${event.sentLamport}`) ?? 0) + 1;
-        hopsAt.set(key, (hopsAt.get(key) ?? new Map()).set(event.node, hops));
+        (hopsAt.get(key) ?? resetHops(key)).set(event.node, hops);
         farthest = Math.max(farthest, hops);
         if (hops > maxHops()) hopLimit.recordEvent(event, `${event.message.kind} travelled more than ${maxHops()} hops`);
       },
@@ -93,6 +101,11 @@ export function ringInvariants(observer: Observer): InvariantChecker {
       ];
     },
   };
+}
+
+/** Keeps the map within `maxInFlight` entries. */
+function dropOldest(map: Map<string, unknown>): void {
+  if (map.size > maxInFlight) map.delete(map.keys().next().value as string);
 }
 
 const keyOf = ({ kind, initiator, candidate, incarnation, incarnations, attempt, number, phase, way, term }: RingMessage): string =>

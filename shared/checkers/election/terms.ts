@@ -74,6 +74,7 @@ export function termInvariants(observer: Observer): InvariantChecker {
         checkTermOrder(event);
       },
       'election.granted': checkTermOrder,
+      readsMessage: isCommandKind,
       'message.received': (event) => {
         const term = commandTermOf(event.message);
         if (term !== undefined) commanded.set(event.node, { term, event });
@@ -98,8 +99,9 @@ export function termInvariants(observer: Observer): InvariantChecker {
 }
 
 const commands = Object.values({ ...clockAlgorithms, ...elections }).flatMap((descriptor) => descriptor.commands ?? []);
+const isCommandKind = (kind: string): boolean => commands.includes(kind);
 /** The term of a leader's command, or `undefined` for any other message. A reply from an unsynchronised clock is not a command. */
 export function commandTermOf(message: EventOf<'message.sent'>['message']): Term | undefined {
-  const isCommand = commands.includes(message.kind) && !('synchronized' in message && !message.synchronized);
+  const isCommand = isCommandKind(message.kind) && !('synchronized' in message && !message.synchronized);
   return isCommand && 'term' in message ? (message.term ?? undefined) : undefined;
 }

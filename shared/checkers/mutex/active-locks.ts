@@ -59,7 +59,7 @@ export function trackActiveLocks(configured: Lock) {
     isRunBy,
 
     /** Handles the event, and returns whether it opens the next lock, which is checked from now on. */
-    opens(event: HistoryEvent): boolean {
+    opens(event: EventOf<'node.started' | 'node.switched' | 'node.opened'>): boolean {
       const { kind } = event;
       if (kind === 'node.started') handleStart(event);
       if (kind === 'node.switched') handleSwitch(event);

@@ -73,8 +73,8 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
     on: {
       'mutex.requested': (event: Requested) =>
         waits.set(event.node, { disturbances: observer.disturbances, passed: 0, counted: 0, epoch: undefined, receivedBy: new Set() }),
+      readsMessage: isCounted,
       'message.received': ({ node, from, message }: EventOf<'message.received'>) => {
-        if (!isCounted(message.kind)) return;
         if (descriptor.topology === 'ring') visited.set(node, observer.disturbances);
         else if (purposeOf(message.kind) === 'request' && descriptor.fairness === 'bounded-bypass')
           handleRequest(node, from, 'epoch' in message ? (message.epoch ?? undefined) : undefined);

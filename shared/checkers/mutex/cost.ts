@@ -83,8 +83,9 @@ function trackPooledCost({ observer, cluster, waiting, isCounted }: LockRun, for
     'mutex.exited': () => {
       current.entries += 1;
     },
-    'message.received': ({ message }) => {
-      if (current.hasRequest && isCounted(message.kind)) current.messages += 1;
+    readsMessage: isCounted,
+    'message.received': () => {
+      if (current.hasRequest) current.messages += 1;
     },
   };
   return {

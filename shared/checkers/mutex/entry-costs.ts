@@ -54,6 +54,8 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   const current = new Map<NodeId, EntryCost>();
   /** The entry that each message in transit serves, by sender and Lamport send time. */
   const inTransit = new Map<NodeId, Map<LamportTime, EntryCost>>();
+  /** How many messages of one sender may be in `inTransit` before those that cannot matter are removed. */
+  let pruneAbove = 256;
   const handshakes = trackHandshakes(run);
   /** For each node, the number (`count`) of the last lease that it asked to renew. The reply may arrive while the node waits for its next lease. */
   const renewing = new Map<NodeId, number>();
@@ -133,9 +135,16 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPastEpoch(message.epoch)) return;
     const entry = current.get(chargedToSender.includes(purpose) ? node : to);
     if (entry === undefined) return;
-    if (!inTransit.has(node)) inTransit.set(node, new Map());
-    inTransit.get(node)?.set(lamport, entry);
+    const ofSender = inTransit.get(node) ?? new Map<LamportTime, EntryCost>();
+    inTransit.set(node, ofSender.set(lamport, entry));
     entry.inTransit += 1;
+    if (ofSender.size > pruneAbove) prune(ofSender);
+  }
+
+  /** Forgets the messages of entries that are no longer open. A lost message would otherwise be kept for ever. */
+  function prune(messages: Map<LamportTime, EntryCost>): void {
+    for (const [lamport, entry] of messages) if (!open.has(entry)) messages.delete(lamport);
+    pruneAbove = Math.max(pruneAbove, 2 * messages.size);
   }
 
   function handleReceived({ from, sentLamport }: EventOf<'message.received'>): void {
@@ -166,6 +175,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
       entry.until = trueUs;
       if (!open.has(entry)) totals.skipped += 1;
     },
+    readsMessage: run.isCounted,
     'message.sent': handleSent,
     'message.received': handleReceived,
   };

@@ -84,7 +84,8 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       'election.elected': ({ node, leader }) => {
         if (leader === node) for (const id of cluster.down) unreleased.delete(id);
       },
-      'message.received': ({ from, message }) => run.purposeOf(message.kind) === 'release' && unreleased.delete(from),
+      readsMessage: (kind) => run.purposeOf(kind) === 'release',
+      'message.received': ({ from }) => unreleased.delete(from),
       'mutex.requested': ({ node }) => {
         overtimeAtRequest.set(node, overtime);
         unreleased.add(node);

@@ -176,6 +176,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
       each: settleArrivals,
       'node.started': dropTokens,
       'node.stopped': dropTokens,
+      readsMessage: (kind) => purposeOf(kind) === 'token',
       'message.sent': handleSent,
       'message.received': handleArrival,
       'mutex.recovered': handleArrival,

@@ -86,7 +86,7 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
       if (consecutiveLosses.size > 0) consecutiveLosses.delete(linkKey(from, node));
       if (delayUs > maxDelay && isAwaited(message.kind))
         recordBroken(event, 'bounded-delay', `took ${formatMs(delayUs)}, more than the allowed ${formatMs(maxDelay)}`);
-      if (delayUs + (timeUncertainty?.(from, node) ?? 0) < minDelay)
+      if (delayUs < minDelay && delayUs + (timeUncertainty?.(from, node) ?? 0) < minDelay)
         recordBroken(event, 'least-delay', `took ${formatMs(delayUs)}, less than the assumed ${formatMs(minDelay)}`);
       if (isFairLoss?.(message.kind) && isDuplicate(event)) recordBroken(event, 'no-duplication', 'arrived twice');
       if (inTransit.size > 0 && hasOvertaken(event)) recordBroken(event, 'fifo', 'overtook an earlier message: the links are not FIFO');

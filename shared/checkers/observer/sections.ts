@@ -65,7 +65,8 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
       handleExit(event);
     },
     'mutex.unwritten': (event) => abandoned.set(event.node, event),
-    ...(lease !== undefined && { 'message.sent': ({ to, trueUs, message }) => isLease(message.kind) && recordLease(to, trueUs) }),
+    readsMessage: isLease,
+    'message.sent': ({ to, trueUs }) => recordLease(to, trueUs),
     'mutex.entered': handleEntry,
     'mutex.exited': handleExit,
     'mutex.regenerated': (event) => tracker.recordDisturbance(event),
