@@ -133,8 +133,15 @@ export function withHoldover(
  * fastest one's delay is added.
  */
 function jitterOf(exchanges: readonly Exchange[], rate: Ppm, independent: number): number {
-  const drift = ({ at }: Exchange): number => (rate * elapsed((exchanges[0] as Exchange).at, at)) / 1e6;
-  const fastest = Math.min(...exchanges.map((e) => e.high - drift(e))) - Math.max(...exchanges.map((e) => e.low - drift(e)));
+  const { at: start } = exchanges[0] as Exchange;
+  let lowestHigh = Number.POSITIVE_INFINITY;
+  let highestLow = Number.NEGATIVE_INFINITY;
+  for (const { at, high, low } of exchanges) {
+    const drift = (rate * elapsed(start, at)) / 1e6;
+    lowestHigh = Math.min(lowestHigh, high - drift);
+    highestLow = Math.max(highestLow, low - drift);
+  }
+  const fastest = lowestHigh - highestLow;
   const typical = 2 * median(exchanges.map(halfWidthOf));
   return Math.max(1, (typical - fastest + Math.max(0, fastest) / independent) / 2);
 }

@@ -21,26 +21,45 @@ export function lowerEdge(points: readonly Point[], slope: number): number {
  * them never need an object. They must be ordered by age, ascending or descending. Those before the index `first` are left out.
  */
 export function lowerHull(ages: readonly number[], values: readonly number[], first = 0): readonly Point[] {
-  const age = (i: number): number => ages[i] as number;
-  const value = (i: number): number => values[i] as number;
-  /** Whether point `b` lies below the line from `a` to `c`. */
-  const isBelowChord = (a: number, b: number, c: number): boolean =>
-    ((age(b) - age(a)) * (value(c) - value(a)) - (value(b) - value(a)) * (age(c) - age(a))) * Math.sign(age(c) - age(a)) > 0;
-
-  // The hull so far consists of the points whose indices are the first `size` of `vertices`.
-  const vertices: number[] = [];
-  let size = 0;
-  for (let next = first; next < ages.length; next += 1) {
-    if (size > 0 && age(vertices[size - 1] as number) === age(next)) {
-      if (value(vertices[size - 1] as number) <= value(next)) continue;
-      size -= 1;
+  const vertices: Point[] = [];
+  for (const i of findCandidates(values, first)) {
+    const next = { age: ages[i] as number, value: values[i] as number };
+    const last = vertices.at(-1);
+    if (last !== undefined && last.age === next.age) {
+      if (last.value <= next.value) continue;
+      vertices.pop();
     }
-    while (size > 1 && !isBelowChord(vertices[size - 2] as number, vertices[size - 1] as number, next)) size -= 1;
-    vertices[size] = next;
-    size += 1;
+    while (vertices.length > 1 && !isBelowChord(vertices.at(-2) as Point, vertices.at(-1) as Point, next)) vertices.pop();
+    vertices.push(next);
   }
-  return vertices.slice(0, size).map((i) => ({ age: age(i), value: value(i) }));
+  return vertices;
 }
+
+/** The indices of the few points that may be on the hull. A point cannot be on it if there is a lower point on each side. */
+function findCandidates(values: readonly number[], first: number): readonly number[] {
+  const indices: number[] = [];
+  let min = Number.POSITIVE_INFINITY;
+  for (let i = first; i < values.length; i += 1) {
+    if ((values[i] as number) > min) continue;
+    min = values[i] as number;
+    indices.push(i);
+  }
+  // The last index so far is that of the lowest point. Search the rest from the other end.
+  const lowest = indices.at(-1) ?? values.length;
+  const rest: number[] = [];
+  min = Number.POSITIVE_INFINITY;
+  for (let i = values.length - 1; i > lowest; i -= 1) {
+    if ((values[i] as number) > min) continue;
+    min = values[i] as number;
+    rest.push(i);
+  }
+  while (rest.length > 0) indices.push(rest.pop() as number);
+  return indices;
+}
+
+/** Whether `b` lies below the line from `a` to `c`. Ages may ascend or descend. */
+const isBelowChord = (a: Point, b: Point, c: Point): boolean =>
+  ((b.age - a.age) * (c.value - a.value) - (b.value - a.value) * (c.age - a.age)) * Math.sign(c.age - a.age) > 0;
 
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 /** Enough steps for a precision of 0.01 ppm in a range of ±1000 ppm. */

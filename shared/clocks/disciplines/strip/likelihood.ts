@@ -26,9 +26,12 @@ type StripPoints = Pick<Strip, 'at' | 'exchanges' | 'slack' | 'requests' | 'repl
 
 /** The log-likelihood of a rate. It rises with the width of the strip, and falls with the distance from the expected rate. */
 export const logLikelihood =
-  ({ exchanges, slack, requests, replies }: StripPoints, expected: Ppm) =>
+  (strip: StripPoints, expected: Ppm) =>
   (rate: number): number =>
-    (exchanges * (lowerEdge(requests, rate) + lowerEdge(replies, -rate))) / slack - square((rate - expected) / typicalRateError) / 2;
+    logLikelihoodAtWidth(strip, expected, rate, lowerEdge(strip.requests, rate) + lowerEdge(strip.replies, -rate));
+
+const logLikelihoodAtWidth = ({ exchanges, slack }: StripPoints, expected: Ppm, rate: number, width: number): number =>
+  (exchanges * width) / slack - square((rate - expected) / typicalRateError) / 2;
 
 /** The centre line of the strip with this slope. */
 export function centreLine({ at, exchanges, requests, replies }: StripPoints, rate: number): FittedLine {
@@ -52,7 +55,7 @@ export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
   let rate = 0;
   for (let i = 0; i <= steps; i += 1) {
     const line = centreLine(strip, strip.rate + from + ((to - from) * i) / steps);
-    const weight = exp(logLikelihoodOf(line.rate) - best);
+    const weight = exp(logLikelihoodAtWidth(strip, expected, line.rate, 2 * line.margin) - best);
     total += weight;
     ahead += weight * line.ahead;
     rate += weight * line.rate;
