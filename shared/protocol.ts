@@ -182,7 +182,7 @@ export const unchanged = <S>(state: S): Transition<S, never> => ({ state, effect
 export function joinTransitions<S, E>(first: Transition<S, E>, second: Transition<S, E>): Transition<S, E> {
   if (first.effects.length === 0) return second;
   if (second.effects.length === 0) return second.state === first.state ? first : { state: second.state, effects: first.effects };
-  return { state: second.state, effects: [...first.effects, ...second.effects] };
+  return { state: second.state, effects: first.effects.toSpliced(first.effects.length, 0, ...second.effects) };
 }
 
 /** Applies `next` to the state after `first`, and concatenates the effects. Code that runs for every input saves the closure with `joinTransitions`. */

@@ -23,7 +23,7 @@ import {
   unchanged,
   unreachable,
 } from '../protocol.ts';
-import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, sum } from '../time.ts';
+import { type Duration, elapsed, later, longest, type MonoTime, microseconds, milliseconds, shortest, sum } from '../time.ts';
 import { type Arrivals, adaptiveTimeout, initialArrivals, recordInterval } from './arrivals.ts';
 import type { Heartbeat } from './messages.ts';
 import { catchUpDelay, maxTimerLateness } from './stalls.ts';
@@ -92,6 +92,8 @@ export function detectStall(config: DetectorConfig, state: DetectorState, now: R
 
 export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   const { every } = config;
+  const maxTimeout = maxDetectorTimeout(config);
+  const minTimeout = shortest(detectorTimeout(config), maxTimeout);
   return {
     start(member, now) {
       const arrivals = initialArrivals(every);
@@ -166,7 +168,8 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     if (before === undefined || ((before.incarnation ?? 0) > incarnation && !isFollowed && !before.isOnlyAnnounced)) return { state, effects: [] };
     const isNewIncarnation = before.incarnation !== incarnation;
     // A long silence may have been a pause, so it counts as at most the timeout plus one interval.
-    const interval = Math.min(elapsed(before.lastHeartbeat, now.mono), timeoutOf(before) + every) as Duration;
+    const silence = elapsed(before.lastHeartbeat, now.mono);
+    const interval = silence <= minTimeout ? silence : shortest(silence, sum(timeoutOf(before), every));
     const arrivals = isNewIncarnation ? initialArrivals(every) : recordInterval(before.arrivals, interval);
     const joined = before.incarnation === undefined ? extendStartupWait(state, now) : state;
     const next = updatePeer(joined, {
@@ -220,8 +223,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
 
   /** The timeout for a peer. One that has sent nothing yet may not have started, so it gets the maximum. */
   function timeoutOf({ incarnation, arrivals }: PeerRecord): Duration {
-    const max = maxDetectorTimeout(config);
-    return incarnation === undefined ? max : adaptiveTimeout(arrivals, detectorTimeout(config), max);
+    return incarnation === undefined ? maxTimeout : adaptiveTimeout(arrivals, minTimeout, maxTimeout);
   }
 
   function deadline(record: PeerRecord): MonoTime {
@@ -250,6 +252,6 @@ const extendStartupWait = (state: DetectorState, now: Reading): DetectorState =>
 });
 
 /** Replaces the record of one peer. */
-function updatePeer(state: DetectorState, record: PeerRecord): DetectorState {
-  return { ...state, peers: state.peers.map((other) => (other.peer === record.peer ? record : other)) };
+function updatePeer({ member, peers: all, leader, term, lastRunning, catchingUp }: DetectorState, record: PeerRecord): DetectorState {
+  return { member, peers: all.map((other) => (other.peer === record.peer ? record : other)), leader, term, lastRunning, catchingUp };
 }

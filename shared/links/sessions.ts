@@ -50,7 +50,8 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
     if (session === undefined || !session.established) return { sessions: state, effects: [] };
     if (session.pending.length >= (isSuspected ? maxPending : maxWindow)) return end(state, to, now);
     const seq = session.sent + 1;
-    const next: Session<M> = { ...session, sent: seq, pending: [...session.pending, { seq, message, sent: now, attempts: 1 }], ackDue: false };
+    const pending = session.pending.toSpliced(session.pending.length, 0, { seq, message, sent: now, attempts: 1 });
+    const next: Session<M> = { ...session, sent: seq, pending, ackDue: false };
     const frame = { ...message, link: buildHeader(state, next, seq) } as Frame<M>;
     return { sessions: putSession(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
@@ -109,6 +110,7 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
 
   /** Retransmits every frame whose timeout has expired or, if `onlyPeer` is given, all unacknowledged frames for that peer. */
   function resend(state: Sessions<M>, now: MonoTime, onlyPeer?: NodeId): LinkStep<M> {
+    if (state.peers.every((session) => session.pending.length === 0)) return { sessions: state, effects: [] };
     const effects: Effect<LinkTypes<M>>[] = [];
     const peers = state.peers.map((session) => {
       if (session.pending.length === 0) return session;
@@ -128,6 +130,7 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
 
   function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): LinkStep<M> {
     if (timer === 'session.resend') return resend({ ...state, resendAt: undefined }, now);
+    if (!state.peers.some((session) => session.ackDue)) return { sessions: { ...state, ackTimerSet: false }, effects: [] };
     const peers = state.peers.map((session): Session<M> => (session.ackDue ? { ...session, ackDue: false } : session));
     const withAckDue = state.peers.filter(({ ackDue }) => ackDue);
     const effects = withAckDue.map((session) => ({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') }) as const);

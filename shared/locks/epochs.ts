@@ -4,7 +4,7 @@
  */
 import { compareTerms, type FencingToken, type NodeId, type Term } from '../protocol.ts';
 import { appendDeferred } from './deferred-inputs.ts';
-import type { Context, Lock, LockEffect, Move } from './lock.ts';
+import { type Context, type Lock, type LockEffect, type Move, mapMessages, withState } from './lock.ts';
 
 interface Message {
   readonly kind: string;
@@ -42,8 +42,8 @@ export function withEpochs<S, M extends Message, T extends string = never>(lock:
     enter(s, context): readonly [Epochs<S, M>, FencingToken | null] | undefined {
       if (s.inner === undefined) return undefined;
       if (enter === undefined) return lock.waitingFor(s.inner, context).length === 0 ? [s, null] : undefined;
-      const [inner, token] = enter(s.inner, context) ?? [];
-      return token === undefined ? undefined : [{ ...s, inner: inner as S }, token];
+      const entry = enter(s.inner, context);
+      return entry && [{ ...s, inner: entry[0] }, entry[1]];
     },
     expire: (s, timer, context) => runInEpoch(s, (inner) => expire?.(inner, timer, context) ?? [inner]),
     onPeerCrash: (s, peer, context) => runInEpoch(s, (inner) => onPeerCrash?.(inner, peer, context) ?? [inner]),
@@ -79,8 +79,7 @@ export function withEpochs<S, M extends Message, T extends string = never>(lock:
   function runInEpoch(s: Epochs<S, M>, move: (inner: S) => Move<S, M, T>): Next<S, M, T> {
     const { epoch } = s;
     if (s.inner === undefined || epoch === undefined) return [s];
-    const [inner, ...effects] = move(s.inner);
-    const stamped = effects.map((effect) => ('to' in effect ? { to: effect.to, message: { ...effect.message, epoch } } : effect));
-    return [inner === s.inner ? s : { ...s, inner }, ...stamped];
+    const stamped = mapMessages(move(s.inner), ({ message }): WithEpoch<M> => ({ ...message, epoch }));
+    return withState(stamped, stamped[0] === s.inner ? s : { ...s, inner: stamped[0] });
   }
 }

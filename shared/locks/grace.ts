@@ -6,7 +6,7 @@
 import type { NodeId } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 import { appendDeferred } from './deferred-inputs.ts';
-import type { Lock, Move } from './lock.ts';
+import { type Lock, type Move, withState } from './lock.ts';
 
 export interface GraceState<S, M> {
   readonly inner: S;
@@ -22,7 +22,7 @@ export function withGracePeriod<S, M, T extends string>(
   isRequest: (message: M) => boolean,
 ): Lock<GraceState<S, M>, M, T> {
   const { enter, expire, onSuspicionChange } = lock;
-  const withInner = (s: GraceState<S, M>, [inner, ...effects]: Move<S, M, T>): Move<GraceState<S, M>, M, T> => [{ ...s, inner }, ...effects];
+  const withInner = (s: GraceState<S, M>, move: Move<S, M, T>): Move<GraceState<S, M>, M, T> => withState(move, { ...s, inner: move[0] });
   return {
     init: (self, others, root, previous) => ({ inner: lock.init(self, others, root, previous?.inner), waiting: [] }),
     start: (s) => [s, { set: timer, after: grace }],
@@ -47,8 +47,8 @@ export function withGracePeriod<S, M, T extends string>(
     },
     ...(enter && {
       enter(s, context) {
-        const [inner, token] = enter(s.inner, context) ?? [];
-        return token === undefined ? undefined : [{ ...s, inner: inner as S }, token];
+        const entry = enter(s.inner, context);
+        return entry && [{ ...s, inner: entry[0] }, entry[1]];
       },
     }),
     ...(onSuspicionChange && { onSuspicionChange: (s, peer, context) => withInner(s, onSuspicionChange(s.inner, peer, context)) }),

@@ -8,7 +8,7 @@
 import { compareTerms, type NodeId } from '../protocol.ts';
 import { appendDeferred } from './deferred-inputs.ts';
 import { type Epochs, type WithEpoch, withEpochs } from './epochs.ts';
-import type { Context, Lock, Move, SessionStart } from './lock.ts';
+import { type Context, type Lock, type Move, type SessionStart, withState } from './lock.ts';
 
 interface Message {
   readonly kind: string;
@@ -34,10 +34,7 @@ export interface LeaderEpochs<S, M> {
 export function withLeaderEpochs<S, M extends Message, T extends string>(lock: Lock<S, M, T>): Lock<LeaderEpochs<S, M>, WithEpoch<M>, T> {
   type Next = Move<LeaderEpochs<S, M>, WithEpoch<M>, T>;
   const epochs = withEpochs(lock);
-  const withEpochState = (s: LeaderEpochs<S, M>, [epochState, ...effects]: Move<Epochs<S, M>, WithEpoch<M>, T>): Next => [
-    { ...s, epochState },
-    ...effects,
-  ];
+  const withEpochState = (s: LeaderEpochs<S, M>, move: Move<Epochs<S, M>, WithEpoch<M>, T>): Next => withState(move, { ...s, epochState: move[0] });
   const leaderless = ({ epochState }: LeaderEpochs<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
 
   function applyInput(epochState: Epochs<S, M>, input: LockInput<M>, context: Context): Move<Epochs<S, M>, WithEpoch<M>, T> {
@@ -87,8 +84,8 @@ export function withLeaderEpochs<S, M extends Message, T extends string>(lock: L
     waitingFor: (s, context) => epochs.waitingFor(s.deferred === undefined ? s.epochState : leaderless(s), context),
     onSessionStart: (s, peer, how, context) => applyOrDefer(s, { kind: 'session-start', peer, how }, context),
     enter(s, context) {
-      const [epochState, token] = (s.deferred === undefined ? epochs.enter?.(s.epochState, context) : undefined) ?? [];
-      return token === undefined ? undefined : [{ ...s, epochState: epochState as Epochs<S, M> }, token];
+      const entry = s.deferred === undefined ? epochs.enter?.(s.epochState, context) : undefined;
+      return entry && [{ ...s, epochState: entry[0] }, entry[1]];
     },
     expire: (s, timer, context) => applyOrDefer(s, { kind: 'expire', timer }, context),
     onPeerCrash: (s, peer, context) => applyOrDefer(s, { kind: 'crashed', peer }, context),

@@ -109,8 +109,8 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
     enter(state, now, maySkip) {
       const context = contextOf(state, now);
       if (lock.enter !== undefined) {
-        const [lockState, token] = lock.enter(state.lock, context) ?? [];
-        return token === undefined ? undefined : { state: { ...state, lock: lockState }, token, skipped: [] };
+        const entry = lock.enter(state.lock, context);
+        return entry && { state: { ...state, lock: entry[0] }, token: entry[1], skipped: [] };
       }
       const missing = lock.waitingFor(state.lock, context);
       return missing.every(maySkip) ? { state, token: null, skipped: missing } : undefined;

@@ -85,6 +85,18 @@ export interface Lock<S, M, T extends string = string> {
   onPeerCrash?(state: S, peer: NodeId, context: Context): Move<S, M, T>;
 }
 
+/** The same effects with another state. A wrapper of a lock puts its own state in place of the lock's. */
+export const withState = <S, M, T extends string>(move: Move<unknown, M, T>, state: S): Move<S, M, T> =>
+  move.with(0, state) as unknown as Move<S, M, T>;
+
+/** The same state, with each message that is sent replaced by the result of `change`. */
+export function mapMessages<S, M, N, T extends string>(move: Move<S, M, T>, change: (send: Send<M>) => N): Move<S, N, T> {
+  if (move.length === 1) return move as unknown as Move<S, N, T>;
+  const mapItem = (item: unknown, i: number): unknown =>
+    i > 0 && 'to' in (item as LockEffect<M, T>) ? { to: (item as Send<M>).to, message: change(item as Send<M>) } : item;
+  return move.map(mapItem) as unknown as Move<S, N, T>;
+}
+
 export const noNodes: ReadonlySet<NodeId> = new Set();
 export { excluding, including } from '../model/sets.ts';
 

@@ -4,17 +4,7 @@
  * locks, and replaces lost tokens.
  */
 import type { Frame, SessionTimer } from '../links/types.ts';
-import {
-  chainTransition,
-  type FencingToken,
-  joinTransitions,
-  type NodeId,
-  type Protocol,
-  type Reading,
-  type Step,
-  type Term,
-  unchanged,
-} from '../protocol.ts';
+import { type FencingToken, joinTransitions, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
 import { elapsed, type MonoTime, microseconds } from '../time.ts';
 import type { MutexConfig } from './config.ts';
@@ -64,7 +54,7 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
       const contender: Contender = { member, phase: 'idle', request: 0, leader: undefined, suspects: new Set() };
       const state: MutexState = { contender, ...lock.init(member), since: now.mono, section: undefined, blockedOn: [] };
       const started = lock.run(state, now, (impl, lockState) => impl.start?.(lockState));
-      return then(started, (next) => scheduleNextRequest(next, now));
+      return join(started, scheduleNextRequest(started.state, now));
     },
 
     step(state, input, now) {
@@ -131,7 +121,10 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
         { kind: 'emit', event: { kind: 'mutex.requested', request, timestamp: now.lamport } },
       ],
     };
-    return then(requested, (next) => lock.run(next, now, (impl, lockState, context) => impl.request(lockState, now.lamport, context)));
+    return join(
+      requested,
+      lock.run(waiting, now, (impl, lockState, context) => impl.request(lockState, now.lamport, context)),
+    );
   }
 
   /**
@@ -142,8 +135,9 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
     const { suspects, request } = state.contender;
     const allowed = lock.enter(state, now, (id) => maySkipSuspects && suspects.has(id));
     if (allowed === undefined) return unchanged(state);
+    if (allowed.skipped.length === 0) return enterSection(allowed.state, allowed.token, now);
     const skipped: MutexStep['effects'] = allowed.skipped.map((peer) => ({ kind: 'emit', event: { kind: 'mutex.skipped', request, past: peer } }));
-    return then({ state: allowed.state, effects: skipped }, (next) => enterSection(next, allowed.token, now));
+    return join({ state: allowed.state, effects: skipped }, enterSection(allowed.state, allowed.token, now));
   }
 
   function enterSection(state: MutexState, token: FencingToken | null, now: Reading): MutexStep {
@@ -161,7 +155,7 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
 
   function applySectionStep(state: MutexState, { section, effects, over }: SectionStep, now: Reading): MutexStep {
     const stepped = { state: { ...state, section }, effects };
-    return over ? then(stepped, (next) => exitSection(next, now)) : stepped;
+    return over ? join(stepped, exitSection(stepped.state, now)) : stepped;
   }
 
   function exitSection(state: MutexState, now: Reading): MutexStep {
@@ -175,8 +169,11 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
         { kind: 'emit', event: { kind: 'mutex.exited', request: contender.request, held: elapsed(since, now.mono) } },
       ],
     };
-    const released = then(exited, (next) => lock.run(next, now, (impl, lockState, context) => impl.release(lockState, context)));
-    return then(released, (next) => scheduleNextRequest(next, now));
+    const released = join(
+      exited,
+      lock.run(idle, now, (impl, lockState, context) => impl.release(lockState, context)),
+    );
+    return join(released, scheduleNextRequest(released.state, now));
   }
 
   function scheduleNextRequest(state: MutexState, now: Reading): MutexStep {
@@ -200,4 +197,3 @@ const mayBeBlocked = ({ blockedOn, contender }: MutexState): boolean =>
   blockedOn.length > 0 || (contender.phase === 'wanted' && contender.suspects.size > 0);
 
 const join: (first: MutexStep, second: MutexStep) => MutexStep = joinTransitions;
-const then: (result: MutexStep, next: (state: MutexState) => MutexStep) => MutexStep = chainTransition;

@@ -157,13 +157,14 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
 
   function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
-    if (message.kind === 'heartbeat.beat') return receiveHeartbeat(state, input, now);
-    if (message.kind === 'node.leader') return sendTo(state, from, leaderMessageOf(state.election.leadership));
-    const term = isCommand(message.kind) && 'term' in message ? message.term : null;
+    const { kind } = message;
+    if (kind === 'heartbeat.beat') return receiveHeartbeat(state, input, now);
+    if (kind === 'node.leader') return sendTo(state, from, leaderMessageOf(state.election.leadership));
+    const term = isCommand(kind) && 'term' in message ? message.term : null;
     if (term !== null && isStale(state.election.leadership, term)) {
-      return emitEvent(state, { kind: 'election.stale', from, message: message.kind, term });
+      return emitEvent(state, { kind: 'election.stale', from, message: kind, term });
     }
-    if (message.kind !== 'cristian.request') return route(state, input, message.kind, now);
+    if (kind !== 'cristian.request') return route(state, input, kind, now);
     const reply = answerTimeRequest(state.clock.state.sync, message, input.departed, now, selfSlew(state, now));
     return reply === undefined ? ignoreInput(state, input) : sendTo(state, from, reply);
   }

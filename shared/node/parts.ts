@@ -34,24 +34,25 @@ export function partsOf(config: NodeConfig, program: ProgramParts) {
 
   function stepDetector(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const { state: next, effects } = detector.step(state.detector, input as Input<Detector>, now);
-    return relayAll({ state: { ...state, detector: next }, effects }, now);
+    return relayAll({ state: withParts(state, next, state.election, state.clock, state.mutex), effects }, now);
   }
 
   function stepElection(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const { state: next, effects } = electionFor(state.setup).step(state.election, input as Input<Election>, now);
-    return relayAll({ state: next === state.election ? state : { ...state, election: next }, effects }, now);
+    return relayAll({ state: next === state.election ? state : withParts(state, state.detector, next, state.clock, state.mutex), effects }, now);
   }
 
   function stepClock(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const step = clocks(state.setup.discipline).step(state.clock, input, now);
-    return step === undefined ? ignoreInput(state, input) : { state: { ...state, clock: step.state }, effects: step.effects };
+    if (step === undefined) return ignoreInput(state, input);
+    return { state: withParts(state, state.detector, state.election, step.state, state.mutex), effects: step.effects };
   }
 
   function stepMutex(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     const lock = lockFor(state.setup);
     if (lock === undefined || state.mutex === undefined) return ignoreInput(state, input);
     const { state: next, effects } = lock.step(state.mutex, input as Input<MutexTypes>, now);
-    return { state: next === state.mutex ? state : { ...state, mutex: next }, effects };
+    return { state: next === state.mutex ? state : withParts(state, state.detector, state.election, state.clock, next), effects };
   }
 
   function relayAll(step: MemberStep, now: Reading): MemberStep {
@@ -84,6 +85,15 @@ export function partsOf(config: NodeConfig, program: ProgramParts) {
     );
   }
 }
+
+/** The state with new parts. Nearly every input needs one, and an object literal takes half the time of a spread. */
+const withParts = (
+  { role, setup, switchProgress }: MemberState,
+  detector: MemberState['detector'],
+  election: MemberState['election'],
+  clock: MemberState['clock'],
+  mutex: MemberState['mutex'],
+): MemberState => ({ role, setup, switchProgress, detector, election, clock, mutex });
 
 /**
  * Caches the result of `make` for each setup object (the algorithms that a node runs). The result is needed for every input, and a node keeps the

@@ -84,7 +84,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   function receive(state: MemberState, input: Message, now: Reading): MemberStep {
     const { from, message } = input;
-    switch (message.kind) {
+    const { kind } = message;
+    switch (kind) {
       case 'heartbeat.beat': {
         const step = run(state, input, now);
         return isBehind(message, step.state) ? joinSteps(step, sendNewestSetup(step.state, from)) : step;
@@ -100,7 +101,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
         return joinSteps(step, handleNewerToken(step.state, message, now));
       }
       default: {
-        const part = switchedPartOf(message.kind);
+        const part = switchedPartOf(kind);
         if (part !== undefined && (message.setup ?? 0) !== state.setup.since[part]) return handleOtherSetup(state, input);
         if (part !== 'mutex' || !isClosed(state)) return run(state, input, now);
         const opened = open(state, now);

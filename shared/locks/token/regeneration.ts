@@ -10,7 +10,7 @@
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, sum } from '../../time.ts';
 import { type Epochs, type WithEpoch, withEpochs } from '../epochs.ts';
-import type { Context, Lock, LockEffect, Move } from '../lock.ts';
+import { type Context, type Lock, type LockEffect, type Move, mapMessages, withState } from '../lock.ts';
 import type { Report, Upkeep } from './messages.ts';
 import { compareReports, evaluateReports } from './token-loss.ts';
 
@@ -119,14 +119,14 @@ export function withTokenRegeneration<S, M extends Message, T extends string>(
   }
 
   /** Applies a step of the lock. Each transfer of the token adds one hop. */
-  function applyMove(s: State, [epochState, ...effects]: Move<Epochs<S, M>, WithEpoch<M>, T>): Next {
+  function applyMove(s: State, move: Move<Epochs<S, M>, WithEpoch<M>, T>): Next {
     let { location } = s;
-    const stamped = effects.map((effect) => {
-      if (!('to' in effect) || effect.message.kind !== transfer) return effect;
-      location = { hop: location.hop + 1, count: location.count, at: effect.to, ended: false };
-      return { to: effect.to, message: { ...effect.message, hop: location.hop, count: location.count } };
+    const stamped = mapMessages(move, ({ to, message }) => {
+      if (message.kind !== transfer) return message;
+      location = { hop: location.hop + 1, count: location.count, at: to, ended: false };
+      return { ...message, hop: location.hop, count: location.count };
     });
-    return [{ ...s, epochState, location }, ...stamped];
+    return withState(stamped, { ...s, epochState: move[0], location });
   }
 
   /**
