@@ -10,13 +10,15 @@ import * as oscillators from '../clocks/oscillator.ts';
 import { boundOf, offsetOf, type SyncState, steadyBoundOf } from '../clocks/sync-state.ts';
 import type { LamportTime } from '../logical/lamport.ts';
 import type { ClockSegment } from '../oracle.ts';
-import { type Adjustment, formatTerm, type Reading } from '../protocol.ts';
+import { type Adjustment, formatTerm, type Reading, type Term } from '../protocol.ts';
 import { type ClockTime, elapsed, type MonoTime, type Ppm, ppm, type RawTime, type TrueTime } from '../time.ts';
 
 export class VirtualClock {
   #oscillator: oscillators.Oscillator;
   #discipline: disciplined.CorrectionState = disciplined.noCorrection;
   #advancedTo: TrueTime;
+  /** The term of the last segment, with its text. Checkers compare that text for every segment, which is fast if it is the same string. */
+  #lastTerm: { readonly term: Term; readonly text: string } | undefined;
 
   constructor(oscillator: oscillators.Oscillator) {
     this.#oscillator = oscillator;
@@ -114,8 +116,13 @@ export class VirtualClock {
       steadyPpm: steadyUs === undefined ? undefined : perTrueTime(sync.errorBound?.steady?.growth ?? ppm(0)),
       status: sync.status,
       leader: sync.leader ?? null,
-      term: sync.term === undefined ? null : formatTerm(sync.term),
+      term: sync.term === undefined ? null : this.#textOf(sync.term),
     };
+  }
+
+  #textOf(term: Term): string {
+    if (this.#lastTerm?.term !== term) this.#lastTerm = { term, text: formatTerm(term) };
+    return this.#lastTerm.text;
   }
 
   /** `at` if the clock has not been advanced to it yet, and otherwise infinity. */

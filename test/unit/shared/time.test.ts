@@ -140,3 +140,8 @@ describe('a duration as text', () => {
     );
   });
 });
+
+it.each([0.5, -0.5, 1.5, -1.5, 0.49999999999999994, -0.5000000000000001, -0, -1e-20, 2 ** 52 + 1, Number.POSITIVE_INFINITY, Number.NaN])(
+  '`microseconds` rounds %d as `Math.round` does, but never to -0',
+  (n) => expect(microseconds(n)).toBe(Math.round(n) + 0),
+);
