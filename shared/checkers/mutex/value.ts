@@ -75,8 +75,10 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
         const { node } = event;
         acknowledged += 1;
         // If the section began before the start of this history, the ledger's event may also be from before that start. A ledger that seems to be
-        // down but replies is running, and only its events are missing.
+        // down but replies is running, and only its events are missing. A reply before the ledger's first event is from an earlier incarnation,
+        // whose events a console that started later cannot get.
         if (
+          (ledger === undefined && closed === 0) ||
           unacknowledged.delete(sectionKey(event)) ||
           !cluster.inside.has(node) ||
           possiblyWritten.has(node) ||

@@ -1,6 +1,6 @@
 /** Tests each lock invariant on histories in which it holds, is violated, or is violated with an explanation. */
 import { describe, expect, it } from 'vitest';
-import type { MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
+import { MutexChecker, type MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { microseconds, seconds } from '../../../../shared/time.ts';
 import { MutexHistory, term, token } from './mutex-history.ts';
@@ -63,6 +63,15 @@ describe('mutex.fencing and ledger.value', () => {
     expect(verdictOf(history.requests(2).enters(2, 1, token(2)).emit(2, { kind: 'mutex.written', request: 1, value: 2 }), 'ledger.value')).toBe(
       'bug',
     );
+  });
+  it("accept an acknowledged write from before the ledger's first event, as a console sees it that started after the ledger restarted", () => {
+    const checker = new MutexChecker({ algorithm: 'central-lease' });
+    const observe = checker.observe.bind(checker);
+    checker.observe = (event) => (event.node === 103 && event.incarnation === 1 ? undefined : observe(event));
+    const history = new MutexHistory({ algorithm: 'central-lease' }, 3, checker);
+    history.requests(1).enters(1, 1, token(1)).emit(1, { kind: 'mutex.written', request: 1, value: 1 }).leaves(1).after(1);
+    history.emit(103, { kind: 'node.started', name: 'ledger', role: 'ledger' }, 2).runsSection(2).accepts(2, 1, 'close', token(2), 2);
+    expect(verdictOf(history, 'ledger.value')).toBe('holds');
   });
   it("wait a minute for the ledger's report of a write", () => {
     const verdictsAfter = (late: number): readonly string[] => {
