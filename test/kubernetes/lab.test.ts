@@ -196,7 +196,8 @@ test('a partition gives two leaders, and heals', async () => {
 test('Prometheus answers every query of the dashboards, and Grafana has them', async () => {
   await inject('step', 'laptop', '100us');
   await inject('elect', 'kmc');
-  await settle('an election');
+  // One panel shows only faults that are active during a scrape.
+  await inject('lie', 'laptop', '5ms');
   // Whether the hosts' clocks have an error bound depends on the cluster.
   const queries = panelQueries.filter(({ expr }) => expr !== 'lockstep_true_time_error_seconds > 0');
   await prometheus.query('lockstep_true_time_error_seconds > 0');
@@ -209,6 +210,8 @@ test('Prometheus answers every query of the dashboards, and Grafana has them', a
     return unanswered;
   };
   await eventually('every query has an answer of the right shape', podMs, findErrors, (errors) => errors.length === 0, 1_000);
+  await inject('lie', 'laptop', '0ms');
+  await settle('an election and two clock faults');
   report(`Prometheus answered ${queries.length} queries`);
   expect((await prometheus.rules()).filter(({ health }) => health !== 'ok')).toEqual([]);
   for (const { uid } of dashboards) expect(await json(`http://127.0.0.1:3000/api/dashboards/uid/${uid}`)).toMatchObject({ dashboard: { uid } });
