@@ -32,10 +32,29 @@ const pauseEnders: readonly string[] = ['resume', 'kill', 'crash', 'wipe', 'stop
 const affectsHeartbeats = (entry: Entry): entry is TimedFault =>
   isLinkCommandName(entry.verb) || ['pause', 'stall', ...pauseEnders].includes(entry.verb);
 
+/** For each entry of a sorted timeline, the first later entry that ends its fault, if any. */
+function findEnders(timeline: readonly TimedFault[]): readonly (TimedFault | undefined)[] {
+  let nextHeal: TimedFault | undefined;
+  /** By node. `resume` ends a pause, but not a stall. */
+  const nextEnder = { pause: new Map<string, TimedFault>(), stall: new Map<string, TimedFault>() };
+  const backwards = timeline.toReversed().map((entry) => {
+    if (entry.verb === 'heal') nextHeal = entry;
+    if (isLinkFault<string>(entry)) return nextHeal;
+    if (entry.verb === 'pause' || entry.verb === 'stall') return nextEnder[entry.verb].get(entry.node);
+    if ('node' in entry && pauseEnders.includes(entry.verb)) {
+      nextEnder.pause.set(entry.node, entry);
+      if (entry.verb !== 'resume') nextEnder.stall.set(entry.node, entry);
+    }
+    return undefined;
+  });
+  return backwards.toReversed();
+}
+
 /** `start` is the true time at which the timeline starts. */
 export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, start: TrueTime): readonly BrokenAssumption[] {
   const { nodes, loss, delay, links = [] } = scenario;
   const timeline = scenario.timeline.filter(affectsHeartbeats).toSorted((a, b) => a.at - b.at);
+  const enders = findEnders(timeline);
   const ids = new Map(nodes.map(({ name, id }) => [name, id]));
   const idOf = (name: string): NodeId => ids.get(name) as NodeId;
   const members = nodes.filter(({ role }) => role === 'member');
@@ -72,17 +91,10 @@ export function heartbeatFaults(scenario: Scenario, detector: DetectorConfig, st
     rulesOfFault(mapFaultNodes(fault, idOf)).flatMap((rule) => brokenByRule(rule, spanOf(at, 'lasts' in fault ? fault.lasts : undefined, heal)));
 
   function brokenByFault(fault: TimedFault, i: number): readonly BrokenAssumption[] {
-    const next = (isEnd: (other: TimedFault) => boolean): TimedFault | undefined => timeline.find((other, j) => j > i && isEnd(other));
-    if (isLinkFault<string>(fault)) {
-      const heal = next(({ verb }) => verb === 'heal');
-      return brokenByLinkFault(fault, fault.at, heal);
-    }
+    if (isLinkFault<string>(fault)) return brokenByLinkFault(fault, fault.at, enders[i]);
     if (fault.verb !== 'pause' && fault.verb !== 'stall') return [];
-    const { node, verb, at, lasts } = fault;
-    const end = next(
-      (other) => 'node' in other && other.node === node && pauseEnders.includes(other.verb) && (other.verb !== 'resume' || verb === 'pause'),
-    );
-    return [{ assumption: 'no-long-pause', of: [idOf(node)], ...spanOf(at, lasts, end), description: `${node} is paused`, proof: [] }];
+    const { node, at, lasts } = fault;
+    return [{ assumption: 'no-long-pause', of: [idOf(node)], ...spanOf(at, lasts, enders[i]), description: `${node} is paused`, proof: [] }];
   }
 
   const always = spanOf(none, undefined);

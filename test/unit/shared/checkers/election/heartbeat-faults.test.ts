@@ -21,6 +21,12 @@ it.each([
   [{ timeline: ['1s pause mit', '2s kill mit'] }, ['no-long-pause [2] 1-2']],
   [{ timeline: ['1s pause mit --for 4s'] }, ['no-long-pause [2] 1-5']],
   [{ timeline: ['1s partition kmc / mit', '2s heal'] }, ['no-loss [1,2] 1-2', 'no-loss [2,1] 1-2']],
+  [
+    { timeline: ['1s pause mit', '2s resume mit', '3s pause mit', '4s resume mit', '5s pause mit'] },
+    ['no-long-pause [2] 1-2', 'no-long-pause [2] 3-4', 'no-long-pause [2] 5-Infinity'],
+  ],
+  [{ timeline: ['1s stall mit 9s', '2s resume mit', '3s kill mit'] }, ['no-long-pause [2] 1-3']],
+  [{ timeline: ['1s heal', '2s partition kmc / mit', '3s heal', '4s heal'] }, ['no-loss [1,2] 2-3', 'no-loss [2,1] 2-3']],
   [{ links: ['duplicate all 0.5', 'delay all constant:50ms'] }, []],
 ])('finds the faults of %j', (fields, expected) => {
   expect(faultsOf(fields).map(({ assumption, of, from, until }) => `${assumption} [${of}] ${from / 1e6}-${until / 1e6}`)).toEqual(expected);
