@@ -13,6 +13,7 @@ const term = (number: number, node: number): Term => ({ number, node: nodeId(nod
 class Ring {
   readonly #observer = new Observer({ aftermath: none });
   readonly #rings = ringInvariants(this.#observer);
+  readonly #dispatch = dispatchTo([this.#rings.on]);
   #lamport = 0;
   /** For each message, its last sender and the Lamport time of that send. */
   readonly #lastSent = new Map<string, object>();
@@ -28,15 +29,15 @@ class Ring {
   }
   /** The node receives the message from its last sender and forwards it, `times` times. */
   forwards(node: number, message: object, times = 1): this {
-    for (let i = 0; i < times; i++) {
-      this.#emit(node, { kind: 'message.received', message, ...this.#lastSent.get(JSON.stringify(message)) });
-      this.sends(node, message);
-    }
+    for (let i = 0; i < times; i++) this.receives(node, message).sends(node, message);
     return this;
+  }
+  receives(node: number, message: object): this {
+    return this.#emit(node, { kind: 'message.received', message, ...this.#lastSent.get(JSON.stringify(message)) });
   }
   #emit(node: number, body: object): this {
     const event = { node: nodeId(node), incarnation: incarnation(1), trueUs: 0, lamport: this.#lamport, ...body };
-    dispatchTo([this.#rings.on])(event as unknown as HistoryEvent);
+    this.#dispatch(event as unknown as HistoryEvent);
     return this;
   }
   verdictOf(rule: string): string | undefined {
@@ -91,6 +92,15 @@ describe('ring.hops', () => {
     kind: 'chang-roberts.elected',
     term: { ...term(2, 1), incarnation: incarnation(start) },
     hops: 0,
+  });
+
+  it.each([
+    [4_095, 'bug'],
+    [4_096, 'holds'],
+  ])('keeps the hop counts of the newest 4,096 messages: after %i others, a seventh hop gives %s', (others, verdict) => {
+    const ring = new Ring().sends(1, chang(1)).forwards(2, chang(1), 5).receives(2, chang(1));
+    for (let i = 0; i < others; i++) ring.sends(1, chang(2 + i));
+    expect(ring.sends(2, chang(1)).receives(3, chang(1)).verdictOf('ring.hops')).toBe(verdict);
   });
 
   it.each([
