@@ -16,11 +16,17 @@ import { brokenBy } from './heartbeat-faults.ts';
 /** How long a fault is kept after its end. An older fault cannot explain a suspicion. */
 const retained = seconds(600);
 
+interface Fault extends Pick<BrokenAssumption, 'of' | 'from' | 'until'> {
+  readonly event: EventOf<'link.shaped'>;
+  /** Names the affected links, for a description. */
+  readonly links: string;
+}
+
 export class RecordedLinkFaults {
   readonly #detector: DetectorConfig;
   readonly #name: (id: NodeId) => string;
   /** `of` is the sender and the receiver, or the sender alone for all of its links. */
-  #broken: readonly BrokenAssumption[] = [];
+  #faults: readonly Fault[] = [];
 
   constructor(detector: DetectorConfig, name: (id: NodeId) => string) {
     this.#detector = detector;
@@ -36,24 +42,28 @@ export class RecordedLinkFaults {
 
   /** A fault that affected the heartbeats from `sender` to `receiver` at some time between `since` and `at`. */
   find(sender: NodeId, receiver: NodeId, since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
-    return this.#broken.find(({ of: [a, b = receiver], from, until }) => a === sender && b === receiver && from <= at && until >= since);
+    for (const { event, links, of, from, until } of this.#faults) {
+      if (of[0] !== sender || (of[1] ?? receiver) !== receiver || from > at || until < since) continue;
+      // A fault is parsed only here, because parsing is slow and few faults are ever looked up.
+      const assumption = assumptionBrokenBy(event, this.#detector);
+      if (assumption !== undefined)
+        return { assumption, of, from, until, description: `${links} ${assumption === 'no-loss' ? 'loses' : 'delays'} heartbeats`, proof: [event] };
+    }
+    return undefined;
   }
 
   #begin(event: EventOf<'link.shaped'>): void {
-    const assumption = assumptionBrokenBy(event, this.#detector);
-    if (assumption === undefined) return;
     const { node, to, lasts, trueUs: from } = event;
-    const fault = { assumption, from, until: lasts === null ? forever : later(from, lasts), proof: [event] };
-    const effect = `${assumption === 'no-loss' ? 'loses' : 'delays'} heartbeats`;
+    const until = lasts === null ? forever : later(from, lasts);
     const added =
       to.length === 0
-        ? [{ ...fault, of: [node], description: `every link from ${this.#name(node)} ${effect}` }]
-        : to.map((id) => ({ ...fault, of: [node, id], description: `the link from ${this.#name(node)} to ${this.#name(id)} ${effect}` }));
-    this.#broken = [...this.#broken.filter(({ until }) => later(until, retained) >= from), ...added];
+        ? [{ event, from, until, of: [node], links: `every link from ${this.#name(node)}` }]
+        : to.map((id) => ({ event, from, until, of: [node, id], links: `the link from ${this.#name(node)} to ${this.#name(id)}` }));
+    this.#faults = [...this.#faults.filter((fault) => later(fault.until, retained) >= from), ...added];
   }
 
   #end(sender: NodeId, at: TrueTime): void {
-    this.#broken = this.#broken.map((broken) => (broken.of[0] === sender && broken.until > at ? { ...broken, until: at } : broken));
+    this.#faults = this.#faults.map((fault) => (fault.of[0] === sender && fault.until > at ? { ...fault, until: at } : fault));
   }
 }
 
