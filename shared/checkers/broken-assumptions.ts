@@ -70,9 +70,10 @@ export class BrokenAssumptions {
   /** Ends the open record of this assumption for these nodes, if there is one. */
   end(assumption: Assumption, of: readonly NodeId[], at: TrueTime): void {
     const byNodes = this.#records.get(assumption);
-    const records = byNodes?.get(of.join());
-    if (records?.at(-1)?.until === forever)
-      byNodes?.set(of.join(), [...records.slice(0, -1), { ...(records.at(-1) as BrokenAssumption), until: at }]);
+    if (byNodes === undefined) return;
+    const key = of.join();
+    const records = byNodes.get(key);
+    if (records?.at(-1)?.until === forever) byNodes.set(key, [...records.slice(0, -1), { ...(records.at(-1) as BrokenAssumption), until: at }]);
   }
 
   /**

@@ -11,8 +11,9 @@ import { boundChecker } from './clock/bound.ts';
 import { monotonicChecker } from './clock/monotonic.ts';
 import { type ProgressLimits, progressChecker } from './clock/progress.ts';
 import type { Tallies } from './clock/tally.ts';
+import { Dispatcher } from './dispatcher.ts';
 import { Hosts } from './hosts.ts';
-import { combineCheckers, dispatchTo, type HistoryListener, type InvariantGroup } from './invariant-checker.ts';
+import { combineCheckers, type InvariantGroup, routeTo } from './invariant-checker.ts';
 import { Observer } from './observer.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -42,25 +43,26 @@ export class ClockChecker {
   /** The counts behind the verdicts so far. */
   readonly tallies: () => Tallies;
   readonly #invariants: InvariantGroup;
-  readonly #dispatch: HistoryListener;
-  #now = 0 as TrueTime;
+  readonly #dispatcher: Dispatcher;
 
-  constructor({
-    rho,
-    leastDelay = none,
-    average: rule = 'gamma',
-    gamma = berkeleyDefaults.gamma,
-    period = seconds(2),
-    progress: limits,
-  }: ClockAssumptions) {
+  /** Checkers that share a `dispatcher` all receive the events that any of them is given. */
+  constructor(
+    { rho, leastDelay = none, average: rule = 'gamma', gamma = berkeleyDefaults.gamma, period = seconds(2), progress: limits }: ClockAssumptions,
+    dispatcher: Dispatcher = new Dispatcher(),
+  ) {
     const { hosts } = this;
-    const observer = new Observer({
-      aftermath: microseconds(aftermathPeriods * period),
-      drift: rho,
-      minDelay: leastDelay,
-      timeUncertainty: (from, to) => hosts.uncertaintyBetween(from, to),
-      disabledSafeguards: rulesWithoutOutlierCheck.includes(rule) ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` } : {},
-    });
+    const observer = new Observer(
+      {
+        aftermath: microseconds(aftermathPeriods * period),
+        drift: rho,
+        minDelay: leastDelay,
+        timeUncertainty: (from, to) => hosts.uncertaintyBetween(from, to),
+        disabledSafeguards: rulesWithoutOutlierCheck.includes(rule)
+          ? { 'guarded-average': `the averaging rule ${rule} does not reject outliers` }
+          : {},
+      },
+      dispatcher.cluster,
+    );
     this.observer = observer;
     this.bound = boundChecker(observer, hosts);
     const { segments } = this.bound;
@@ -74,15 +76,15 @@ export class ClockChecker {
       'clock.monotonic': monotonic.tally(),
       'berkeley.average': average.tally(),
     });
-    this.#dispatch = dispatchTo([...observer.handlers, ...this.#invariants.handlers, this.bound.on, observer.cluster.on]);
+    this.#dispatcher = dispatcher;
+    dispatcher.subscribe({ observer, route: routeTo([...observer.handlers, ...this.#invariants.handlers, this.bound.on]) });
   }
 
   observe(event: HistoryEvent): void {
-    this.#now = event.trueUs;
-    this.#dispatch(event);
+    this.#dispatcher.observe(event);
   }
 
-  verdicts(at: TrueTime = this.#now): readonly Verdict[] {
+  verdicts(at: TrueTime = this.#dispatcher.now): readonly Verdict[] {
     return [...this.bound.verdicts(at), ...this.#invariants.verdicts(at)];
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The state of the cluster according to the history so far: which nodes are up, which leader each follows, which peers each suspects, and which nodes
- * are in the critical section.
+ * The state of the cluster according to the history so far: which nodes are up, which leader each follows, which peers each suspects, which nodes
+ * are in the critical section, and which links are losing messages.
  *
  * This class receives each event after the checkers do, so the checkers see the state just before the event.
  */
@@ -16,12 +16,16 @@ type Switched = EventOf<'node.switched'>;
 type DetectorState = ReadonlyMap<NodeId, 'suspected' | 'trusted'>;
 const emptyDetectorState: DetectorState = new Map();
 
+/** One number for a directed link: ids are below 10,000. */
+export const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;
+
 export class Cluster {
+  /** Members are only ever added. */
   readonly members = new Set<NodeId>();
   /** The incarnation of each running node. */
   readonly up = new Map<NodeId, number>();
-  /** The highest incarnation ever seen of each node. */
-  readonly newest = new Map<NodeId, number>();
+  /** The highest incarnation ever seen of each node. It is read for every event, so it is an array by id. */
+  readonly newest: number[] = [];
   readonly follows = new Map<NodeId, Elected>();
   /** Every term that has had a leader. */
   readonly ledTerms = new Set<string>();
@@ -41,13 +45,15 @@ export class Cluster {
    * peer.
    */
   #allTrusted: boolean | undefined;
+  #ids: readonly NodeId[] = [];
+  readonly #consecutiveLosses = new Map<number, number>();
   readonly on: EventHandlers = {
     'node.started': ({ node, name, role, incarnation }) => {
       this.#clearNode(node);
       this.#names.set(node, name);
       if (role === 'member') this.members.add(node);
       this.up.set(node, incarnation);
-      this.newest.set(node, Math.max(incarnation, this.newest.get(node) ?? 0));
+      this.newest[node] = Math.max(incarnation, this.newest[node] ?? 0);
     },
     'node.stopped': ({ node }) => {
       this.#clearNode(node);
@@ -68,15 +74,21 @@ export class Cluster {
       this.#setPeerStatus(event, 'suspected');
     },
     'heartbeat.trusted': (event) => this.#setPeerStatus(event, 'trusted'),
-    'mutex.requested': (event) => this.requested.set(event.node, event),
-    'mutex.entered': (event) => this.inside.set(event.node, event),
-    'mutex.exited': ({ node }) => this.inside.delete(node),
+    'mutex.requested': (event, node) => this.requested.set(node, event),
+    'mutex.entered': (event, node) => this.inside.set(node, event),
+    'mutex.exited': (_, node) => this.inside.delete(node),
+    'message.dropped': ({ node, to }) => this.#countLoss(node, to),
+    'message.unanswered': ({ node, to }) => this.up.has(to) && this.#countLoss(node, to),
+    'message.received': (event, node) => {
+      if (this.#consecutiveLosses.size > 0) this.#consecutiveLosses.delete(linkKey(event.from, node));
+    },
   };
   readonly observe = dispatchTo([this.on]);
 
   /** All members, in id order. */
   get ids(): readonly NodeId[] {
-    return [...this.members].toSorted((a, b) => a - b);
+    if (this.#ids.length !== this.members.size) this.#ids = [...this.members].toSorted((a, b) => a - b);
+    return this.#ids;
   }
   /** The members that are up. */
   get live(): readonly NodeId[] {
@@ -109,6 +121,13 @@ export class Cluster {
     return this.live.flatMap((id) => [...this.detectorStateOf(id)]).find(([peer, status]) => status === 'suspected' && this.up.has(peer))?.[0];
   }
 
+  isLeader(id: NodeId): boolean {
+    return this.follows.get(id)?.leader === id;
+  }
+  /** The number of messages lost on a link since the last one arrived. */
+  lossesOn(from: NodeId, to: NodeId): number {
+    return this.#consecutiveLosses.get(linkKey(from, to)) ?? 0;
+  }
   detectorStateOf(id: NodeId): DetectorState {
     const known = this.#detectors.get(id);
     return known !== undefined && known.start === this.up.get(id) ? known.of : emptyDetectorState;
@@ -130,6 +149,10 @@ export class Cluster {
   #setPeerStatus({ node, incarnation, peer }: EventOf<'heartbeat.suspected' | 'heartbeat.trusted'>, status: 'suspected' | 'trusted'): void {
     this.#allTrusted = undefined;
     this.#detectors.set(node, { start: incarnation, of: new Map(this.detectorStateOf(node)).set(peer, status) });
+  }
+
+  #countLoss(from: NodeId, to: NodeId): void {
+    this.#consecutiveLosses.set(linkKey(from, to), this.lossesOn(from, to) + 1);
   }
 
   #clearNode(node: NodeId): void {

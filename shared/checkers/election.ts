@@ -12,6 +12,7 @@ import { electionDescriptorOf, isElectionKind } from '../elections/index.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Duration, half, microseconds, minus, type TrueTime } from '../time.ts';
 import { type BrokenAssumption, forever } from './broken-assumptions.ts';
+import { Dispatcher, type SetupEvent } from './dispatcher.ts';
 import { agreement } from './election/agreement.ts';
 import { RecordedLinkFaults } from './election/link-faults.ts';
 import { oneLeader } from './election/one-leader.ts';
@@ -20,7 +21,7 @@ import { ringInvariants } from './election/rings.ts';
 import { detectorInvariant } from './election/suspicions.ts';
 import { termInvariants } from './election/terms.ts';
 import { type FinishedElection, type Setting, trackElections } from './election/tracker.ts';
-import { combineCheckers, dispatchTo, type HistoryListener, type InvariantChecker, type InvariantGroup } from './invariant-checker.ts';
+import { combineCheckers, type InvariantChecker, type InvariantGroup, type Route, routeTo } from './invariant-checker.ts';
 import { Observer } from './observer.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from './verdict.ts';
 
@@ -28,55 +29,63 @@ export class ElectionChecker {
   readonly observer: Observer;
   readonly #terms: InvariantChecker;
   readonly #elections: ReturnType<typeof trackElections> | undefined;
-  readonly #configured: ElectionConfig;
   readonly #unrecorded: readonly BrokenAssumption[];
   readonly #linkFaults: RecordedLinkFaults;
+  readonly #dispatcher: Dispatcher;
   /** The current election configuration and its invariants. */
   #config: ElectionConfig;
   #invariants: InvariantGroup;
-  #dispatch: HistoryListener;
+  #route: Route;
   #earlierVerdicts: readonly Verdict[] = [];
   #wasSwitched = false;
-  #now = 0 as TrueTime;
+  /** The verdicts just before the current event, if that event may change the algorithm. */
+  #verdictsBefore: readonly Verdict[] | undefined;
 
   /**
    * With a `setting`, the message counts of an election are compared with its algorithm's formula. `unrecorded` lists the faults that affect
-   * heartbeats and that the history does not show (see `heartbeatFaults`).
+   * heartbeats and that the history does not show (see `heartbeatFaults`). Checkers that share a `dispatcher` all receive the events
+   * that any of them is given.
    */
-  constructor(config: ElectionConfig = electionDefaults, setting?: Setting, unrecorded: readonly BrokenAssumption[] = []) {
+  constructor(
+    config: ElectionConfig = electionDefaults,
+    setting?: Setting,
+    unrecorded: readonly BrokenAssumption[] = [],
+    dispatcher: Dispatcher = new Dispatcher(),
+  ) {
+    this.#dispatcher = dispatcher;
     this.#unrecorded = unrecorded;
-    this.observer = new Observer({
-      // A fault's effects end after the longest time that an election may take.
-      aftermath: (settlingTimeOf(config, 0) - 1) as Duration,
-      maxDelay: half(config.answerWithin),
-      // Only election messages are checked for lateness. A late heartbeat appears in the history as a suspicion instead.
-      isAwaited: isElectionKind,
-      drift: config.leaseRho,
-    });
+    this.observer = new Observer(
+      {
+        // A fault's effects end after the longest time that an election may take.
+        aftermath: (settlingTimeOf(config, 0) - 1) as Duration,
+        maxDelay: half(config.answerWithin),
+        // Only election messages are checked for lateness. A late heartbeat appears in the history as a suspicion instead.
+        isAwaited: isElectionKind,
+        drift: config.leaseRho,
+      },
+      dispatcher.cluster,
+    );
     for (const id of setting?.members ?? []) this.observer.cluster.members.add(id);
     this.#linkFaults = new RecordedLinkFaults(config.detector, (id) => this.observer.cluster.name(id));
     this.#terms = termInvariants(this.observer);
     this.#elections = setting && trackElections(this.observer, setting, () => this.#config);
-    this.#configured = config;
     this.#config = config;
-    [this.#invariants, this.#dispatch] = this.#invariantsOf(config);
+    [this.#invariants, this.#route] = this.#invariantsOf(config);
+    dispatcher.subscribe({
+      observer: this.observer,
+      route: (kind, messageKind) => this.#route(kind, messageKind),
+      beforeSetup: (event) => this.#takeVerdictsBefore(event),
+      afterSetup: () => this.#verdictsBefore && this.#switchTo(dispatcher.cluster.electionConfig(config), this.#verdictsBefore),
+    });
   }
 
   observe(event: HistoryEvent): void {
-    this.#now = event.trueUs;
-    // A node that has just started or switched has no leader yet under the new algorithm. That must not count against the old algorithm, so take the
-    // verdicts before handling the event. Before the first switch, a start cannot change the algorithm. The verdicts are then skipped, because they
-    // compare all pairs of members and are slow.
-    const { kind } = event;
-    this.#wasSwitched ||= kind === 'node.switched';
-    const found = kind === 'node.switched' || (kind === 'node.started' && this.#wasSwitched) ? this.#invariants.verdicts(event.trueUs) : undefined;
-    this.#dispatch(event);
-    if (found !== undefined) this.#switchTo(this.observer.cluster.electionConfig(this.#configured), found);
+    this.#dispatcher.observe(event);
   }
 
   /** The verdicts at time `at`, assuming that nothing has happened since the last event. */
   verdicts(at?: TrueTime): readonly Verdict[] {
-    const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
+    const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
     return mergeVerdicts([...this.#terms.verdicts(now), ...this.#invariants.verdicts(now)], this.#earlierVerdicts);
   }
 
@@ -85,7 +94,7 @@ export class ElectionChecker {
     return this.#elections?.last(at);
   }
 
-  #invariantsOf(config: ElectionConfig): readonly [InvariantGroup, HistoryListener] {
+  #invariantsOf(config: ElectionConfig): readonly [InvariantGroup, Route] {
     const { observer } = this;
     const settle = (): Duration => settlingTimeOf(config, observer.cluster.members.size);
     const { anyLeads, safety } = electionDescriptorOf(config.algorithm, config.mode);
@@ -99,10 +108,17 @@ export class ElectionChecker {
       detectorInvariant(observer, config.detector, this.#unrecorded, this.#linkFaults),
     ]);
     const tracker = this.#elections === undefined ? [] : [this.#elections.on];
-    return [
-      invariants,
-      dispatchTo([this.#linkFaults.on, ...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers, observer.cluster.on]),
-    ];
+    return [invariants, routeTo([this.#linkFaults.on, ...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers])];
+  }
+
+  /**
+   * A node that has just started or switched has no leader yet under the new algorithm. That must not count against the old algorithm, so the
+   * verdicts are taken before the event is handled. Before the first switch, a start cannot change the algorithm. The verdicts are then skipped,
+   * because they compare all pairs of members and are slow.
+   */
+  #takeVerdictsBefore({ kind, trueUs }: SetupEvent): void {
+    this.#wasSwitched ||= kind === 'node.switched';
+    this.#verdictsBefore = this.#wasSwitched && kind !== 'node.opened' ? this.#invariants.verdicts(trueUs) : undefined;
   }
 
   /** Changes the invariants when a node switches to another election algorithm or mode. The other nodes follow soon. */
@@ -111,7 +127,8 @@ export class ElectionChecker {
     if (config.algorithm === before && config.mode === earlier) return;
     this.#earlierVerdicts = mergeVerdicts([], [...this.#earlierVerdicts, ...pastViolations(found, earlier === 'safe' ? `${before}, safe` : before)]);
     this.#config = config;
-    [this.#invariants, this.#dispatch] = this.#invariantsOf(config);
+    [this.#invariants, this.#route] = this.#invariantsOf(config);
+    this.#dispatcher.reroute();
   }
 }
 

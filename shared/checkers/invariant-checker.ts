@@ -1,13 +1,19 @@
 /** The interface of an invariant checker: it handles the events of a history in order, and can give its verdicts at any time. */
 import type { EventOf, HistoryEvent } from '../history.ts';
+import type { NodeId } from '../protocol.ts';
 import type { TrueTime } from '../time.ts';
 import type { Verdict } from './verdict.ts';
 
+export type EventKind = HistoryEvent['kind'];
+
+/** `node` and `at` are those of the event. Events have many shapes, which makes their fields slow to read, so these two are read once for all. */
+export type Handler<E = HistoryEvent> = (event: E, node: NodeId, at: TrueTime) => void;
+
 export type EventHandlers = {
-  readonly [K in HistoryEvent['kind']]?: (event: EventOf<K>) => void;
+  readonly [K in EventKind]?: Handler<EventOf<K>>;
 } & {
   /** Called for every event, before the handler for its kind. */
-  readonly each?: (event: HistoryEvent) => void;
+  readonly each?: Handler;
   /**
    * Selects the message kinds for which the handlers of `message.sent` and `message.received` are called. Default: all. The answer for a kind must
    * never change.
@@ -32,36 +38,57 @@ export const combineCheckers = (checkers: readonly InvariantChecker[]): Invarian
 
 export type HistoryListener = (event: HistoryEvent) => void;
 
-/**
- * Returns a listener that passes each event to the handlers in order. Most handlers ignore most events, so the list for each kind of event is cached.
- * Seven in ten events are sends and receipts, and their lists are cached for each kind of message.
- */
-export function dispatchTo(handlers: readonly EventHandlers[]): HistoryListener {
-  const byKind = new Map<string, readonly HistoryListener[]>();
-  const bySentKind: typeof byKind = new Map();
-  const byReceivedKind: typeof byKind = new Map();
+/** Selects the handlers for one kind of event, in the order in which they are called. `messageKind` is given for sends and receipts only. */
+export type Route = (kind: EventKind, messageKind: string | undefined) => readonly Handler[];
 
-  function findListeners(cache: typeof byKind, kind: HistoryEvent['kind'], messageKind?: string): readonly HistoryListener[] {
-    const listeners: HistoryListener[] = [];
-    for (const on of handlers) {
-      if (on.each !== undefined) listeners.push(on.each);
-      const handler = on[kind] as HistoryListener | undefined;
-      if (handler !== undefined && (messageKind === undefined || on.readsMessage?.(messageKind) !== false)) listeners.push(handler);
+export function routeTo(handlers: readonly EventHandlers[]): Route {
+  const tables = handlers.map((on) => ({ each: on.each, readsMessage: on.readsMessage, ofKind: new Map(Object.entries(on)) }));
+  return (kind, messageKind) => {
+    const selected: Handler[] = [];
+    for (const { each, readsMessage, ofKind } of tables) {
+      if (each !== undefined) selected.push(each);
+      const handler = ofKind.get(kind) as Handler | undefined;
+      if (handler !== undefined && (messageKind === undefined || readsMessage?.(messageKind) !== false)) selected.push(handler);
     }
-    cache.set(messageKind ?? kind, listeners);
-    return listeners;
-  }
-
-  function listenersOf(event: HistoryEvent): readonly HistoryListener[] {
-    const { kind } = event;
-    if (kind !== 'message.sent' && kind !== 'message.received') return byKind.get(kind) ?? findListeners(byKind, kind);
-    const cache = kind === 'message.sent' ? bySentKind : byReceivedKind;
-    const messageKind = event.message.kind;
-    return cache.get(messageKind) ?? findListeners(cache, kind, messageKind);
-  }
-
-  return (event) => {
-    const listeners = listenersOf(event);
-    for (let i = 0; i < listeners.length; i += 1) (listeners[i] as HistoryListener)(event);
+    return selected;
   };
+}
+
+export function callAll(handlers: readonly Handler[], event: HistoryEvent, node: NodeId, at: TrueTime): void {
+  for (let i = 0; i < handlers.length; i += 1) (handlers[i] as Handler)(event, node, at);
+}
+
+/**
+ * Caches a route. Most handlers ignore most events, so there is a list for each kind of event. Seven in ten events are sends and receipts, and these
+ * have a list for each kind of message.
+ */
+export class RouteCache {
+  readonly #route: Route;
+  readonly #byKind = new Map<string, readonly Handler[]>();
+  readonly #bySentKind = new Map<string, readonly Handler[]>();
+  readonly #byReceivedKind = new Map<string, readonly Handler[]>();
+
+  constructor(route: Route) {
+    this.#route = route;
+  }
+
+  /** `kind` is that of the event. */
+  handlersOf(event: HistoryEvent, kind: EventKind): readonly Handler[] {
+    if (kind !== 'message.sent' && kind !== 'message.received') return this.#byKind.get(kind) ?? this.#add(this.#byKind, kind);
+    const cache = kind === 'message.sent' ? this.#bySentKind : this.#byReceivedKind;
+    const messageKind = (event as EventOf<typeof kind>).message.kind;
+    return cache.get(messageKind) ?? this.#add(cache, kind, messageKind);
+  }
+
+  #add(cache: Map<string, readonly Handler[]>, kind: EventKind, messageKind?: string): readonly Handler[] {
+    const handlers = this.#route(kind, messageKind);
+    cache.set(messageKind ?? kind, handlers);
+    return handlers;
+  }
+}
+
+/** Returns a listener that passes each event to the handlers in order. */
+export function dispatchTo(handlers: readonly EventHandlers[]): HistoryListener {
+  const cache = new RouteCache(routeTo(handlers));
+  return (event) => callAll(cache.handlersOf(event, event.kind), event, event.node, event.trueUs);
 }

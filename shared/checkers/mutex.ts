@@ -12,7 +12,8 @@ import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../locks/c
 import { isKindOfLock, isLease } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, maxDriftOver, minus, type TrueTime } from '../time.ts';
-import { combineCheckers, dispatchTo, type EventHandlers, type HistoryListener, type InvariantGroup } from './invariant-checker.ts';
+import { Dispatcher } from './dispatcher.ts';
+import { callAll, combineCheckers, type EventKind, type Handler, type InvariantGroup, routeTo } from './invariant-checker.ts';
 import { trackActiveLocks } from './mutex/active-locks.ts';
 import { checkExclusion, type ExclusionChecker } from './mutex/exclusion.ts';
 import { checkFencing } from './mutex/fencing.ts';
@@ -35,39 +36,52 @@ export class MutexChecker {
   /** The checkers that continue across lock switches. */
   readonly #permanent: InvariantGroup;
   readonly #activeLocks: ReturnType<typeof trackActiveLocks>;
-  readonly #dispatch: HistoryListener;
+  readonly #dispatcher: Dispatcher;
   #current: LockCheckers | undefined;
   #previous: LockCheckers | undefined;
   #earlier: readonly Verdict[] = [];
-  #now = 0 as TrueTime;
 
-  /** `config` is the initial lock, or undefined if no lock runs at first. `heartbeat` is the heartbeat interval. */
-  constructor(config: MutexCheckerConfig | undefined, heartbeat: Duration = detectorDefaults.every) {
+  /**
+   * `config` is the initial lock, or undefined if no lock runs at first. `heartbeat` is the heartbeat interval. Checkers that share a `dispatcher` all
+   * receive the events that any of them is given.
+   */
+  constructor(config: MutexCheckerConfig | undefined, heartbeat: Duration = detectorDefaults.every, dispatcher: Dispatcher = new Dispatcher()) {
+    this.#dispatcher = dispatcher;
     const { fencing: isFenced = true, ...lock } = config ?? {};
     this.#heartbeat = heartbeat;
     this.#config = { ...mutexDefaults, ...lock };
     const { generation, algorithm, leaseRho, leaseMargin, lease, yields, links } = this.#config;
     this.#activeLocks = trackActiveLocks({ generation, mutex: config === undefined ? null : algorithm });
-    this.observer = new Observer({
-      aftermath: recoveryTime,
-      drift: leaseRho,
-      countsRestartSuspicion: true,
-      lease: minus(lease, maxDriftOver(lease, leaseRho)),
-      maxDelay: leaseMargin,
-      isAwaited: isLease,
-      isFairLoss: links === 'fair-loss' ? (kind) => isKindOfLock(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
-      disabledSafeguards: {
-        ...(isFenced ? {} : { fencing: 'fencing is off' }),
-        ...(yields ? {} : { inquiry: 'the arbiters do not send INQUIRE' }),
+    this.observer = new Observer(
+      {
+        aftermath: recoveryTime,
+        drift: leaseRho,
+        countsRestartSuspicion: true,
+        lease: minus(lease, maxDriftOver(lease, leaseRho)),
+        maxDelay: leaseMargin,
+        isAwaited: isLease,
+        isFairLoss: links === 'fair-loss' ? (kind) => isKindOfLock(this.#activeLocks.checked().mutex ?? algorithm, kind) : undefined,
+        disabledSafeguards: {
+          ...(isFenced ? {} : { fencing: 'fencing is off' }),
+          ...(yields ? {} : { inquiry: 'the arbiters do not send INQUIRE' }),
+        },
       },
-    });
+      dispatcher.cluster,
+    );
     const algorithmOf = (node: NodeId): MutexAlgorithm => this.#activeLocks.lockOf(node) ?? algorithm;
     this.#exclusion = checkExclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
     this.#permanent = combineCheckers([this.#exclusion, checkFencing(this.observer), checkLedgerValue(this.observer, this.#exclusion.causeOf)]);
     this.#current = this.#createLockCheckers();
-    const { handlers, cluster } = this.observer;
-    const currentLockHandlers: EventHandlers = { each: (event) => this.#activeLocks.isRelevant(event) && this.#current?.observe(event) };
-    this.#dispatch = dispatchTo([...handlers, ...this.#permanent.handlers, currentLockHandlers, cluster.on]);
+    const routeToPermanent = routeTo([...this.observer.handlers, ...this.#permanent.handlers]);
+    dispatcher.subscribe({
+      observer: this.observer,
+      route: (kind, messageKind) => [...routeToPermanent(kind, messageKind), ...this.#routeToCurrentLock(kind, messageKind)],
+      beforeSetup: (event) => this.#activeLocks.opens(event) && this.#switchLock(event.trueUs),
+      afterSetup: ({ kind, trueUs }) => {
+        if (kind === 'node.started' && dispatcher.cluster.latestSwitch === undefined && this.#activeLocks.resetToConfigured())
+          this.#switchLock(trueUs);
+      },
+    });
   }
 
   get entries(): number {
@@ -86,21 +100,21 @@ export class MutexChecker {
   }
 
   observe(event: HistoryEvent): void {
-    this.#now = event.trueUs;
-    const { kind } = event;
-    if ((kind === 'node.started' || kind === 'node.switched' || kind === 'node.opened') && this.#activeLocks.opens(event))
-      this.#switchLock(event.trueUs);
-    this.#dispatch(event);
-    if (kind === 'node.started' && this.observer.cluster.latestSwitch === undefined && this.#activeLocks.resetToConfigured())
-      this.#switchLock(event.trueUs);
+    this.#dispatcher.observe(event);
   }
 
   /** The verdicts at time `at`, assuming no events since the last one. Empty if no node ever requested the critical section. */
   verdicts(at?: TrueTime): readonly Verdict[] {
     if (this.observer.cluster.requested.size === 0) return [];
-    const now = Math.max(at ?? this.#now, this.#now) as TrueTime;
+    const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
     return mergeVerdicts(current, [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])]);
+  }
+
+  #routeToCurrentLock(kind: EventKind, messageKind: string | undefined): readonly Handler[] {
+    const handlers = this.#current?.route(kind, messageKind) ?? [];
+    const isRelevant = this.#activeLocks.filterFor(kind, messageKind);
+    return isRelevant === undefined ? handlers : [(event, node, at) => isRelevant(event, node) && callAll(handlers, event, node, at)];
   }
 
   /** Creates the checkers for the current lock. Undefined if no lock runs. */
@@ -119,5 +133,6 @@ export class MutexChecker {
     this.#previous = this.#current;
     this.#previous?.close(at);
     this.#current = this.#createLockCheckers();
+    this.#dispatcher.reroute();
   }
 }

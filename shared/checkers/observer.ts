@@ -6,6 +6,7 @@
  * Otherwise, if a lock revoked a grant too early, its own wrong conclusion would count as a broken assumption and hide the bug.
  */
 
+import type { HistoryEvent } from '../history.ts';
 import type { EventHandlers } from './invariant-checker.ts';
 import { AssumptionTracker } from './observer/assumption-tracker.ts';
 import { observeClocks } from './observer/clocks.ts';
@@ -20,8 +21,13 @@ export class Observer extends AssumptionTracker {
   readonly handlers: readonly EventHandlers[] = [
     this.#cuts.on,
     observeNodes(this, this.#cuts),
-    observeLinks(this),
+    ...observeLinks(this),
     observeClocks(this),
     observeSections(this, this.#cuts),
   ];
+
+  /** An earlier incarnation cannot emit events, so two processes must be using the same id. */
+  handleEarlierIncarnation(event: HistoryEvent): void {
+    this.recordBroken(event, 'unique-ids', [event.node], `two processes are running as ${this.cluster.name(event.node)}`);
+  }
 }

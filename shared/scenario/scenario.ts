@@ -8,6 +8,7 @@
 import { forever } from '../checkers/broken-assumptions.ts';
 import { progressLimitsOf } from '../checkers/clock/progress.ts';
 import { type ClockAssumptions, ClockChecker } from '../checkers/clock.ts';
+import { Dispatcher } from '../checkers/dispatcher.ts';
 import { heartbeatFaults } from '../checkers/election/heartbeat-faults.ts';
 import { createManualElectionChecker, ElectionChecker } from '../checkers/election.ts';
 import { MutexChecker } from '../checkers/mutex.ts';
@@ -192,23 +193,22 @@ export function nodeClockAssumptionsOf(
 /** All checkers that apply to a scenario. Pass them its events one by one, ordered by true time. */
 export class Checkers {
   readonly clocks: ClockChecker;
+  readonly #dispatcher = new Dispatcher();
   readonly #elections: ElectionChecker | undefined;
   readonly #mutex: MutexChecker | undefined;
 
   /** `switchesLockOn`: the cluster starts without a lock and gets one by a switch. `from`: when the timeline starts. */
   constructor(scenario: Scenario, switchesLockOn = false, from: TrueTime = 0 as TrueTime) {
     const { election, mutex, fencing = true } = scenario;
-    this.clocks = new ClockChecker(clockAssumptionsOf(scenario));
+    this.clocks = new ClockChecker(clockAssumptionsOf(scenario), this.#dispatcher);
     const config = electionConfigOf(scenario);
-    this.#elections = election && new ElectionChecker(config, undefined, heartbeatFaults(scenario, config.detector, from));
+    this.#elections = election && new ElectionChecker(config, undefined, heartbeatFaults(scenario, config.detector, from), this.#dispatcher);
     const lock = mutex && { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing };
-    this.#mutex = lock !== undefined || switchesLockOn ? new MutexChecker(lock, config.detector.every) : undefined;
+    this.#mutex = lock !== undefined || switchesLockOn ? new MutexChecker(lock, config.detector.every, this.#dispatcher) : undefined;
   }
 
   observe(event: HistoryEvent): void {
-    this.clocks.observe(event);
-    this.#elections?.observe(event);
-    this.#mutex?.observe(event);
+    this.#dispatcher.observe(event);
   }
 
   /**

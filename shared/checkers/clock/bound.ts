@@ -80,8 +80,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   const forget = (node: NodeId): boolean => segments.delete(node);
 
   const on: EventHandlers = {
-    'clock.line': (event) => {
-      const { node, trueUs: at } = event;
+    'clock.line': (event, node, at) => {
       // Check both the end of the old segment and the start of the new one.
       check(at, node);
       segments.set(node, event);

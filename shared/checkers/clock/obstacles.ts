@@ -28,10 +28,11 @@ export function trackObstacles(
 ) {
   const maxSilence = silentPeriods * limits.period;
   const name = (id: NodeId): string => cluster.name(id);
-  /** By node: its latest obstacle, the latest obstacle that affects all its followers, and the time of its latest event. */
+  /** By node: its latest obstacle, and the latest obstacle that affects all its followers. */
   const own = new Map<NodeId, Obstacle & { readonly at: number }>();
   const ofLeader = new Map<NodeId, Obstacle & { readonly at: number }>();
-  const lastEvents = new Map<NodeId, { at: TrueTime }>();
+  /** The time of each node's latest event, by id. */
+  const lastEventAt: TrueTime[] = [];
   /** Berkeley coordinators that have received a report since their last refused or finished round. */
   const answered = new Set<NodeId>();
 
@@ -60,20 +61,16 @@ export function trackObstacles(
       noteLink(event, from, 'bounded-delay', `a message from ${name(from)} reached ${name(node)} too late`);
   }
 
+  const silenceOf = (node: NodeId, at: TrueTime): number => at - (lastEventAt[node] ?? at);
   /** Must be called for every event. */
   function noteActivity(node: NodeId, at: TrueTime): void {
-    const last = lastEvents.get(node);
-    if (last === undefined) {
-      lastEvents.set(node, { at });
-      return;
-    }
-    if (at - last.at > maxSilence) noteNode(node, at - maxSilence, 'no-long-pause', describeSilence(node, at - last.at));
-    last.at = at;
+    const silence = silenceOf(node, at);
+    if (silence > maxSilence) noteNode(node, at - maxSilence, 'no-long-pause', describeSilence(node, silence));
+    lastEventAt[node] = at;
   }
-  const silenceOf = (node: NodeId, at: TrueTime): number => at - (lastEvents.get(node)?.at ?? at);
 
   const on = {
-    'clock.line': ({ node, leader, term, trueUs }) => {
+    'clock.line': ({ leader, term }, node, trueUs) => {
       const before = segments.get(node);
       if (before?.leader !== leader || before.term !== term) noteNode(node, trueUs, 'stable-leader', `the leader of ${name(node)} changed`);
     },
@@ -81,10 +78,11 @@ export function trackObstacles(
     'message.dropped': handleLoss,
     'message.unanswered': handleLoss,
     readsMessage: isClockKind,
-    'message.received': (event) => {
-      const { node, from, message, delayUs } = event;
+    'message.received': (event, node) => {
+      const { message, delayUs } = event;
       if (message.kind === 'berkeley.report') answered.add(node);
       if (delayUs < limits.longestDelay) return;
+      const { from } = event;
       const says = `${message.kind} from ${name(from)} to ${name(node)} took ${formatMs(delayUs)}, but timeouts allow for only ${formatMs(limits.longestDelay)}`;
       noteLink(event, from, 'bounded-delay', says);
     },

@@ -53,11 +53,12 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
   const latest = new Map<NodeId, HistoryEvent>();
   /** The events in `latest` for which a violation was already reported. */
   const reported = new WeakSet<HistoryEvent>();
+  /** When the next correction of each node in `latest` is due, by id. */
+  const deadlines: number[] = [];
   let corrections = 0;
 
   const isLeader = (node: NodeId): boolean => segments.get(node)?.leader === node;
-  const isOverdue = (last: HistoryEvent, at: TrueTime): boolean =>
-    at - last.trueUs > (last.kind === 'node.started' ? limits.settle : 0) + window && !isLeader(last.node);
+  const isOverdue = (node: NodeId, at: TrueTime): boolean => at > (deadlines[node] ?? at) && !isLeader(node);
   const describe = ({ node, trueUs }: HistoryEvent, at: TrueTime): string =>
     `${cluster.name(node)} was not corrected for ${((at - trueUs) / 1e6).toFixed(1)} s`;
 
@@ -72,13 +73,22 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
     return obstacle;
   }
 
-  function recordCorrection(event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>): void {
-    if (!isLeader(event.node)) corrections += 1;
-    latest.set(event.node, event);
+  function startWait(last: HistoryEvent, node: NodeId, deadline: number): void {
+    latest.set(node, last);
+    deadlines[node] = deadline;
+  }
+
+  function recordCorrection(
+    event: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>,
+    node: NodeId,
+    at: TrueTime,
+  ): void {
+    if (!isLeader(node)) corrections += 1;
+    startWait(event, node, at + window);
   }
 
   function verdicts(at: TrueTime): readonly Verdict[] {
-    const overdue = [...latest.values()].filter((last) => isOverdue(last, at)).map((last) => ({ last, obstacle: check(last, at) }));
+    const overdue = [...latest.values()].filter(({ node }) => isOverdue(node, at)).map((last) => ({ last, obstacle: check(last, at) }));
     const summary = `followers were corrected ${formatTimes(corrections)}`;
     const found = findings.verdicts(
       at,
@@ -94,12 +104,12 @@ export function progressChecker(segments: SegmentsByNode, observer: Observer, li
   return {
     on: {
       ...tracker.on,
-      each: ({ node, trueUs: at }) => {
-        const last = latest.get(node);
-        if (last !== undefined && isOverdue(last, at)) check(last, at);
+      each: (_, node, at) => {
+        const last = isOverdue(node, at) ? latest.get(node) : undefined;
+        if (last !== undefined) check(last, at);
         tracker.noteActivity(node, at);
       },
-      'node.started': (event) => event.role !== 'ledger' && latest.set(event.node, event),
+      'node.started': (event, node, at) => event.role !== 'ledger' && startWait(event, node, at + limits.settle + window),
       'node.stopped': ({ node }) => latest.delete(node),
       'berkeley.adjusted': recordCorrection,
       'cristian.read': recordCorrection,

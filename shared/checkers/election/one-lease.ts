@@ -10,7 +10,7 @@ import { later, microseconds, type TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
-import { commandTermOf } from './terms.ts';
+import { commandTermOf, isCommandKind } from './terms.ts';
 
 type Lease = EventOf<'election.lease'>;
 
@@ -36,6 +36,7 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Inv
               after: other,
             });
       },
+      readsMessage: isCommandKind,
       'message.sent': (event) => {
         const term = commandTermOf(event.message);
         if (term?.node !== event.node || cluster.members.size === 1) return;

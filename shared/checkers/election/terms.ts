@@ -75,9 +75,9 @@ export function termInvariants(observer: Observer): InvariantChecker {
       },
       'election.granted': checkTermOrder,
       readsMessage: isCommandKind,
-      'message.received': (event) => {
+      'message.received': (event, node) => {
         const term = commandTermOf(event.message);
-        if (term !== undefined) commanded.set(event.node, { term, event });
+        if (term !== undefined) commanded.set(node, { term, event });
       },
       'berkeley.adjusted': checkCommand,
       'cristian.read': checkCommand,
@@ -99,9 +99,9 @@ export function termInvariants(observer: Observer): InvariantChecker {
 }
 
 const commands = Object.values({ ...clockAlgorithms, ...elections }).flatMap((descriptor) => descriptor.commands ?? []);
-const isCommandKind = (kind: string): boolean => commands.includes(kind);
+export const isCommandKind = (kind: string): boolean => commands.includes(kind);
 /** The term of a leader's command, or `undefined` for any other message. A reply from an unsynchronised clock is not a command. */
 export function commandTermOf(message: EventOf<'message.sent'>['message']): Term | undefined {
-  const isCommand = isCommandKind(message.kind) && !('synchronized' in message && !message.synchronized);
-  return isCommand && 'term' in message ? (message.term ?? undefined) : undefined;
+  const { kind, synchronized = true, term } = message as { readonly kind: string; readonly synchronized?: boolean; readonly term?: Term | null };
+  return synchronized && isCommandKind(kind) ? (term ?? undefined) : undefined;
 }

@@ -7,12 +7,16 @@ import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '.
 import type { MutexAlgorithm } from '../../locks/config.ts';
 import { isKindOfLock } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
+import type { EventKind } from '../invariant-checker.ts';
 
 interface Lock {
   readonly generation: number;
   /** `null` if no lock runs. */
   readonly mutex: MutexAlgorithm | null;
 }
+
+/** Whether the checkers of the current lock should receive an event of this node. */
+type Filter = (event: HistoryEvent, node: NodeId) => boolean;
 
 export function trackActiveLocks(configured: Lock) {
   /** The lock being checked, the newest known lock, and the number of the latest switch. If the two locks differ, the newest one is not open yet. */
@@ -46,12 +50,23 @@ export function trackActiveLocks(configured: Lock) {
     if (!isSame(lock, newest)) newest = lock;
   }
 
-  function isRelevantMessage({ kind, node, message }: MessageTrafficEvent): boolean {
-    const { mutex, generation } = checked;
-    // A node that runs another lock ignores the message.
-    const isOfChecked = (message.setup ?? 0) === generation && (kind !== 'message.received' || isRunBy(node, checked));
-    return isOfChecked || mutex === null || !isKindOfLock(mutex, message.kind);
-  }
+  const isOfChecked: Filter = (event) => ((event as MessageTrafficEvent).message.setup ?? 0) === checked.generation;
+  const isLockMessage = (kind: string): boolean => checked.mutex !== null && isKindOfLock(checked.mutex, kind);
+  /** A node that runs another lock ignores the message. */
+  const isRelevantReceipt: Filter = (event, node) => isOfChecked(event, node) && isRunBy(node, checked);
+  const isRelevantLoss: Filter = (event, node) => isOfChecked(event, node) || !isLockMessage((event as MessageTrafficEvent).message.kind);
+
+  const noteStartOrStop: Filter = ({ kind, seq }, node) => {
+    if (kind === 'node.started' && seq > 0) known.add(node);
+    else known.delete(node);
+    return true;
+  };
+  const isRelevantRequest: Filter = (_, node) => {
+    if (!isRunBy(node, checked)) return false;
+    known.add(node);
+    return true;
+  };
+  const isRelevantMutexEvent: Filter = (event, node) => isRunBy(node, checked) && (known.has(node) || !('request' in event));
 
   return {
     checked: () => checked,
@@ -75,17 +90,18 @@ export function trackActiveLocks(configured: Lock) {
       return isAnother;
     },
 
-    /** Whether the checkers of the current lock should receive this event. */
-    isRelevant(event: HistoryEvent): boolean {
-      const { kind } = event;
-      if (kind === 'message.sent' || kind === 'message.received' || isMessageEvent(kind)) return isRelevantMessage(event as MessageTrafficEvent);
-      const { node } = event;
-      if (kind === 'node.started' || kind === 'node.stopped') known.delete(node);
-      if (kind === 'node.started' && event.seq > 0) known.add(node);
-      if (!isMutexEvent(kind)) return true;
-      if (!isRunBy(node, checked)) return false;
-      if (kind === 'mutex.requested') known.add(node);
-      return !('request' in event) || known.has(node);
+    /**
+     * The filter that must see every event of this kind, until another lock is checked. Undefined if the checkers of the current lock should receive
+     * all such events. `messageKind` is given for sends and receipts.
+     */
+    filterFor(kind: EventKind, messageKind: string | undefined): Filter | undefined {
+      if (messageKind !== undefined && !isLockMessage(messageKind)) return undefined;
+      if (kind === 'message.sent') return isOfChecked;
+      if (kind === 'message.received') return isRelevantReceipt;
+      if (isMessageEvent(kind)) return isRelevantLoss;
+      if (kind === 'node.started' || kind === 'node.stopped') return noteStartOrStop;
+      if (kind === 'mutex.requested') return isRelevantRequest;
+      return isMutexEvent(kind) ? isRelevantMutexEvent : undefined;
     },
   };
 }

@@ -73,11 +73,11 @@ export function checkBypass({ lock, descriptor, observer, cluster, waiting, isCo
     on: {
       'mutex.requested': (event: Requested) =>
         waits.set(event.node, { disturbances: observer.disturbances, passed: 0, counted: 0, epoch: undefined, receivedBy: new Set() }),
-      readsMessage: isCounted,
-      'message.received': ({ node, from, message }: EventOf<'message.received'>) => {
+      readsMessage: (kind: string) =>
+        descriptor.topology === 'ring' ? isCounted(kind) : descriptor.fairness === 'bounded-bypass' && purposeOf(kind) === 'request',
+      'message.received': ({ from, message }: EventOf<'message.received'>, node: NodeId) => {
         if (descriptor.topology === 'ring') visited.set(node, observer.disturbances);
-        else if (purposeOf(message.kind) === 'request' && descriptor.fairness === 'bounded-bypass')
-          handleRequest(node, from, 'epoch' in message ? (message.epoch ?? undefined) : undefined);
+        else handleRequest(node, from, 'epoch' in message ? (message.epoch ?? undefined) : undefined);
       },
       'mutex.entered': (event: Entered) => {
         for (const node of waiting.keys()) {

@@ -11,10 +11,10 @@ export function checkEntries({ observer, cluster, waiting }: LockRun): Invariant
   let count = 0;
 
   function check(event: HistoryEvent, isValid: boolean, problem: string): void {
-    const { node, incarnation, kind } = event;
-    const name = cluster.name(node);
-    if (!isValid) findings.recordEvent(event, `${name} ${problem}`, { of: [node] });
-    if (incarnation < (cluster.up.get(node) ?? 0)) findings.recordEvent(event, `an earlier incarnation of ${name} emitted ${kind}`, { of: [node] });
+    const { node, incarnation } = event;
+    if (!isValid) findings.recordEvent(event, `${cluster.name(node)} ${problem}`, { of: [node] });
+    if (incarnation < (cluster.up.get(node) ?? 0))
+      findings.recordEvent(event, `an earlier incarnation of ${cluster.name(node)} emitted ${event.kind}`, { of: [node] });
   }
 
   return {

@@ -6,6 +6,7 @@
  * fault or change in the cluster, such as a start, a stop, a lost message, a suspicion or a new leader.
  */
 import type { EventOf } from '../../history.ts';
+import type { Cost } from '../../locks/descriptor.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
 import type { LamportTime } from '../../logical/lamport.ts';
 import type { Purpose } from '../../model/descriptor.ts';
@@ -56,11 +57,13 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   const inTransit = new Map<NodeId, Map<LamportTime, EntryCost>>();
   /** How many messages of one sender may be in `inTransit` before those that cannot matter are removed. */
   let pruneAbove = 256;
-  const handshakes = trackHandshakes(run);
+  const handshakes = trackHandshakes();
   /** For each node, the number (`count`) of the last lease that it asked to renew. The reply may arrive while the node waits for its next lease. */
   const renewing = new Map<NodeId, number>();
   /** The nodes that have had a lease from their current coordinator. A lease from an earlier coordinator is not renewed. */
   const granted = new Set<NodeId>();
+  /** The size of each member's quorum, in id order. Empty for a lock without quorums. */
+  let quorumSizes: readonly number[] = [];
   const totals = { entries: 0, messages: 0, least: 0, most: 0, skipped: 0 };
 
   /**
@@ -81,10 +84,14 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     }
   }
 
-  function checkEntry({ requested, delivered, unsent, until }: EntryCost): void {
+  function expectedCostOf(node: NodeId): Cost {
     const { ids } = cluster;
-    const quorum = descriptor.topology === 'quorums' ? (quorumsOf(quorums, ids)[ids.indexOf(requested.node)]?.length ?? 1) : 1;
-    const { exactly, each, least, most } = descriptor.cost(ids.length, { tree, quorum, coordinator: cluster.leaders.includes(requested.node) });
+    if (descriptor.topology === 'quorums' && quorumSizes.length !== ids.length) quorumSizes = quorumsOf(quorums, ids).map(({ length }) => length);
+    return descriptor.cost(ids.length, { tree, quorum: quorumSizes[ids.indexOf(node)] ?? 1, coordinator: cluster.isLeader(node) });
+  }
+
+  function checkEntry({ requested, delivered, unsent, until }: EntryCost): void {
+    const { exactly, each, least, most } = expectedCostOf(requested.node);
     const fits = exactly?.includes(delivered) ?? (delivered >= least && delivered <= most);
     if (!fits && delivered < most && delivered + unsent >= most) {
       totals.skipped += 1;
@@ -106,8 +113,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
     if (entry !== undefined) entry.disturbances = undefined;
   }
 
-  function handleRequest(event: Requested): void {
-    const { node, trueUs: at } = event;
+  function handleRequest(event: Requested, node: NodeId, at: TrueTime): void {
     settle(node);
     const followsRegeneration = tokens?.wasRegenerated() === true && observer.lastDisturbanceAt > at - regenerationSettleTime;
     const disturbances = run.isHealthy() && !followsRegeneration ? observer.disturbances : undefined;
@@ -118,7 +124,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   }
 
   /** Lease renewals are not part of the cost formula: neither the renewal request nor the grant that answers it. */
-  function isRenewal({ node, to, message }: EventOf<'message.sent'>, purpose: Purpose): boolean {
+  function isRenewal(node: NodeId, to: NodeId, message: EventOf<'message.sent'>['message'], purpose: Purpose): boolean {
     if ((purpose !== 'renewal' && purpose !== 'lease') || !('count' in message)) return false;
     if (purpose === 'lease') granted.add(to);
     else if (granted.has(node)) renewing.set(node, message.count);
@@ -126,12 +132,12 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
   }
 
   /** Assigns the message to the current request of its receiver if it is a reply, and otherwise to that of its sender. */
-  function handleSent(event: EventOf<'message.sent'>): void {
-    const { node, to, lamport, message } = event;
+  function handleSent(event: EventOf<'message.sent'>, node: NodeId): void {
+    const { to, lamport, message } = event;
     const purpose = run.purposeOf(message.kind);
     if (purpose === undefined) return;
-    handshakes.on['message.sent'](event);
-    if (isRenewal(event, purpose)) return;
+    if (tokens !== undefined) handshakes.confirm(node, to);
+    if (isRenewal(node, to, message, purpose)) return;
     if (purpose === 'token' && 'epoch' in message && message.epoch !== null && isPastEpoch(message.epoch)) return;
     const entry = current.get(chargedToSender.includes(purpose) ? node : to);
     if (entry === undefined) return;

@@ -7,15 +7,13 @@ import { maxResendTimeout } from '../../links/sessions.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
-import type { LockRun } from './run.ts';
 
-export function trackHandshakes({ isCounted }: LockRun) {
+export function trackHandshakes() {
   /** For each node, the peers to which its lock has sent nothing since it last trusted them. */
   const unconfirmed = new Map<NodeId, Set<NodeId>>();
   let lostAt = Number.NEGATIVE_INFINITY;
   const on = {
     'heartbeat.trusted': ({ node, peer }) => unconfirmed.set(node, (unconfirmed.get(node) ?? new Set()).add(peer)),
-    'message.sent': ({ node, to, message }) => isCounted(message.kind) && unconfirmed.get(node)?.delete(to),
     'message.dropped': ({ trueUs }) => {
       lostAt = trueUs;
     },
@@ -24,5 +22,7 @@ export function trackHandshakes({ isCounted }: LockRun) {
    * How many of a node's handshakes may still need a retransmission at time `at`. Handshake messages may have been lost after the last recorded loss.
    */
   const missing = (node: NodeId, at: TrueTime): number => (at - lostAt > 2 * maxResendTimeout ? 0 : (unconfirmed.get(node)?.size ?? 0));
-  return { on, missing };
+  /** Records that the lock has sent a message over the link. */
+  const confirm = (node: NodeId, to: NodeId): unknown => unconfirmed.get(node)?.delete(to);
+  return { on, confirm, missing };
 }

@@ -5,7 +5,7 @@
 import type { MutexConfig } from '../../locks/config.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration, TrueTime } from '../../time.ts';
-import { combineCheckers, dispatchTo } from '../invariant-checker.ts';
+import { combineCheckers, routeTo } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { pastViolations } from '../verdict.ts';
 import { checkBypass } from './bypass.ts';
@@ -31,7 +31,7 @@ export function createLockCheckers(lock: MutexConfig, observer: Observer, heartb
   ].filter((checker) => checker !== undefined);
   const { handlers, verdicts } = combineCheckers([checkProgress(run, tokens, heartbeat), bypassChecker, checkEntries(run), ...specific, costChecker]);
   return {
-    observe: dispatchTo([...handlers, run.on]),
+    route: routeTo([...handlers, run.on]),
     verdicts,
     tokens,
     bypass: bypassChecker.figures,

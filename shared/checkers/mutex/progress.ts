@@ -73,7 +73,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
 
   return {
     on: {
-      each: ({ trueUs }) => {
+      each: (_event, _node, trueUs) => {
         // Check overdue waits now. Otherwise this new disturbance would wrongly explain them.
         if (observer.disturbances !== disturbances) checkAllWaits((trueUs - 1) as TrueTime);
         disturbances = observer.disturbances;
@@ -86,12 +86,12 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       },
       readsMessage: (kind) => run.purposeOf(kind) === 'release',
       'message.received': ({ from }) => unreleased.delete(from),
-      'mutex.requested': ({ node }) => {
+      'mutex.requested': (_, node) => {
         overtimeAtRequest.set(node, overtime);
         unreleased.add(node);
       },
       'mutex.blocked': ({ node, on }) => blocked.set(node, on),
-      'mutex.entered': ({ node, trueUs }) => {
+      'mutex.entered': (_, node, trueUs) => {
         const request = waiting.get(node);
         blocked.delete(node);
         if (request === undefined) return;
@@ -102,7 +102,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       },
       'mutex.exited': (event) => {
         addOvertime(event);
-        if (cluster.leaders.includes(event.node)) unreleased.delete(event.node);
+        if (cluster.isLeader(event.node)) unreleased.delete(event.node);
       },
     },
     verdicts(at) {

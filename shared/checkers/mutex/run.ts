@@ -42,8 +42,8 @@ export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (n
     'node.stopped': ({ node }) => waiting.delete(node),
     // A node that is waiting during a switch repeats its request under the new lock.
     'node.switched': ({ node, generation }) => generation !== lock.generation && waiting.delete(node),
-    'mutex.requested': (event) => waiting.set(event.node, event),
-    'mutex.entered': ({ node }) => waiting.delete(node),
+    'mutex.requested': (event, node) => waiting.set(node, event),
+    'mutex.entered': (_, node) => waiting.delete(node),
   };
   return {
     lock,
@@ -53,7 +53,7 @@ export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (n
     waiting,
     on,
     /** Whether all members are up, trust each other and run this lock, so that a broadcast reaches all of them. */
-    isHealthy: (): boolean => cluster.allTrusted && [...cluster.members].every((id) => cluster.up.has(id) && isRunBy(id)),
+    isHealthy: (): boolean => cluster.allTrusted && cluster.ids.every((id) => cluster.up.has(id) && isRunBy(id)),
     /** The maximum time that the nodes ahead in the queue may spend in the critical section. */
     maxQueueTime: (): number => maxRounds * cluster.members.size * lock.workload.longest,
     /** Whether the message kind counts towards this lock's message cost. */

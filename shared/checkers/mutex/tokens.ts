@@ -88,10 +88,10 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   };
 
   /** An arrival counts as accepted unless the receiver's very next event refuses it. */
-  function settleArrivals(event: HistoryEvent): void {
+  function settleArrivals(event: HistoryEvent, eventNode: NodeId, at: TrueTime): void {
     if (arrived.size === 0) return;
     for (const [node, arrival] of arrived) {
-      if (node !== event.node && arrival.trueUs === event.trueUs) continue;
+      if (node !== eventNode && arrival.trueUs === at) continue;
       arrived.delete(node);
       const isRefused =
         event.kind === 'mutex.refused' && event.node === node && event.from === arrival.from && event.message === arrival.message.kind;

@@ -51,7 +51,8 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
     closed += 1;
     value = event.value;
     last = event;
-    if (!unreported.delete(sectionKey(event))) unacknowledged.add(sectionKey(event));
+    const section = sectionKey(event);
+    if (!unreported.delete(section)) unacknowledged.add(section);
   }
 
   return {

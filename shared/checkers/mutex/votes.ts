@@ -89,6 +89,7 @@ export function checkVotes({ lock, observer, cluster, waiting, maxQueueTime, pur
     on: {
       'node.started': ({ node }) => granted.delete(node),
       'node.stopped': ({ node }) => granted.delete(node),
+      readsMessage: (kind) => purposeOf(kind) !== undefined,
       'message.sent': (event) => {
         const { node, to, message } = event;
         if (purposeOf(message.kind) === 'grant') handleGrant(event);

@@ -35,14 +35,15 @@ export interface ObserverLimits {
 }
 
 export class AssumptionTracker {
-  readonly cluster = new Cluster();
+  readonly cluster: Cluster;
   readonly limits: ObserverLimits;
   readonly brokenAssumptions: BrokenAssumptions;
   /** The number of disturbances so far: starts, stops, losses, suspicions, leader changes and other faults. */
   disturbances = 0;
   lastDisturbanceAt = 0 as TrueTime;
 
-  constructor(limits: ObserverLimits) {
+  constructor(limits: ObserverLimits, cluster: Cluster = new Cluster()) {
+    this.cluster = cluster;
     this.limits = limits;
     this.brokenAssumptions = new BrokenAssumptions(limits.aftermath);
     for (const [assumption, description] of Object.entries(limits.disabledSafeguards ?? {}))

@@ -35,9 +35,9 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
   }
 
   return {
-    'clock.line': (segment) => {
+    'clock.line': (segment, node, at) => {
       if (rho === undefined) return;
-      const { node, driftPpm: rate, trueUs: at } = segment;
+      const { driftPpm: rate } = segment;
       if (rate === rates.get(node) && Math.abs(rate) <= rho) return;
       const clock = `the raw clock of ${cluster.name(node)}`;
       const by = detectRateJump(node, rate, at);
@@ -62,7 +62,7 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
     'program.adjusted': (event) => {
       const { node, by } = event;
       if (by === 0) return;
-      const isLeader = cluster.follows.get(node)?.leader === node;
+      const isLeader = cluster.isLeader(node);
       for (const { node: follower, leader } of cluster.follows.values())
         if (leader === node && !(isLeader && cluster.members.has(follower)))
           tracker.recordBroken(

@@ -7,6 +7,7 @@ import { displayNameOf, fullNameOf } from '../../model/message-names.ts';
 import type { NodeId } from '../../protocol.ts';
 import { none } from '../../time.ts';
 import { forever, formatMs } from '../broken-assumptions.ts';
+import { linkKey } from '../cluster.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
 
@@ -15,15 +16,13 @@ const deadLinkLosses = 4;
 /** How many recent messages per link are retained to detect duplicates. */
 const duplicateWindow = 1_000;
 
-export function observeLinks(tracker: AssumptionTracker): EventHandlers {
+export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers[] {
   const { cluster, limits } = tracker;
   const { maxDelay = forever, isAwaited = () => true, minDelay = none, timeUncertainty, isFairLoss } = limits;
   /** For each fair-loss link (one that does not retransmit or order messages), the Lamport send times of the messages in transit. */
   const inTransit = new Map<number, Set<number>>();
   /** For fair-loss links, by sender and receiver: the messages received from the sender's current incarnation. */
   const arrived = new Map<NodeId, Map<NodeId, Set<string>>>();
-  /** For each link, the number of messages lost since the last one arrived. */
-  const consecutiveLosses = new Map<number, number>();
 
   /**
    * Every loss is counted as a disturbance of the cluster. A loss also breaks `no-loss` if the message is not retransmitted, as in elections, or if
@@ -32,8 +31,7 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
   function handleLoss(event: EventOf<'message.dropped' | 'message.unanswered'>, outcome: string): void {
     const { node, to, message } = event;
     const link = linkKey(node, to);
-    const losses = (consecutiveLosses.get(link) ?? 0) + 1;
-    consecutiveLosses.set(link, losses);
+    const losses = cluster.lossesOn(node, to) + 1;
     // The dropped message is the one that was sent last.
     if (event.kind === 'message.dropped') inTransit.get(link)?.delete([...(inTransit.get(link) ?? [])].reduce((a, b) => Math.max(a, b), 0));
     const isCut = event.kind === 'message.dropped' && event.why === 'cut';
@@ -69,30 +67,31 @@ export function observeLinks(tracker: AssumptionTracker): EventHandlers {
     );
   }
 
-  return {
-    ...(isFairLoss && {
-      'node.started': ({ node }) => arrived.delete(node),
-      'message.sent': ({ node, to, message, lamport }) => {
-        const link = linkKey(node, to);
-        if (isFairLoss(message.kind)) inTransit.set(link, (inTransit.get(link) ?? new Set()).add(lamport));
-      },
-    }),
+  const onAnyLink: EventHandlers = {
     'message.dropped': (event) => handleLoss(event, `to ${cluster.name(event.to)} was ${event.why === 'cut' ? 'dropped on a cut link' : event.why}`),
     'message.unanswered': (event) => {
       if (cluster.up.has(event.to)) handleLoss(event, `did not reach ${cluster.name(event.to)}, which was running`);
     },
     'message.received': (event) => {
-      const { node, from, message, delayUs } = event;
-      if (consecutiveLosses.size > 0) consecutiveLosses.delete(linkKey(from, node));
-      if (delayUs > maxDelay && isAwaited(message.kind))
+      const { delayUs } = event;
+      if (delayUs > maxDelay && isAwaited(event.message.kind))
         recordBroken(event, 'bounded-delay', `took ${formatMs(delayUs)}, more than the allowed ${formatMs(maxDelay)}`);
-      if (delayUs < minDelay && delayUs + (timeUncertainty?.(from, node) ?? 0) < minDelay)
+      if (delayUs < minDelay && delayUs + (timeUncertainty?.(event.from, event.node) ?? 0) < minDelay)
         recordBroken(event, 'least-delay', `took ${formatMs(delayUs)}, less than the assumed ${formatMs(minDelay)}`);
-      if (isFairLoss?.(message.kind) && isDuplicate(event)) recordBroken(event, 'no-duplication', 'arrived twice');
+    },
+  };
+  if (isFairLoss === undefined) return [onAnyLink];
+
+  const onFairLossLink: EventHandlers = {
+    'node.started': ({ node }) => arrived.delete(node),
+    'message.sent': ({ node, to, message, lamport }) => {
+      const link = linkKey(node, to);
+      if (isFairLoss(message.kind)) inTransit.set(link, (inTransit.get(link) ?? new Set()).add(lamport));
+    },
+    'message.received': (event) => {
+      if (isFairLoss(event.message.kind) && isDuplicate(event)) recordBroken(event, 'no-duplication', 'arrived twice');
       if (inTransit.size > 0 && hasOvertaken(event)) recordBroken(event, 'fifo', 'overtook an earlier message: the links are not FIFO');
     },
   };
+  return [onAnyLink, onFairLossLink];
 }
-
-/** One number for a directed link: ids are below 10,000. */
-const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;

@@ -61,12 +61,6 @@ export function observeNodes(tracker: AssumptionTracker, cuts: Cuts): EventHandl
   }
 
   return {
-    each: (event) => {
-      const { node, incarnation } = event;
-      // An earlier incarnation cannot emit events, so two processes must be using the same id.
-      if (incarnation < (cluster.newest.get(node) ?? 0))
-        tracker.recordBroken(event, 'unique-ids', [node], `two processes are running as ${name(node)}`);
-    },
     'node.started': (event) => {
       const { node } = event;
       endIncarnation(event);

@@ -37,7 +37,7 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
     if (token !== null && !leases.has(node)) recordLease(node, at);
   }
 
-  function handleExit({ node, trueUs: at }: HistoryEvent): void {
+  function handleExit(_: HistoryEvent, node: NodeId, at: TrueTime): void {
     leases.delete(node);
     brokenAssumptions.end('unexpired-lease', [node], at);
     if (hasSkipped.delete(node)) for (const peer of cluster.members) brokenAssumptions.end('all-permissions', [node, peer], at);
@@ -59,10 +59,10 @@ export function observeSections(tracker: AssumptionTracker, cuts: Cuts): EventHa
 
   return {
     'node.started': handleExit,
-    'node.stopped': (event) => {
-      const entered = cluster.inside.get(event.node);
-      if (entered !== undefined) abandoned.set(event.node, entered);
-      handleExit(event);
+    'node.stopped': (event, node, at) => {
+      const entered = cluster.inside.get(node);
+      if (entered !== undefined) abandoned.set(node, entered);
+      handleExit(event, node, at);
     },
     'mutex.unwritten': (event) => abandoned.set(event.node, event),
     readsMessage: isLease,

@@ -1,0 +1,71 @@
+/**
+ * Passes each event of a history to one or more checkers, and then to the `Cluster` that they all read. Checkers that share a dispatcher give the
+ * same verdicts as they do alone, but the work that they have in common is done once.
+ */
+import type { EventOf, HistoryEvent } from '../history.ts';
+import type { NodeId } from '../protocol.ts';
+import type { TrueTime } from '../time.ts';
+import { Cluster } from './cluster.ts';
+import { callAll, type EventKind, type Handler, type Route, RouteCache, routeTo } from './invariant-checker.ts';
+import type { Observer } from './observer.ts';
+
+/** An event that can change which algorithms the cluster runs. */
+export type SetupEvent = EventOf<'node.started' | 'node.switched' | 'node.opened'>;
+
+interface Subscriber {
+  readonly observer: Observer;
+  /** The result is cached until `reroute` is called. */
+  readonly route: Route;
+  /** Called before any handler receives the event. */
+  readonly beforeSetup?: (event: SetupEvent) => void;
+  /** Called after the cluster has received the event. */
+  readonly afterSetup?: (event: SetupEvent) => void;
+}
+
+export class Dispatcher {
+  readonly cluster = new Cluster();
+  readonly #subscribers: Subscriber[] = [];
+  #routes = this.#createRoutes();
+  #now = 0 as TrueTime;
+
+  /** The time of the latest event. */
+  get now(): TrueTime {
+    return this.#now;
+  }
+
+  subscribe(subscriber: Subscriber): void {
+    this.#subscribers.push(subscriber);
+    this.reroute();
+  }
+
+  /** A subscriber calls this when it has replaced handlers. */
+  reroute(): void {
+    this.#routes = this.#createRoutes();
+  }
+
+  observe(event: HistoryEvent): void {
+    const { kind } = event;
+    // Most events are sends and receipts. Each has its own line, because a field is read much faster where all objects have the same shape.
+    if (kind === 'message.sent') this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
+    else if (kind === 'message.received') this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
+    else if (kind === 'node.started' || kind === 'node.switched' || kind === 'node.opened') this.#dispatchSetup(event);
+    else this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
+  }
+
+  #dispatchSetup(event: SetupEvent): void {
+    for (const { beforeSetup } of this.#subscribers) beforeSetup?.(event);
+    this.#dispatch(event, event.kind, event.node, event.incarnation, event.trueUs);
+    for (const { afterSetup } of this.#subscribers) afterSetup?.(event);
+  }
+
+  #dispatch(event: HistoryEvent, kind: EventKind, node: NodeId, incarnation: number, at: TrueTime): void {
+    this.#now = at;
+    if (incarnation < (this.cluster.newest[node] ?? 0)) for (const { observer } of this.#subscribers) observer.handleEarlierIncarnation(event);
+    callAll(this.#routes.handlersOf(event, kind), event, node, at);
+  }
+
+  #createRoutes(): RouteCache {
+    const routes = [...this.#subscribers.map(({ route }) => route), routeTo([this.cluster.on])];
+    return new RouteCache((kind, messageKind) => ([] as Handler[]).concat(...routes.map((route) => route(kind, messageKind))));
+  }
+}
