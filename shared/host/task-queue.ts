@@ -2,9 +2,9 @@
 import TinyQueue from 'tinyqueue';
 import type { TrueTime } from '../time.ts';
 
-/** A task that runs once. A message in transit is itself a task, to save allocations: there may be a million at once. */
-export abstract class ScheduledTask {
-  /** The due time. The queue sets it, and `order`, which breaks ties. */
+/** A call that runs once. It holds the arguments itself, so a message in transit needs no closure: there may be a million at once. */
+export class ScheduledTask {
+  /** The due time, and the number that breaks ties. */
   at = 0 as TrueTime;
   order = 0;
   /**
@@ -12,25 +12,32 @@ export abstract class ScheduledTask {
    * entry.
    */
   next: ScheduledTask | undefined = undefined;
+  readonly #callback: Callback;
+  readonly #first: unknown;
+  readonly #second: unknown;
 
-  abstract run(): void;
-}
-
-class CallbackTask extends ScheduledTask {
-  readonly #callback: () => void;
-
-  constructor(callback: () => void) {
-    super();
+  constructor(at: TrueTime, order: number, callback: Callback, first?: unknown, second?: unknown) {
+    this.at = at;
+    this.order = order;
     this.#callback = callback;
+    this.#first = first;
+    this.#second = second;
   }
 
   run(): void {
-    this.#callback();
+    this.#callback(this.#first, this.#second);
   }
 }
 
+type Callback = (first: unknown, second: unknown) => void;
+type Heap = TinyQueue<ScheduledTask>;
+
+const compareTasks = (a: ScheduledTask, b: ScheduledTask): number => a.at - b.at || a.order - b.order;
+
 export class TaskQueue {
-  readonly #heap = new TinyQueue<ScheduledTask>([], (a, b) => a.at - b.at || a.order - b.order);
+  /** Most tasks are messages, but few messages wait at any one time. In a heap of their own, they are not sorted past all the timers. */
+  readonly #messages: Heap = new TinyQueue([], compareTasks);
+  readonly #timers: Heap = new TinyQueue([], compareTasks);
   /** The next task in the chain of the task that was taken last. */
   #head: ScheduledTask | undefined;
   #last: ScheduledTask | undefined;
@@ -39,38 +46,47 @@ export class TaskQueue {
   #priorityOrder = -(2 ** 30);
 
   at(instant: TrueTime, callback: () => void): void {
-    this.add(instant, new CallbackTask(callback));
+    this.#add(this.#timers, new ScheduledTask(instant, this.#order++, callback));
   }
 
-  add(instant: TrueTime, task: ScheduledTask): void {
-    task.at = instant;
-    task.order = this.#order++;
-    if (this.#last?.at === instant) this.#last.next = task;
-    else this.#heap.push(task);
-    this.#last = task;
+  /** Schedules the arrival of a message, as the call `deliver(message, sender)`. */
+  addMessage<M, S>(instant: TrueTime, deliver: (message: M, sender: S) => void, message: M, sender: S): void {
+    this.#add(this.#messages, new ScheduledTask(instant, this.#order++, deliver as Callback, message, sender));
   }
 
   /** Schedules a callback before all normal tasks of that instant, even those that were added earlier. */
   first(instant: TrueTime, callback: () => void): void {
-    const task = new CallbackTask(callback);
-    task.at = instant;
-    task.order = this.#priorityOrder++;
-    this.#heap.push(task);
+    this.#timers.push(new ScheduledTask(instant, this.#priorityOrder++, callback));
   }
 
   /** The due time of the next task; `undefined` if the queue is empty. */
   get next(): TrueTime | undefined {
-    return (this.#head ?? this.#heap.peek())?.at;
+    return (this.#head ?? this.#earlierHeap().peek())?.at;
   }
 
-  /** Removes and returns the next task. The caller runs it. */
-  take(): ScheduledTask | undefined {
-    const task = this.#head ?? this.#heap.pop();
-    if (task === undefined) return undefined;
+  /** Removes and returns the next task, unless it is due after `until`. The caller runs it. */
+  take(until: number = Number.POSITIVE_INFINITY): ScheduledTask | undefined {
+    const heap = this.#head === undefined ? this.#earlierHeap() : undefined;
+    const task = this.#head ?? heap?.peek();
+    if (task === undefined || task.at > until) return undefined;
+    heap?.pop();
     this.#head = task.next;
     // Unlink the chain, so that a finished task does not keep later ones in memory.
     task.next = undefined;
     if (task === this.#last) this.#last = undefined;
     return task;
+  }
+
+  #add(heap: Heap, task: ScheduledTask): void {
+    if (this.#last !== undefined && this.#last.at === task.at) this.#last.next = task;
+    else heap.push(task);
+    this.#last = task;
+  }
+
+  /** The heap whose first task is due first. */
+  #earlierHeap(): Heap {
+    if (this.#messages.length === 0) return this.#timers;
+    if (this.#timers.length === 0) return this.#messages;
+    return compareTasks(this.#messages.peek() as ScheduledTask, this.#timers.peek() as ScheduledTask) < 0 ? this.#messages : this.#timers;
   }
 }

@@ -138,7 +138,7 @@ export class Process {
         this.#disk = state;
         this.#reachFailPoint('after-persist');
       },
-      publish: (event) => this.#sim.publish(event),
+      publish: this.#sim.publish,
     };
     this.#host = new Host({ ...spec, ...shared, member, clock, random: this.#random, stored: this.#disk }, ports);
   }

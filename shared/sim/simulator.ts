@@ -12,7 +12,7 @@ import type { LinkFault } from '../faults/types.ts';
 import type { HistoryEvent, MessageCount } from '../history.ts';
 import { MessageCounter } from '../host/counts.ts';
 import type { Envelope, Sender } from '../host/ports.ts';
-import { ScheduledTask, TaskQueue } from '../host/task-queue.ts';
+import { type ScheduledTask, TaskQueue } from '../host/task-queue.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
 import { FailPointCrash, Process, type ProcessEnvironment, type ProcessSpec } from './process.ts';
@@ -113,17 +113,17 @@ export class Simulator implements ProcessEnvironment {
   /** Runs for `span`, or until `isOver` returns true. `isOver` is called after each task. */
   run(span: Duration, isOver: () => boolean = () => false): void {
     const until = later(this.#now, span);
-    for (let next = this.#tasks.next; next !== undefined && next <= until; next = this.#tasks.next) {
-      this.#now = next;
-      this.#runTask(this.#tasks.take());
+    for (let task = this.#tasks.take(until); task !== undefined; task = this.#tasks.take(until)) {
+      this.#now = task.at;
+      this.#runTask(task);
       if (isOver()) return;
     }
     this.#now = until;
   }
 
-  #runTask(task: ScheduledTask | undefined): void {
+  #runTask(task: ScheduledTask): void {
     try {
-      task?.run();
+      task.run();
     } catch (error) {
       if (!(error instanceof FailPointCrash)) throw error;
       error.process.crash();
@@ -137,33 +137,18 @@ export class Simulator implements ProcessEnvironment {
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
     // The receiver would reject a corrupted frame.
     if (envelope.corrupted === true) return;
-    const flight = new MessageInFlight(envelope, sender, this.#processes);
-    if (this.#delayedBySender) this.#holdInSender(flight, at, sender);
-    else this.#tasks.add(at, flight);
+    if (this.#delayedBySender) this.#holdInSender(envelope, at, sender);
+    else this.#tasks.addMessage(at, this.#deliver, envelope, sender);
   }
 
-  #holdInSender(flight: MessageInFlight, at: TrueTime, sender: Sender): void {
-    this.#tasks.at(at, () => sender.runWhenResumed(() => flight.run()));
-  }
-}
-
-/** A message in flight. */
-class MessageInFlight extends ScheduledTask {
-  readonly #envelope: Envelope;
-  readonly #sender: Sender;
-  readonly #processes: ReadonlyMap<NodeId, Process>;
-
-  constructor(envelope: Envelope, sender: Sender, processes: ReadonlyMap<NodeId, Process>) {
-    super();
-    this.#envelope = envelope;
-    this.#sender = sender;
-    this.#processes = processes;
+  #holdInSender(envelope: Envelope, at: TrueTime, sender: Sender): void {
+    this.#tasks.at(at, () => sender.runWhenResumed(() => this.#deliver(envelope, sender)));
   }
 
-  run(): void {
-    if (!this.#sender.isStillInTransit(this.#envelope)) return;
-    const receiver = this.#processes.get(this.#envelope.to)?.host;
-    this.#sender.reportDelivery(this.#envelope, receiver !== undefined);
-    receiver?.receive(this.#envelope);
-  }
+  readonly #deliver = (envelope: Envelope, sender: Sender): void => {
+    if (!sender.isStillInTransit(envelope)) return;
+    const receiver = this.#processes.get(envelope.to)?.host;
+    sender.reportDelivery(envelope, receiver !== undefined);
+    receiver?.receive(envelope, this.#now);
+  };
 }
