@@ -94,6 +94,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
   const { every } = config;
   const maxTimeout = maxDetectorTimeout(config);
   const minTimeout = shortest(detectorTimeout(config), maxTimeout);
+  const nextHeartbeat: Effect<Detector> = { kind: 'set-timer', timer: 'heartbeat.beat', after: every };
   return {
     start(member, now) {
       const arrivals = initialArrivals(every);
@@ -107,7 +108,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
         arrivals,
       }));
       const state: DetectorState = { member, peers: all, leader: null, term: null, lastRunning: now.mono, catchingUp: false };
-      return scheduleCheck({ state, effects: [{ kind: 'set-timer', timer: 'heartbeat.beat', after: every }] }, now);
+      return scheduleCheck({ state, effects: [nextHeartbeat] }, now);
     },
 
     step(state, input, now) {
@@ -115,7 +116,7 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
         case 'message':
           return handleHeartbeat(state, input.from, input.message, now);
         case 'timer':
-          return input.timer === 'heartbeat.beat' ? sendHeartbeats({ ...state, lastRunning: now.mono }, now) : check(state, now);
+          return input.timer === 'heartbeat.beat' ? sendHeartbeats(state, now) : check(state, now);
         case 'unreachable':
           return suspect(state, input.peer, 'unreachable', now);
         case 'stalled':
@@ -136,12 +137,12 @@ export function failureDetector(config: DetectorConfig): Protocol<Detector> {
     },
   };
 
-  function sendHeartbeats(state: DetectorState, now: Reading): Step<Detector> {
-    const { leader, term } = state;
-    const message: Heartbeat = { kind: 'heartbeat.beat', incarnation: state.member.incarnation, leader, term, sent: now.mono };
-    const effects = state.peers.map(({ peer: to }): Effect<Detector> => ({ kind: 'send', to, message }));
-    effects.push({ kind: 'set-timer', timer: 'heartbeat.beat', after: every });
-    return { state, effects };
+  function sendHeartbeats({ member, peers: all, leader, term, catchingUp }: DetectorState, now: Reading): Step<Detector> {
+    const message: Heartbeat = { kind: 'heartbeat.beat', incarnation: member.incarnation, leader, term, sent: now.mono };
+    const effects: Effect<Detector>[] = [];
+    for (const { peer: to } of all) effects.push({ kind: 'send', to, message });
+    effects.push(nextHeartbeat);
+    return { state: { member, peers: all, leader, term, lastRunning: now.mono, catchingUp }, effects };
   }
 
   /**

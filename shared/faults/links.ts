@@ -35,6 +35,8 @@ export class Links {
   /** The link of the frame that is being decided. `#nextRandom` and `#ruleState` read it, so that no frame needs closures of its own. */
   #from = 0 as NodeId;
   #to = 0 as NodeId;
+  /** The stream of that link, once the frame has drawn a number. */
+  #random: Random | undefined;
 
   /** Each directed link has its own stream of random numbers. */
   constructor(seed: number, rules: readonly LinkRule[], intervene?: OutcomeOverride) {
@@ -86,16 +88,16 @@ export class Links {
     if (now >= this.#until) this.#removeExpiredFaults(now);
     this.#from = packet.from;
     this.#to = packet.to;
+    this.#random = undefined;
     const decision = applyLinkRules(this.#rules, packet, this.#nextRandom, this.#ruleState);
     if (decision.kind === 'drop') return decision.why;
     const { after, notBefore = now } = decision;
-    const arrivals = [arrivalOf(now, after[0] as Duration, notBefore)];
-    for (let i = 1; i < after.length; i += 1) arrivals.push(arrivalOf(now, after[i] as Duration, notBefore));
-    return arrivals;
+    return after.length === 1 ? [arrivalOf(now, after[0] as Duration, notBefore)] : arrivalsOf(now, after, notBefore);
   }
 
   /** Whether the connection broke after `sent`. If so, the frame was lost when the connection broke. */
   hasBrokenSince({ from, to }: Pick<Packet, 'from' | 'to'>, sent: TrueTime): boolean {
+    if (this.#breaks.length === 0) return false;
     for (const { ends, at } of this.#breaks) {
       if (at <= sent) break;
       for (const end of ends) if ((end.from?.includes(from) ?? true) && (end.to?.includes(to) ?? true)) return true;
@@ -113,14 +115,17 @@ export class Links {
     this.#until = faults.reduce((first, { until }) => Math.min(first, until), Number.POSITIVE_INFINITY);
   }
 
-  /** Streams and rule states are created on first use, because a thousand nodes have a million links. */
   readonly #nextRandom = (): number => {
-    const key = linkKey(this.#from, this.#to);
-    const known = this.#streams.get(key);
-    const random = known ?? stream(this.#seed, 'link', this.#from, this.#to);
-    if (known === undefined) this.#streams.set(key, random);
-    return random();
+    this.#random ??= this.#streams.get(linkKey(this.#from, this.#to)) ?? this.#addStream();
+    return this.#random();
   };
+
+  /** Streams and rule states are created on first use, because a thousand nodes have a million links. */
+  #addStream(): Random {
+    const random = stream(this.#seed, 'link', this.#from, this.#to);
+    this.#streams.set(linkKey(this.#from, this.#to), random);
+    return random;
+  }
 
   readonly #ruleState = (rule: LinkRule): LinkRuleState => {
     const key = linkKey(this.#from, this.#to);
@@ -139,6 +144,8 @@ interface ActiveLinkFault extends ActiveFault {
 }
 
 const arrivalOf = (now: TrueTime, delay: Duration, notBefore: TrueTime): TrueTime => Math.max(later(now, delay), notBefore) as TrueTime;
+const arrivalsOf = (now: TrueTime, delays: readonly Duration[], notBefore: TrueTime): readonly TrueTime[] =>
+  delays.map((delay) => arrivalOf(now, delay, notBefore));
 
 /** A unique key for a directed link. Ids are below 10,000. */
 const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;

@@ -26,7 +26,10 @@ export class MessageCounter {
   recordOutcome(kind: string, outcome: MessageOutcome): void {
     const known = this.#counts.get(kind);
     const counted = known === undefined ? this.#limit(kind) : kind;
-    (known ?? this.#countOf(counted))[outcome] += 1;
+    const count = known ?? this.#countOf(counted);
+    // Nearly every message is delivered, and a field is updated faster by name than by a computed key.
+    if (outcome === 'delivered') count.delivered += 1;
+    else count[outcome] += 1;
     this.#onOutcome(counted, outcome);
   }
 

@@ -18,12 +18,18 @@ import { fullNameOf } from '../model/message-names.ts';
 import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
 import type { Adjustment, ClockReadings, Input, NodeId, PersistentState, Reading } from '../protocol.ts';
-import { type Duration, elapsed, later, microseconds, type TrueTime } from '../time.ts';
+import { type Duration, elapsed, type TrueTime } from '../time.ts';
 import { Driver, type DriverContext } from './driver.ts';
 import { NodeClocks } from './node-clocks.ts';
 import type { Arrival, Envelope, Ports, Sender } from './ports.ts';
 import { Recorder } from './recorder.ts';
 import type { HostSetup } from './setup.ts';
+
+/** `wakeUp` is raised whenever the timer is set or cleared. A wake-up with another number is out of date. */
+interface Timer {
+  readonly input: Input<Node>;
+  wakeUp: number;
+}
 
 export class Host implements DriverContext<Node>, Sender {
   readonly #setup: HostSetup;
@@ -31,9 +37,14 @@ export class Host implements DriverContext<Node>, Sender {
   readonly #driver: Driver<Node>;
   readonly #clocks: NodeClocks;
   readonly #recorder: Recorder;
-  /** For each timer, the number of its current wake-up, or zero if it was cleared. A wake-up with another number is out of date. */
-  readonly #timers = new Map<Node['timer'], number>();
-  #wakeUps = 0;
+  readonly #links: HostSetup['links'];
+  readonly #counts: HostSetup['counts'];
+  readonly #self: NodeId;
+  readonly #timers = new Map<Node['timer'], Timer>();
+  /** The message that was sent last, with its recorded form and its name. A broadcast derives them only once. */
+  #lastMessage: Node['message'] | undefined;
+  #lastRecorded: Node['message'] | null = null;
+  #lastKind = '';
   readonly #queuedInputs: (() => void)[] = [];
   #paused = false;
   #isStopped = false;
@@ -44,6 +55,9 @@ export class Host implements DriverContext<Node>, Sender {
     const { member, protocol, name, role, stored, vectors } = setup;
     this.#setup = setup;
     this.#ports = ports;
+    this.#links = setup.links;
+    this.#counts = setup.counts;
+    this.#self = member.self;
     this.#clocks = new NodeClocks(setup, ports, (at) => this.#recordSegment(at));
     this.#recorder = new Recorder(setup, this.#clocks, ports);
     this.#driver = new Driver(protocol, member, this, vectors);
@@ -63,18 +77,24 @@ export class Host implements DriverContext<Node>, Sender {
   }
 
   send(to: NodeId, original: Node['message'], stamp: Stamp): void {
-    const { links, counts, member } = this.#setup;
-    const from = member.self;
+    const links = this.#links;
+    const counts = this.#counts;
+    const from = this.#self;
     const message = links.applyLies(from, to, original);
-    const recorded = toRecordedMessage(message);
-    // A retransmission is not recorded, so a recorded message is counted under the name that link rules match.
-    const kind = carriedKind(message);
+    if (message !== this.#lastMessage) {
+      this.#lastMessage = message;
+      this.#lastRecorded = toRecordedMessage(message);
+      // A retransmission is not recorded, so a recorded message is counted under the name that link rules match.
+      this.#lastKind = carriedKind(message);
+    }
+    const recorded = this.#lastRecorded;
+    const kind = this.#lastKind;
     if (recorded !== null) {
       counts.recordAttempt(kind);
       this.#recorder.recordSent(to, recorded, stamp);
     }
     const sent = this.#clocks.now;
-    const envelope: Envelope = { from, to, message, recorded, stamp, departed: this.#setup.clock.raw(sent), sent, repeated: false };
+    const envelope: Envelope = { from, to, message, recorded, stamp, departed: this.#clocks.raw(), sent, repeated: false };
     const outcome = links.decideOutcome({ from, to, kind }, sent);
     if (typeof outcome === 'string') {
       if (outcome === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
@@ -87,14 +107,15 @@ export class Host implements DriverContext<Node>, Sender {
       this.#ports.transmit(i === 0 ? envelope : { ...envelope, repeated: true }, outcome[i] as TrueTime, this);
   }
 
-  setTimer(timer: Node['timer'], after: Duration): void {
-    const wakeUp = ++this.#wakeUps;
-    this.#timers.set(timer, wakeUp);
-    this.#ports.wakeAt(later(this.#clocks.now, microseconds(after / (1 + this.#setup.drift / 1e6))), () => this.#expire(timer, wakeUp));
+  setTimer(name: Node['timer'], after: Duration): void {
+    const timer = this.#timers.get(name) ?? this.#addTimer(name);
+    const wakeUp = ++timer.wakeUp;
+    this.#ports.wakeAt(this.#clocks.instantAfter(after), () => this.#expire(timer, wakeUp));
   }
 
-  clearTimer(timer: Node['timer']): void {
-    this.#timers.set(timer, 0);
+  clearTimer(name: Node['timer']): void {
+    const timer = this.#timers.get(name);
+    if (timer !== undefined) timer.wakeUp += 1;
   }
 
   adjustClock(adjustment: Adjustment): void {
@@ -135,25 +156,24 @@ export class Host implements DriverContext<Node>, Sender {
    */
   reportDelivery({ to, message, recorded, repeated }: Envelope, accepted: boolean): void {
     if (repeated) return;
-    if (recorded !== null) this.#setup.counts.recordOutcome(fullNameOf(recorded), accepted ? 'delivered' : 'unanswered');
+    if (recorded !== null) this.#counts.recordOutcome(fullNameOf(recorded), accepted ? 'delivered' : 'unanswered');
     if (accepted) return;
     if (recorded !== null) this.record({ kind: 'message.unanswered', to, message: recorded });
     if (isForwarded(message)) this.deliver({ kind: 'undelivered', to, message });
   }
 
   isStillInTransit(envelope: Envelope): boolean {
-    const { to, recorded, sent, repeated } = envelope;
-    const { links, counts } = this.#setup;
-    if (!links.hasBrokenSince(envelope, sent)) return true;
+    if (!this.#links.hasBrokenSince(envelope, envelope.sent)) return true;
+    const { to, recorded, repeated } = envelope;
     if (repeated || recorded === null) return false;
-    counts.recordOutcome(fullNameOf(recorded), 'dropped');
+    this.#counts.recordOutcome(fullNameOf(recorded), 'dropped');
     this.record({ kind: 'message.dropped', to, message: recorded, why: 'lost' });
     return false;
   }
 
   /** Records a link fault in the history. */
   recordLinkFault(fault: LinkFault<NodeId>): void {
-    const record = linkFaultRecordOf(fault, this.#setup.member.self);
+    const record = linkFaultRecordOf(fault, this.#self);
     if (record !== undefined) this.record({ kind: 'link.shaped', ...record });
   }
 
@@ -229,7 +249,13 @@ export class Host implements DriverContext<Node>, Sender {
     this.#driver.deliver({ kind: 'message', from, message, departed });
   }
 
-  #expire(timer: Node['timer'], wakeUp: number): void {
+  #addTimer(name: Node['timer']): Timer {
+    const timer: Timer = { input: { kind: 'timer', timer: name }, wakeUp: 0 };
+    this.#timers.set(name, timer);
+    return timer;
+  }
+
+  #expire(timer: Timer, wakeUp: number): void {
     if (this.#isStopped) return;
     if (this.#paused) {
       this.#queueTimer(timer, wakeUp);
@@ -241,13 +267,12 @@ export class Host implements DriverContext<Node>, Sender {
   }
 
   /** A timer that expires during a pause can still be cancelled by an input that is queued before it. */
-  #queueTimer(timer: Node['timer'], wakeUp: number): void {
+  #queueTimer(timer: Timer, wakeUp: number): void {
     this.#queuedInputs.push(() => this.#handleTimer(timer, wakeUp));
   }
 
-  /** A wake-up runs only once, so its number can stay in `#timers`. */
-  #handleTimer(timer: Node['timer'], wakeUp: number): void {
-    if (this.#timers.get(timer) === wakeUp) this.#driver.deliver({ kind: 'timer', timer });
+  #handleTimer(timer: Timer, wakeUp: number): void {
+    if (timer.wakeUp === wakeUp) this.#driver.deliver(timer.input);
   }
 
   /** Records a new clock segment if the clock or its synchronisation state has changed, and schedules the next breakpoint. */

@@ -9,7 +9,7 @@ import type { ClockFault } from '../clocks/oscillator.ts';
 import type { LamportTime } from '../logical/lamport.ts';
 import type { Adjustment, Reading } from '../protocol.ts';
 import type { Random } from '../random.ts';
-import { type ClockTime, type MonoTime, microseconds, type Ppm, type TrueTime } from '../time.ts';
+import { type ClockTime, type Duration, later, type MonoTime, microseconds, type Ppm, type RawTime, type TrueTime } from '../time.ts';
 import type { Ports } from './ports.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 
@@ -22,20 +22,22 @@ export interface ClockSetup {
 }
 
 export class NodeClocks {
-  readonly #setup: ClockSetup;
+  readonly #clock: VirtualClock;
+  readonly #random: Random;
+  /** The rate of the monotonic counter, relative to true time. */
+  readonly #monoRate: number;
   readonly #ports: Pick<Ports, 'now' | 'wakeAt'>;
   /** Called for each breakpoint, in order. */
   readonly #onBreakpoint: (at: TrueTime) => void;
   #now: TrueTime;
-  /** The disciplined (corrected) clock at `#cachedAt`. It is cached because every event of an instant reads it. */
-  #cachedTime = 0 as ClockTime;
-  #cachedAt = Number.NaN;
   #nextBreakpoint: TrueTime | undefined;
   /** The number of the wake-up for the next breakpoint. A wake-up with another number is out of date. */
   #wakeUpNumber = 0;
 
   constructor(setup: ClockSetup, ports: Pick<Ports, 'now' | 'wakeAt'>, onBreakpoint: (at: TrueTime) => void) {
-    this.#setup = setup;
+    this.#clock = setup.clock;
+    this.#random = setup.random;
+    this.#monoRate = 1 + setup.drift / 1e6;
     this.#ports = ports;
     this.#onBreakpoint = onBreakpoint;
     this.#now = ports.now();
@@ -48,15 +50,22 @@ export class NodeClocks {
 
   /** Reads all clocks at the current instant. The monotonic counter has the oscillator's configured drift, but no fault affects it. */
   read(lamport: LamportTime): Reading {
-    const { clock, drift, random } = this.#setup;
-    return clock.reading(this.#now, microseconds(this.#now * (1 + drift / 1e6)) as number as MonoTime, random(), lamport);
+    return this.#clock.reading(this.#now, microseconds(this.#now * this.#monoRate) as number as MonoTime, this.#random(), lamport);
+  }
+
+  /** The instant at which the monotonic counter will have advanced by `after`. */
+  instantAfter(after: Duration): TrueTime {
+    return later(this.#now, microseconds(after / this.#monoRate));
+  }
+
+  /** The value of the raw clock at the current instant. */
+  raw(): RawTime {
+    return this.#clock.raw(this.#now);
   }
 
   /** The value of the disciplined clock. */
   clockTime(at: TrueTime = this.#now): ClockTime {
-    if (at !== this.#cachedAt) this.#cachedTime = this.#setup.clock.clockTime(at);
-    this.#cachedAt = at;
-    return this.#cachedTime;
+    return this.#clock.clockTime(at);
   }
 
   advanceTo(at: TrueTime = this.#ports.now()): void {
@@ -65,19 +74,17 @@ export class NodeClocks {
   }
 
   adjust(adjustment: Adjustment): void {
-    this.#setup.clock.adjust(this.#now, adjustment);
-    this.#cachedAt = Number.NaN;
+    this.#clock.adjust(this.#now, adjustment);
   }
 
   applyFault(fault: ClockFault): void {
-    this.#setup.clock.applyFault(this.#now, fault);
-    this.#cachedAt = Number.NaN;
+    this.#clock.applyFault(this.#now, fault);
   }
 
   /** Schedules a wake-up for the next breakpoint, in place of the previous one. */
   scheduleBreakpoint(): void {
     const wakeUpNumber = ++this.#wakeUpNumber;
-    this.#nextBreakpoint = this.#setup.clock.nextBreakpoint();
+    this.#nextBreakpoint = this.#clock.nextBreakpoint();
     if (this.#nextBreakpoint === undefined) return;
     this.#ports.wakeAt(this.#nextBreakpoint, () => {
       if (this.#wakeUpNumber === wakeUpNumber) this.#passBreakpoints(this.#ports.now());
@@ -91,10 +98,9 @@ export class NodeClocks {
   }
 
   #passBreakpoints(until: TrueTime): void {
-    const { clock } = this.#setup;
+    const clock = this.#clock;
     for (let at = this.#nextBreakpoint; at !== undefined && at <= until; at = clock.nextBreakpoint()) {
       clock.advanceTo(at);
-      this.#cachedAt = Number.NaN;
       if (at > this.#now) this.#now = at;
       this.#onBreakpoint(at);
     }

@@ -9,18 +9,21 @@ import type { LamportTime } from '../logical/lamport.ts';
 import type { Stamp } from '../logical/stamp.ts';
 import type { Node } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
-import type { NodeId } from '../protocol.ts';
+import type { Member, NodeId } from '../protocol.ts';
 import type { NodeClocks } from './node-clocks.ts';
 import type { Ports } from './ports.ts';
 import type { HostSetup } from './setup.ts';
+import { withHeader } from './with-header.ts';
 
 export class Recorder {
-  readonly #setup: Pick<HostSetup, 'member' | 'numbers'>;
+  readonly #member: Member;
+  readonly #numbers: HostSetup['numbers'];
   readonly #clocks: NodeClocks;
   readonly #ports: Pick<Ports, 'publish'>;
 
   constructor(setup: Pick<HostSetup, 'member' | 'numbers'>, clocks: NodeClocks, ports: Pick<Ports, 'publish'>) {
-    this.#setup = setup;
+    this.#member = setup.member;
+    this.#numbers = setup.numbers;
     this.#clocks = clocks;
     this.#ports = ports;
   }
@@ -29,7 +32,7 @@ export class Recorder {
     const { seq, node, incarnation } = this.#nextHeader();
     const trueUs = this.#clocks.now;
     const clockUs = this.#clocks.clockTime();
-    this.#ports.publish(Object.assign({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }, event));
+    this.#ports.publish(withHeader({ seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid }, event));
   }
 
   /** Records a clock segment (a period in which the clock's rate is constant). The event gets the segment's start time. */
@@ -79,7 +82,6 @@ export class Recorder {
   }
 
   #nextHeader() {
-    const { member, numbers } = this.#setup;
-    return { seq: numbers.next++, node: member.self, incarnation: member.incarnation };
+    return { seq: this.#numbers.next++, node: this.#member.self, incarnation: this.#member.incarnation };
   }
 }

@@ -11,7 +11,7 @@ import { boundOf, offsetOf, type SyncState, steadyBoundOf } from '../clocks/sync
 import type { LamportTime } from '../logical/lamport.ts';
 import type { ClockSegment } from '../oracle.ts';
 import { type Adjustment, formatTerm, type Reading, type Term } from '../protocol.ts';
-import { type ClockTime, elapsed, type MonoTime, type Ppm, ppm, type RawTime, type TrueTime } from '../time.ts';
+import { type ClockTime, type Duration, elapsed, type MonoTime, none, type Ppm, ppm, type RawTime, type TrueTime } from '../time.ts';
 
 export class VirtualClock {
   #oscillator: oscillators.Oscillator;
@@ -19,6 +19,11 @@ export class VirtualClock {
   #advancedTo: TrueTime;
   /** The term of the last segment, with its text. Checkers compare that text for every segment, which is fast if it is the same string. */
   #lastTerm: { readonly term: Term; readonly text: string } | undefined;
+  /** The readings at `#cachedAt`, which an input and all its events and messages share. Any change of the clock sets `#cachedAt` to NaN. */
+  #cachedAt = Number.NaN;
+  #cachedRaw = 0 as RawTime;
+  #cachedClock = 0 as ClockTime;
+  #cachedPending: Duration = none;
 
   constructor(oscillator: oscillators.Oscillator) {
     this.#oscillator = oscillator;
@@ -31,13 +36,13 @@ export class VirtualClock {
 
   /** The node's clock readings at `at`. The other arguments are passed through, so that each input needs only one object. */
   reading(at: TrueTime, mono: MonoTime, random: number, lamport: LamportTime = 0): Reading {
-    const raw = this.#raw(at);
+    if (at !== this.#cachedAt) this.#readAt(at);
     const discipline = this.#discipline;
-    const pending = disciplined.pendingCorrection(discipline, raw);
+    const pending = this.#cachedPending;
     return {
       mono,
-      raw,
-      clock: disciplined.readDisciplined(discipline, raw),
+      raw: this.#cachedRaw,
+      clock: this.#cachedClock,
       pending,
       slewing: pending === 0 ? ppm(0) : magnitudeOf(discipline.rate),
       frequency: discipline.frequency,
@@ -48,7 +53,8 @@ export class VirtualClock {
 
   /** The value of the disciplined clock at `at`. */
   clockTime(at: TrueTime): ClockTime {
-    return disciplined.readDisciplined(this.#discipline, this.#raw(at));
+    if (at !== this.#cachedAt) this.#readAt(at);
+    return this.#cachedClock;
   }
 
   /** The raw clock at `at`, or at its next breakpoint if that is earlier. So the result is never more than the raw clock will really show at `at`. */
@@ -58,12 +64,14 @@ export class VirtualClock {
 
   adjust(at: TrueTime, adjustment: Adjustment): void {
     this.#discipline = disciplined.applyAdjustment(this.#discipline, this.#raw(at), adjustment);
+    this.#cachedAt = Number.NaN;
   }
 
   /** Applies a fault to the oscillator. */
   applyFault(at: TrueTime, fault: oscillators.ClockFault): void {
     const before = this.#raw(at);
     this.#oscillator = oscillators.applyClockFault(this.#oscillator, at, fault);
+    this.#cachedAt = Number.NaN;
     this.#discipline = disciplined.carryOverJump(this.#discipline, before, this.#raw(at));
   }
 
@@ -82,12 +90,14 @@ export class VirtualClock {
   advanceTo(at: TrueTime): void {
     this.#oscillator = oscillators.advanceOscillator(this.#oscillator, at);
     this.#advancedTo = at;
+    this.#cachedAt = Number.NaN;
   }
 
   /** Discards the corrections when the process dies. The frequency correction survives, because it is persisted. */
   resetCorrections(): void {
     const { frequency } = this.#discipline;
     this.#discipline = { ...disciplined.noCorrection, since: this.#raw(this.#advancedTo), frequency };
+    this.#cachedAt = Number.NaN;
   }
 
   /**
@@ -131,7 +141,15 @@ export class VirtualClock {
   }
 
   #raw(at: TrueTime): RawTime {
-    return oscillators.readOscillator(this.#oscillator, at);
+    return at === this.#cachedAt ? this.#cachedRaw : oscillators.readOscillator(this.#oscillator, at);
+  }
+
+  #readAt(at: TrueTime): void {
+    const raw = oscillators.readOscillator(this.#oscillator, at);
+    this.#cachedAt = at;
+    this.#cachedRaw = raw;
+    this.#cachedClock = disciplined.readDisciplined(this.#discipline, raw);
+    this.#cachedPending = disciplined.pendingCorrection(this.#discipline, raw);
   }
 }
 
