@@ -18,13 +18,26 @@ export function log(x: number): number {
   return doublings * Math.LN2 + 2 * s * series;
 }
 
+const expTerms = 18;
+
 /** e to the power of `x`. Factors out a power of two, then sums the Taylor series. */
 export function exp(x: number): number {
   const doublings = Math.round(x / Math.LN2);
   const rest = x - doublings * Math.LN2;
   let series = 1;
-  for (let n = 18; n > 0; n -= 1) series = 1 + (series * rest) / n;
+  for (let n = expTerms; n > 0; n -= 1) series = 1 + (series * rest) / n;
   return series * 2 ** doublings;
+}
+
+/** The same as `xs.map(exp)`, but faster: the series are summed side by side, so no division waits for the one before it. */
+export function expOfEach(xs: readonly number[]): readonly number[] {
+  const rests = xs.slice();
+  for (let i = 0; i < xs.length; i += 1) rests[i] = (xs[i] as number) - Math.round((xs[i] as number) / Math.LN2) * Math.LN2;
+  const series = rests.slice();
+  for (let i = 0; i < xs.length; i += 1) series[i] = 1 + (rests[i] as number) / expTerms;
+  for (let n = expTerms - 1; n > 0; n -= 1) for (let i = 0; i < xs.length; i += 1) series[i] = 1 + ((series[i] as number) * (rests[i] as number)) / n;
+  for (let i = 0; i < xs.length; i += 1) series[i] = (series[i] as number) * 2 ** Math.round((xs[i] as number) / Math.LN2);
+  return series;
 }
 
 /** `base` must be positive. */

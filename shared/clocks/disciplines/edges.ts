@@ -21,18 +21,17 @@ export function lowerEdge(points: readonly Point[], slope: number): number {
  * them never need an object. They must be ordered by age, ascending or descending. Those before the index `first` are left out.
  */
 export function lowerHull(ages: readonly number[], values: readonly number[], first = 0): readonly Point[] {
-  const vertices: Point[] = [];
-  for (const i of findCandidates(values, first)) {
-    const next = { age: ages[i] as number, value: values[i] as number };
+  const vertices: number[] = [];
+  for (const next of findCandidates(values, first)) {
     const last = vertices.at(-1);
-    if (last !== undefined && last.age === next.age) {
-      if (last.value <= next.value) continue;
+    if (last !== undefined && ages[last] === ages[next]) {
+      if ((values[last] as number) <= (values[next] as number)) continue;
       vertices.pop();
     }
-    while (vertices.length > 1 && !isBelowChord(vertices.at(-2) as Point, vertices.at(-1) as Point, next)) vertices.pop();
+    while (vertices.length > 1 && !isBelowChord(ages, values, vertices.at(-2) as number, vertices.at(-1) as number, next)) vertices.pop();
     vertices.push(next);
   }
-  return vertices;
+  return vertices.map((i) => ({ age: ages[i] as number, value: values[i] as number }));
 }
 
 /** The indices of the few points that may be on the hull. A point cannot be on it if there is a lower point on each side. */
@@ -57,9 +56,13 @@ function findCandidates(values: readonly number[], first: number): readonly numb
   return indices;
 }
 
-/** Whether `b` lies below the line from `a` to `c`. Ages may ascend or descend. */
-const isBelowChord = (a: Point, b: Point, c: Point): boolean =>
-  ((b.age - a.age) * (c.value - a.value) - (b.value - a.value) * (c.age - a.age)) * Math.sign(c.age - a.age) > 0;
+/** Whether the point with index `b` lies below the line from point `a` to point `c`. Ages may ascend or descend. */
+function isBelowChord(ages: readonly number[], values: readonly number[], a: number, b: number, c: number): boolean {
+  const age = ages[a] as number;
+  const value = values[a] as number;
+  const run = (ages[c] as number) - age;
+  return (((ages[b] as number) - age) * ((values[c] as number) - value) - ((values[b] as number) - value) * run) * Math.sign(run) > 0;
+}
 
 const goldenRatio = (Math.sqrt(5) - 1) / 2;
 /** Enough steps for a precision of 0.01 ppm in a range of ±1000 ppm. */

@@ -5,7 +5,7 @@
  * Strips with nearby slopes are almost as wide as the widest one, but have different centre lines. The mean of these lines, weighted by likelihood,
  * has a smaller error than the widest strip alone (Pitman 1939, Biometrika 30:391-421).
  */
-import { exp, square } from '../../../maths.ts';
+import { expOfEach, square } from '../../../maths.ts';
 import { type Ppm, ppm } from '../../../time.ts';
 import type { FittedLine } from '../descriptor.ts';
 import { lowerEdge, type Point } from '../edges.ts';
@@ -50,15 +50,24 @@ export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
     return side * distance;
   };
   const [from, to] = [findRangeEnd(-1), findRangeEnd(1)];
+  const aheads: number[] = [];
+  const rates: number[] = [];
+  const logWeights: number[] = [];
+  for (let i = 0; i <= steps; i += 1) {
+    const line = centreLine(strip, strip.rate + from + ((to - from) * i) / steps);
+    aheads.push(line.ahead);
+    rates.push(line.rate);
+    logWeights.push(logLikelihoodAtWidth(strip, expected, line.rate, 2 * line.margin) - best);
+  }
+  const weights = expOfEach(logWeights);
   let total = 0;
   let ahead = 0;
   let rate = 0;
   for (let i = 0; i <= steps; i += 1) {
-    const line = centreLine(strip, strip.rate + from + ((to - from) * i) / steps);
-    const weight = exp(logLikelihoodAtWidth(strip, expected, line.rate, 2 * line.margin) - best);
+    const weight = weights[i] as number;
     total += weight;
-    ahead += weight * line.ahead;
-    rate += weight * line.rate;
+    ahead += weight * (aheads[i] as number);
+    rate += weight * (rates[i] as number);
   }
   return { ...centreLine(strip, rate / total), ahead: ahead / total };
 }

@@ -26,21 +26,44 @@ export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], previ
   // Rates are searched only up to `maxStripRate`. An expected rate beyond it would make the weights of the mean overflow.
   const expected = ppm(Math.min(Math.max(previousRate, -maxStripRate), maxStripRate));
   const plot = plotExchanges(exchanges);
-  const strips = [findWidestStrip(plot, exchanges.length, expected)];
-  for (let count = minExchanges; 2 * count <= exchanges.length; count *= 2) strips.push(findWidestStrip(plot, count, expected));
-  const straight = strips.filter((strip) =>
-    strips.every((recent) => recent.exchanges >= strip.exchanges || !hasRateChange(strip, recent, exchanges)),
-  );
-  const longest = straight.reduce((one, other) => (other.exchanges > one.exchanges ? other : one));
+  // The lengths of the shorter runs, in ascending order. A strip is fitted only when it is needed.
+  const counts: number[] = [];
+  for (let count = minExchanges; 2 * count <= exchanges.length; count *= 2) counts.push(count);
+  const fitted = new Map<number, Strip>();
+  const stripOf = (count: number): Strip => {
+    const strip = fitted.get(count) ?? findWidestStrip(plot, count, expected);
+    fitted.set(count, strip);
+    return strip;
+  };
+  const conflicts = (line: Strip, count: number): boolean =>
+    isMuchWider(line, count, maxMargin(plot, count)) && hasRateChange(line, stripOf(count), exchanges);
+  let longest = findWidestStrip(plot, exchanges.length, expected);
+  while (counts.some((count) => conflicts(longest, count))) longest = stripOf(counts.pop() as number);
   return weightedMeanLine(longest, expected);
 }
+
+/** Whether a strip with this margin, fitted to the last `count` exchanges, is significantly more likely than the longer fit. True for NaN. */
+const isMuchWider = (line: Strip, count: number, margin: number): boolean =>
+  !((2 * count * (margin - line.margin)) / line.slack <= rateChangeThreshold);
+
+/**
+ * An upper limit on the margin of any strip of the last `count` exchanges: a strip must pass between the request and the reply of each. The limit
+ * usually rules out a change of rate without a fit.
+ */
+function maxMargin({ requests, replies }: Plot, count: number): number {
+  let width = Number.POSITIVE_INFINITY;
+  for (let i = requests.length - count; i < requests.length; i += 1) width = Math.min(width, (requests[i] as number) + (replies[i] as number));
+  return width / 2 + maxRoundingError;
+}
+/** In microseconds. */
+const maxRoundingError = 0.01;
 
 /**
  * Whether the recent exchanges conflict with the longer fit. Exchanges that were only slower, as on a busy path, lie further from the line and do not
  * conflict.
  */
 function hasRateChange(line: Strip, recent: Strip, exchanges: readonly Exchange[]): boolean {
-  if ((2 * recent.exchanges * (recent.margin - line.margin)) / line.slack <= rateChangeThreshold) return false;
+  if (!isMuchWider(line, recent.exchanges, recent.margin)) return false;
   const clearances = exchanges.slice(-recent.exchanges).map(({ at, high, low }) => {
     const ahead = line.ahead - (line.rate * elapsed(at, line.at)) / 1e6;
     return Math.min(high - ahead, ahead - low);
