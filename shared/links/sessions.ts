@@ -28,6 +28,7 @@ import {
   type SessionStart,
   type Sessions,
   type SessionTimer,
+  updateSession,
 } from './types.ts';
 
 /** How long an acknowledgement waits to be piggybacked. Must be below the minimum of `timeoutOf`. */
@@ -51,7 +52,7 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
     if (session.pending.length >= (isSuspected ? maxPending : maxWindow)) return end(state, to, now);
     const seq = session.sent + 1;
     const pending = session.pending.toSpliced(session.pending.length, 0, { seq, message, sent: now, attempts: 1 });
-    const next: Session<M> = { ...session, sent: seq, pending, ackDue: false };
+    const next = updateSession(session, { sent: seq, pending, ackDue: false });
     const frame = { ...message, link: buildHeader(state, next, seq) } as Frame<M>;
     return { sessions: putSession(state, next), effects: [{ kind: 'send', to, message: frame }] };
   }
@@ -129,12 +130,14 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
   }
 
   function expire(state: Sessions<M>, timer: SessionTimer, now: MonoTime): LinkStep<M> {
-    if (timer === 'session.resend') return resend({ ...state, resendAt: undefined }, now);
-    if (!state.peers.some((session) => session.ackDue)) return { sessions: { ...state, ackTimerSet: false }, effects: [] };
-    const peers = state.peers.map((session): Session<M> => (session.ackDue ? { ...session, ackDue: false } : session));
-    const withAckDue = state.peers.filter(({ ackDue }) => ackDue);
-    const effects = withAckDue.map((session) => ({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') }) as const);
-    return { sessions: { ...state, peers, ackTimerSet: false }, effects };
+    const { incarnation, peers, resendAt, ackTimerSet } = state;
+    if (timer === 'session.resend') return resend({ incarnation, peers, resendAt: undefined, ackTimerSet }, now);
+    const effects: Effect<LinkTypes<M>>[] = [];
+    for (const session of peers)
+      if (session.ackDue) effects.push({ kind: 'send', to: session.peer, message: controlFrame(state, session, 'session.ack') });
+    const acknowledged =
+      effects.length === 0 ? peers : peers.map((session) => (session.ackDue ? updateSession(session, { ackDue: false }) : session));
+    return { sessions: { incarnation, peers: acknowledged, resendAt, ackTimerSet: false }, effects };
   }
 
   function armTimers(state: Sessions<M>, now: MonoTime): LinkStep<M> {
@@ -143,7 +146,8 @@ export function perfectLinks<M extends { readonly kind: string }>(protocol: stri
     const first = oldest !== undefined && oldest < (state.resendAt ?? Number.POSITIVE_INFINITY) ? oldest : undefined;
     const needsAckTimer = !state.ackTimerSet && state.peers.some((session) => session.ackDue);
     if (first === undefined && !needsAckTimer) return { sessions: state, effects: [] };
-    const sessions = { ...state, resendAt: first ?? state.resendAt, ackTimerSet: state.ackTimerSet || needsAckTimer };
+    const { incarnation, peers } = state;
+    const sessions = { incarnation, peers, resendAt: first ?? state.resendAt, ackTimerSet: state.ackTimerSet || needsAckTimer };
     if (first === undefined) return { sessions, effects: [ackTimer] };
     const resendTimer = { kind: 'set-timer', timer: 'session.resend', after: longest(milliseconds(1), elapsed(now, first)) } as const;
     return { sessions, effects: needsAckTimer ? [resendTimer, ackTimer] : [resendTimer] };
@@ -167,7 +171,7 @@ function deliverInOrder<M extends { readonly kind: string }>(session: Session<M>
   const message = resent ? (frame as { readonly message: M }).message : stripHeader<M>(frame);
   const isInOrder = seq === session.receivedUpTo + 1;
   const next: LinkDelivery<M> = { message, late: resent || !isInOrder, resent };
-  if (isInOrder && session.outOfOrder.size === 0) return { session: { ...session, ackDue: true, receivedUpTo: seq }, deliveries: [next] };
+  if (isInOrder && session.outOfOrder.size === 0) return { session: updateSession(session, { ackDue: true, receivedUpTo: seq }), deliveries: [next] };
   const outOfOrder = new Map(session.outOfOrder).set(seq, next);
   const deliveries: LinkDelivery<M>[] = [];
   let { receivedUpTo } = session;
@@ -192,7 +196,7 @@ function applyAck<M>(session: Session<M>, receivedUpTo: number, now: MonoTime): 
   if (acked === 0) return session;
   const last = pending[acked - 1] as PendingFrame<M>;
   const roundTrip = last.attempts === 1 ? updateRoundTrip(session.roundTrip, elapsed(last.sent, now)) : session.roundTrip;
-  return { ...session, pending: pending.slice(acked), roundTrip };
+  return updateSession(session, { pending: pending.slice(acked), roundTrip });
 }
 
 /** Exponential backoff: the timeout doubles with each retransmission. */

@@ -85,6 +85,7 @@ export interface LinkDelivery<M> {
 export type LinkNotification<M> = { readonly sessionStart: SessionStart } | LinkDelivery<M>;
 
 export type SessionTimer = 'session.resend' | 'session.acknowledge';
+export const isSessionTimer = (timer: string): timer is SessionTimer => timer === 'session.resend' || timer === 'session.acknowledge';
 export interface LinkTypes<M extends Message> {
   readonly state: unknown;
   readonly message: Frame<M> & { readonly kind: string };
@@ -122,8 +123,23 @@ export const findSession = <M>(state: Sessions<M>, peer: NodeId): Session<M> | u
 
 /** Replaces the session with the same peer, or adds it. */
 export function putSession<M>(state: Sessions<M>, session: Session<M>): Sessions<M> {
-  const peers = state.peers.map((other) => (other.peer === session.peer ? session : other));
-  return { ...state, peers: peers.includes(session) ? peers : [...peers, session] };
+  const { incarnation, resendAt, ackTimerSet } = state;
+  const peers = state.peers.slice();
+  const index = peers.findIndex((other) => other.peer === session.peer);
+  if (index < 0) peers.push(session);
+  else peers[index] = session;
+  return { incarnation, peers, resendAt, ackTimerSet };
+}
+
+/** The session with new values of the fields that frames change. Every frame needs one, and an object literal takes half the time of a spread. */
+export function updateSession<M>(
+  session: Session<M>,
+  changes: Partial<Pick<Session<M>, 'sent' | 'pending' | 'receivedUpTo' | 'ackDue' | 'roundTrip'>>,
+): Session<M> {
+  const { peer, start, number, knew, established, previous, outOfOrder } = session;
+  const { sent = session.sent, pending = session.pending, receivedUpTo = session.receivedUpTo } = changes;
+  const { ackDue = session.ackDue, roundTrip = session.roundTrip } = changes;
+  return { peer, start, number, knew, established, previous, sent, pending, receivedUpTo, outOfOrder, ackDue, roundTrip };
 }
 
 export const newSession = <M>(peer: NodeId, start: Incarnation, number: number, knew: boolean, before?: Session<M>['previous']): Session<M> => ({

@@ -24,6 +24,9 @@ export interface Section {
   readonly sent: number;
 }
 
+/** The fields that stay the same throughout a section. */
+type SectionDetails = Omit<Section, 'read' | 'due' | 'sent'>;
+
 export interface SectionTypes {
   readonly state: unknown;
   readonly message: Write;
@@ -42,21 +45,21 @@ export interface SectionStep {
 /** How many times a write is sent before the node gives up. */
 const maxAttempts = 8;
 
-export function openSection(opened: Omit<Section, 'read' | 'due' | 'sent'>, holdTime: Duration, resend: Duration): SectionStep {
-  const section: Section = { ...opened, read: undefined, due: false, sent: 0 };
+export function openSection(opened: SectionDetails, holdTime: Duration, resend: Duration): SectionStep {
+  const section = withProgress(opened, undefined, false, 0);
   const written = section.ledger === undefined ? { section, effects: [] } : sendWrite(section, resend);
   return { section: written.section, effects: [{ kind: 'set-timer', timer: 'mutex.hold', after: holdTime }, ...written.effects], over: false };
 }
 
 export function handleHoldExpired(section: Section, resend: Duration): SectionStep {
-  const due = { ...section, due: true, sent: section.read === undefined ? section.sent : 0 };
+  const due = withProgress(section, section.read, true, section.read === undefined ? section.sent : 0);
   if (section.ledger === undefined) return { section: due, effects: [], over: true };
-  return { ...(section.read === undefined ? { section: due, effects: [] } : sendWrite(due, resend)), over: false };
+  return section.read === undefined ? { section: due, effects: [], over: false } : sendWrite(due, resend);
 }
 
 /** Called when the ledger has not replied in time. */
 export function resendWrite(section: Section, resend: Duration): SectionStep {
-  if (section.sent < maxAttempts) return { ...sendWrite(section, resend), over: false };
+  if (section.sent < maxAttempts) return sendWrite(section, resend);
   return { section, effects: [{ kind: 'emit', event: { kind: 'mutex.unwritten', request: section.request } }], over: true };
 }
 
@@ -71,14 +74,23 @@ export function handleLedgerReply(section: Section, reply: Accepted | Refused, r
   if (isClosing(section)) {
     return { section, effects: [clearTimer, { kind: 'emit', event: { kind: 'mutex.written', request, value: reply.value } }], over: true };
   }
-  const opened = { ...section, read: reply.value, sent: 0 };
+  const opened = withProgress(section, reply.value, due, 0);
   const next = due ? sendWrite(opened, resend) : { section: opened, effects: [] };
   return { section: next.section, effects: [clearTimer, ...next.effects], over: false };
 }
 
+function withProgress(
+  { generation, token, incarnation, request, ledger }: SectionDetails,
+  read: number | undefined,
+  due: boolean,
+  sent: number,
+): Section {
+  return { generation, token, incarnation, request, ledger, read, due, sent };
+}
+
 const isClosing = ({ read, due }: Section): boolean => due && read !== undefined;
 
-function sendWrite(section: Section, resend: Duration): Omit<SectionStep, 'over'> {
+function sendWrite(section: Section, resend: Duration): SectionStep {
   const { incarnation, request, generation, token, ledger, read } = section;
   const closing = isClosing(section);
   const message: Write = {
@@ -90,13 +102,13 @@ function sendWrite(section: Section, resend: Duration): Omit<SectionStep, 'over'
     token,
     value: closing ? (read ?? 0) + 1 : 0,
   };
-  const sent: Section = { ...section, sent: section.sent + 1 };
-  if (ledger === undefined) return { section, effects: [] };
+  if (ledger === undefined) return { section, effects: [], over: false };
   return {
-    section: sent,
+    section: withProgress(section, read, section.due, section.sent + 1),
     effects: [
       { kind: 'send', to: ledger, message },
       { kind: 'set-timer', timer: 'mutex.write', after: resend },
     ],
+    over: false,
   };
 }

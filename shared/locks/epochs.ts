@@ -80,6 +80,7 @@ export function withEpochs<S, M extends Message, T extends string = never>(lock:
     const { epoch } = s;
     if (s.inner === undefined || epoch === undefined) return [s];
     const stamped = mapMessages(move(s.inner), ({ message }): WithEpoch<M> => ({ ...message, epoch }));
-    return withState(stamped, stamped[0] === s.inner ? s : { ...s, inner: stamped[0] });
+    const inner = stamped[0];
+    return withState(stamped, inner === s.inner ? s : { self: s.self, others: s.others, epoch, inner, early: s.early });
   }
 }

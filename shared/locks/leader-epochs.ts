@@ -34,7 +34,8 @@ export interface LeaderEpochs<S, M> {
 export function withLeaderEpochs<S, M extends Message, T extends string>(lock: Lock<S, M, T>): Lock<LeaderEpochs<S, M>, WithEpoch<M>, T> {
   type Next = Move<LeaderEpochs<S, M>, WithEpoch<M>, T>;
   const epochs = withEpochs(lock);
-  const withEpochState = (s: LeaderEpochs<S, M>, move: Move<Epochs<S, M>, WithEpoch<M>, T>): Next => withState(move, { ...s, epochState: move[0] });
+  const withEpochState = (s: LeaderEpochs<S, M>, move: Move<Epochs<S, M>, WithEpoch<M>, T>): Next =>
+    withState(move, { epochState: move[0], deferred: s.deferred });
   const leaderless = ({ epochState }: LeaderEpochs<S, M>): Epochs<S, M> => ({ ...epochState, inner: undefined });
 
   function applyInput(epochState: Epochs<S, M>, input: LockInput<M>, context: Context): Move<Epochs<S, M>, WithEpoch<M>, T> {

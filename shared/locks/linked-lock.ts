@@ -8,10 +8,10 @@ import {
   type Frame,
   findSession,
   initialSessions,
+  isSessionTimer,
   type LinkNotification,
   type LinkStep,
   type Links,
-  type Sessions,
   type SessionTimer,
 } from '../links/types.ts';
 import {
@@ -30,22 +30,16 @@ import {
 } from '../protocol.ts';
 import type { MonoTime } from '../time.ts';
 import type { MutexConfig } from './config.ts';
-import type { Contender } from './contender.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
 import type { Context, Lock, LockEffect, Move } from './lock.ts';
+import { type MutexState, withLock, withSessions } from './state.ts';
 
 /** A message arrived in a retransmission. */
 export interface Recovered {
   readonly kind: 'mutex.recovered';
   readonly from: NodeId;
   readonly message: LockMessage;
-}
-export interface LockState {
-  readonly contender: Contender;
-  /** The algorithm's own state. */
-  readonly lock: unknown;
-  readonly sessions: Sessions<LockMessage>;
 }
 interface LinkedLockTypes {
   readonly state: unknown;
@@ -54,9 +48,9 @@ interface LinkedLockTypes {
   readonly command: never;
   readonly event: MutexEvent | Recovered;
 }
-export type LockStep<S> = Transition<S, Effect<LinkedLockTypes>>;
-interface Entry<S> {
-  readonly state: S;
+export type LockStep = Transition<MutexState, Effect<LinkedLockTypes>>;
+interface Entry {
+  readonly state: MutexState;
   readonly token: FencingToken | null;
   readonly skipped: readonly NodeId[];
 }
@@ -67,24 +61,24 @@ type LockCall = (
 ) => Move<unknown, LockMessage, LockTimer> | undefined;
 
 export interface LinkedLock {
-  init(member: Member): Pick<LockState, 'lock' | 'sessions'>;
+  init(member: Member): Pick<MutexState, 'lock' | 'sessions'>;
   /** Calls a method of the lock and carries out the effects that it returns. */
-  run<S extends LockState>(state: S, now: Reading, call: LockCall): LockStep<S>;
-  receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep<S>;
-  expire<S extends LockState>(state: S, timer: LockTimer | SessionTimer, now: Reading): LockStep<S>;
+  run(state: MutexState, now: Reading, call: LockCall): LockStep;
+  receive(state: MutexState, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep;
+  expire(state: MutexState, timer: LockTimer | SessionTimer, now: Reading): LockStep;
   /** Passes a signal of the election or the failure detector to the lock. The caller must already have applied the signal to `state.contender`. */
-  signal<S extends LockState>(state: S, signal: Signal, now: Reading): LockStep<S>;
+  signal(state: MutexState, signal: Signal, now: Reading): LockStep;
   /** The peers that a requesting node is waiting for. */
-  waitingFor(state: LockState): readonly NodeId[];
+  waitingFor(state: MutexState): readonly NodeId[];
   /**
    * Enters the critical section if the lock allows it. Returns the fencing token, and the peers whose permission is missing but for which `maySkip`
    * is true.
    */
-  enter<S extends LockState>(state: S, now: Reading, maySkip: (id: NodeId) => boolean): Entry<S> | undefined;
+  enter(state: MutexState, now: Reading, maySkip: (id: NodeId) => boolean): Entry | undefined;
   /** The term of the current fencing tokens, as far as this node knows. */
-  term(state: LockState): Term | undefined;
+  term(state: MutexState): Term | undefined;
   /** Sets the links' timers. Called at the end of each step. */
-  armTimers<S extends LockState>(state: S, now: Reading): LockStep<S>;
+  armTimers(state: MutexState, now: Reading): LockStep;
 }
 
 export function linkedLock(config: MutexConfig, implementation = locks[config.algorithm].lock(config)): LinkedLock {
@@ -100,7 +94,7 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
     run: (state, now, call) => applyMove(state, call(lock, state.lock, contextOf(state, now)), now),
     receive,
     expire: (state, timer, now) =>
-      timer === 'session.resend' || timer === 'session.acknowledge'
+      isSessionTimer(timer)
         ? applyLinkStep(state, links.expire(state.sessions, timer, now.mono))
         : applyMove(state, lock.expire?.(state.lock, timer, contextOf(state, now)), now),
     signal,
@@ -110,7 +104,7 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
       const context = contextOf(state, now);
       if (lock.enter !== undefined) {
         const entry = lock.enter(state.lock, context);
-        return entry && { state: { ...state, lock: entry[0] }, token: entry[1], skipped: [] };
+        return entry && { state: withLock(state, entry[0]), token: entry[1], skipped: [] };
       }
       const missing = lock.waitingFor(state.lock, context);
       return missing.every(maySkip) ? { state, token: null, skipped: missing } : undefined;
@@ -119,7 +113,7 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
   };
 
   /** One frame (one transmission on a link) may deliver no message or several, because messages that arrive out of order are buffered. */
-  function receive<S extends LockState>(state: S, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep<S> {
+  function receive(state: MutexState, from: NodeId, frame: Frame<LockMessage>, now: Reading): LockStep {
     const isOtherProtocol = (frame.kind === 'session.hello' || frame.kind === 'session.ack') && frame.of !== algorithm;
     if (isOtherProtocol) return unchanged(state);
     const received = links.receive(state.sessions, from, frame, now.mono);
@@ -133,25 +127,20 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
   }
 
   /** Passes each notification to the lock, after the step `first`. */
-  function notifyLock<S extends LockState>(
-    first: LockStep<S>,
-    from: NodeId,
-    notifications: readonly LinkNotification<LockMessage>[],
-    now: Reading,
-  ): LockStep<S> {
+  function notifyLock(first: LockStep, from: NodeId, notifications: readonly LinkNotification<LockMessage>[], now: Reading): LockStep {
     let result = first;
     for (const item of notifications) result = join(result, applyNotification(result.state, from, item, now));
     return result;
   }
 
-  function applyNotification<S extends LockState>(state: S, from: NodeId, item: LinkNotification<LockMessage>, now: Reading): LockStep<S> {
+  function applyNotification(state: MutexState, from: NodeId, item: LinkNotification<LockMessage>, now: Reading): LockStep {
     if (!('message' in item)) return applyMove(state, lock.onSessionStart(state.lock, from, item.sessionStart, contextOf(state, now)), now);
     const { message, late, resent } = item;
     const received = applyMove(state, lock.receive(state.lock, from, message, contextOf(state, now, late)), now);
     return resent ? join({ state, effects: [{ kind: 'emit', event: { kind: 'mutex.recovered', from, message } }] }, received) : received;
   }
 
-  function signal<S extends LockState>(state: S, input: Signal, now: Reading): LockStep<S> {
+  function signal(state: MutexState, input: Signal, now: Reading): LockStep {
     const context = contextOf(state, now);
     switch (input.kind) {
       case 'leader':
@@ -172,20 +161,20 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
   }
 
   /** Treats a suspected peer as crashed. If the peer is alive, a new session starts. */
-  function treatAsCrashed<S extends LockState>(state: S, peer: NodeId, now: Reading): LockStep<S> {
+  function treatAsCrashed(state: MutexState, peer: NodeId, now: Reading): LockStep {
     const result = applyMove(state, lock.onPeerCrash?.(state.lock, peer, contextOf(state, now)), now);
     return then(result, (next) => applyLinkStep(next, links.end(next.sessions, peer, now.mono)));
   }
 
-  function applyMove<S extends LockState>(state: S, move: ReturnType<LockCall>, now: Reading): LockStep<S> {
+  function applyMove(state: MutexState, move: ReturnType<LockCall>, now: Reading): LockStep {
     if (move === undefined) return unchanged(state);
     // A move is the lock's state, followed by its effects.
-    let result: LockStep<S> = unchanged(move[0] === state.lock ? state : { ...state, lock: move[0] });
+    let result: LockStep = unchanged(withLock(state, move[0]));
     for (let i = 1; i < move.length; i += 1) result = join(result, applyEffect(result.state, move[i] as LockEffect<LockMessage, LockTimer>, now));
     return result;
   }
 
-  function applyEffect<S extends LockState>(state: S, effect: LockEffect<LockMessage, LockTimer>, now: Reading): LockStep<S> {
+  function applyEffect(state: MutexState, effect: LockEffect<LockMessage, LockTimer>, now: Reading): LockStep {
     if ('to' in effect) {
       const { to, message } = effect;
       const { member, suspects } = state.contender;
@@ -198,7 +187,7 @@ export function linkedLock(config: MutexConfig, implementation = locks[config.al
 }
 
 function contextOf(
-  { contender, sessions: sessionState }: LockState,
+  { contender, sessions: sessionState }: MutexState,
   { mono: now, lamport: time }: Pick<Reading, 'mono' | 'lamport'>,
   late = false,
 ): Context {
@@ -207,9 +196,9 @@ function contextOf(
   return { phase, request, leader, suspects, now, time, late, isReachable };
 }
 
-const applyLinkStep = <S extends LockState>(state: S, { sessions: next, effects }: LinkStep<LockMessage>): LockStep<S> => ({
-  state: next === state.sessions ? state : { ...state, sessions: next },
+const applyLinkStep = (state: MutexState, { sessions: next, effects }: LinkStep<LockMessage>): LockStep => ({
+  state: withSessions(state, next),
   effects,
 });
-const join: <S>(first: LockStep<S>, second: LockStep<S>) => LockStep<S> = joinTransitions;
-const then: <S>(result: LockStep<S>, next: (state: S) => LockStep<S>) => LockStep<S> = chainTransition;
+const join: (first: LockStep, second: LockStep) => LockStep = joinTransitions;
+const then: (result: LockStep, next: (state: MutexState) => LockStep) => LockStep = chainTransition;

@@ -3,17 +3,18 @@
  * The configured lock is notified of each request and each exit, and decides when the node may enter. The leader is the coordinator of the central
  * locks, and replaces lost tokens.
  */
-import type { Frame, SessionTimer } from '../links/types.ts';
+import { type Frame, isSessionTimer, type SessionTimer } from '../links/types.ts';
 import { type FencingToken, joinTransitions, type NodeId, type Protocol, type Reading, type Step, type Term, unchanged } from '../protocol.ts';
 import type { Accepted, Refused, Write } from '../register/fenced-register.ts';
-import { elapsed, type MonoTime, microseconds } from '../time.ts';
+import { elapsed, microseconds } from '../time.ts';
 import type { MutexConfig } from './config.ts';
 import { applySignal, type Contender, drawThinkTime } from './contender.ts';
-import { handleHoldExpired, handleLedgerReply, openSection, resendWrite, type Section, type SectionStep } from './critical-section.ts';
+import { handleHoldExpired, handleLedgerReply, openSection, resendWrite, type SectionStep } from './critical-section.ts';
 import type { MutexEvent } from './events.ts';
 import { type LockMessage, type LockTimer, locks } from './index.ts';
-import { type LinkedLock, type LockState, linkedLock, type Recovered } from './linked-lock.ts';
+import { type LinkedLock, linkedLock, type Recovered } from './linked-lock.ts';
 import type { Lock } from './lock.ts';
+import { inPhase, type MutexState, withSection } from './state.ts';
 
 export interface MutexTypes {
   readonly state: MutexState;
@@ -23,14 +24,7 @@ export interface MutexTypes {
   readonly event: MutexEvent | Recovered;
 }
 
-export interface MutexState extends LockState {
-  /** When the current phase began. */
-  readonly since: MonoTime;
-  /** Set while the node is in the critical section. */
-  readonly section: Section | undefined;
-  /** The suspected peers that this node is waiting for. */
-  readonly blockedOn: readonly NodeId[];
-}
+export type { MutexState };
 
 /** The mutual exclusion protocol, with two queries: which peers a node is waiting for, and the term of the current fencing tokens. */
 export interface MutexProtocol extends Protocol<MutexTypes> {
@@ -59,8 +53,11 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
 
     step(state, input, now) {
       let result = handleInput(state, input, now);
-      if (result.state.contender.phase === 'wanted') result = join(result, enterIfAllowed(result.state, now));
-      if (mayBeBlocked(result.state)) result = join(result, reportBlocked(result.state));
+      // The links' timers change nothing that the lock depends on.
+      if (input.kind !== 'timer' || !isSessionTimer(input.timer)) {
+        if (result.state.contender.phase === 'wanted') result = join(result, enterIfAllowed(result.state, now));
+        if (mayBeBlocked(result.state)) result = join(result, reportBlocked(result.state));
+      }
       return join(result, lock.armTimers(result.state, now));
     },
   };
@@ -112,8 +109,8 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
   function requestEntry(state: MutexState, now: Reading): MutexStep {
     const { contender } = state;
     if (contender.phase !== 'idle') return unchanged(state);
-    const request = contender.request + 1;
-    const waiting: MutexState = { ...state, contender: { ...contender, phase: 'wanted', request }, since: now.mono };
+    const waiting = inPhase(state, 'wanted', now.mono);
+    const { request } = waiting.contender;
     const requested: MutexStep = {
       state: waiting,
       effects: [
@@ -148,19 +145,19 @@ export function mutex(config: MutexConfig, implementation?: Lock<unknown, { read
     const result = openSection(details, microseconds(shortest + now.random * (longest - shortest)), resend);
     const event = { kind: 'mutex.entered', request, generation, token, waited: elapsed(since, now.mono) } as const;
     return {
-      state: { ...state, contender: { ...contender, phase: 'held' }, since: now.mono, section: result.section },
+      state: inPhase(state, 'held', now.mono, result.section),
       effects: [{ kind: 'emit', event }, ...result.effects],
     };
   }
 
   function applySectionStep(state: MutexState, { section, effects, over }: SectionStep, now: Reading): MutexStep {
-    const stepped = { state: { ...state, section }, effects };
+    const stepped = { state: withSection(state, section), effects };
     return over ? join(stepped, exitSection(stepped.state, now)) : stepped;
   }
 
   function exitSection(state: MutexState, now: Reading): MutexStep {
     const { contender, since } = state;
-    const idle: MutexState = { ...state, contender: { ...contender, phase: 'idle' }, since: now.mono, section: undefined };
+    const idle = inPhase(state, 'idle', now.mono);
     const exited: MutexStep = {
       state: idle,
       effects: [
