@@ -86,8 +86,12 @@ export interface Lock<S, M, T extends string = string> {
 }
 
 /** The same effects with another state. A wrapper of a lock puts its own state in place of the lock's. */
-export const withState = <S, M, T extends string>(move: Move<unknown, M, T>, state: S): Move<S, M, T> =>
-  move.with(0, state) as unknown as Move<S, M, T>;
+export function withState<S, M, T extends string>(move: Move<unknown, M, T>, state: S): Move<S, M, T> {
+  // `move.with(0, state)` is several times slower in V8.
+  const copy = move.slice();
+  copy[0] = state;
+  return copy as unknown as Move<S, M, T>;
+}
 
 /** The same state, with each message that is sent replaced by the result of `change`. */
 export function mapMessages<S, M, N, T extends string>(move: Move<S, M, T>, change: (send: Send<M>) => N): Move<S, N, T> {
