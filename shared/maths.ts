@@ -20,13 +20,18 @@ export function log(x: number): number {
 
 const expTerms = 18;
 
+/** `2 ** n` is slow, so the common powers come from a table. */
+const tableLimit = 64;
+const powersOfTwo = Float64Array.from({ length: 2 * tableLimit + 1 }, (_, i) => 2 ** (i - tableLimit));
+const twoToThe = (n: number): number => (Math.abs(n) <= tableLimit ? (powersOfTwo[n + tableLimit] as number) : 2 ** n);
+
 /** e to the power of `x`. Factors out a power of two, then sums the Taylor series. */
 export function exp(x: number): number {
   const doublings = Math.round(x / Math.LN2);
   const rest = x - doublings * Math.LN2;
   let series = 1;
   for (let n = expTerms; n > 0; n -= 1) series = 1 + (series * rest) / n;
-  return series * 2 ** doublings;
+  return series * twoToThe(doublings);
 }
 
 /** The same as `xs.map(exp)`, but faster: the series are summed side by side, so no division waits for the one before it. */
@@ -36,7 +41,7 @@ export function expOfEach(xs: readonly number[]): readonly number[] {
   const series = rests.slice();
   for (let i = 0; i < xs.length; i += 1) series[i] = 1 + (rests[i] as number) / expTerms;
   for (let n = expTerms - 1; n > 0; n -= 1) for (let i = 0; i < xs.length; i += 1) series[i] = 1 + ((series[i] as number) * (rests[i] as number)) / n;
-  for (let i = 0; i < xs.length; i += 1) series[i] = (series[i] as number) * 2 ** Math.round((xs[i] as number) / Math.LN2);
+  for (let i = 0; i < xs.length; i += 1) series[i] = (series[i] as number) * twoToThe(Math.round((xs[i] as number) / Math.LN2));
   return series;
 }
 

@@ -34,13 +34,15 @@ export function handlePoll(
   const last = isNewTerm ? undefined : state.reported;
   if (last !== undefined && round < last.round) return ignoreMessage(state, 'stale-round', from);
   const inStep = inSyncSince(config, nextSync) ?? null;
+  const { origin, arrived, clock, corrected, frequency } = clocksOf(departed, now);
+  const { incarnation } = state.member;
   return {
     state: { ...state, sync: nextSync, reported: last?.round === round ? last : { round, adjusted: false } },
     effects: [
       {
         kind: 'send',
         to: from,
-        message: { kind: 'berkeley.report', term, round, probe, incarnation: state.member.incarnation, ...clocksOf(departed, now), inStep },
+        message: { kind: 'berkeley.report', term, round, probe, incarnation, origin, arrived, clock, corrected, frequency, inStep },
       },
       ...statusChange(sync, nextSync),
     ],

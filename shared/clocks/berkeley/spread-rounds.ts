@@ -59,13 +59,11 @@ export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
   if (gathering === undefined || term === undefined || to === undefined) return { state, effects: [] };
   const spread = gathering.spread + 1;
   const message = { kind: 'berkeley.poll', term, round, probe: Math.floor(gathering.spread / polled.length) } as const;
+  const poll = { kind: 'send', to, message } as const;
   const isLast = spread >= config.probes * polled.length;
   return {
     state: { ...state, gathering: { ...gathering, spread } },
-    effects: [
-      { kind: 'send', to, message },
-      ...(isLast ? [] : [{ kind: 'set-timer', timer: 'berkeley.probe', after: probeSpacing(config, state) } as const]),
-    ],
+    effects: isLast ? [poll] : [poll, { kind: 'set-timer', timer: 'berkeley.probe', after: probeSpacing(config, state) }],
   };
 }
 
@@ -124,7 +122,12 @@ function readPeer(
   // safe.
   const asOf = Math.floor(now.raw + bounds.low) as RawTime;
   const reading = {
-    ...{ of, offset, error: maxTargetError(bounds, remote, target), roundTrip, asOf, rate: line.rate },
+    of,
+    offset,
+    error: maxTargetError(bounds, remote, target),
+    roundTrip,
+    asOf,
+    rate: line.rate,
     steady: steadyBounds && { error: maxTargetError(steadyBounds, remote, target), rates: rateRangeOf(steady) },
   };
   return { reading, line, newExchanges: track.exchanges.slice(-fresh) };

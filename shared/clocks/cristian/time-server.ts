@@ -22,9 +22,10 @@ export function answerTimeRequest(
   now: Reading,
   selfSlew: Ppm,
 ): Reply | undefined {
-  const { term, leading, errorBound, status, updates } = sync;
+  const { term, updates } = sync;
   if (term === undefined) return undefined;
-  const common = {
+  const { pending, bound, limit, synchronized } = accuracyOf(sync, now, selfSlew);
+  return {
     kind: 'cristian.reply',
     attempt,
     incarnation,
@@ -35,13 +36,21 @@ export function answerTimeRequest(
     corrected: (targetOf(now) - now.raw) as Duration,
     frequency: now.frequency,
     updates,
-  } as const;
+    pending,
+    bound,
+    limit,
+    synchronized,
+  };
+}
+
+/** The fields of a reply that say how well the server knows the leader's clock. */
+function accuracyOf(sync: SyncState, now: Reading, selfSlew: Ppm): Pick<Reply, 'pending' | 'bound' | 'limit' | 'synchronized'> {
+  const { leading, errorBound, status } = sync;
   const bound = boundOf(sync, now);
-  if (leading)
-    return { ...common, pending: now.pending, bound: none, limit: ppm(Math.max(now.slewing, selfSlew)), synchronized: status === 'synchronized' };
-  if (errorBound === undefined || bound === undefined) return { ...common, pending: none, bound: none, limit: ppm(0), synchronized: false };
+  if (leading) return { pending: now.pending, bound: none, limit: ppm(Math.max(now.slewing, selfSlew)), synchronized: status === 'synchronized' };
+  if (errorBound === undefined || bound === undefined) return { pending: none, bound: none, limit: ppm(0), synchronized: false };
   // A follower's target clock is its estimate of the leader's, so it reports the leader's pending correction instead of its own.
-  return { ...common, pending: errorBound.leaderPending, bound, limit: errorBound.growth, synchronized: true };
+  return { pending: errorBound.leaderPending, bound, limit: errorBound.growth, synchronized: true };
 }
 
 /** The state of a leader whose clock the clients may follow. The error of that clock is zero by definition. */

@@ -36,21 +36,25 @@ interface Limits {
   readonly values: number[];
 }
 
-function addLimit({ ages, values }: Limits, age: number, value: number): void {
-  ages.push(age);
-  values.push(value + maxDeviation(age) + 1);
+const emptyLimits = (count: number): Limits => ({ ages: new Array<number>(count), values: new Array<number>(count) });
+
+function setLimit({ ages, values }: Limits, index: number, age: number, value: number): void {
+  ages[index] = age;
+  values[index] = value + maxDeviation(age) + 1;
 }
 
 /** Computes the bounds as of the last exchange. Returns `undefined` if the recent exchanges are impossible with steady oscillators. */
 export function steadyOffsetBounds(exchanges: readonly Exchange[], rho: Ppm): SteadyOffsetBounds | undefined {
   const at = exchanges.at(-1)?.at;
   if (at === undefined) return undefined;
-  const upper: Limits = { ages: [], values: [] };
-  const lower: Limits = { ages: [], values: [] };
-  for (const exchange of exchanges) {
-    if (elapsed(exchange.asked, at) > steadyWindow) continue;
-    addLimit(upper, elapsed(exchange.asked, at) / 1e6, exchange.high);
-    addLimit(lower, elapsed(exchange.at, at) / 1e6, -exchange.low);
+  const isRecent = ({ asked }: Exchange): boolean => elapsed(asked, at) <= steadyWindow;
+  const recent = exchanges.every(isRecent) ? exchanges : exchanges.filter(isRecent);
+  const upper = emptyLimits(recent.length);
+  const lower = emptyLimits(recent.length);
+  for (let i = 0; i < recent.length; i += 1) {
+    const exchange = recent[i] as Exchange;
+    setLimit(upper, i, elapsed(exchange.asked, at) / 1e6, exchange.high);
+    setLimit(lower, i, elapsed(exchange.at, at) / 1e6, -exchange.low);
   }
   const requests = lowerHull(upper.ages, upper.values);
   const replies = lowerHull(lower.ages, lower.values);

@@ -50,14 +50,14 @@ export function weightedMeanLine(strip: Strip, expected: Ppm): FittedLine {
     return side * distance;
   };
   const [from, to] = [findRangeEnd(-1), findRangeEnd(1)];
-  const aheads: number[] = [];
-  const rates: number[] = [];
-  const logWeights: number[] = [];
+  const aheads = new Array<number>(steps + 1);
+  const rates = new Array<number>(steps + 1);
+  const logWeights = new Array<number>(steps + 1);
   for (let i = 0; i <= steps; i += 1) {
     const line = centreLine(strip, strip.rate + from + ((to - from) * i) / steps);
-    aheads.push(line.ahead);
-    rates.push(line.rate);
-    logWeights.push(logLikelihoodAtWidth(strip, expected, line.rate, 2 * line.margin) - best);
+    aheads[i] = line.ahead;
+    rates[i] = line.rate;
+    logWeights[i] = logLikelihoodAtWidth(strip, expected, line.rate, 2 * line.margin) - best;
   }
   const weights = expOfEach(logWeights);
   let total = 0;

@@ -16,13 +16,15 @@ export interface Plot {
 /** Each point is moved away from the strip by as much as the rate may have wandered since. */
 export function plotExchanges(exchanges: readonly Exchange[]): Plot {
   const { at } = exchanges.at(-1) as Exchange;
-  const plot = { exchanges, ages: [] as number[], requests: [] as number[], replies: [] as number[] };
-  for (const exchange of exchanges) {
+  const { length } = exchanges;
+  const plot = { exchanges, ages: new Array<number>(length), requests: new Array<number>(length), replies: new Array<number>(length) };
+  for (let i = 0; i < length; i += 1) {
+    const exchange = exchanges[i] as Exchange;
     const age = elapsed(exchange.at, at) / 1e6;
     const wander = (rateWander * age * Math.sqrt(age)) / Math.sqrt(3);
-    plot.ages.push(age);
-    plot.requests.push(exchange.high + wander);
-    plot.replies.push(wander - exchange.low);
+    plot.ages[i] = age;
+    plot.requests[i] = exchange.high + wander;
+    plot.replies[i] = wander - exchange.low;
   }
   return plot;
 }
