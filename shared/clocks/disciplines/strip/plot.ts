@@ -28,3 +28,15 @@ export function plotExchanges(exchanges: readonly Exchange[]): Plot {
   }
   return plot;
 }
+
+/**
+ * An upper limit on the margin of any strip of the last `count` exchanges: a strip must pass between the request and the reply of each. The limit
+ * usually rules out a change of rate without a fit.
+ */
+export function maxMargin({ requests, replies }: Plot, count: number): number {
+  let width = Number.POSITIVE_INFINITY;
+  for (let i = requests.length - count; i < requests.length; i += 1) width = Math.min(width, (requests[i] as number) + (replies[i] as number));
+  return width / 2 + maxRoundingError;
+}
+/** In microseconds. */
+const maxRoundingError = 0.01;

@@ -12,7 +12,7 @@ import type { Exchange } from '../../estimation/exchange.ts';
 import type { FittedLine } from '../descriptor.ts';
 import { findMaximum, lowerEdge, lowerHull } from '../edges.ts';
 import { centreLine, logLikelihood, maxStripRate, type Strip, weightedMeanLine } from './likelihood.ts';
-import { type Plot, plotExchanges } from './plot.ts';
+import { maxMargin, type Plot, plotExchanges } from './plot.ts';
 
 /**
  * Recent exchanges indicate a change of rate if a separate line for them raises the log-likelihood by more than the threshold. That test needs at
@@ -45,18 +45,6 @@ export function widestStrip(exchanges: readonly [Exchange, ...Exchange[]], previ
 /** Whether a strip with this margin, fitted to the last `count` exchanges, is significantly more likely than the longer fit. True for NaN. */
 const isMuchWider = (line: Strip, count: number, margin: number): boolean =>
   !((2 * count * (margin - line.margin)) / line.slack <= rateChangeThreshold);
-
-/**
- * An upper limit on the margin of any strip of the last `count` exchanges: a strip must pass between the request and the reply of each. The limit
- * usually rules out a change of rate without a fit.
- */
-function maxMargin({ requests, replies }: Plot, count: number): number {
-  let width = Number.POSITIVE_INFINITY;
-  for (let i = requests.length - count; i < requests.length; i += 1) width = Math.min(width, (requests[i] as number) + (replies[i] as number));
-  return width / 2 + maxRoundingError;
-}
-/** In microseconds. */
-const maxRoundingError = 0.01;
 
 /**
  * Whether the recent exchanges conflict with the longer fit. Exchanges that were only slower, as on a busy path, lie further from the line and do not
