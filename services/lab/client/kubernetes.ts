@@ -15,6 +15,7 @@ import { createFileUndoStore } from './undo-files.ts';
 
 const consoleResource = 'deployment/console';
 const consolePort = 8080;
+const tokenFile = '/tmp/token';
 
 /** The fields of a StatefulSet that are used here. */
 interface StatefulSet {
@@ -43,7 +44,7 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
     if (host === undefined && command !== 'restart') return { ok: false, error: `cannot ${command} the console on Kubernetes: use restart` };
     const args = host === undefined ? ['rollout', 'restart', consoleResource] : ['exec', podOf(host), '--', podControlScript, command];
     const { ok, output } = await runKubectlAsync(target, args);
-    return ok ? { ok } : { ok, error: `cannot ${command} ${node}: ${output}` };
+    return ok ? { ok } : { ok, error: `cannot ${command} ${node}: ${explain(output, podControlScript)}` };
   };
 
   const forward = await forwardPort(target, consoleResource, consolePort);
@@ -74,8 +75,12 @@ export async function connectToKubernetes(target: KubectlTarget): Promise<Runnin
   };
 }
 
+/** The pods of release 0.1.0 have neither the control script nor the token file. */
+const explain = (error: string, file: string): string =>
+  error.toLowerCase().includes(`${file}: no such file`) ? `the pod has no ${file}; apply the current manifests in kubernetes/` : error;
+
 function readOperatorToken(target: KubectlTarget): string {
-  const { ok, output } = runKubectl(target, ['exec', consoleResource, '--', 'cat', '/tmp/token']);
-  if (!ok) throw new Failure(`the console's token cannot be read: ${output}`);
+  const { ok, output } = runKubectl(target, ['exec', consoleResource, '--', 'cat', tokenFile]);
+  if (!ok) throw new Failure(`the console's token cannot be read: ${explain(output, tokenFile)}`);
   return output.trim();
 }
