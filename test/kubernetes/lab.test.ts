@@ -269,7 +269,8 @@ test('an invalid setting makes a pod fail, and the corrected one repairs it', as
   await terminal.run('kubectl apply -k kubernetes/monitoring');
   const exitCode = () => kubectl(`get pod node-7 -o jsonpath='{.status.containerStatuses[0].lastState.terminated.exitCode}'`);
   await eventually('node-7 fails', podMs, exitCode, (code) => code === '78', 1_000);
-  expect(await kubectl('logs node-7')).toContain('SEED=none is invalid');
+  // The container may just have started again, with an empty log.
+  await expect.poll(() => kubectl('logs node-7'), { timeout: podMs, interval: 1_000 }).toContain('SEED=none is invalid');
   writeFileSync(path, settings);
   await follow('Start');
   await openWebUi();
