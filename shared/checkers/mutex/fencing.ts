@@ -75,6 +75,8 @@ export function checkFencing(observer: Observer): InvariantChecker {
     const { node: ledger, trueUs: at } = event;
     if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
     const isOverdue = later(refusing.since, recoveryTime) < at;
+    // A leader restarts the lock only if it reaches a majority, so the recovery time begins only when a majority runs.
+    if (cluster.live.length * 2 <= cluster.members.size) refusing = undefined;
     if (!isOverdue && predatesHistory(event.highest)) return;
     const recentCause: Cause = { at, since: last.trueUs, assumptions: higherTokenCauses };
     // The fault that produced the higher token explains the refusal, but only until the lock has had time to restart.

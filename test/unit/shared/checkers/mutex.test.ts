@@ -577,6 +577,17 @@ describe('a refused write', () => {
     });
     expect(verdicts).toEqual(['holds', 'bug']);
   });
+  it('is no violation while a majority is down, because the lock cannot restart without one', () => {
+    const history = recovering(9);
+    for (const id of [2, 3]) history.emit(id, { kind: 'node.stopped', how: 'crashed' });
+    history.after(600_000);
+    const verdicts = [1, 2, 3].map((request) => {
+      history.requests(1, request).enters(1, request, token(request));
+      history.emit(103, { kind: 'ledger.refused', from: nodeId(1), start: 1, request, part: 'open', token: token(request), highest: token(9) });
+      return history.leaves(1, request).after(2_001).verdict('mutex.fencing').verdict;
+    });
+    expect(verdicts).not.toContain('bug');
+  });
   it('is a bug if the ledger names a token that it neither recovered nor accepted', () => {
     expect(verdictOf(refused(recovering(8).after(600_000).requests(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe('bug');
   });
