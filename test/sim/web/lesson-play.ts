@@ -91,8 +91,9 @@ export async function play(lesson, { store, startUs, send, wait }) {
   expect(open, 'the last question has no answer').toBeUndefined();
   for (const text of texts) {
     expect(text).not.toMatch(/undefined|NaN|Infinity|–/);
-    // Every member is named with its id.
-    expect(text).not.toMatch(/\b(kmc|mit|tapmi|sols|master|mobile)\b(?!\s\(id\s\d+\))/);
+    // Every member is named with its id. The page shows no id for a device, so the text has none either.
+    expect(text).not.toMatch(/\b(kmc|mit|tapmi|sols|master)\b(?!\s\(id\s\d+\))/);
+    expect(text).not.toMatch(/\bmobile\s\(id/);
   }
   return answers;
 }
