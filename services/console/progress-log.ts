@@ -1,6 +1,6 @@
 /**
  * Logs what only the console can know. At intervals, it logs the leader and the spread (the largest difference between two clocks). It also logs
- * nodes that go down or return, and the result of each election.
+ * nodes that go down or return, the result of each election, and each verdict that becomes `bug`.
  */
 import type { Logger } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
@@ -17,6 +17,7 @@ export function progressLogger(log: Logger, url: string | undefined, nowMs: () =
   let urlDueMs = nowMs() + urlEveryMs;
   let hasStatus = false;
   let electionBeganUs: number | undefined;
+  let rulesWithBug: readonly string[] = [];
 
   function logNodeChanges({ nodes }: StateView): void {
     for (const { name, up } of nodes) {
@@ -27,9 +28,17 @@ export function progressLogger(log: Logger, url: string | undefined, nowMs: () =
     }
   }
 
+  /** Some verdicts describe only the present moment, so the log is the only place that keeps their detail. */
+  function logBugs({ verdicts }: StateView): void {
+    const bugs = verdicts.filter(({ verdict }) => verdict === 'bug');
+    for (const { rule, detail } of bugs) if (!rulesWithBug.includes(rule)) log.warn({ rule }, `the verdict of ${rule} is bug: ${detail}`);
+    rulesWithBug = bugs.map(({ rule }) => rule);
+  }
+
   return (state) => {
     const now = nowMs();
     logNodeChanges(state);
+    logBugs(state);
 
     const election = state.elections.last;
     if (election !== null && election.beganUs !== electionBeganUs) {

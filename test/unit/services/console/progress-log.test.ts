@@ -61,3 +61,11 @@ it('repeats the URL every minute, unless a launcher shows it', () => {
   expect([at(60_000, healthy), at(110_000, healthy)]).toEqual([[status, `open the web UI at ${url}`], [status]]);
   expect(start(undefined)(60_000, healthy)).toEqual([status]);
 });
+
+it('logs a verdict each time it becomes bug', () => {
+  const at = start(url);
+  const withVerdict = (verdict) => ({ ...healthy, verdicts: [{ rule: 'election.agreement', verdict, detail: 'kmc follows kmc' }] });
+  const line = 'the verdict of election.agreement is bug: kmc follows kmc';
+  at(0, healthy);
+  expect(['bug', 'bug', 'expected-violation', 'bug'].map((verdict, i) => at(i, withVerdict(verdict)))).toEqual([[line], [], [], [line]]);
+});
