@@ -12,18 +12,19 @@ import { electionDescriptorOf } from '../../elections/index.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type Duration, seconds, type TrueTime } from '../../time.ts';
+import { type Duration, seconds, sum, type TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
+import { StartUpWaits } from './start-up-wait.ts';
 
 /** More elections than this on one node within a minute are a storm. */
 const maxElectionsPerMinute = 20;
 const minute = seconds(60);
 
 /** `laps` returns the part of the settling time that grows with the cluster size. The observer adds the fixed part, as `limits.aftermath`. */
-export function agreement({ algorithm, mode, begins }: ElectionConfig, observer: Observer, laps: () => Duration): InvariantChecker {
+export function agreement({ algorithm, mode, begins, detector }: ElectionConfig, observer: Observer, laps: () => Duration): InvariantChecker {
   const { cluster } = observer;
   const { anyLeads, liveness } = electionDescriptorOf(algorithm, mode);
   /** The assumptions whose failure can delay a running election. Drift is one of them, because a node's timers drift too. */
@@ -31,6 +32,7 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
   const agreed = observer.createFindings('election.agreement', liveness);
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
+  const waits = new StartUpWaits(cluster, detector);
   let count = 0;
   /** When a node last stopped, or `undefined` if an election has started since. Initially the start of the run. */
   let noElectionSince: TrueTime | undefined = 0 as TrueTime;
@@ -69,7 +71,10 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
     // If elections start only on command and none has started since a node stopped, that stop still explains the disagreement.
-    const since = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
+    const settlingSince = begins !== 'by-itself' && noElectionSince !== undefined ? noElectionSince : ((at - laps()) as TrueTime);
+    // The start of a node explains a disagreement for as long as the node waits for its peers, and for the settling time after that.
+    const starts = begins === 'by-itself' ? waits.startsOfWaitingNodes(at, sum(laps(), observer.limits.aftermath)) : [];
+    const since = Math.min(settlingSince, ...starts) as TrueTime;
     // An election that a fault interrupted may be retried only after a backoff. A user's textbook program never retries, because it has no heartbeats
     // that would tell it that the election failed.
     const disturbedSince = Math.min(since - maxElectionBackoff, algorithm === 'program' ? lastAgreedAt : since) as TrueTime;
@@ -81,7 +86,12 @@ export function agreement({ algorithm, mode, begins }: ElectionConfig, observer:
     on: {
       'election.elected': recordAgreement,
       'election.stepped-down': recordAgreement,
-      'node.started': recordAgreement,
+      'node.started': (event) => {
+        recordAgreement(event);
+        waits.handleStart(event);
+      },
+      'heartbeat.trusted': (event) => waits.handlePeerStatus(event),
+      'heartbeat.suspected': (event) => waits.handlePeerStatus(event),
       'node.stopped': (event) => {
         recordAgreement(event);
         noElectionSince = event.trueUs;

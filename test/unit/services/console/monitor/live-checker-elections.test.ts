@@ -186,3 +186,32 @@ describe('the last election', () => {
     expect(last(monitor)).toMatchObject({ delivered: 2, verdict: { verdict: 'inconclusive' } });
   });
 });
+
+describe('a node that starts while its peers are silent', () => {
+  /** Only master runs, from 10 s on. The console's checks are 2 s behind, because it waits for the others. */
+  function startAlone() {
+    const monitor = createMonitor();
+    const master = fakeNodeOf(monitor, 'master');
+    master.hello();
+    master.event('node.started', { trueUs: 10_000_000, name: 'master', role: 'member' });
+    master.sendSegment({ trueUs: 10_000_000, leader: null, term: null });
+    advance(monitor, [master], 10_000_000);
+    const agreementAt = (us) => {
+      advance(monitor, [master], us + 2_000_000);
+      return verdictOf(monitor, 'election.agreement')?.verdict;
+    };
+    return { master, agreementAt };
+  }
+
+  it('has no bug while it waits for them, or during the election after that', () => {
+    const { master, agreementAt } = startAlone();
+    expect(agreementAt(13_000_000)).toBe('expected-violation');
+    for (const peer of [1, 2]) master.event('heartbeat.suspected', { trueUs: 13_010_000, peer, silent: 3_010_000, why: 'missed' });
+    expect(agreementAt(13_500_000)).toBe('expected-violation');
+    expect(agreementAt(20_000_000)).toBe('bug');
+  });
+
+  it('has a bug if it waits for ever', () => {
+    expect(startAlone().agreementAt(20_000_000)).toBe('bug');
+  });
+});
