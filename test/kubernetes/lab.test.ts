@@ -48,7 +48,11 @@ async function command(verb: string, ...args: readonly string[]) {
   const response = await fetch(`${consoleUrl}/api/commands`, { method: 'POST', headers, body: JSON.stringify({ id: randomUUID(), verb, args }) });
   return response.json();
 }
-const inject = async (verb: string, ...args: readonly string[]) => expect(await command(verb, ...args), verb).toMatchObject({ ok: true });
+
+async function inject(verb: string, ...args: readonly string[]): Promise<void> {
+  const result = await command(verb, ...args);
+  expect(result, `${verb}: ${result.error}`).toMatchObject({ ok: true });
+}
 
 /** Waits for the result of a step. The nodes in `restarted` must be other processes than in the state `before`. */
 async function settle(step: string, before?: StateView, restarted: readonly string[] = []): Promise<StateView> {
