@@ -1,6 +1,6 @@
 /**
  * Tracks the wait of a node that has just started. It begins no election until its failure detector has heard from each peer or suspects it. A peer
- * that refuses connections is suspected at once. A peer that is merely silent, such as one whose host is gone, gets the detector's maximum timeout,
+ * that refuses connections is suspected at once. A peer that is merely silent, such as one whose name is not known yet, gets the detector's maximum timeout,
  * which is longer than the settling time of an election.
  */
 import { type DetectorConfig, maxDetectorTimeout } from '../../detector/heartbeat.ts';
@@ -11,9 +11,8 @@ import type { Cluster } from '../cluster.ts';
 
 interface Wait {
   readonly startedAt: TrueTime;
-  /** The timeout begins again with each peer that the node hears from for the first time. */
-  timedFrom: TrueTime;
-  timedOutAt?: TrueTime;
+  /** When the node last trusted or suspected a peer for the first time. Its timeout for the remaining peers may begin again then. */
+  advancedAt: TrueTime;
 }
 
 export class StartUpWaits {
@@ -27,25 +26,21 @@ export class StartUpWaits {
   }
 
   handleStart({ node, trueUs }: EventOf<'node.started'>): void {
-    this.#waits.set(node, { startedAt: trueUs, timedFrom: trueUs });
+    this.#waits.set(node, { startedAt: trueUs, advancedAt: trueUs });
   }
 
-  handlePeerStatus(event: EventOf<'heartbeat.trusted' | 'heartbeat.suspected'>): void {
-    const wait = this.#waits.get(event.node);
-    if (wait === undefined || this.#cluster.detectorStateOf(event.node).has(event.peer)) return;
-    if (event.kind === 'heartbeat.trusted') wait.timedFrom = event.trueUs;
-    else if (event.why === 'missed') wait.timedOutAt = event.trueUs;
+  handlePeerStatus({ node, peer, trueUs }: EventOf<'heartbeat.trusted' | 'heartbeat.suspected'>): void {
+    const wait = this.#waits.get(node);
+    if (wait !== undefined && !this.#cluster.detectorStateOf(node).has(peer)) wait.advancedAt = trueUs;
   }
 
-  /** Returns the start of each running member that waits for a member that is down, or that stopped waiting less than `settling` ago. */
+  /** Returns the start of each running member that is waiting, or that stopped waiting less than `settling` ago. */
   startsOfWaitingNodes(at: TrueTime, settling: Duration): readonly TrueTime[] {
-    const { live, down } = this.#cluster;
+    const { live, ids } = this.#cluster;
     return live.flatMap((id) => {
       const wait = this.#waits.get(id);
-      if (wait === undefined) return [];
-      const isWaiting = down.some((peer) => !this.#cluster.detectorStateOf(id).has(peer));
-      const endsAt = isWaiting ? wait.timedFrom + this.#timeout : wait.timedOutAt;
-      return endsAt !== undefined && at < endsAt + settling ? [wait.startedAt] : [];
+      const isWaiting = ids.some((peer) => peer !== id && !this.#cluster.detectorStateOf(id).has(peer));
+      return wait !== undefined && at < wait.advancedAt + (isWaiting ? this.#timeout : 0) + settling ? [wait.startedAt] : [];
     });
   }
 }

@@ -211,6 +211,24 @@ describe('a node that starts while its peers are silent', () => {
     expect(agreementAt(20_000_000)).toBe('bug');
   });
 
+  it('has no bug while the peers run but are not connected yet', () => {
+    const monitor = createMonitor();
+    const members = names.map((name) => fakeNodeOf(monitor, name));
+    for (const member of members) {
+      member.hello();
+      member.event('node.started', { trueUs: 10_000, name: member.node.name, role: 'member' });
+      member.sendSegment({ trueUs: 10_000, leader: null, term: null });
+    }
+    const agreementAt = (us) => {
+      advance(monitor, members, us);
+      return verdictOf(monitor, 'election.agreement')?.verdict;
+    };
+    expect(agreementAt(2_900_000)).toBe('expected-violation');
+    for (const member of members)
+      for (const { node } of members) if (node !== member.node) member.event('heartbeat.trusted', { trueUs: 2_950_000, peer: node.id, start: 1 });
+    expect([agreementAt(3_500_000), agreementAt(6_500_000)]).toEqual(['expected-violation', 'bug']);
+  });
+
   it('has a bug if it waits for ever', () => {
     expect(startAlone().agreementAt(20_000_000)).toBe('bug');
   });
