@@ -38,6 +38,8 @@ export interface FaultSpan {
   toUs: number;
 }
 
+const maxFaultListLagUs = 1_500_000;
+
 const startOf = (bar: Bar): number => bar.fromUs;
 
 export class Lanes {
@@ -52,6 +54,7 @@ export class Lanes {
   /** The number of the newest event added. `#firstLiveSeq` is the number of the first event after the backlog. */
   #lastSeq = 0;
   #firstLiveSeq = 0;
+  #lastHealUs = Number.NEGATIVE_INFINITY;
 
   /** Marks the events before `seq` as backlog. An activity that began in the backlog may have ended long ago. */
   catchUp(seq: number): void {
@@ -88,6 +91,7 @@ export class Lanes {
   clear(): void {
     this.#bars.clear();
     this.faults.clear();
+    this.#lastHealUs = Number.NEGATIVE_INFINITY;
   }
 
   /**
@@ -100,7 +104,7 @@ export class Lanes {
     wallUs: number,
   ): void {
     for (const [id, fault] of this.faults) {
-      if (fault.toUs === Number.POSITIVE_INFINITY && !faults.some((one) => one.id === id)) fault.toUs = atUs;
+      if (fault.toUs === Number.POSITIVE_INFINITY && !faults.some((one) => one.id === id)) fault.toUs = this.#endOf(fault, atUs);
       if (fault.toUs < atUs - retentionUs) this.faults.delete(id);
     }
     // The list of active faults arrives only once a second, so a fault's span starts at the fault's own start time, not at `atUs`.
@@ -125,6 +129,12 @@ export class Lanes {
     }
   }
 
+  /** A partition ends with the command `heal`, although the list of active faults shows that only at `missingUs`. */
+  #endOf({ verb, fromUs }: FaultSpan, missingUs: number): number {
+    const isHealed = verb === 'partition' && this.#lastHealUs > Math.max(fromUs, missingUs - maxFaultListLagUs);
+    return isHealed ? Math.min(missingUs, this.#lastHealUs) : missingUs;
+  }
+
   addEvent(event: ConsoleEvent): void {
     const { node, kind, trueUs } = event;
     this.version += 1;
@@ -145,6 +155,9 @@ export class Lanes {
         this.#push({ kind: 'stalled', node, fromUs: Math.max(silentUs, trueUs - Number(event.gap)), toUs: trueUs, label: 'stalled' });
         break;
       }
+      case 'link.shaped':
+        if (event.verb === 'heal') this.#lastHealUs = trueUs;
+        break;
       case 'election.started':
         this.#open(node, 'election', trueUs, '');
         break;

@@ -26,6 +26,12 @@ const synchronisedStep = introduction(
 const faultTimeOf = (context: StepContext): number => findEvent(context, 'clock.fault', context.lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
 const clockOf = ({ lowest }: StepContext, { nodes }: StateView) => nodes.find(({ id }) => id === lowest.id)?.clock;
 
+/** On a live cluster, the node may have restarted just before the lesson. */
+const describeCorrection = (context: StepContext): string =>
+  findEvent(context, 'berkeley.adjusted', context.lowest, (e) => e.how === 'step') === undefined
+    ? `${context.lowest.label} is slewing: its clock runs slower until it is correct, because a clock must not go backwards.`
+    : `${context.lowest.label} has set its clock back in one step. It may do that only shortly after its start; later it would slow the clock down.`;
+
 export const jumpLesson: Lesson = {
   ...berkeleyLesson,
   name: 'jump',
@@ -60,7 +66,7 @@ export const jumpLesson: Lesson = {
           () => ({
             text: isFar(round.average)
               ? `${context.leader.label} takes the plain mean of all clocks, so the others move too.`
-              : `${context.leader.label} averages only the ${round.agreeing} of ${round.heard} clocks that agree, so they stay where they are. ${context.lowest.label} withdraws its bound and needs a large correction.`,
+              : `${context.leader.label} averages only the ${round.agreeing} of ${round.heard} clocks that agree, so they stay where they are. ${context.lowest.label} withdraws its bound and gets a large correction.`,
             answer: isFar(round.average) ? 'part of the way' : 'not at all',
           }),
         );
@@ -73,7 +79,7 @@ export const jumpLesson: Lesson = {
         resultAt(
           findState(context, (_, atUs) => atUs >= faultTimeOf(context) + 5e6),
           ({ state: { spreadUs } }) => ({
-            text: `The spread is ${formatTimeSpan(spreadUs)}. ${context.lowest.label} is slewing: its clock runs slower until it is correct, because a clock must not go backwards.`,
+            text: `The spread is ${formatTimeSpan(spreadUs)}. ${describeCorrection(context)}`,
             answer: Number(spreadUs) <= maxSpreadUs ? 'at most 20 ms' : Number(spreadUs) <= 400_000 ? '20 to 400 ms' : 'more than 400 ms',
           }),
         ),

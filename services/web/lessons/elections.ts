@@ -167,10 +167,7 @@ export const leaderPauseLesson: Lesson = {
       findResult: (context) =>
         resultAt(
           findEvent(context, 'heartbeat.stalled', context.leader),
-          (e) => ({
-            text: `${context.leader.label} resumes. Only now can it learn of the election that it has missed. The diagram shows what it sends first.`,
-            fromUs: e.trueUs,
-          }),
+          (e) => ({ text: `${context.leader.label} resumes. Only now can it learn of the election that it has missed.`, fromUs: e.trueUs }),
           sendingUs,
         ),
     },
@@ -280,7 +277,8 @@ export const majorityLesson: Lesson = {
         ),
     },
     largerSideStep(({ leader, second }, state) => {
-      const isUninformed = runningMembers(state).some((node) => node.id === second.id && node.leader === leader.name);
+      // The label of a node that uses a lock may show that instead of its leader.
+      const isUninformed = state.mutex === null && runningMembers(state).some((node) => node.id === second.id && node.leader === leader.name);
       return `The smaller side has no majority, so it has no leader.${isUninformed ? ` ${second.label} has not noticed that yet.` : ''}`;
     }),
     healStep,

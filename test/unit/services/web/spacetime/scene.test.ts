@@ -76,3 +76,12 @@ it('leaves out the messages and bars of a hidden family, and does not count them
   const { arrows, expectedArrows, spans } = from(0, { ...source, families: ['election'] });
   expect([arrows.map(({ message }) => message.kind), expectedArrows, spans.map(({ bar }) => bar.kind)]).toEqual([['bully.ok'], 1, ['up']]);
 });
+
+it('ends a partition at its heal, not at the later snapshot without it', () => {
+  const source = empty();
+  const state = (faults) => ({ leader: null, nodes: [], elections: { last: null }, faults });
+  source.lanes.addSnapshot(state([{ id: 1, verb: 'partition', args: ['p1/p2,p3'], sinceUs: 100 }]), 100, 0);
+  source.lanes.addEvent({ node: 1, incarnation: 1, seq: 1, kind: 'link.shaped', verb: 'heal', trueUs: 200 });
+  source.lanes.addSnapshot(state([]), 400, 0);
+  expect(from(0, source).faults).toMatchObject([{ from: 100, to: 200 }]);
+});
