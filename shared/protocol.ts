@@ -18,6 +18,9 @@ export const maxMembers = 64;
 export const nodeId = (n: number): NodeId => n as NodeId;
 export const incarnation = (n: number): Incarnation => n as Incarnation;
 
+/** A unique key for a directed link. Ids are below 10,000. */
+export const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;
+
 /** One period of leadership. Terms are ordered by number, then node, then incarnation, so two leaders never have the same term. */
 export interface Term {
   readonly number: number;

@@ -6,7 +6,7 @@
  */
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
-import { formatTerm, type NodeId, type Term } from '../protocol.ts';
+import { formatTerm, linkKey, type NodeId, type Term } from '../protocol.ts';
 import { dispatchTo, type EventHandlers } from './invariant-checker.ts';
 
 /** The event by which a node accepts a leader, possibly itself. */
@@ -15,9 +15,6 @@ type Switched = EventOf<'node.switched'>;
 /** One node's failure detector state, for each peer that it knows. */
 type DetectorState = ReadonlyMap<NodeId, 'suspected' | 'trusted'>;
 const emptyDetectorState: DetectorState = new Map();
-
-/** One number for a directed link: ids are below 10,000. */
-export const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;
 
 export class Cluster {
   /** Members are only ever added. */

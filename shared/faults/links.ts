@@ -2,7 +2,7 @@
  * Applies the active link rules (delay, loss, partitions and so on) to each frame, which is one transmission of a message. In a real cluster, each
  * node has a `Links` object for its own links. The simulator has one `Links` object for all links. The rules can change while the cluster runs.
  */
-import type { NodeId } from '../protocol.ts';
+import { linkKey, type NodeId } from '../protocol.ts';
 import { type Random, stream } from '../random.ts';
 import { type Duration, later, type TrueTime } from '../time.ts';
 import { applyLies, type Lie } from './lies.ts';
@@ -146,6 +146,3 @@ interface ActiveLinkFault extends ActiveFault {
 const arrivalOf = (now: TrueTime, delay: Duration, notBefore: TrueTime): TrueTime => Math.max(later(now, delay), notBefore) as TrueTime;
 const arrivalsOf = (now: TrueTime, delays: readonly Duration[], notBefore: TrueTime): readonly TrueTime[] =>
   delays.map((delay) => arrivalOf(now, delay, notBefore));
-
-/** A unique key for a directed link. Ids are below 10,000. */
-const linkKey = (from: NodeId, to: NodeId): number => from * 65_536 + to;

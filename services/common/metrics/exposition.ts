@@ -99,5 +99,5 @@ export class MetricFamily {
 
 const escapeText = (text: string): string => text.replaceAll('\\', '\\\\').replaceAll('\n', '\\n');
 
-/** `Nan` is the Prometheus client's spelling. Prometheus ignores the case. */
+/** The Prometheus client writes `Nan`. Prometheus ignores the case. */
 const formatValue = (value: number): string => (Number.isFinite(value) ? `${value}` : Number.isNaN(value) ? 'Nan' : value < 0 ? '-Inf' : '+Inf');

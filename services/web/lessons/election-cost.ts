@@ -28,16 +28,12 @@ const spanOf = (messages: readonly Message[]): TimeSpan => ({
 });
 
 /** The result that shows and numbers exactly these messages. */
-const resultOver = (messages: readonly Message[], text: string, answer?: string): StepResult | undefined =>
-  messages.length === 0
-    ? undefined
-    : {
-        fromUs: spanOf(messages).fromUs,
-        atUs: spanOf(messages).toUs,
-        text,
-        highlights: { numbered: messages.toSorted((a, b) => a.sentUs - b.sentUs) },
-        ...(answer !== undefined && { answer }),
-      };
+function resultOver(messages: readonly Message[], text: string, answer?: string): StepResult | undefined {
+  if (messages.length === 0) return undefined;
+  const { fromUs, toUs } = spanOf(messages);
+  const numbered = messages.toSorted((a, b) => a.sentUs - b.sentUs);
+  return { fromUs, atUs: toUs, text, highlights: { numbered }, ...(answer !== undefined && { answer }) };
+}
 
 const crashStep = (names: readonly string[]): EventStep => ({
   preview: () => 'The leader crashes.',

@@ -1,7 +1,7 @@
 /**
  * Tracks the wait of a node that has just started. It begins no election until its failure detector has heard from each peer or suspects it. A peer
- * that refuses connections is suspected at once. A peer that is merely silent, such as one whose name is not known yet, gets the detector's maximum timeout,
- * which is longer than the settling time of an election.
+ * that refuses connections is suspected at once. A peer that is merely silent, such as one whose name is not known yet, gets the detector's
+ * maximum timeout, which is longer than the settling time of an election.
  */
 import { type DetectorConfig, maxDetectorTimeout } from '../../detector/heartbeat.ts';
 import type { EventOf } from '../../history.ts';

@@ -5,9 +5,9 @@ import type { EventOf } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { displayNameOf, fullNameOf } from '../../model/message-names.ts';
 import type { NodeId } from '../../protocol.ts';
+import { linkKey } from '../../protocol.ts';
 import { none } from '../../time.ts';
 import { forever, formatMs } from '../broken-assumptions.ts';
-import { linkKey } from '../cluster.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
 

@@ -1,6 +1,7 @@
 /** Turns the samples of two checkouts into figures: a median for each checkout, and their ratio. */
+
+import { median as exactMedian } from '../../../../shared/maths.ts';
 import { formatTable } from '../../../../shared/table.ts';
-import { summariseTimes } from '../summary.ts';
 
 export type Side = 'this' | 'other';
 
@@ -33,7 +34,7 @@ export interface Figure {
 /** The order of the checkouts in a round, counted from 0. It alternates, so that a machine that gets slower or faster favours neither. */
 export const sidesInRound = (round: number): readonly Side[] => (round % 2 === 0 ? ['this', 'other'] : ['other', 'this']);
 
-const median = (values: readonly number[]): number | null => (values.length === 0 ? null : summariseTimes(values).medianMs);
+const median = (values: readonly number[]): number | null => (values.length === 0 ? null : exactMedian(values));
 const divide = (a: number | null, b: number | null): number | null => (a === null || b === null || b === 0 ? null : a / b);
 
 /** Returns the figures in the order of their first samples. Each quotient that can be computed follows the later of its two figures. */
