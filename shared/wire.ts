@@ -43,7 +43,7 @@ export type Decoded =
 export const maxFrameBytes = 64 * 1024;
 const maxDepth = 6;
 /** Matches every JSON text that has a field named `__proto__`, which may be written with escapes. */
-const maySpellProto = /__proto__|\\u/;
+const mayContainProto = /__proto__|\\u/;
 /** Error details are truncated to this length, because they may quote a long frame. */
 const maxDetailLength = 200;
 
@@ -66,7 +66,7 @@ export function decode(text: string, isNewer = false): Decoded {
   const schema = schemaOf(value);
   const parsed = schema.safeParse(value);
   // The schemas are strict and no deeper than `maxDepth`, so a valid frame needs these checks only if a schema may have skipped one of its fields.
-  if (!parsed.success || maySpellProto.test(text)) {
+  if (!parsed.success || mayContainProto.test(text)) {
     if (isNestedDeeperThan(value, maxDepth)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
     if (hasProtoField(value)) return { ok: false, reason: 'malformed', detail: 'a field is called __proto__' };
   }
