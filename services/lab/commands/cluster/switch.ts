@@ -34,11 +34,11 @@ export function registerSwitch(program: Command): void {
       .addOption(new Option('--clock <algorithm>', 'clock synchronisation algorithm of the members').choices(switchable.clock))
       .addOption(new Option('--discipline <name>', 'clock discipline: how a follower corrects its clock').choices(switchable.discipline))
       .addOption(new Option('--mutex <name>', 'mutual exclusion algorithm').choices(switchable.mutex)),
-  ).action(({ json, project, ...options }: LiveFlags, command: Command) => {
-    if (Object.keys(options).length + command.args.length === 0)
+  ).action((flags: LiveFlags, command: Command) => {
+    if (command.args.length === 0 && !Object.keys(switchable).some((part) => part in flags))
       throw usageFailure('choose what to switch: --election, --mode, --clock, --discipline or --mutex');
     const { choice, node } = parseCommandLine<'switch'>(command, parseClusterCommand);
-    return runOnCluster({ json, project }, async ({ console }) => {
+    return runOnCluster(flags, async ({ console }) => {
       const setup = await switchSetup(console, choice, node);
       const { number, election, mode, clock, discipline, mutex } = setup;
       const text = `change ${number}: election ${election} (${mode}), clock ${clock} (${discipline}), mutual exclusion ${mutex ?? 'off'}`;
