@@ -1,14 +1,17 @@
-/** The agent reaches a console of this version, and one of version 0.1.0, which has only the route /hands. */
+/** The agent reaches a console of this version, and one of version 0.1.0, which has only the route /hands. It outlasts a failure of kubectl. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocketServer } from 'ws';
+import { connectToKubernetes } from '../../../services/lab/client/kubernetes.ts';
+import { Failure } from '../../../services/lab/failure.ts';
 import { runLab } from '../../../services/lab/program.ts';
 
 const endpoint = vi.hoisted(() => ({ consoleUrl: '', token: 'operator' }));
 vi.mock('../../../services/lab/client/find.ts', () => ({
   findCluster: () => ({ runtime: 'docker', name: 'fake', console: endpoint, control: async () => ({ ok: true }) }),
 }));
+vi.mock('../../../services/lab/client/kubernetes.ts', () => ({ connectToKubernetes: vi.fn() }));
 vi.mock('../../../services/lab/interrupts.ts', () => ({ createInterruptSignal: () => new AbortController().signal }));
 
 it.each([
@@ -34,4 +37,21 @@ it.each([
   const err = vi.fn();
   await runLab([command], { out: vi.fn(), err }, {});
   expect([routes, err.mock.calls]).toEqual([expectedRoutes, [[`${expectedError}\n`]]]);
+});
+
+it('tries again after kubectl has failed, and undoes its timed faults when an error ends it', async () => {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  const server = createServer((_, response) => response.writeHead(403).end());
+  onTestFinished(() => void server.close());
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  endpoint.consoleUrl = `http://127.0.0.1:${server.address().port}`;
+  const undoTimedFaults = vi.fn(async () => [{ ok: false, error: 'cannot resume kmc' }]);
+  const cluster = { runtime: 'kubernetes', name: 'fake', console: endpoint, undoTimedFaults, close: vi.fn() };
+  connectToKubernetes.mockResolvedValueOnce(cluster).mockRejectedValueOnce(new Failure('kubectl failed')).mockResolvedValueOnce(cluster);
+  const err = vi.fn();
+  await runLab(['agent', '--kubernetes', 'fake'], { out: vi.fn(), err }, {});
+  expect(err.mock.calls).toEqual([['the console refused the agent (status 403)\n']]);
+  expect(log.mock.calls.flat()).toEqual(expect.arrayContaining(['trying again: kubectl failed', 'cannot resume kmc']));
+  expect(undoTimedFaults).toHaveBeenCalledOnce();
+  expect(cluster.close).toHaveBeenCalledTimes(2);
 });

@@ -40,27 +40,32 @@ async function runAgent(flags: ClusterFlags): Promise<void> {
   if (cluster.runtime === 'processes') throw usageFailure(`${cluster.name} runs as processes, so it needs no agent: \`lockstep up\` does this job`);
   const { control, undoTimedFaults } = cluster;
   const stopSignal = createInterruptSignal();
-  for (let failures = 0; !stopSignal.aborted; ) {
-    const current = await openCluster(flags);
-    const wasConnected = hasConsole(current) && (await serve(current, control, stopSignal));
-    current.close?.();
-    failures = wasConnected ? 0 : failures + 1;
-    if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
+  try {
+    for (let failures = 0; !stopSignal.aborted; ) {
+      const current = cluster.runtime === 'kubernetes' ? await tryToReachConsole(flags) : await openCluster(flags);
+      const wasConnected = current !== undefined && !stopSignal.aborted && (await serve(current, control, stopSignal).finally(current.close));
+      failures = wasConnected ? 0 : failures + 1;
+      if (!stopSignal.aborted) await sleep(backoffMs(failures, Math.random, clusterBackoff), stopSignal);
+    }
+  } finally {
+    console.log('ending timed faults: paused nodes resume and killed nodes restart');
+    for (const { error } of (await undoTimedFaults?.()) ?? []) if (error !== undefined) console.log(error);
   }
-  console.log('ending timed faults: paused nodes resume and killed nodes restart');
-  await undoTimedFaults?.();
   process.exit(stopSignal.reason === 'SIGTERM' ? exitCodes.success : exitCodes.interrupted);
 }
 
-/** A console on Kubernetes has no URL or token while its pod is being replaced. */
-function hasConsole(cluster: RunningCluster): boolean {
+/** Any call of kubectl can fail for a moment, and a console on Kubernetes has no URL or token while its pod is being replaced. */
+async function tryToReachConsole(flags: ClusterFlags): Promise<RunningCluster | undefined> {
+  let cluster: RunningCluster | undefined;
   try {
-    return cluster.runtime !== 'kubernetes' || cluster.console.token !== undefined;
+    cluster = await openCluster(flags);
+    if (cluster.console.token !== undefined) return cluster;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
     console.log(`trying again: ${error.message}`);
-    return false;
   }
+  cluster?.close?.();
+  return undefined;
 }
 
 /** Executes the console's commands until the connection closes. Resolves to whether the connection was ever open. */
