@@ -9,9 +9,11 @@ import {
   type BigIntStats,
   closeSync,
   constants,
+  existsSync,
   fchmodSync,
   fchownSync,
   fstatSync,
+  fsyncSync,
   ftruncateSync,
   openSync,
   realpathSync,
@@ -29,6 +31,8 @@ export interface Output {
   readonly path: string;
   /** The folder of the file, if temporary files can be created there. */
   readonly folder: string | undefined;
+  /** False for a pipe or a device, where a write can block for any length of time. */
+  readonly isRegularFile: boolean;
   /** Replaces the content by the parts, one after another. Returns the error message if the write fails. */
   write(...parts: readonly (string | Spool)[]): string | undefined;
 }
@@ -55,6 +59,7 @@ function statOf(file: string | number): BigIntStats | undefined {
 
 export function openOutput(path: string): Output {
   const formatError = (error: unknown): string => `${path} cannot be written: ${reasonOf(error)}`;
+  const isNew = !existsSync(path);
   let file: number;
   try {
     // Do not truncate yet, so that the old content survives a failed run.
@@ -64,17 +69,21 @@ export function openOutput(path: string): Output {
   } catch (error) {
     throw new Failure(formatError(error));
   }
+  const isRegularFile = fstatSync(file).isFile();
   const replaceable = findReplaceable(path, file);
+  if (replaceable !== undefined) {
+    closeSync(file);
+    // A command that fails or is killed must not leave an empty file.
+    if (isNew) rmSync(replaceable, { force: true });
+  }
   return {
     path,
     folder: replaceable && dirname(replaceable),
+    isRegularFile,
     write(...parts) {
       try {
-        if (replaceable === undefined || !replaceFile(replaceable, parts)) {
-          truncate(file);
-          writeParts(file, parts);
-        }
-        closeSync(file);
+        if (replaceable === undefined) overwriteAndClose(file, parts);
+        else replaceFile(replaceable, parts);
         return undefined;
       } catch (error) {
         return formatError(error);
@@ -97,27 +106,41 @@ function findReplaceable(path: string, file: number): string | undefined {
 }
 
 /**
- * Writes a new file beside `path`, and renames it. Returns false if the system allows only writing in place, as for a file of another user, or one
- * that is mounted into a container.
+ * Creates or replaces the regular file at the real path `path`, and keeps its mode and owner. The content goes to a new file beside it, which is then
+ * renamed. If the system refuses that, as for a file of another user or one that is mounted into a container, the file is written in place.
  */
-function replaceFile(path: string, parts: readonly (string | Spool)[]): boolean {
+export function replaceFile(path: string, parts: readonly (string | Spool)[]): void {
   const temporary = join(dirname(path), `.lockstep-${randomUUID()}`);
+  const old = statSync(path, { throwIfNoEntry: false });
   try {
-    const { mode, uid, gid } = statSync(path);
-    const file = openSync(temporary, 'wx', 0o600);
+    const file = openSync(temporary, 'wx', old === undefined ? 0o666 : 0o600);
     try {
-      fchownSync(file, uid, gid);
-      fchmodSync(file, mode);
+      if (old !== undefined) {
+        fchownSync(file, old.uid, old.gid);
+        fchmodSync(file, old.mode);
+      }
       writeParts(file, parts);
+      // Otherwise a power cut could leave an empty file under the final name.
+      fsyncSync(file);
     } finally {
       closeSync(file);
     }
     renameSync(temporary, path);
-    return true;
   } catch (error) {
-    rmSync(temporary, { force: true });
-    if (isSystemError(error) && ['EPERM', 'EACCES', 'EBUSY', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EXDEV'].includes(error.code ?? '')) return false;
-    throw error;
+    if (existsSync(temporary)) rmSync(temporary);
+    if (!isSystemError(error) || !refusalCodes.includes(error.code ?? '')) throw error;
+    overwriteAndClose(openSync(path, 'w'), parts);
+  }
+}
+
+const refusalCodes = ['EPERM', 'EACCES', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EXDEV'];
+
+function overwriteAndClose(file: number, parts: readonly (string | Spool)[]): void {
+  try {
+    truncate(file);
+    writeParts(file, parts);
+  } finally {
+    closeSync(file);
   }
 }
 

@@ -9,7 +9,7 @@ import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.
 import { findInvocation } from '../../check/invocation.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
-import { replaceFile } from '../../check/report-file.ts';
+import { writeReportFile } from '../../check/report-file.ts';
 import { formatGradescope, formatJunit } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult } from '../../check/stages.ts';
@@ -113,8 +113,8 @@ async function check(assignment: Assignment, words: readonly string[], flags: Fl
     const isPublic = flags.seed === undefined || flags.reveal === true;
     const replayCommandOf = isPublic ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program) : undefined;
     const report = { assignment: assignment.name, results, stopReason, replayCommandOf };
-    if (junit !== undefined) replaceFile(junit, formatJunit(report));
-    if (gradescope !== undefined) replaceFile(gradescope, formatGradescope(report));
+    if (junit !== undefined) writeReportFile(junit, formatJunit(report));
+    if (gradescope !== undefined) writeReportFile(gradescope, formatGradescope(report));
   }
 
   function formatFailure(failure: Failure, { stage }: StageResult): readonly string[] {

@@ -7,7 +7,7 @@ import { isStartFailure } from '../../../common/program/start-failure.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
-import { replaceFile } from '../../check/report-file.ts';
+import { writeReportFile } from '../../check/report-file.ts';
 import { formatTextReport } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults } from '../../check/stages.ts';
@@ -91,7 +91,7 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
   function writeReport(reportFolder: string, { submission, results, stopReason = '' }: Grade): void {
     const replayCommandOf = reveal ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, programOf(submission)) : undefined;
     try {
-      replaceFile(join(reportFolder, `${submission}.txt`), formatTextReport({ assignment: name, results, stopReason, replayCommandOf }));
+      writeReportFile(join(reportFolder, `${submission}.txt`), formatTextReport({ assignment: name, results, stopReason, replayCommandOf }));
     } catch (error) {
       console.error(printable(reasonOf(error)));
       process.exitCode = exitCodes.failed;
@@ -101,7 +101,7 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
   let table = '';
   function addToTable(text: string): void {
     table += text;
-    if (csv !== undefined) replaceFile(csv, table);
+    if (csv !== undefined) writeReportFile(csv, table);
     else if (!json) process.stdout.write(text);
   }
 

@@ -35,6 +35,13 @@ describe('an output file', () => {
     return { folder, path };
   }
 
+  it('does not exist until it is written', () => {
+    const folder = temporaryFolder();
+    const output = openOutput(join(folder, 'file'));
+    expect(readdirSync(folder)).toEqual([]);
+    expect([output.write('new'), readFileSync(output.path, 'utf8')]).toEqual([undefined, 'new']);
+  });
+
   it('keeps its old content if the write fails halfway', () => {
     const { folder, path } = createFile();
     const failing = {

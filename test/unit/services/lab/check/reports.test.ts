@@ -1,9 +1,9 @@
 /** Reports for graders: their formats, what they keep secret, and text from a program that could break them. */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { replaceFile } from '../../../../../services/lab/check/report-file.ts';
+import { writeReportFile } from '../../../../../services/lab/check/report-file.ts';
 import { formatGradescope, formatJunit, formatTextReport } from '../../../../../services/lab/check/reports.ts';
 import { formatCsvHeader, formatCsvRow, listSubmissions } from '../../../../../services/lab/check/submissions.ts';
 
@@ -77,15 +77,32 @@ test('each visible subfolder is a submission', () => {
 });
 
 test.runIf(process.platform === 'linux')('a folder that cannot be created is an error', () => {
-  expect(() => replaceFile('/proc/missing/report', '')).toThrow('cannot be written');
+  expect(() => writeReportFile('/proc/missing/report', '')).toThrow('cannot be written');
 });
 
 test('a report replaces the target of a link, leaves no other file, and replaces no folder', () => {
   const folder = temporaryFolder();
-  replaceFile(join(folder, 'new', 'report'), 'old');
+  writeReportFile(join(folder, 'new', 'report'), 'old');
   symlinkSync('new/report', join(folder, 'link'));
-  replaceFile(join(folder, 'link'), 'new');
+  writeReportFile(join(folder, 'link'), 'new');
   expect([readlinkSync(join(folder, 'link')), readFileSync(join(folder, 'link'), 'utf8')]).toEqual(['new/report', 'new']);
   expect(readdirSync(join(folder, 'new'))).toEqual(['report']);
-  expect(() => replaceFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
+  expect(() => writeReportFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
+});
+
+test.skipIf(process.platform === 'win32')('a report keeps the mode of the old file, and a new one has the usual mode', () => {
+  const [secret, usual, created] = ['secret', 'usual', 'created'].map((name) => join(temporaryFolder(), name));
+  writeFileSync(secret, 'old', { mode: 0o600 });
+  writeFileSync(usual, '');
+  for (const path of [secret, created]) writeReportFile(path, 'new');
+  expect([statSync(secret).mode & 0o777, statSync(created).mode]).toEqual([0o600, statSync(usual).mode]);
+});
+
+test.skipIf(process.platform === 'win32')('a report is written in place if its folder is read-only', () => {
+  const folder = temporaryFolder();
+  writeFileSync(join(folder, 'report'), 'longer');
+  chmodSync(folder, 0o500);
+  onTestFinished(() => chmodSync(folder, 0o700));
+  writeReportFile(join(folder, 'report'), 'new');
+  expect(readFileSync(join(folder, 'report'), 'utf8')).toBe('new');
 });
