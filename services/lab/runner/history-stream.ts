@@ -112,6 +112,7 @@ async function forEachLine(source: HistorySource, task: LongTask, activity: stri
     characters += line.text.length + 1;
     if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${source.name}`, progressOf(share, characters / source.size));
   }
+  await pauseOrThrow(task, `${activity} ${source.name}`, progressOf(share, 1));
 }
 
 /** Throws a `Failure` on Ctrl-C. */
@@ -122,9 +123,11 @@ export async function forEachEvent(history: HistoryStream, task: LongTask, activ
     count += 1;
     if (task.shouldPause()) await pauseOrThrow(task, `${activity} ${history.source.name}`, progressOf(history.remaining, count / history.eventCount));
   }
+  await pauseOrThrow(task, `${activity} ${history.source.name}`, progressOf(history.remaining, 1));
 }
 
-async function pauseOrThrow(task: LongTask, text: string, fraction: number): Promise<void> {
+/** Throws a `Failure` on Ctrl-C. Call it after a loop too, because a signal that is still unread at the end of the task is lost. */
+export async function pauseOrThrow(task: LongTask, text: string, fraction: number): Promise<void> {
   task.show(text, fraction);
   await task.pause();
   if (task.signal.aborted) throw interruptedEarly();

@@ -9,12 +9,12 @@ import type { Duration } from '../../../../shared/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';
-import type { LongTask } from '../../long-task.ts';
+import { type LongTask, runLongTask } from '../../long-task.ts';
 import { parseDurationOption } from '../../options.ts';
-import { openOutput, printLines, refuseToOverwrite } from '../../output.ts';
+import { type Output, openOutput, printLines, refuseToOverwrite } from '../../output.ts';
 import { commonSpan } from '../../runner/collected-history.ts';
 import { loadHistory } from '../../runner/history-file.ts';
-import { forEachEvent, type HistoryStream, withHistoryStream } from '../../runner/history-stream.ts';
+import { forEachEvent, type HistoryStream, pauseOrThrow, progressOf, withHistoryStream } from '../../runner/history-stream.ts';
 import { Spool } from '../../spool.ts';
 import { addClusterOptions } from '../live.ts';
 
@@ -67,20 +67,23 @@ export function registerExport(program: Command): void {
       const format = formatNames.find((name) => flags[name] === true);
       if (format === undefined) return command.error(`choose a format: ${formatNames.map((name) => `--${name}`).join(', ')}`);
       if (path !== undefined) refuseToOverwrite(path === '-' ? 0 : path, flags.to ?? 1);
+      const output = flags.to === undefined ? undefined : openOutput(flags.to);
       const text = new Spool();
       try {
         const writeLine = (line: string): void => text.write(`${line}\n`);
         const warning = await (path === undefined ? exportCluster(format, flags, writeLine) : exportFile(path, format, flags, writeLine));
-        if (flags.to === undefined) await printLines(text.lines());
-        else {
-          const error = openOutput(flags.to).write(text);
-          if (error !== undefined) throw new Failure(error);
-        }
+        await (output === undefined ? printLines(text.lines()) : save(output, text));
         if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
       } finally {
         text.close();
       }
     });
+}
+
+/** Ctrl-C waits until a file is replaced, so that no temporary file remains. It does not wait for a pipe, whose reader may never read. */
+async function save(output: Output, text: Spool): Promise<void> {
+  const error = output.isRegularFile ? await runLongTask({}, async () => output.write(text)) : output.write(text);
+  if (error !== undefined) throw new Failure(error);
 }
 
 type WriteLine = (line: string) => void;
@@ -95,7 +98,7 @@ async function exportCluster(format: FormatName, flags: Flags, writeLine: WriteL
 }
 
 async function exportFile(path: string, name: FormatName, flags: Flags, writeLine: WriteLine): Promise<Warning> {
-  if (name === 'jsonl') return withHistoryStream(path, {}, async (history) => copyLines(history, writeLine));
+  if (name === 'jsonl') return withHistoryStream(path, {}, (history, task) => copyLines(history, task, writeLine));
   const format: ExportFormat = exportFormats[name];
   const { fold } = format;
   if (fold !== undefined) return withHistoryStream(path, {}, (history, task) => exportStream(history, task, fold, flags, writeLine));
@@ -129,8 +132,15 @@ async function exportStream(history: HistoryStream, task: LongTask, start: Start
  * A file that is exported as JSONL keeps its format version and its lines. It cannot be converted to a newer version, which requires fields that an
  * older file lacks.
  */
-function copyLines({ source }: HistoryStream, writeLine: WriteLine): Warning {
-  for (const line of source.lines()) if (line.trim() !== '') writeLine(line.trim());
+async function copyLines({ source, remaining }: HistoryStream, task: LongTask, writeLine: WriteLine): Promise<Warning> {
+  let characters = 0;
+  const pause = (): Promise<void> => pauseOrThrow(task, `Exporting ${source.name}`, progressOf(remaining, characters / source.size));
+  for (const line of source.lines()) {
+    if (line.trim() !== '') writeLine(line.trim());
+    characters += line.length + 1;
+    if (task.shouldPause()) await pause();
+  }
+  await pause();
   return undefined;
 }
 
