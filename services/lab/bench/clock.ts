@@ -13,9 +13,9 @@ import type { HistoryEvent } from '../../../shared/history.ts';
 import { type ClockSegment, clockAt, isWithinBound } from '../../../shared/oracle.ts';
 import { formatTable } from '../../../shared/table.ts';
 import { later, milliseconds, type TrueTime } from '../../../shared/time.ts';
-import { ConsoleTimeout, fetchHistory } from '../client/console-client.ts';
 import { clusterOf } from '../launcher/cluster.ts';
-import { type Launcher, launch } from '../launcher/launcher.ts';
+import { launch } from '../launcher/launcher.ts';
+import { collectHistory } from '../runner/history-collector.ts';
 import { type Chrony, startChrony } from './chronyd.ts';
 import type { LinkDelays } from './relay.ts';
 import { type BenchObserver, trueNow } from './subject.ts';
@@ -74,7 +74,8 @@ export interface Accuracy {
 
 const nodes = clusterOf().filter(({ role }) => role !== 'ledger');
 const sampleIntervalMs = 250;
-const fetchIntervalMs = 2_000;
+/** Time for the last events to reach the console. */
+const deliveryMs = 500;
 const periodSeconds = 2;
 
 type RunAccuracy = Omit<Accuracy, 'link' | 'runs' | 'ofChrony'>;
@@ -117,15 +118,19 @@ async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number):
   const launcher = await launch(launchOptions(plan, delays, seed));
   const chronyDaemons: Chrony | undefined = plan.withChrony ? await startChrony(delays, seed) : undefined;
   const timesyncClients = plan.timesync && (await startTimesync(plan.timesync, delays, seed));
+  const history: HistoryEvent[] = [];
+  const collector = collectHistory({ consoleUrl: launcher.consoleUrl, token: launcher.workspace.token }, (event) => {
+    if (event.kind === 'clock.line' || event.kind === 'message.sent') history.push(event);
+  });
   try {
-    const history: HistoryEvent[] = [];
     const startUs = trueNow() + plan.settleSeconds * 1e6;
     const endUs = startUs + plan.seconds * 1e6;
     const [chronyErrors, timesyncErrors] = await Promise.all([
       chronyDaemons && sampleErrors(() => chronyDaemons.errors(), startUs, endUs),
       timesyncClients && sampleErrors(() => timesyncClients.errors(), startUs, endUs),
-      collectHistory(launcher, history, endUs),
+      sleep((endUs - trueNow()) / 1_000 + deliveryMs),
     ]);
+    await collector.finish();
     return {
       ...measureAccuracy(history, startUs as TrueTime, endUs as TrueTime),
       chronyUs: chronyErrors === undefined ? null : mean(chronyErrors.map(({ errorUs }) => Math.abs(errorUs))),
@@ -134,6 +139,7 @@ async function measureRun(plan: ClockPlan, { delays }: BenchLink, seed: number):
       load: loadavg()[0] ?? 0,
     };
   } finally {
+    collector.stop();
     chronyDaemons?.stop();
     timesyncClients?.stop();
     await launcher.stop();
@@ -160,19 +166,6 @@ async function sampleErrors<T>(errors: () => readonly T[] | Promise<readonly T[]
     await sleep(Math.max(1, sampleIntervalMs - (performance.now() - began)));
   }
   return samples;
-}
-
-/** Polls the history, because the console discards old events. A request that times out on a busy machine is repeated. */
-async function collectHistory({ consoleUrl, workspace }: Launcher, history: HistoryEvent[], until: number): Promise<void> {
-  for (let newest = 0, last = false; ; last = trueNow() > until) {
-    const events = await fetchHistory({ consoleUrl, token: workspace.token }, newest).catch((error: unknown) => {
-      if (!(error instanceof ConsoleTimeout)) throw error;
-    });
-    newest = events?.at(-1)?.seq ?? newest;
-    for (const event of events ?? []) if (event.kind === 'clock.line' || event.kind === 'message.sent') history.push(event);
-    if (last && events !== undefined) return;
-    await sleep(fetchIntervalMs);
-  }
 }
 
 type SegmentEvent = HistoryEvent & ClockSegment;

@@ -1,25 +1,29 @@
 /** Fetches a console's events during a run. The console retains only the newest events, so a long run cannot wait until its end. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isNote } from '../../../shared/history.ts';
-import { type ConsoleEndpoint, fetchHistory } from '../client/console-client.ts';
-import type { EventSorter } from './event-sorter.ts';
+import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import { type ConsoleEndpoint, ConsoleTimeout, fetchHistory } from '../client/console-client.ts';
 
 const pollIntervalMs = 2_000;
+const maxAttempts = 3;
 
 export interface HistoryCollector {
-  /** Fetches the remaining events. */
+  /** Fetches the remaining events. A request that times out on a busy machine is repeated, up to `maxAttempts` requests in all. */
   finish(): Promise<void>;
   stop(): void;
 }
 
-/** Adds every event except the console's notes to `sorter`. */
-export function collectHistory(endpoint: ConsoleEndpoint, sorter: EventSorter, intervalMs: number = pollIntervalMs): HistoryCollector {
+/** Passes every event except the console's notes to `observe`, in the order in which the console received them. */
+export function collectHistory(
+  endpoint: ConsoleEndpoint,
+  observe: (event: HistoryEvent) => void,
+  intervalMs: number = pollIntervalMs,
+): HistoryCollector {
   const stopped = new AbortController();
   let lastSeq = 0;
 
   async function fetchNewEvents(): Promise<void> {
     for (const event of await fetchHistory(endpoint, lastSeq)) {
-      if (!isNote(event.kind)) sorter.add(event, JSON.stringify(event));
+      if (!isNote(event.kind)) observe(event);
       lastSeq = event.seq;
     }
   }
@@ -34,7 +38,13 @@ export function collectHistory(endpoint: ConsoleEndpoint, sorter: EventSorter, i
     async finish() {
       stopped.abort();
       await polling;
-      await fetchNewEvents();
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return await fetchNewEvents();
+        } catch (error) {
+          if (!(error instanceof ConsoleTimeout) || attempt === maxAttempts) throw error;
+        }
+      }
     },
     stop: () => stopped.abort(),
   };

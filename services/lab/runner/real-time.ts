@@ -102,7 +102,7 @@ async function attemptRun(
   const watch = program && watchProgram(cluster.console);
   const signal = AbortSignal.any([watch?.signal, interrupt].filter((each) => each !== undefined));
   const sorter = new EventSorter(JSON.parse);
-  const collector = collectHistory(cluster.console, sorter);
+  const collector = collectHistory(cluster.console, (event) => sorter.add(event, JSON.stringify(event)));
   let interruptedAt: TrueTime | undefined;
   interrupt?.addEventListener('abort', () => (interruptedAt = trueNow()));
   try {

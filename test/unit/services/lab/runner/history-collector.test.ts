@@ -15,7 +15,11 @@ it('has every event once and in time order, although the console has dropped the
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const sorter = new EventSorter(JSON.parse);
-  const collector = collectHistory({ consoleUrl: `http://127.0.0.1:${server.address().port}` }, sorter, 1);
+  const collector = collectHistory(
+    { consoleUrl: `http://127.0.0.1:${server.address().port}` },
+    (event) => sorter.add(event, JSON.stringify(event)),
+    1,
+  );
   onTestFinished(() => {
     collector.stop();
     server.close();
@@ -24,4 +28,19 @@ it('has every event once and in time order, although the console has dropped the
   retained = [eventOf(4, 15)];
   await collector.finish();
   expect([...sorter.sorted().map(({ seq }) => seq)]).toEqual([2, 4, 1]);
+});
+
+it.each([
+  [2, 'finished'],
+  [3, expect.stringContaining('does not answer')],
+])('makes three attempts to finish, of which %i get no answer', async (failures, expected) => {
+  let requests = 0;
+  const server = createServer((request, response) => {
+    if (++requests <= failures) request.destroy();
+    else response.end(JSON.stringify({ events: [], next: 0 }));
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const finished = collectHistory({ consoleUrl: `http://127.0.0.1:${server.address().port}` }, expect.fail).finish();
+  expect([await finished.then(() => 'finished', String), requests]).toEqual([expected, 3]);
 });
