@@ -14,6 +14,17 @@ export interface LongTask {
   shouldPause(): boolean;
   /** Lets Node handle Ctrl-C and draw the progress line. */
   pause(): Promise<void>;
+  /** Ends the effect of `defersInterrupts`. Call it before any work that needs cleaning up. Further calls do nothing. */
+  handleInterrupts(): void;
+}
+
+interface LongTaskOptions {
+  readonly json?: boolean | undefined;
+  /**
+   * Until `handleInterrupts` is called, a signal has its default action and ends the process. This is for work that blocks the thread while it waits
+   * for a user's program, because a handler could not run then.
+   */
+  readonly defersInterrupts?: boolean;
 }
 
 /** A quick command shows no progress. */
@@ -25,14 +36,22 @@ const pauseEveryMs = 50;
  * Runs `work`, and removes the progress line afterwards. If `task.signal` is aborted, the caller marks its result as partial and sets the exit code
  * `exitCodes.interrupted`.
  */
-export async function runLongTask<T>({ json }: { readonly json?: boolean | undefined }, work: (task: LongTask) => Promise<T>): Promise<T> {
+export async function runLongTask<T>({ json, defersInterrupts = false }: LongTaskOptions, work: (task: LongTask) => Promise<T>): Promise<T> {
   const drawLine = createProgressLine(json);
   const finished = new AbortController();
-  const signal = createInterruptSignal(finished.signal);
+  const interrupted = new AbortController();
+  const { signal } = interrupted;
+  let source: AbortSignal | undefined;
   const startMs = performance.now();
   let lastPauseMs = startMs;
   let progress: { readonly text: string; readonly fraction: number | undefined } | undefined;
   let isDrawn = false;
+
+  function handleInterrupts(): void {
+    if (source !== undefined) return;
+    source = createInterruptSignal(finished.signal);
+    source.addEventListener('abort', () => interrupted.abort(source?.reason));
+  }
 
   function draw(): void {
     const elapsedMs = performance.now() - startMs;
@@ -47,11 +66,13 @@ export async function runLongTask<T>({ json }: { readonly json?: boolean | undef
     isDrawn = false;
   }
 
+  if (!defersInterrupts) handleInterrupts();
   const timer = setInterval(draw, redrawMs).unref();
   process.once('exit', clear);
   try {
     return await work({
       signal,
+      handleInterrupts,
       show(text, fraction) {
         progress = { text, fraction };
       },

@@ -80,6 +80,7 @@ async function recordCluster(scenario: Scenario, on: RealRuntime, { seed, progra
     const { run, events, interruptedAfter } = await recordInRealTime(scenario, on, seed, {
       program,
       interrupt: task.signal,
+      onLaunch: task.handleInterrupts,
       onStart: (at) => (from = at),
     });
     async function play(observe: (event: HistoryEvent) => void): Promise<Ending> {

@@ -53,6 +53,8 @@ export interface RealTimeOptions {
   readonly program?: OwnProgram | undefined;
   /** Ends the run early. If the scenario has not begun, `recordInRealTime` throws the signal's reason. */
   readonly interrupt?: AbortSignal;
+  /** Called before the first node starts, and after the test of the user's program, which blocks the thread. */
+  readonly onLaunch?: () => void;
   /** Called when all nodes are up, with the instant at which the scenario begins. */
   readonly onStart?: (from: TrueTime) => void;
 }
@@ -83,6 +85,7 @@ export async function recordInRealTime(scenario: Scenario, on: RealRuntime, seed
   const part = workloadOf(scenario);
   // Test the program only if it runs on this host. In containers it may use an interpreter that the image has and the host lacks.
   if (program !== undefined && part !== undefined && on === 'processes') requireWorkingProgram({ command: program.command, folder: '.' }, part);
+  options.onLaunch?.();
   for (const startUpWait of startUpWaits[on]) {
     const run = await attemptRun(scenario, on, seed, scenario.election === undefined ? startUpWait : milliseconds(0), options);
     if (run !== undefined) return run;

@@ -78,7 +78,7 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
   let report: RunReport | undefined;
   let events = 0;
   try {
-    const { result, interruptedAfter, writeError, lines } = await runLongTask(flags, async (task) => {
+    const { result, interruptedAfter, writeError, lines } = await runLongTask({ json, defersInterrupts: program !== undefined }, async (task) => {
       const playback = await startPlayback(scenario, { on, seed, program, vectors: stamps || writer !== undefined, onPrinted }, task);
       const started = new RunReport(playback.run, switchesLockOn, { withTranscript, stamps });
       report = started;
@@ -87,6 +87,7 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
         started.observe(event);
         writer?.observe(event);
       });
+      task.handleInterrupts();
       const isWhole = interruptedAfter === undefined;
       const run = isWhole ? playback.run : cutRun(playback.run, interruptedAfter);
       const result = started.result(run, isWhole);
