@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Failure } from '../../services/lab/failure.ts';
 import { readScenarioFile } from '../../services/lab/runner/scenario-source.ts';
-import { simulateWithinLimits } from '../../services/lab/runner/simulated.ts';
 import { formatRunReport } from '../../shared/report/report.ts';
 import { checkRun } from '../../shared/scenario/scenario.ts';
 import { temporaryFolder } from '../run-command.ts';
+import { simulateWithinLimits } from '../simulate-within-limits.ts';
 import { randomScenarioFile } from './scenario-generator.ts';
 import { isReplay, swarm } from './swarm.ts';
 

@@ -24,7 +24,7 @@ export function* simulateWithProgram(
   { command, answerMs }: OwnProgram,
   { onPrinted, onError, ...setup }: ProgramSetup,
 ): Generator<Duration> {
-  refuseLargeRun(scenario, false);
+  refuseLargeRun(scenario);
   const names: ReadonlyMap<number, string> = namesOf(scenario);
   function onStep({ at, node, actions }: ProgramStep): void {
     for (const text of actions.flatMap((action) => (action.type === 'log' ? action.text.split('\n') : [])))

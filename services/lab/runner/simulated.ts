@@ -1,8 +1,7 @@
 /** Runs a scenario in the simulator, and rejects a run that would exhaust the memory or never end. */
 import { getHeapStatistics } from 'node:v8';
-import type { HistoryEvent } from '../../../shared/history.ts';
 import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
-import type { Run, RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
+import type { RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
 import { createScenarioSimulator, labSheetEpoch } from '../../../shared/sim/run-scenario.ts';
 import type { Simulator, SimulatorSetup } from '../../../shared/sim/simulator.ts';
 import { type Duration, elapsed, none, type TrueTime } from '../../../shared/time.ts';
@@ -26,31 +25,19 @@ const shrinkHint = 'use a shorter span, fewer nodes or longer periods';
 const sizeFailure = ({ name, nodes, span }: Scenario, reason: string): Failure =>
   usageFailure(`${name} is too large to simulate (${nodes.length} nodes, span ${span / 1e6} s): ${reason}`);
 
-/** Throws if the estimated size of the run exceeds the limits. `retainsHistory`: whether the caller holds every event in memory. */
-export function refuseLargeRun(scenario: Scenario, retainsHistory: boolean, limits: Limits = defaultLimits): void {
+/** Throws if the estimated size of the run exceeds the limits. */
+export function refuseLargeRun(scenario: Scenario, limits: Limits = defaultLimits): void {
   const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
-  const { events, bytes, stateBytes, heartbeats } = estimateRunSize(scenario);
+  const { events, stateBytes, heartbeats } = estimateRunSize(scenario);
   if (stateBytes > limits.heapBytes)
     throw tooLarge(
       `its nodes need about ${formatGigabytes(stateBytes)}, and the limit is Node's heap of ${formatGigabytes(limits.heapBytes)}; use fewer nodes`,
-    );
-  if (retainsHistory && bytes > limits.heapBytes)
-    throw tooLarge(
-      `its history needs about ${formatGigabytes(bytes)}, and the limit is Node's heap of ${formatGigabytes(limits.heapBytes)}; ${shrinkHint}`,
     );
   if (events + heartbeats > limits.steps)
     throw tooLarge(`it takes about ${Math.round(events + heartbeats)} steps, and the limit is ${limits.steps}; ${shrinkHint}`);
 }
 
 export const simulatedContextOf = (scenario: Scenario): RunContext => ({ scenario, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none });
-
-/** Returns the run with its whole history. */
-export function simulateWithinLimits(scenario: Scenario, seed: number, limits: Limits = defaultLimits): Run {
-  refuseLargeRun(scenario, true, limits);
-  const history: HistoryEvent[] = [];
-  for (const _ of simulateInSlices(scenario, { seed, vectors: true, observe: (event) => history.push(event) }, limits));
-  return { ...simulatedContextOf(scenario), history };
-}
 
 /** Passes the events to `observe`, and retains none. Yields the simulated time after each slice of about a thousand steps. */
 export function* simulateInSlices(
@@ -60,7 +47,7 @@ export function* simulateInSlices(
 ): Generator<Duration> {
   const { name, nodes, span, timeline } = scenario;
   const tooLarge = (reason: string): Failure => sizeFailure(scenario, reason);
-  refuseLargeRun(scenario, false, limits);
+  refuseLargeRun(scenario, limits);
   const sim = createScenarioSimulator(scenario, setup);
   // With no link delay, a whole election or clock round happens in one instant. `maxStepsAtOnce` is large enough for that.
   const { berkeley, cristian } = scenario.tuning ?? {};

@@ -3,10 +3,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readScenarioFile } from '../../../../../services/lab/runner/scenario-source.ts';
-import { simulateWithinLimits } from '../../../../../services/lab/runner/simulated.ts';
 import { checkRun } from '../../../../../shared/scenario/scenario.ts';
 import { toScenarioFile } from '../../../../../shared/scenario/text.ts';
 import { lockstep, temporaryFolder } from '../../../../run-command.ts';
+import { simulateWithinLimits } from '../../../../simulate-within-limits.ts';
 
 function write(content) {
   const path = join(temporaryFolder(), 's.yaml');
@@ -79,7 +79,7 @@ it.each([
 );
 
 it.each([
-  ['span: 1000h', /too large to simulate/],
+  ['span: 1000000h', /too large to simulate/],
   ['nodes: 9999', /too large to simulate/],
   ['delay: none\nmutex: { algorithm: ricart-agrawala, think: saturated, hold: 0s }', /never ends/],
 ])('refuses to run %j', (body, message) => expect(() => simulate(body)).toThrow(message));
