@@ -1,11 +1,12 @@
 /**
  * Streams the node's history to the connected consoles ("watchers"). Each console continues from the last event that it has received.
  *
- * Events are sent in one batch per event loop iteration, except those that may wait (`services/node/control/deferrable.ts`). On every tick (ten
+ * Events are sent in one batch per event loop iteration, except those that may wait (`shared/checkers/deferrable.ts`). On every tick (ten
  * times a second), all remaining events are sent, and an `upto` frame gives the instant up to which the history is complete. A console that does not
  * read is disconnected; it can reconnect and resume from its last event. Commands arrive on the same connection.
  */
 import type { WebSocket } from 'ws';
+import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
 import type { MessageCount } from '../../../shared/history.ts';
 import type { Choice } from '../../../shared/node.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
@@ -17,7 +18,6 @@ import { sendTexts } from '../../common/net/send.ts';
 import { closeCodes } from '../mesh/link.ts';
 import { TokenBucket } from '../mesh/rate-limit.ts';
 import { decodeConsoleFrame } from './console-frames.ts';
-import { isDeferrable } from './deferrable.ts';
 import type { History } from './history.ts';
 
 export interface NodeHello {

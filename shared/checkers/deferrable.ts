@@ -5,7 +5,7 @@
  * `mutex.exited`, the next entry looks like an overlap. So an event may wait only if no checker needs it to explain another node's events: the
  * steps of a clock reading, and the clock segments of a node that does not lead. The event that ends a reading takes all earlier events with it.
  */
-import type { HistoryEvent } from '../../../shared/history.ts';
+import type { HistoryEvent } from '../history.ts';
 
 const readingKinds: ReadonlySet<string> = new Set(['berkeley.poll', 'berkeley.report', 'cristian.request', 'cristian.reply']);
 
