@@ -89,6 +89,8 @@ describe('a console', () => {
     ['ledger.accepted', undefined],
     ['election.elected', undefined],
     ['clock.line', undefined],
+    ['message.sent', 'berkeley.poll'],
+    ['message.sent', 'cristian.reply'],
     ['message.sent', 'berkeley.adjust'],
     ['message.sent', 'central-lease.grant'],
     ['message.received', 'berkeley.adjust'],
@@ -99,6 +101,14 @@ describe('a console', () => {
     history.record({ seq: 1, node: 5, leader: 5, kind, message: { kind: message } });
     vi.advanceTimersByTime(1);
     expect(receivedSeqs(socket)).toEqual([1]);
+  });
+
+  it('receives a request and the reply to it in one frame', () => {
+    const socket = connect();
+    history.record({ seq: 1, kind: 'message.received', message: { kind: 'cristian.request' } });
+    history.record({ seq: 2, kind: 'message.sent', message: { kind: 'cristian.reply' } });
+    vi.advanceTimersByTime(1);
+    expect(socket.frames.slice(1).map(({ events }) => events?.length)).toEqual([2]);
   });
 
   it('receives the message counts first and after each change, or always if it has wire version 1', () => {
