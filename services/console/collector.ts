@@ -8,7 +8,8 @@
  * A node's watermark is the time up to which it has sent all its events.
  *
  * Frames are timestamped when they arrive, but decoded together just before the next snapshot, which takes much less CPU time than decoding each one
- * at once. The result of a command does not wait.
+ * at once. The result of a command does not wait. Nor does the first frame of a connection: it reports a restart or a kill, and would otherwise end
+ * a fault that was injected after it arrived.
  */
 import type { RawData, WebSocket } from 'ws';
 import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
@@ -161,11 +162,13 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     /** How far the monotonic clock of the node's host is ahead of the console's. */
     let aheadUs = 0;
     let isElsewhere = false;
+    let isFirst = true;
     socket.on('message', (data, binary) => {
       const arrivedUs = nowUs();
       waiting.push(() => handleFrame(data, binary, arrivedUs));
       waitingBytes += (data as Buffer).length + frameOverheadBytes;
-      if (ticker === undefined || pendingCommands.size > 0 || waitingBytes > maxWaitingBytes) handleWaitingFrames();
+      if (ticker === undefined || isFirst || pendingCommands.size > 0 || waitingBytes > maxWaitingBytes) handleWaitingFrames();
+      isFirst = false;
     });
 
     function handleFrame(data: RawData, binary: boolean, arrivedUs: number): void {

@@ -1,10 +1,12 @@
 /** The console's connections to the nodes, tested against a fake node. */
+import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { type Cluster, fingerprint, type Peer, parseCluster } from '../../../services/common/cluster.ts';
 import { createAcceptor, runHandshake, SeenNonces } from '../../../services/common/net/handshake.ts';
 import { type Collector, startCollector } from '../../../services/console/collector.ts';
+import { recordProcessFault } from '../../../services/console/control/process-control.ts';
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
@@ -167,6 +169,22 @@ describe('a connection to a node', () => {
     connections[0]?.socket.close();
     await expectFirstFrame(1).toMatchObject({ type: 'resume', since: 2 });
     expect([monitor.history.newest, monitor.nodes[0]?.connected]).toEqual([2, false]);
+  });
+
+  it.each([
+    ['a restart', hello],
+    ['a kill', () => ({ type: 'down', forUs: 60e6 })],
+  ])('does not let the report of %s replace a later fault', async (_, firstFrame) => {
+    connectConsole(key, false);
+    await expectFirstFrame(0).toBeDefined();
+    const { socket } = connections[0] ?? expect.fail();
+    send(0, firstFrame());
+    // The pong shows that the console has read the frame.
+    socket.ping();
+    await once(socket, 'pong');
+    recordProcessFault(monitor, 'kill', 'kmc', null);
+    tick();
+    expect(monitor.activeFaults.at(0)).toContainEqual(expect.objectContaining({ verb: 'kill', untilUs: null }));
   });
 
   it('does not collect a flood of frames until the next tick', async () => {
