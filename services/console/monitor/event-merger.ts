@@ -14,6 +14,7 @@
  * A clock segment describes a node's clock for a period in which the clock's rate is constant. It also names the node's leader.
  */
 
+import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
 import { type EventBody, type HistoryEvent, isClockEvent, isElectionEvent, isMessageEvent, isNote } from '../../../shared/history.ts';
 import type { ClockSegment } from '../../../shared/oracle.ts';
 import { type NodeId, parseTerm } from '../../../shared/protocol.ts';
@@ -135,9 +136,10 @@ export class EventMerger {
   #deliverUpTo(nodes: readonly NodeRecord[], to: TrueTime): void {
     const due = sortByTime(this.#buffer.filter(({ trueUs }) => trueUs <= to));
     this.#buffer = this.#buffer.filter(({ trueUs }) => trueUs > to);
-    const late = due.filter((event) => this.#isLate(event));
-    if (late.length > 0) this.#handleLateEvents(nodes, late);
-    for (const event of due) if (!this.#isLate(event)) this.#observe(event.trueUs < this.#at ? { ...event, trueUs: this.#at } : event);
+    const tooLate = new Set(due.filter((event) => this.#isTooLate(event)).map(({ node }) => node));
+    const isMissed = (event: HistoryEvent): boolean => tooLate.has(event.node) && this.#isLate(event);
+    if (tooLate.size > 0) this.#handleLateEvents(nodes, due.filter(isMissed));
+    for (const event of due) if (!isMissed(event)) this.#observe(event.trueUs < this.#at ? { ...event, trueUs: this.#at } : event);
     this.#at = to;
   }
 
@@ -147,8 +149,17 @@ export class EventMerger {
   }
 
   /**
-   * Handles late events. For a member, the checkers are told that it restarted, and they get a summary in place of its late events. The late events
-   * of a device or the ledger are delivered with the time `#at`, before the events that are on time.
+   * Whether the event is late, and a checker needed it in time. A node that is paused between two ticks withholds its deferrable events. These alone
+   * must not count as a restart, which would end the node's critical section and its lease.
+   */
+  #isTooLate(event: HistoryEvent): boolean {
+    return this.#isLate(event) && !isDeferrable(event);
+  }
+
+  /**
+   * Handles all late events of the nodes that have an event that is too late. For a member, the checkers are told that it restarted, and they get a
+   * summary in place of its late events. The late events of a device or the ledger are delivered with the time `#at`, before the events that are on
+   * time.
    */
   #handleLateEvents(nodes: readonly NodeRecord[], late: readonly HistoryEvent[]): void {
     const isDevice = (id: NodeId): boolean => nodes.some((node) => node.id === id && node.role === 'device');
@@ -229,8 +240,8 @@ export class EventMerger {
     }
     const own = this.#buffer.filter((e) => e.node === node.id && e.incarnation === incarnation);
     const [first] = own;
-    // Late events are handled on delivery.
-    if (this.#starts.get(node.id) === incarnation || own.some((event) => this.#isLate(event))) return;
+    // If an event is too late, the start is inserted on delivery.
+    if (this.#starts.get(node.id) === incarnation || own.some((event) => this.#isTooLate(event))) return;
     this.#starts.set(node.id, incarnation);
     const since = Math.max(this.#at, first?.trueUs ?? at);
     const start = syntheticEvent(node, incarnation, since, { kind: 'node.started', name: node.name, role: node.role });

@@ -1,6 +1,9 @@
-/** Events that reach the console late, or never, must not give a sound lock the verdict `bug`. */
-import { expect, it } from 'vitest';
+/** Events that reach the console late, or never, must not give a sound lock the verdict `bug`, and must not hide an overlap. */
+import { describe, expect, it } from 'vitest';
+import { EventMerger } from '../../../../../services/console/monitor/event-merger.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
+import { createNodeRecord, recordHello } from '../../../../../services/console/monitor/node-record.ts';
+import { MutexChecker } from '../../../../../shared/checkers/mutex.ts';
 import { readScenario } from '../../../../../shared/scenario/file/reader.ts';
 import { clockAssumptionsOf } from '../../../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
@@ -51,4 +54,78 @@ it.each([
   const verdicts = finalVerdicts([entry.node, ...others].slice(0, count), outcome);
   expect(verdicts.filter(({ verdict }) => verdict === 'bug').map(({ rule, detail }) => `${rule}: ${detail}`)).toEqual([]);
   expect(verdicts.find(({ rule }) => rule === 'mutex.exclusion').verdict).toBe('inconclusive');
+});
+
+describe('a node that is paused between two ticks', () => {
+  const term = { number: 1, node: 2, incarnation: 1 };
+  const entered = { kind: 'mutex.entered', request: 1, token: null, waited: 0 };
+  const sent = (kind) => ({ kind: 'message.sent', to: 2, message: { kind, term } });
+  const received = (kind) => ({ kind: 'message.received', from: 2, message: { kind, term }, delayUs: 100, sentLamport: 1 });
+
+  /**
+   * Node 2 enters at 2 s, while node 1 is silent from 1 s to 3.2 s. Node 1 then sends the events `withheld`, which happened at 1.05 s. If it is a
+   * member, it has been in the critical section since 0.9 s. `living` lists the nodes that are not known to have crashed during the silence.
+   */
+  function resumeWith(withheld, { role = 'member', living = [1, 2] } = {}) {
+    const nodes = [createNodeRecord(1, 'kmc', role), createNodeRecord(2, 'mit', 'member')];
+    const checker = new MutexChecker({ ...mutexConfigOf({ algorithm: 'central' }), fencing: true });
+    const [delivered, missed, lastSeq] = [[], [], { 1: 0, 2: 0 }];
+    const merger = new EventMerger(
+      (event) => {
+        checker.observe(event);
+        if (event.node === 1 && event.trueUs > 0) delivered.push(event.kind);
+      },
+      (assumption) => missed.push(assumption),
+    );
+    function add(node, trueUs, body) {
+      const seq = ++lastSeq[node];
+      merger.add({ seq, node, incarnation: 1, trueUs, clockUs: trueUs, lamport: seq, vector: {}, hybrid: { l: trueUs, c: 0 }, ...body });
+    }
+    function enter(node, trueUs) {
+      add(node, trueUs, { kind: 'mutex.requested', request: 1 });
+      add(node, trueUs, entered);
+    }
+    for (const node of nodes) {
+      recordHello(node, 'b', 1);
+      node.segments = [{ trueUs: 0, leader: null, term: null }];
+      add(node.id, 0, { kind: 'node.started', name: node.name, role: node.role });
+    }
+    if (role === 'member') enter(1, 0.9e6);
+    merger.advanceTo(nodes, 1e6, new Set([1, 2]));
+    delivered.length = 0;
+    enter(2, 2e6);
+    merger.advanceTo(nodes, 3.2e6, new Set([2]), new Set(living));
+    for (const body of withheld) add(1, 1.05e6, body);
+    merger.advanceTo(nodes, 3.3e6, new Set([1, 2]));
+    return { delivered, missed, overlaps: checker.overlaps };
+  }
+
+  it.each([
+    ['a poll and its report', [received('berkeley.poll'), sent('berkeley.report')]],
+    ['a report', [received('berkeley.report')]],
+    ['a request', [sent('cristian.request')]],
+    ['a reply and its sample', [received('cristian.reply'), { kind: 'cristian.sampled', of: 2, server: 0, roundTrip: 200 }]],
+  ])('stays in the critical section if it withheld only %s', (_, withheld) => {
+    expect(resumeWith(withheld)).toEqual({ delivered: withheld.map(({ kind }) => kind), missed: [], overlaps: 1 });
+  });
+
+  it('breaks no assumption if it is a device that withheld a sample', () => {
+    const { delivered, missed } = resumeWith([{ kind: 'cristian.sampled', of: 2, server: 0, roundTrip: 200 }], { role: 'device' });
+    expect([delivered, missed]).toEqual([['cristian.sampled'], []]);
+  });
+
+  it('is started again if it was taken for crashed', () => {
+    const { delivered } = resumeWith([sent('berkeley.report')], { living: [2] });
+    expect(delivered.filter((kind) => kind.startsWith('node.'))).toEqual(['node.stopped', 'node.started']);
+  });
+
+  it.each([
+    ['an exit', { kind: 'mutex.exited', request: 1 }],
+    ['a poll, which must not be checked against the lease of a later time', sent('berkeley.poll')],
+  ])('counts as restarted if it also withheld %s', (_, event) => {
+    expect(resumeWith([received('berkeley.report'), event])).toMatchObject({
+      delivered: ['node.stopped', 'node.started'],
+      missed: ['awake-observer'],
+    });
+  });
 });
