@@ -46,6 +46,8 @@ export class Link {
   readonly #rateLimit: TokenBucket;
   #malformed = 0;
   #closeReason: string | undefined;
+  /** Whether `close` was called. Only then are waiting frames discarded: a peer that closes the connection counts its frames as delivered. */
+  #isClosedLocally = false;
 
   constructor(socket: WebSocket, session: Session, { inbox, rateLimit, pingMs }: LinkResources, handlers: LinkHandlers) {
     this.session = session;
@@ -56,7 +58,8 @@ export class Link {
     socket.on('message', (data, binary) => this.#receive(trueNow(), data, binary));
     socket.on('ping', () => this.#checkRate(trueNow()));
     socket.on('error', (error) => this.#handleError(error));
-    socket.on('close', (code) => handlers.onClosed(this.#closeReason ?? `the connection was closed with code ${code}`));
+    // The end of the connection is reported after its waiting frames.
+    socket.on('close', (code) => inbox.enqueue(() => handlers.onClosed(this.#closeReason ?? `the connection was closed with code ${code}`)));
     keepAlive(socket, fastKeepAlive(pingMs), (reason) => {
       this.#closeReason ??= reason;
     });
@@ -96,6 +99,7 @@ export class Link {
   /** Starts the closing handshake. The socket is terminated if the peer does not respond. */
   close(code: number, reason: string): void {
     this.#closeReason ??= reason;
+    this.#isClosedLocally = true;
     this.#socket.close(code, reason);
   }
 
@@ -112,7 +116,7 @@ export class Link {
   }
 
   #read(arrived: TrueTime, data: RawData, binary: boolean): void {
-    if (!this.open) return;
+    if (this.#isClosedLocally) return;
     const decoded = binary ? ({ ok: false, reason: 'malformed', detail: 'not text' } as const) : decode(String(data), this.session.isNewer);
     if (decoded.ok) {
       if (decoded.left !== undefined) this.#handlers.onIgnoredFields(decoded.left);

@@ -38,8 +38,10 @@ export class TokenBucket {
 }
 
 /**
- * Handles frames at once, up to a limit per event loop iteration. The remaining frames wait in order. The count is reset only after it has reached the
- * limit, so that a single frame schedules nothing.
+ * Handles frames at once, up to a limit per event loop iteration. The remaining frames wait in order.
+ *
+ * The count runs on across iterations, so that a single frame schedules nothing. Its reset is scheduled at half the limit. So a frame waits only if
+ * more than half the limit arrives in one iteration.
  */
 export class Inbox {
   readonly #waiting: (() => void)[] = [];
@@ -51,7 +53,7 @@ export class Inbox {
       return;
     }
     this.#handled += 1;
-    if (this.#handled === maxPerIteration) setImmediate(this.#drain);
+    if (this.#handled === maxPerIteration / 2) setImmediate(this.#drain);
     handle();
   }
 

@@ -69,6 +69,30 @@ describe('a link', () => {
     expect(socket.closedWith).toBe(1008);
   });
 
+  it.each([
+    ['closes the connection', () => socket.close(1001)],
+    [
+      'resets the connection',
+      () => {
+        socket.emit('error', Object.assign(new Error('reset'), { code: 'ECONNRESET' }));
+        socket.close(1006);
+      },
+    ],
+  ])('reads the waiting frames if the peer %s, and then reports the end', (_, end) => {
+    for (let i = 0; i < 201; i++) socket.receive({ type: 'tomorrow' });
+    end();
+    expect([received.length, closed.length]).toEqual([200, 0]);
+    vi.advanceTimersByTime(1);
+    expect([received.length, closed.length]).toEqual([201, 1]);
+  });
+
+  it('discards the waiting frames if this node closes the connection', () => {
+    for (let i = 0; i < 201; i++) socket.receive({ type: 'tomorrow' });
+    link.close(1001, 'a newer connection replaced this one');
+    vi.advanceTimersByTime(1);
+    expect([received.length, closed.length]).toEqual([200, 1]);
+  });
+
   it('queues at most one megabyte, including the next frame', () => {
     socket.reads = false;
     const frame = 'x'.repeat(100_000);

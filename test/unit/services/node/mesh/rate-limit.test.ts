@@ -16,6 +16,16 @@ describe('the token bucket of a socket', () => {
 });
 
 describe('the inbox', () => {
+  it.each([1, 3, 99])('lets no frame wait if %i arrive in each turn', async (perTurn) => {
+    const inbox = new Inbox();
+    let handled = 0;
+    for (let arrived = perTurn; arrived < 500; arrived += perTurn) {
+      for (let i = 0; i < perTurn; i++) inbox.enqueue(() => handled++);
+      expect(handled).toBe(arrived);
+      await new Promise(setImmediate);
+    }
+  });
+
   it('handles two hundred frames in a turn, and the rest in later ones, in order', async () => {
     const inbox = new Inbox();
     const handled: number[] = [];
