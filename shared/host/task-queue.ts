@@ -17,7 +17,9 @@ export class ScheduledTask {
   readonly #second: unknown;
 
   constructor(at: TrueTime, order: number, callback: Callback, first?: unknown, second?: unknown) {
-    this.at = at;
+    // Instants are whole numbers, so this changes no value. But V8 may hold a whole number as a float. One such instant would turn every time in
+    // the simulator's objects into a float, and V8 would compile all their code again.
+    this.at = Math.floor(at) as TrueTime;
     this.order = order;
     this.#callback = callback;
     this.#first = first;
