@@ -51,8 +51,30 @@ export const square = (x: number): number => x * x;
 
 /** The middle value, or the mean of the middle two. `values` must not be empty. */
 export function median(values: readonly number[]): number {
-  const sorted = new Float64Array(values).sort();
-  return ((sorted[Math.floor((sorted.length - 1) / 2)] as number) + (sorted[Math.floor(sorted.length / 2)] as number)) / 2;
+  const list = values.slice();
+  return (select(list, (list.length - 1) >> 1) + select(list, list.length >> 1)) / 2;
+}
+
+/** Reorders `list` until the index `rank` holds the value that sorting would put there, and returns that value (Hoare 1961, "Find"). */
+function select(list: number[], rank: number): number {
+  let first = 0;
+  let last = list.length - 1;
+  while (first < last) {
+    const pivot = list[rank] as number;
+    let left = first;
+    let right = last;
+    while (left <= right) {
+      while ((list[left] as number) < pivot) left += 1;
+      while ((list[right] as number) > pivot) right -= 1;
+      if (left > right) break;
+      const moved = list[left] as number;
+      list[left++] = list[right] as number;
+      list[right--] = moved;
+    }
+    if (right < rank) first = left;
+    if (rank < left) last = right;
+  }
+  return list[rank] as number;
 }
 
 /** The sine of an angle given in turns. The angle is reduced to ±1/4 turn, where the Taylor series converges quickly. */

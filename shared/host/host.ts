@@ -14,7 +14,6 @@ import type { LinkFault } from '../faults/types.ts';
 import type { EventBody } from '../history.ts';
 import type { LamportTime } from '../logical/lamport.ts';
 import { initialStamp, type Stamp } from '../logical/stamp.ts';
-import { fullNameOf } from '../model/message-names.ts';
 import { carriedKind, isForwarded, type Node, syncStateOf, toRecordedMessage } from '../node.ts';
 import type { ClockSegment } from '../oracle.ts';
 import type { Adjustment, ClockReadings, Input, NodeId, PersistentState, Reading } from '../protocol.ts';
@@ -94,8 +93,8 @@ export class Host implements DriverContext<Node>, Sender {
       this.#recorder.recordSent(to, recorded, stamp);
     }
     const sent = this.#clocks.now;
-    const envelope: Envelope = { from, to, message, recorded, stamp, departed: this.#clocks.raw(), sent, repeated: false };
-    const outcome = links.decideOutcome({ from, to, kind }, sent);
+    const envelope: Envelope = { from, to, kind, message, recorded, stamp, departed: this.#clocks.raw(), sent, repeated: false };
+    const outcome = links.decideOutcome(envelope, sent);
     if (typeof outcome === 'string') {
       if (outcome === 'corrupted') this.#ports.transmit({ ...envelope, repeated: true, corrupted: true }, sent, this);
       if (recorded === null) return;
@@ -154,9 +153,9 @@ export class Host implements DriverContext<Node>, Sender {
    * Records whether the receiver accepted a message. The history shows every failed delivery. The protocol learns of a failed delivery only if the
    * message is forwarded from node to node, as in a ring election.
    */
-  reportDelivery({ to, message, recorded, repeated }: Envelope, accepted: boolean): void {
+  reportDelivery({ to, kind, message, recorded, repeated }: Envelope, accepted: boolean): void {
     if (repeated) return;
-    if (recorded !== null) this.#counts.recordOutcome(fullNameOf(recorded), accepted ? 'delivered' : 'unanswered');
+    if (recorded !== null) this.#counts.recordOutcome(kind, accepted ? 'delivered' : 'unanswered');
     if (accepted) return;
     if (recorded !== null) this.record({ kind: 'message.unanswered', to, message: recorded });
     if (isForwarded(message)) this.deliver({ kind: 'undelivered', to, message });
@@ -164,9 +163,9 @@ export class Host implements DriverContext<Node>, Sender {
 
   isStillInTransit(envelope: Envelope): boolean {
     if (!this.#links.hasBrokenSince(envelope, envelope.sent)) return true;
-    const { to, recorded, repeated } = envelope;
+    const { to, kind, recorded, repeated } = envelope;
     if (repeated || recorded === null) return false;
-    this.#counts.recordOutcome(fullNameOf(recorded), 'dropped');
+    this.#counts.recordOutcome(kind, 'dropped');
     this.record({ kind: 'message.dropped', to, message: recorded, why: 'lost' });
     return false;
   }

@@ -33,6 +33,8 @@ export interface Ports {
 export interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The name that link rules match, and under which the message is counted. */
+  readonly kind: string;
   readonly message: Node['message'];
   /** The message as the history records it; `null` if it is not recorded. */
   readonly recorded: Node['message'] | null;

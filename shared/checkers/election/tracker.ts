@@ -205,7 +205,7 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
   }
 
   const on: EventHandlers = {
-    each: ({ trueUs }) => last(trueUs),
+    each: (_event, _node, at) => last(at),
     'election.started': recordStart,
     'election.elected': recordElected,
     'message.sent': count('attempted'),

@@ -1,5 +1,6 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { exp, expOfEach, log, power, sine } from '../../../shared/maths.ts';
+import { exp, expOfEach, log, median, power, sine } from '../../../shared/maths.ts';
 
 /** The relative error of a value. */
 const relativeError = (actual: number, expected: number): number => Math.abs(actual - expected) / Math.max(Math.abs(expected), Number.MIN_VALUE);
@@ -24,5 +25,17 @@ describe('the engine-independent maths functions', () => {
   it('are exact for special values', () => {
     expect([log(1), exp(0), sine(0), sine(7)]).toEqual([0, 1, 0, 0]);
     expect([log(0), log(Number.POSITIVE_INFINITY), log(-1)]).toEqual([Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY, Number.NaN]);
+  });
+});
+
+describe('the median', () => {
+  it('is the middle of the sorted values, and leaves the list unchanged', () => {
+    fc.assert(
+      fc.property(fc.array(fc.integer({ min: -9, max: 9 }), { minLength: 1, maxLength: 40, size: 'max' }), (values) => {
+        const sorted = values.toSorted((a, b) => a - b);
+        const middle = (sorted.length - 1) / 2;
+        expect(median(Object.freeze(values))).toBe((sorted[Math.floor(middle)] + sorted[Math.ceil(middle)]) / 2);
+      }),
+    );
   });
 });
