@@ -5,9 +5,7 @@
  * file must therefore run on very old versions of Node: no import, no const, no arrow functions.
  */
 'use strict';
-var childProcess = require('child_process');
 var fs = require('fs');
-var os = require('os');
 var path = require('path');
 
 var minNodeVersion = 24;
@@ -40,6 +38,7 @@ function findInstalledNode() {
 
 /** Returns the path of the Node in npm's cache, or `undefined`. Without `--offline`, npm downloads it first. */
 function findNodeWithNpm(flags) {
+  var childProcess = require('child_process');
   var npm = process.env.npm_execpath;
   var args = ['exec', '--yes', '--package=node@' + minNodeVersion].concat(flags, ['--', 'node', '-p', 'process.execPath']);
   var options = { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'], shell: !npm };
@@ -97,7 +96,7 @@ function handOver() {
   if (!newerNode)
     return exitWithError('Lockstep runs on Node ' + minNodeVersion + ' or newer, not on ' + process.versions.node + ', ' + explainMissingNode());
   var env = Object.assign({}, process.env, { NODE_COMPILE_CACHE: compileCache });
-  var child = childProcess.spawn(newerNode, [main].concat(process.argv.slice(2)), { stdio: 'inherit', env: env });
+  var child = require('child_process').spawn(newerNode, [main].concat(process.argv.slice(2)), { stdio: 'inherit', env: env });
   // The terminal signals the child directly, but a signal sent only to this process must be forwarded. This process exits when the child does.
   ['SIGINT', 'SIGTERM', 'SIGHUP'].forEach(function (signal) {
     process.on(signal, function () {
@@ -111,7 +110,7 @@ function handOver() {
     exitWithError('The Node at ' + newerNode + ' does not run: ' + error.message);
   });
   child.on('exit', function (code, signal) {
-    process.exit(code === null ? 128 + os.constants.signals[signal] : code);
+    process.exit(code === null ? 128 + require('os').constants.signals[signal] : code);
   });
 }
 

@@ -14,6 +14,13 @@ const root = join(lab, '..', '..');
 /** The other commands and the Kubernetes client are left out. lockstep.cjs sends no command line to the quick build that would import them. */
 const isLeftOut = (id, importer) => (importer.endsWith('commands/index.ts') ? id !== './cluster/status.ts' : id === './kubernetes.ts');
 
+/** Runs first in the script. `node:child_process` takes a few milliseconds to load and is rarely needed, so it is loaded at its first use. */
+const intro = `const requireNow = require;
+require = (id) => (id === 'node:child_process' ? new Proxy({}, { get: (_, name) => requireNow(id)[name] }) : requireNow(id));`;
+
+/** A default import of one of Node's modules would be compiled to code that reads, and so loads, every part of that module. */
+const replaceDefaultImports = (source) => source.replace(/^import (\w+) from ('node:\w+');$/gm, 'const $1 = require($2);');
+
 /**
  * Returns the script, and the contents of all files that it was made from. The script must run as if it were in the folder of main.ts, or of the
  * compiled main.js; `extension` says which.
@@ -33,7 +40,7 @@ export async function compileQuickBuild(extension) {
       if (path.startsWith('\0')) return null;
       const fromLab = JSON.stringify(relative(lab, path).replace(/\.ts$/, extension));
       const url = `process.getBuiltinModule('node:url').pathToFileURL(__dirname + '/' + ${fromLab}).href`;
-      return read(path).replaceAll('import.meta.url', url);
+      return replaceDefaultImports(read(path)).replaceAll('import.meta.url', url);
     },
   };
   for (const path of ['tsconfig.json', 'services/lab/quick/build.mjs', 'services/lab/quick/cache.cjs']) read(join(root, path));
@@ -48,7 +55,7 @@ export async function compileQuickBuild(extension) {
       ssr: join(lab, 'main.ts'),
       target: 'node20',
       write: false,
-      rolldownOptions: { output: { format: 'cjs', codeSplitting: false, comments: false } },
+      rolldownOptions: { output: { format: 'cjs', codeSplitting: false, comments: false, intro } },
     },
   });
   return { code: output[0].code, sources };

@@ -6,7 +6,6 @@
  * sources.
  */
 'use strict';
-const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const { dirname, join } = require('node:path');
 const { Script } = require('node:vm');
@@ -60,7 +59,7 @@ function refreshCache() {
   } catch {
     return undefined;
   }
-  spawnSync(process.execPath, [join(__dirname, 'build.mjs')], { stdio: 'ignore', timeout: 30_000 });
+  require('node:child_process').spawnSync(process.execPath, [join(__dirname, 'build.mjs')], { stdio: 'ignore', timeout: 30_000 });
   return readCache();
 }
 
