@@ -52,6 +52,7 @@ export default defineConfig({
         name,
         include: [...include],
         environment: 'node',
+        setupFiles: name === 'unit' ? ['test/seed-properties.ts'] : [],
         // If the shell named a Kubernetes context, the commands that tests run would act on that cluster.
         env: { LOCKSTEP_KUBERNETES: '' },
         pool: 'forks',
