@@ -11,8 +11,8 @@ import { count, integer } from './model/schema.ts';
 import type { Node } from './node.ts';
 import type { ClockSegment } from './oracle.ts';
 import type { RawTime, TrueTime } from './time.ts';
-import { cacheByKind, compileByMessageKind, fieldOf } from './wire/compiled.ts';
-import { vector } from './wire/event-schema.ts';
+import { cacheByKind, compileByMessageKind, fieldOf, parseWithCompiled } from './wire/compiled.ts';
+import { quickVector, vector } from './wire/event-schema.ts';
 import { message, messages } from './wire/messages.ts';
 import { clockSegmentFields } from './wire/node-events.ts';
 import { findIdentityError, findImplausibleNumber, maxPlausibleNumber, maySend, type Roles, type Sender } from './wire/plausible.ts';
@@ -63,8 +63,7 @@ export function decode(text: string, isNewer = false): Decoded {
   } catch {
     return { ok: false, reason: 'malformed', detail: 'not valid JSON' };
   }
-  const schema = schemaOf(value);
-  const parsed = schema.safeParse(value);
+  const parsed = parseWithCompiled(compiledSchemaOf(value), frame, value);
   // The schemas are strict and no deeper than `maxDepth`, so a valid frame needs these checks only if a schema may have skipped one of its fields.
   if (!parsed.success || mayContainProto.test(text)) {
     if (isNestedDeeperThan(value, maxDepth)) return { ok: false, reason: 'malformed', detail: `nested deeper than ${maxDepth}` };
@@ -72,7 +71,7 @@ export function decode(text: string, isNewer = false): Decoded {
   }
   if (parsed.success) return { ok: true, frame: parsed.data as Frame };
   const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
-  const reparsed = known && schema.safeParse(known.value);
+  const reparsed = known && frame.safeParse(known.value);
   if (reparsed?.success === true) return { ok: true, frame: reparsed.data as Frame, left: known?.left ?? 0 };
   const kind = unknownKind(value);
   if (kind !== undefined) return { ok: false, reason: 'unknown_kind', detail: kind };
@@ -110,13 +109,13 @@ const lineFrame = z.strictObject({ type: z.literal('line'), line: segmentSchema 
 
 export const frame = z.discriminatedUnion('type', [messageFrame, lineFrame]);
 
-const compiledMessageFrame = compileByMessageKind(messageFrame, messages);
+const compiledMessageFrame = compileByMessageKind(messageFrame.extend({ stamp: stamp.extend({ vector: quickVector }) }), messages);
 const compiledOtherFrame = cacheByKind({ line: lineFrame }, (schema) => z.compile(schema));
 
-/** Returns a schema that gives the same result for `value` as `frame`. It is a compiled one if `value` claims to be of a known type and kind. */
-function schemaOf(value: unknown): z.ZodType {
+/** Returns `undefined` unless `value` claims to be of a known type and kind. */
+function compiledSchemaOf(value: unknown): z.ZodType | undefined {
   const type = fieldOf(value, 'type');
-  return (type === 'message' ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind')) : compiledOtherFrame(type)) ?? frame;
+  return type === 'message' ? compiledMessageFrame(fieldOf(fieldOf(value, 'message'), 'kind')) : compiledOtherFrame(type);
 }
 
 /** Returns the frame type or message kind if this version does not know it. */

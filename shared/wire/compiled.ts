@@ -1,6 +1,6 @@
 /**
- * Compiles schemas into JavaScript functions, for the programs that validate every message or event. A compiled schema gives the same results as its
- * source. If a value is invalid, Zod runs the source schema to get the error.
+ * Compiles schemas into JavaScript functions, for the programs that validate every message or event. A compiled schema accepts the same values as its
+ * source. If a value is invalid, the source gives the error.
  *
  * Each kind is compiled on its own, when it first arrives: a cluster uses few of the kinds, and the engine does not optimise a function as large as
  * the union of all kinds. Compiling needs `new Function`, which the web UI's content security policy forbids, so the web UI must not call this code.
@@ -24,6 +24,11 @@ export const compileByMessageKind = (
   schema: z.ZodObject,
   messages: Readonly<Record<string, z.ZodType>>,
 ): ((kind: unknown) => z.ZodType | undefined) => cacheByKind(messages, (message) => z.compile(schema.extend({ message })));
+
+export function parseWithCompiled(compiled: z.ZodType | undefined, source: z.ZodType, value: unknown): z.ZodSafeParseResult<unknown> {
+  const parsed = compiled?.safeParse(value);
+  return parsed?.success === true ? parsed : source.safeParse(value);
+}
 
 /** Reads a field of a value that has not been validated. */
 export const fieldOf = (value: unknown, name: string): unknown =>

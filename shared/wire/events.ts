@@ -6,8 +6,9 @@
 import { z } from 'zod';
 import type { EventBody, EventHeader, HistoryEvent } from '../history.ts';
 import { clockEvents } from './clock-events.ts';
-import { cacheByKind, compileByMessageKind, fieldOf } from './compiled.ts';
+import { cacheByKind, compileByMessageKind, fieldOf, parseWithCompiled } from './compiled.ts';
 import { electionEvents } from './election-events.ts';
+import { quickVector } from './event-schema.ts';
 import { message, messages } from './messages.ts';
 import { mutexEvents } from './mutex-events.ts';
 import { nodeEvents } from './node-events.ts';
@@ -21,14 +22,16 @@ const [first, ...others] = Object.values(events);
 const event = z.discriminatedUnion('kind', [first as NonNullable<typeof first>, ...others]);
 
 /** For each event kind, a function that gives the compiled schema. An event that holds a message has one for each message kind. */
-const compiledEvent = cacheByKind<z.ZodType, (messageKind: unknown) => z.ZodType | undefined>(events, (schema) => {
+const compiledEvent = cacheByKind<z.ZodType, (messageKind: unknown) => z.ZodType | undefined>(events, (source) => {
+  const schema = source instanceof z.ZodObject ? source.extend({ vector: quickVector }) : source;
   if (schema instanceof z.ZodObject && schema.shape.message === message) return compileByMessageKind(schema, messages);
   const compiled = z.compile(schema);
   return () => compiled;
 });
 
-/** Returns a schema that gives the same result for `value` as `event`. It is a compiled one if `value` claims to be of a known kind. */
-const schemaOf = (value: unknown): z.ZodType => compiledEvent(fieldOf(value, 'kind'))?.(fieldOf(fieldOf(value, 'message'), 'kind')) ?? event;
+/** Returns `undefined` unless `value` claims to be of a known kind. */
+const compiledSchemaOf = (value: unknown): z.ZodType | undefined =>
+  compiledEvent(fieldOf(value, 'kind'))?.(fieldOf(fieldOf(value, 'message'), 'kind'));
 
 export type EventRead = { readonly ok: true; readonly event: HistoryEvent } | { readonly ok: false; readonly kind: string; readonly why: string };
 
@@ -58,7 +61,7 @@ export function readEvent(value: unknown, { node, cluster, wallUs, isNewer }: Ev
 
 /** Validates only the shape of an event. */
 function parseEvent(value: unknown, isNewer = false): EventRead {
-  const parsed = schemaOf(value).safeParse(value);
+  const parsed = parseWithCompiled(compiledSchemaOf(value), event, value);
   if (parsed.success) return { ok: true, event: parsed.data as HistoryEvent };
   const known = isNewer ? dropUnknownFields(value, parsed.error.issues) : undefined;
   if (known !== undefined) return parseEvent(known.value);

@@ -78,8 +78,13 @@ const checkSenderTerm: IdentityCheck = (value, cluster, from) => {
     : `the term of node ${value.node} is not a term of the sender, ${from.id}, in its current incarnation`;
 };
 
-const checkVector: IdentityCheck = (value, cluster, from) =>
-  isObject(value) ? firstError(Object.keys(value), (key) => checkNode(Number(key), cluster, from)) : undefined;
+/** Listing the keys turns each id into a string, which is slow. So they are listed only if the cluster's nodes do not account for all entries. */
+const checkVector: IdentityCheck = (value, cluster, from) => {
+  if (!isObject(value)) return undefined;
+  let unknown = Object.values(value).length;
+  for (const node of cluster.keys()) if (value[node] !== undefined) unknown -= 1;
+  return unknown === 0 ? undefined : firstError(Object.keys(value), (key) => checkNode(Number(key), cluster, from));
+};
 
 /** The check of each schema, or `null` if the schema cannot name a node. Inspecting a schema is slow, so it is done once. */
 const identityChecks = new WeakMap<z.core.$ZodType, IdentityCheck | null>([

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { cacheByKind } from '../../../../shared/wire/compiled.ts';
+import { quickVector, vector } from '../../../../shared/wire/event-schema.ts';
 import { events, readEvent } from '../../../../shared/wire/events.ts';
 import { messages } from '../../../../shared/wire/messages.ts';
 import { decode, frame, messageKinds, type Roles } from '../../../../shared/wire.ts';
@@ -36,6 +37,13 @@ describe('a compiled schema', () => {
       if (source.success) expect(decoded).toEqual({ ok: true, frame: source.data });
       else if (decoded.ok || decoded.reason === 'malformed') expect(decoded).toMatchObject({ detail: describeFirstIssue(source.error) });
     }
+  });
+
+  it('accepts the same vector clocks as its source', () => {
+    const keys = ['1', '01', '9999', '10000', '-1', '1.5', '', 'a'];
+    const counts = [0, -0, -1, 0.5, 2 ** 53 - 1, 2 ** 53, '1', null, {}];
+    for (const value of [null, 1, 'a', [], [1], {}, ...keys.flatMap((key) => counts.map((count) => ({ 2: 1, [key]: count })))])
+      expect(quickVector.safeParse(value).success, JSON.stringify(value)).toBe(vector.safeParse(value).success);
   });
 
   it('gives the event or the error that its source gives', () => {
