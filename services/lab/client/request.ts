@@ -1,5 +1,4 @@
 /** Sends the CLI's HTTP requests. They bypass any proxy, because the server is on this machine and they carry the operator token. */
-import { text } from 'node:stream/consumers';
 
 /** An `import` of node:http would read its property `WebSocket`, which loads Node's `fetch` library. That takes as long as starting Node. */
 const { Agent, request } = process.getBuiltinModule('node:http');
@@ -23,11 +22,16 @@ export interface HttpResponse {
 /** Rejects if the connection fails or the response does not arrive in time. */
 export function sendRequest(url: string, { method = 'GET', headers = {}, body, timeoutMs }: HttpRequestOptions): Promise<HttpResponse> {
   return new Promise((resolve, reject) => {
-    const signal = AbortSignal.timeout(timeoutMs);
-    const outgoing = request(url, { agent: directAgent, method, headers: { ...headers }, signal }, (response) => {
-      text(response).then((responseBody) => resolve({ status: response.statusCode ?? 0, body: responseBody }), reject);
+    const outgoing = request(url, { agent: directAgent, method, headers: { ...headers } }, (response) => {
+      let text = '';
+      response.setEncoding('utf8').on('data', (chunk: string) => {
+        text += chunk;
+      });
+      response.once('error', reject).once('end', () => resolve({ status: response.statusCode ?? 0, body: text }));
     });
-    outgoing.once('error', reject);
+    // Loading the code of `AbortSignal.timeout` and `node:stream/consumers` would take longer than a request on loopback.
+    const timer = setTimeout(() => outgoing.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs).unref();
+    outgoing.on('error', reject).once('close', () => clearTimeout(timer));
     outgoing.end(body);
   });
 }
