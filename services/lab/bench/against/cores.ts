@@ -12,7 +12,7 @@ interface Workload {
 const workloads: readonly Workload[] = [
   { name: 'mutants', args: '', quickArgs: '--of ledger' },
   { name: 'compare', args: '--election bully,ring,chang-roberts,hirschberg-sinclair --for 20min', quickArgs: '--election bully,ring' },
-  { name: 'simulate', args: '--mutex ricart-agrawala --runs 200', quickArgs: '--mutex ricart-agrawala --runs 2' },
+  { name: 'simulate', args: '--mutex ricart-agrawala --runs 1000', quickArgs: '--mutex ricart-agrawala --runs 2' },
 ];
 
 const oneCoreArgs = ['--jobs', '1'];
