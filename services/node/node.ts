@@ -204,6 +204,7 @@ export function startNode(
     history,
     recordedUpTo: () => runtime.recordedUpTo(),
     host,
+    mode: () => (runtime.state.role === 'member' ? runtime.state.setup.mode : undefined),
     counts: () => counts.byKind,
     awaits: () => mutexTracker.awaits(runtime.state),
     pingMs: config.pingMs,

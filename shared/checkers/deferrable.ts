@@ -5,17 +5,20 @@
  * `mutex.exited`, the next entry looks like an overlap. So an event may wait only if no checker needs it to explain another node's events: the
  * steps of a clock reading, and the clock segments of a node that does not lead. The event that ends a reading takes all earlier events with it.
  *
- * A sent command, such as a poll, never waits. `election.one-lease` checks it against the lease that its sender held at that instant.
+ * A sent command, such as a poll, waits only in classic mode. In safe mode, `election.one-lease` checks it against the lease that its sender held
+ * at that instant.
  */
+import type { Mode } from '../elections/config.ts';
 import type { HistoryEvent } from '../history.ts';
 import { isCommandKind } from './election/terms.ts';
 
 const readingKinds: ReadonlySet<string> = new Set(['berkeley.poll', 'berkeley.report', 'cristian.request', 'cristian.reply']);
 
-export function isDeferrable(event: HistoryEvent): boolean {
+/** `mode` is that of the election that the event's node runs, if it is known. */
+export function isDeferrable(event: HistoryEvent, mode: Mode | undefined): boolean {
   switch (event.kind) {
     case 'message.sent':
-      return readingKinds.has(event.message.kind) && !isCommandKind(event.message.kind);
+      return readingKinds.has(event.message.kind) && (mode === 'classic' || !isCommandKind(event.message.kind));
     case 'message.received':
       return readingKinds.has(event.message.kind);
     case 'clock.line':

@@ -136,7 +136,7 @@ export class EventMerger {
   #deliverUpTo(nodes: readonly NodeRecord[], to: TrueTime): void {
     const due = sortByTime(this.#buffer.filter(({ trueUs }) => trueUs <= to));
     this.#buffer = this.#buffer.filter(({ trueUs }) => trueUs > to);
-    const tooLate = new Set(due.filter((event) => this.#isTooLate(event)).map(({ node }) => node));
+    const tooLate = new Set(due.filter((event) => this.#isTooLate(event, nodes)).map(({ node }) => node));
     const isMissed = (event: HistoryEvent): boolean => tooLate.has(event.node) && this.#isLate(event);
     if (tooLate.size > 0) this.#handleLateEvents(nodes, due.filter(isMissed));
     for (const event of due) if (!isMissed(event)) this.#observe(event.trueUs < this.#at ? { ...event, trueUs: this.#at } : event);
@@ -152,8 +152,8 @@ export class EventMerger {
    * Whether the event is late, and a checker needed it in time. A node that is paused between two ticks withholds its deferrable events. These alone
    * must not count as a restart, which would end the node's critical section and its lease.
    */
-  #isTooLate(event: HistoryEvent): boolean {
-    return this.#isLate(event) && !isDeferrable(event);
+  #isTooLate(event: HistoryEvent, nodes: readonly NodeRecord[]): boolean {
+    return this.#isLate(event) && !isDeferrable(event, nodes.find(({ id }) => id === event.node)?.setup?.mode);
   }
 
   /**
@@ -241,7 +241,7 @@ export class EventMerger {
     const own = this.#buffer.filter((e) => e.node === node.id && e.incarnation === incarnation);
     const [first] = own;
     // If an event is too late, the start is inserted on delivery.
-    if (this.#starts.get(node.id) === incarnation || own.some((event) => this.#isTooLate(event))) return;
+    if (this.#starts.get(node.id) === incarnation || own.some((event) => this.#isTooLate(event, [node]))) return;
     this.#starts.set(node.id, incarnation);
     const since = Math.max(this.#at, first?.trueUs ?? at);
     const start = syntheticEvent(node, incarnation, since, { kind: 'node.started', name: node.name, role: node.role });

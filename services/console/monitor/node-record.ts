@@ -22,7 +22,7 @@ import {
   type SectionLog,
   sectionLogAfterRestart,
 } from './sections.ts';
-import { clockSegmentOf, setupOf, type Watermark } from './types.ts';
+import { clockSegmentOf, maxCountedKinds, setupOf, type Watermark } from './types.ts';
 
 export interface NodeRecord {
   readonly id: NodeId;
@@ -151,7 +151,7 @@ export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, ho
   node.watermark = upto;
   node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
   node.watermarkReceivedUs = nowUs;
-  node.messages = messages ?? node.messages;
+  if (messages !== undefined) node.messages = updateMessageCounts(node.messages, messages);
   node.awaits = awaits;
   node.host = host ?? node.host;
   pruneSectionLog(node.sections, upto - retentionUs);
@@ -177,6 +177,12 @@ export function segmentEventAt(node: NodeRecord, at: TrueTime): HistoryEvent | u
   const hybrid: { readonly l: number; readonly c: number } = { l: at, c: 0 };
   const header = { seq: 0, node: node.id, incarnation: node.incarnation, clockUs: at + now.errorUs, lamport: 0, vector: {}, hybrid };
   return { ...segment, ...header, kind: 'clock.line', trueUs: at, ...now, pendingUs: pendingAt(segment, at) } as HistoryEvent;
+}
+
+/** Replaces the counts of the kinds in `changed`. A faulty node cannot add message types without end. */
+function updateMessageCounts(counts: MessageCounts, changed: MessageCounts): MessageCounts {
+  const updated = { ...counts, ...changed };
+  return Object.keys(updated).length <= maxCountedKinds ? updated : changed;
 }
 
 export function sumMessageCounts(counts: readonly MessageCounts[]): MessageCounts {

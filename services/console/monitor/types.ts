@@ -24,10 +24,13 @@ export type NodeFrame =
   | ({ readonly type: 'failed' } & ProgramFailureView)
   | { readonly type: 'result'; readonly id: string; readonly ok: boolean; readonly error?: string };
 
+/** More than the number of message kinds that exist. */
+export const maxCountedKinds = 256;
+
 /** The node has sent all its events up to `trueUs`. The other fields give its state at that time. */
 export interface Watermark {
   readonly trueUs: number;
-  /** `undefined` if the counts have not changed. */
+  /** The counts of the kinds that have changed; `undefined` if none has. */
   readonly messages: Readonly<Record<string, MessageCount>> | undefined;
   readonly awaits: readonly number[];
   readonly host?: HostClockView | undefined;

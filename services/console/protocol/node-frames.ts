@@ -16,7 +16,7 @@ import { setup } from '../../../shared/wire/node-events.ts';
 import { findImplausibleNumber } from '../../../shared/wire/plausible.ts';
 import { maxPlausibleNumber, messageKinds } from '../../../shared/wire.ts';
 import { maxFailureLength } from '../../common/program-failure.ts';
-import type { NodeFrame } from '../monitor/types.ts';
+import { maxCountedKinds, type NodeFrame } from '../monitor/types.ts';
 
 /** The node that sent a frame, and the time of arrival. */
 export interface FrameSender extends EventOrigin {
@@ -34,8 +34,6 @@ const text = z.string().max(64);
 /** Only known message kinds and the message types of a user's program are counted, because the totals stay in memory while the console runs. */
 const countedKinds: ReadonlySet<string> = new Set(messageKinds);
 const isCounted = (kind: string): boolean => countedKinds.has(kind) || countedKinds.has(parseProgramName(kind)?.kind ?? kind);
-/** More than the number of message kinds that exist. */
-const maxKinds = 256;
 
 const error = nullable(count);
 const host = z.object({
@@ -66,10 +64,10 @@ const frameSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('upto'),
     trueUs: count,
-    /** Left out if the counts have not changed since the last `upto` frame on this connection. */
+    /** May leave out the kinds whose counts have not changed since the last `upto` frame on this connection. */
     messages: z
       .record(text, z.object({ attempted: count, delivered: count, dropped: count, unanswered: count }))
-      .refine((kinds) => Object.keys(kinds).length <= maxKinds)
+      .refine((kinds) => Object.keys(kinds).length <= maxCountedKinds)
       .optional(),
     host: host.optional(),
     awaits: z.array(anyNodeId).max(64).default([]),

@@ -48,6 +48,8 @@ export interface WatchedNode {
   /** Returns the instant up to which all events have been recorded. */
   recordedUpTo(): TrueTime;
   host(): HostClock;
+  /** The mode of the running election; `undefined` if the node is not a member. */
+  mode(): Choice['mode'] | undefined;
   counts(): ReadonlyMap<string, MessageCount>;
   /** The nodes whose reply this node needs before it can enter the critical section. */
   awaits(): readonly NodeId[];
@@ -64,8 +66,8 @@ interface Watcher {
   /** Whether this console accepts an `upto` frame that leaves out what has not changed. */
   readonly acceptsChanges: boolean;
   hostSent: HostClock | undefined;
-  /** The sum of the message counts that were last sent. Counts only grow, so the sum changes whenever one of them does. */
-  countsSent: number | undefined;
+  /** For each kind of message, the sum of the counts that were last sent. Counts only grow, so the sum changes whenever one of them does. */
+  readonly countsSent: Map<string, number>;
 }
 
 const maxBatchCharacters = 60 * 1024;
@@ -85,13 +87,13 @@ export class Watchers {
   constructor(node: WatchedNode) {
     this.#node = node;
     node.history.onEvent((event) => {
-      if (this.#watchers.size > 0 && !isDeferrable(event)) this.#pendingFlush ??= setImmediate(() => this.#flush());
+      if (this.#watchers.size > 0 && !isDeferrable(event, node.mode())) this.#pendingFlush ??= setImmediate(() => this.#flush());
     });
   }
 
   /** Adds an authenticated console. `wire` is the version of the network protocol on this connection. */
   add(socket: WebSocket, wire: number): void {
-    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0, acceptsChanges: wire >= 2, hostSent: undefined, countsSent: undefined };
+    const watcher: Watcher = { socket, sent: undefined, ticksBehind: 0, acceptsChanges: wire >= 2, hostSent: undefined, countsSent: new Map() };
     this.#watchers.add(watcher);
     keepAlive(socket, slowKeepAlive(this.#node.pingMs));
     socket.on('close', () => this.#watchers.delete(watcher));
@@ -165,17 +167,20 @@ export class Watchers {
 
   /** Returns the `upto` frame. Its contents count as sent. */
   #takeWatermark(watcher: Watcher, trueUs: TrueTime): string {
-    const counts = this.#node.counts();
-    let sum = 0;
-    for (const { attempted, delivered, dropped, unanswered } of counts.values()) sum += attempted + delivered + dropped + unanswered;
     const [host, awaits] = [this.#node.host(), this.#node.awaits()];
     const isFull = !watcher.acceptsChanges;
+    const counts: string[] = [];
+    for (const [kind, count] of this.#node.counts()) {
+      const sum = count.attempted + count.delivered + count.dropped + count.unanswered;
+      if (!isFull && sum === watcher.countsSent.get(kind)) continue;
+      watcher.countsSent.set(kind, sum);
+      counts.push(`${JSON.stringify(kind)}:${JSON.stringify(count)}`);
+    }
     let text = `{"type":"upto","trueUs":${trueUs}`;
     if (isFull || !isSameHostClock(host, watcher.hostSent)) text += `,"host":${JSON.stringify(host)}`;
-    if (isFull || sum !== watcher.countsSent) text += `,"messages":${JSON.stringify(Object.fromEntries(counts))}`;
+    if (isFull || counts.length > 0) text += `,"messages":{${counts.join(',')}}`;
     // A frame without `awaits` means that the node waits for nobody.
     if (isFull || awaits.length > 0) text += `,"awaits":[${awaits.join(',')}]`;
-    watcher.countsSent = sum;
     watcher.hostSent = host;
     return `${text}}`;
   }

@@ -66,7 +66,7 @@ describe('a node that is paused between two ticks', () => {
    * Node 2 enters at 2 s, while node 1 is silent from 1 s to 3.2 s. Node 1 then sends the events `withheld`, which happened at 1.05 s. If it is a
    * member, it has been in the critical section since 0.9 s. `living` lists the nodes that are not known to have crashed during the silence.
    */
-  function resumeWith(withheld, { role = 'member', living = [1, 2] } = {}) {
+  function resumeWith(withheld, { mode = 'safe', role = 'member', living = [1, 2] } = {}) {
     const nodes = [createNodeRecord(1, 'kmc', role), createNodeRecord(2, 'mit', 'member')];
     const checker = new MutexChecker({ ...mutexConfigOf({ algorithm: 'central' }), fencing: true });
     const [delivered, missed, lastSeq] = [[], [], { 1: 0, 2: 0 }];
@@ -87,6 +87,7 @@ describe('a node that is paused between two ticks', () => {
     }
     for (const node of nodes) {
       recordHello(node, 'b', 1);
+      node.setup = { mode };
       node.segments = [{ trueUs: 0, leader: null, term: null }];
       add(node.id, 0, { kind: 'node.started', name: node.name, role: node.role });
     }
@@ -107,6 +108,10 @@ describe('a node that is paused between two ticks', () => {
     ['a reply and its sample', [received('cristian.reply'), { kind: 'cristian.sampled', of: 2, server: 0, roundTrip: 200 }]],
   ])('stays in the critical section if it withheld only %s', (_, withheld) => {
     expect(resumeWith(withheld)).toEqual({ delivered: withheld.map(({ kind }) => kind), missed: [], overlaps: 1 });
+  });
+
+  it('stays in the critical section if it withheld a poll in classic mode', () => {
+    expect(resumeWith([sent('berkeley.poll')], { mode: 'classic' })).toEqual({ delivered: ['message.sent'], missed: [], overlaps: 1 });
   });
 
   it('breaks no assumption if it is a device that withheld a sample', () => {

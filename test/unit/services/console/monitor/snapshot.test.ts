@@ -188,6 +188,14 @@ describe('the cluster', () => {
     expect(messages['cristian.reply']?.attempted).toBe(1);
   });
 
+  it('keeps the counts that a watermark leaves out', () => {
+    const monitor = createMonitor();
+    const { kmc } = startNodes(monitor, {});
+    kmc?.upto(100_000, 100_000, { 'berkeley.report': 7, 'cristian.reply': 1 });
+    kmc?.upto(110_000, 110_000, { 'berkeley.report': 8 });
+    expect(monitor.tick(110_000).state.messages).toMatchObject({ 'berkeley.report': { attempted: 8 }, 'cristian.reply': { attempted: 1 } });
+  });
+
   it('reports when its nodes run on several hosts', () => {
     const monitor = createMonitor();
     const { kmc } = startNodes(monitor, {});

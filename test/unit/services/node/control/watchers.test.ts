@@ -12,17 +12,20 @@ let watchers: Watchers;
 let counter: MessageCounter;
 let maximumUs: number | null;
 let awaits: number[];
+let mode: 'classic' | 'safe';
 beforeEach(() => {
   vi.useFakeTimers();
   history = new History();
   counter = new MessageCounter(['bully.ok']);
   maximumUs = null;
   awaits = [];
+  mode = 'safe';
   watchers = new Watchers({
     hello: () => ({ version: '1', wire: 1, bootId: 'b', name: 'kmc', role: 'member', incarnation: 7 }),
     history,
     recordedUpTo: () => 5 as TrueTime,
     host: () => ({ source: 'counter', estimatedUs: null, maximumUs }),
+    mode: () => mode,
     counts: () => counter.byKind,
     awaits: () => awaits,
     pingMs: 500,
@@ -101,6 +104,24 @@ describe('a console', () => {
     history.record({ seq: 1, node: 5, leader: 5, kind, message: { kind: message } });
     vi.advanceTimersByTime(1);
     expect(receivedSeqs(socket)).toEqual([1]);
+  });
+
+  it.each(['berkeley.poll', 'cristian.reply'])('receives a sent %s with the next tick in classic mode, where no checker reads it', (kind) => {
+    mode = 'classic';
+    const socket = connect();
+    history.record({ seq: 1, kind: 'message.sent', message: { kind } });
+    vi.advanceTimersByTime(99);
+    expect(receivedSeqs(socket)).toEqual([]);
+    vi.advanceTimersByTime(1);
+    expect(receivedSeqs(socket)).toEqual([1]);
+  });
+
+  it('receives only the counts that have changed', () => {
+    const socket = connect();
+    vi.advanceTimersByTime(100);
+    counter.recordAttempt('bully.election');
+    vi.advanceTimersByTime(100);
+    expect(socket.frames.slice(1).map(({ messages }) => Object.keys(messages))).toEqual([['bully.ok'], ['bully.election']]);
   });
 
   it('receives a request and the reply to it in one frame', () => {
