@@ -29,7 +29,7 @@ RUN rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx /us
  && install -d -o node -g node -m 0700 /run/lockstep /var/lib/lockstep \
  && install -d -o node -g node -m 0755 /etc/lockstep /app/compiled
 WORKDIR /app
-ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-size=1 --disable-proto=delete" NODE_COMPILE_CACHE=/app/compiled
+ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-size=4 --disable-proto=delete" NODE_COMPILE_CACHE=/app/compiled
 # Nodes redial peers by name until they answer. The name of a stopped container is forwarded to the host's DNS servers, which may not
 # respond. That takes ten seconds by default, and four such lookups would block all threads, so no running peer could be resolved.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
@@ -45,6 +45,6 @@ LABEL org.opencontainers.image.title="Lockstep" \
       org.opencontainers.image.version="${VERSION}"
 USER node
 # Fills the compile cache, because compiling is half of the start-up time of eleven programs. Each runs until it exits for lack of settings (78).
-RUN for program in node console; do node services/$program/main.ts 2>/dev/null; test $? = 78 || exit 1; done
+RUN for program in node console; do node --no-memory-reducer services/$program/main.ts 2>/dev/null; test $? = 78 || exit 1; done
 EXPOSE 4100
-CMD ["node", "services/node/main.ts"]
+CMD ["node", "--no-memory-reducer", "services/node/main.ts"]

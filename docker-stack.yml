@@ -93,7 +93,7 @@ services:
   # The console, on the first host. PUBLIC_URL is the URL at which browsers reach that host.
   console:
     <<: *node
-    command: ["node", "services/console/main.ts"]
+    command: ["node", "--no-memory-reducer", "services/console/main.ts"]
     environment:
       <<: *env
       RUNTIME: docker

@@ -1,10 +1,9 @@
 /**
  * Tunes V8 for a program that runs for hours and handles a few dozen inputs a second.
  *
- * The flags are set here because NODE_OPTIONS does not accept them. They must be set after the imports: the compile cache is valid only for the flags
- * with which it was filled.
+ * The flags are set here because NODE_OPTIONS does not accept them. One more flag, `--no-memory-reducer`, works only on the command line.
  */
-import { setFlagsFromString } from 'node:v8';
+import { setV8Flags } from './v8-flags.ts';
 
 const flags: readonly string[] = [
   // By default, V8 optimises a function after several hundred calls, so most code would run unoptimised for minutes.
@@ -16,9 +15,10 @@ const flags: readonly string[] = [
   '--invocation-count-for-turbofan=20000',
   // The space for new objects is small. Waking helper threads costs more than collecting it, and on a busy machine the program waits for them.
   '--no-parallel-scavenge',
+  '--no-minor-gc-task',
+  '--no-concurrent-array-buffer-sweeping',
+  // Inputs and effects have more than four shapes, which is the default limit for reading a field without a slow lookup.
+  '--max-valid-polymorphic-map-count=10',
 ];
 
-export function tuneEngine(): void {
-  // V8 prints an error for a flag that it does not know, and other versions may have other flags.
-  if (process.versions.node.startsWith('24.')) for (const flag of flags) setFlagsFromString(flag);
-}
+export const tuneEngine = (): void => setV8Flags(flags);

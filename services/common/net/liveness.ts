@@ -7,6 +7,7 @@
  * a working connection.
  */
 import type { WebSocket } from 'ws';
+import { trueNow } from '../clock.ts';
 
 export interface KeepAlivePolicy {
   /** The interval between ticks, in milliseconds. */
@@ -49,10 +50,10 @@ export function keepAlive(
 }
 
 /**
- * Ticks fall on multiples of the interval since the process started, so the process wakes up once for all its connections. Two ticks are at least
- * half an interval apart, even if the first was late.
+ * Ticks fall on multiples of the interval in true time, when every process is awake anyway (`services/common/ticker.ts`). Two ticks are at least half
+ * an interval apart, even if the first was late.
  */
 function untilNextTick(everyMs: number): number {
-  const nowMs = performance.now();
+  const nowMs = trueNow() / 1_000;
   return Math.round(Math.ceil(nowMs / everyMs + 0.5) * everyMs - nowMs);
 }

@@ -36,10 +36,10 @@ export interface Child {
 }
 
 /**
- * The same Node options as in the Docker image. The first two limit the heap to what a node needs; a small space for new objects saves 10 MB. The
- * third removes `__proto__`, which malicious input could abuse.
+ * The same Node options as in the Docker image. The first two limit the heap to what a node needs. The third stops V8 from shrinking the heap of an
+ * idle process, which makes it collect garbage more often. The last removes `__proto__`, which malicious input could abuse.
  */
-const nodeOptions: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=1', '--disable-proto=delete'];
+const nodeOptions: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=4', '--no-memory-reducer', '--disable-proto=delete'];
 
 export function startChild({ name, script, env, logFile }: Program, onMessage: (message: unknown) => void): Child {
   const log = openSync(logFile, 'a', 0o600);
