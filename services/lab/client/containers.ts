@@ -29,10 +29,10 @@ interface Inspected {
   readonly NetworkSettings: { readonly Ports: Readonly<Record<string, readonly Binding[] | null>> | null };
 }
 
-const label = 'com.docker.compose';
+export const composeLabel = 'com.docker.compose';
 
 export function listContainers(timeoutMs?: number): readonly Container[] {
-  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${label}.project`], {}, timeoutMs);
+  const listed = runDocker(['ps', '--all', '--quiet', '--filter', `label=${composeLabel}.project`], {}, timeoutMs);
   const ids = listed.ok ? listed.output.split('\n').filter((id) => id !== '') : [];
   if (ids.length === 0) return [];
   const { ok, output } = runDocker(['inspect', '--type', 'container', ...ids], {}, timeoutMs);
@@ -43,9 +43,9 @@ export function listContainers(timeoutMs?: number): readonly Container[] {
 export const parseContainers = (inspected: string): readonly Container[] =>
   (JSON.parse(inspected) as readonly Inspected[]).map(({ Id, Config, HostConfig, NetworkSettings }) => ({
     id: Id,
-    project: Config.Labels[`${label}.project`] ?? '',
-    folder: Config.Labels[`${label}.project.working_dir`] ?? '',
-    service: Config.Labels[`${label}.service`] ?? '',
+    project: Config.Labels[`${composeLabel}.project`] ?? '',
+    folder: Config.Labels[`${composeLabel}.project.working_dir`] ?? '',
+    service: Config.Labels[`${composeLabel}.service`] ?? '',
     image: Config.Image,
     env: Object.fromEntries((Config.Env ?? []).map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)])),
     // A stopped container has no published port, so fall back to the configured one.

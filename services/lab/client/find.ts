@@ -143,7 +143,7 @@ function projectsIn(all: readonly Container[]): readonly Project[] {
 
 function containerCluster({ name, port, containers: all }: Project): RunningCluster {
   const console = all.find(({ service }) => service === 'console');
-  const nodes = all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
+  const nodes = (): readonly Container[] => all.filter(({ service, env }) => env.NODE_NAME !== undefined || service === 'console');
   const containerOf = (node: string): Container | undefined => all.find(({ service }) => service === node);
   const controlNode: RunProcessCommand = async (command, node) => {
     const container = containerOf(node);
@@ -165,7 +165,7 @@ function containerCluster({ name, port, containers: all }: Project): RunningClus
     nameOf: (nameOrId) =>
       resolveName(
         nameOrId,
-        nodes.map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
+        nodes().map(({ service, env }) => ({ id: Number(env.NODE_ID ?? consoleId), name: service })),
       ),
     control,
     undoTimedFaults,

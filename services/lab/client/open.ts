@@ -1,6 +1,6 @@
 /** Opens the cluster that a command's options select. A Kubernetes cluster is contacted only if the user names its context. */
 import { usageFailure } from '../failure.ts';
-import { findCluster, type RunningCluster } from './find.ts';
+import { type Candidates, findCluster, type RunningCluster } from './find.ts';
 
 /** The options that select a cluster. */
 export interface ClusterFlags {
@@ -10,9 +10,13 @@ export interface ClusterFlags {
   readonly kubernetes?: string | undefined;
 }
 
-export async function openCluster({ project, kubernetes }: ClusterFlags, env: NodeJS.ProcessEnv = process.env): Promise<RunningCluster> {
+export async function openCluster(
+  { project, kubernetes }: ClusterFlags,
+  env: NodeJS.ProcessEnv = process.env,
+  containers?: Candidates['containers'],
+): Promise<RunningCluster> {
   const context = kubernetes ?? (env.LOCKSTEP_KUBERNETES || undefined);
-  if (context === undefined) return findCluster(project, env);
+  if (context === undefined) return findCluster(project, env, containers);
   // kubectl replaces an empty context or namespace with the current one.
   if (context === '') throw usageFailure('--kubernetes needs the name of a context: kubectl config get-contexts lists them');
   const { connectToKubernetes } = await import('./kubernetes.ts');

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../../client/console-client.ts';
+import { listContainerSummaries } from '../../client/container-summaries.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { openCluster } from '../../client/open.ts';
 import { exitCodes, Failure } from '../../failure.ts';
@@ -38,7 +39,7 @@ export function registerStatus(program: Command): void {
     .addHelpText('after', legend)
     .option('--watch', 'refresh twice a second; with --json, print one object per line')
     .action(async ({ json, watch, ...selection }: LiveFlags & { readonly watch?: boolean }) => {
-      const cluster = await openCluster(selection);
+      const cluster = await openCluster(selection, process.env, listContainerSummaries);
       const show =
         json === true
           ? (state: StateView) => console.log(JSON.stringify({ ...state, cluster: cluster.name }))
