@@ -22,7 +22,7 @@ it('finds the live commands', () =>
 it.each(examples)('%s', async (line) => {
   openCluster.mockClear();
   await lockstep(...line.split(' '), ...selection);
-  expect(openCluster.mock.calls).toMatchObject([[{ kubernetes: 'context', project: 'namespace' }]]);
+  expect(openCluster.mock.calls.map(([flags]) => flags)).toMatchObject([{ kubernetes: 'context', project: 'namespace' }]);
 });
 
 it('does not take the selection for something to switch', async () =>
