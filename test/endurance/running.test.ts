@@ -196,7 +196,10 @@ describe('a clock with a fault', () => {
   it('is not changed by invalid commands', async ({ cluster }) => {
     expect(await cluster.lockstep('step', 'kmc', 'soon')).toMatchObject({ code: 2, err: expect.stringContaining('500ms or -2s') });
     expect(await cluster.lockstep('drift', 'kmc', 'fast')).toMatchObject({ code: 2, err: expect.stringContaining('200ppm') });
-    expect(await cluster.lockstep('lie', 'kmc', '5ms', 'nobody')).toMatchObject({ code: 2, err: expect.stringContaining('listeners') });
+    expect(await cluster.lockstep('lie', 'kmc', '5ms', 'nobody')).toMatchObject({
+      code: 2,
+      err: expect.stringContaining('that get the false time, but there is no node nobody'),
+    });
     expect(await cluster.lockstep('step', 'nobody', '5ms')).toMatchObject({ code: 2, err: expect.stringContaining('there is no node nobody') });
   });
 });
