@@ -2,8 +2,8 @@
  * Decides which events a node may hold back until its next tick. The console accepts the same events when they arrive late.
  *
  * A killed node loses the events that it has not sent, and a paused node withholds them. The checkers would draw wrong conclusions from that: without
- * `mutex.exited`, the next entry looks like an overlap. So an event may wait only if no checker needs it to explain another node's events: the
- * steps of a clock reading, and the clock segments of a node that does not lead. The event that ends a reading takes all earlier events with it.
+ * `mutex.exited`, the next entry looks like an overlap. So an event may wait only if no checker checks it, or needs it to explain another
+ * node's events. These are the steps of a clock reading. The event that ends a reading takes all earlier events with it.
  *
  * A sent command, such as a poll, waits only in classic mode. In safe mode, `election.one-lease` checks it against the lease that its sender held
  * at that instant.
@@ -21,8 +21,6 @@ export function isDeferrable(event: HistoryEvent, mode: Mode | undefined): boole
       return readingKinds.has(event.message.kind) && (mode === 'classic' || !isCommandKind(event.message.kind));
     case 'message.received':
       return readingKinds.has(event.message.kind);
-    case 'clock.line':
-      return event.leader !== event.node;
     case 'berkeley.sampled':
     case 'cristian.sampled':
     case 'marzullo.sampled':

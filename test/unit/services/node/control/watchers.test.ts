@@ -73,7 +73,6 @@ describe('a console', () => {
     ['message.received', 'berkeley.poll'],
     ['message.received', 'cristian.reply'],
     ['berkeley.sampled', undefined],
-    ['clock.line', undefined],
   ])('receives %s %s with the next tick, or with the next event that may not wait', (kind, message) => {
     const socket = connect();
     history.record({ seq: 1, node: 1, leader: 5, kind, message: { kind: message } });
@@ -101,7 +100,7 @@ describe('a console', () => {
     ['message.dropped', 'berkeley.report'],
   ])('receives %s %s at once, because a kill must not lose it', (kind, message) => {
     const socket = connect();
-    history.record({ seq: 1, node: 5, leader: 5, kind, message: { kind: message } });
+    history.record({ seq: 1, node: 1, leader: 5, kind, message: { kind: message } });
     vi.advanceTimersByTime(1);
     expect(receivedSeqs(socket)).toEqual([1]);
   });
