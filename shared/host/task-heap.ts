@@ -1,4 +1,4 @@
-/** A binary heap of tasks, with the earliest first. It compares them in place, because a call of a comparison function costs as much as the rest. */
+/** A binary heap of tasks, with the earliest first. Unlike a general heap, it has a fixed order, so V8 can inline the comparison. */
 
 export interface Ordered {
   /** The due time, and the number that breaks ties. */

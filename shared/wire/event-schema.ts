@@ -11,7 +11,7 @@ function isVector(value: unknown): boolean {
 
 /** A vector clock: the number of known events of each node. */
 export const vector = z.record(z.string().regex(vectorKey), count);
-/** Accepts the same parsed JSON as `vector`, in a third of the time, because it makes no copy. Its error does not name the wrong entry. */
+/** Accepts the same parsed JSON as `vector`, but makes no copy. Its error does not name the wrong entry. */
 export const quickVector = z.custom<z.infer<typeof vector>>(isVector);
 /** Text for a human reader, such as a reason or a name. */
 export const text = z.string().max(256);

@@ -1,4 +1,4 @@
-/** Lists the containers of Compose projects with one `docker ps`. That is all that `status` usually needs, and `docker inspect` takes twice as long. */
+/** Lists the containers of Compose projects with one `docker ps`. That is all that `status` usually needs, and `docker inspect` is slower. */
 import { parseJson } from '../../../shared/formats/json.ts';
 import { type Container, composeLabel, listContainers } from './containers.ts';
 import { runDocker } from './docker.ts';

@@ -37,7 +37,7 @@ export interface Child {
 
 /**
  * The same Node options as in the Docker image. The first two limit the heap to what a node needs. The third stops V8 from shrinking the heap of an
- * idle process, which makes it collect garbage more often. The last removes `__proto__`, which malicious input could abuse.
+ * idle process, because a smaller heap needs more garbage collections. The last removes `__proto__`, which malicious input could abuse.
  */
 const nodeOptions: readonly string[] = ['--max-old-space-size=128', '--max-semi-space-size=4', '--no-memory-reducer', '--disable-proto=delete'];
 
