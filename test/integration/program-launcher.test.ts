@@ -1,7 +1,7 @@
 /** Child processes behind a synchronous call. The programs are shell scripts, because a shell starts in a millisecond. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -76,6 +76,23 @@ test('the end of a program ends its descendants, also in another session', async
   expect(printed.filter(isRunning)).toHaveLength(3);
   program.end();
   await expect.poll(() => printed.filter(isRunning)).toEqual([]);
+});
+
+/** The subshell exits at once, so the process is no longer a descendant of the program. The same happens when the program itself exits. */
+const startOrphan = `(setsid sleep 600 & echo $!); answer`;
+
+test.runIf(process.platform === 'linux')('closing ends an orphan of its own programs in another session, and no other', async () => {
+  const [closed, open] = [createProgramLauncher(script), createProgramLauncher(script)];
+  const [orphans, others] = [closed, open].map(({ launch }) => launch(1).ask(startOrphan, patienceMs).printed);
+  try {
+    // Until `setsid` has run, the process is still in the program's group.
+    await expect.poll(() => [...orphans, ...others].map((pid) => readFileSync(`/proc/${pid}/comm`, 'utf8'))).toEqual(['sleep\n', 'sleep\n']);
+    closed.close();
+    await expect.poll(() => orphans.filter(isRunning)).toEqual([]);
+    expect(others.filter(isRunning)).toHaveLength(1);
+  } finally {
+    open.close();
+  }
 });
 
 test('no program outlives a caller that is killed while it waits', async () => {

@@ -40,7 +40,7 @@ export class Child {
     this.#plan = plan;
     this.exited = this.#exit.promise;
     try {
-      this.#process = spawn(plan.file, plan.args, { ...ownGroup, shell: plan.shell, cwd: plan.cwd, env: plan.env });
+      this.#process = spawn(plan.file, plan.args, { ...ownGroup, shell: plan.shell, cwd: plan.cwd, env: { ...plan.env, ...guard.variables } });
       this.#watch(this.#process, guard);
     } catch (error) {
       this.#handleSpawnError(error as Error);

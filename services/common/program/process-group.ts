@@ -1,5 +1,6 @@
 /** Ends a program together with the processes that it started. Each program leads a process group of its own. */
 import { spawn, spawnSync } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 
 const isWindows = process.platform === 'win32';
@@ -36,14 +37,18 @@ export function killTree(pid: number): void {
 
 /**
  * The script of the guard (see `startGuard`). Each input line lists the process groups that are alive. The end of the input means that Lockstep has
- * ended.
+ * ended. `$1` is the guard's variable with its value. The search for it finds processes that have left their group and lost their parent, which
+ * happens as soon as a program sees the end of its own input and exits.
  */
 const guardScript = `
 end() { for child in $(cat /proc/"$1"/task/*/children); do end "$child"; done; kill -s KILL -- "$1"; }
 while read -r line; do groups=$line; done
-for group in $groups; do kill -s STOP -- "-$group"; end "$group"; kill -s KILL -- "-$group"; done`;
+for group in $groups; do kill -s STOP -- "-$group"; end "$group"; kill -s KILL -- "-$group"; done
+for file in $(grep -lF "$1" /proc/[0-9]*/environ); do folder=\${file%/*}; end "\${folder##*/}"; done`;
 
 export interface Guard {
+  /** On Linux, the guard also kills every process that has these variables in its environment. */
+  readonly variables: NodeJS.ProcessEnv;
   add(group: number): void;
   remove(group: number): void;
   /** Lets this thread end while the guard runs. */
@@ -57,12 +62,18 @@ export interface Guard {
  */
 export function startGuard(): Guard {
   const groups = new Set<number>();
-  const shell = spawn('/bin/sh', ['-c', guardScript], { ...ownGroup, cwd: '/', stdio: ['pipe', 'ignore', 'ignore'] });
+  const id = randomUUID();
+  const shell = spawn('/bin/sh', ['-c', guardScript, 'guard', `LOCKSTEP_GUARD=${id}`], {
+    ...ownGroup,
+    cwd: '/',
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
   // If there is no shell, programs run without a guard.
   const ended = new Promise<void>((resolve) => shell.once('error', () => resolve()).once('exit', () => resolve()));
   shell.stdin?.on('error', () => undefined);
   const update = (): void => void shell.stdin?.write(`${[...groups].join(' ')}\n`);
   return {
+    variables: { LOCKSTEP_GUARD: id },
     add(group) {
       groups.add(group);
       update();
