@@ -2,7 +2,7 @@
  * Measures the message cost of simulated elections and compares it with the algorithm's formula. Some nodes are down from the start, and the
  * initiators start an election at time zero.
  */
-import { checkElectionCounts, type ExpectedCounts, expectedCountsOf } from '../checkers/election/counts.ts';
+import { checkElectionCounts, type ExpectedCounts, expectedCountsOf, explainMissingMajority } from '../checkers/election/counts.ts';
 import { ElectionChecker, settlingTimeOf } from '../checkers/election.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
@@ -71,6 +71,8 @@ export function* runElectionBatch(
   let leader: NodeId | null = null;
   const runs = yield* runEachSeed(batch, function* (seed) {
     const checker = new ElectionChecker(config);
+    // A member that never starts leaves no event, so the checker would take the running members for a majority.
+    if (minorityOf(experiment) !== undefined) for (const id of down) checker.observer.cluster.members.add(nodeId(id));
     const processes = Array.from({ length: nodes }, (_, i) => ({
       id: nodeId(i + 1),
       name: `p${i + 1}`,
@@ -97,13 +99,12 @@ export function* runElectionBatch(
 }
 
 export function combineElectionBatches(experiment: ElectionExperiment, batches: readonly ElectionBatch[]): MeasuredElection {
-  const { algorithm, mode, nodes, down, initiators, delay, loss, seed } = experiment;
+  const { algorithm, mode, nodes, down, initiators, delay, seed } = experiment;
   const { messages, delivered } = totalMessagesOf(batches);
   const runs = sumOf(batches, (batch) => Math.max(1, batch.runs));
   const ids = Array.from({ length: nodes }, (_, i) => i + 1);
   const expected = expectedCountsOf({ algorithm, mode, ids, down, initiators, equalDelays: delay.distribution === 'constant' });
-  const brokenAssumption =
-    loss > 0 ? 'frames are lost' : delay.distribution === 'normal' || delay.distribution === 'exponential' ? 'delays are unbounded' : undefined;
+  const brokenAssumption = findBrokenAssumption(experiment);
   return {
     seed,
     leader: batches.at(-1)?.leader ?? null,
@@ -112,6 +113,15 @@ export function combineElectionBatches(experiment: ElectionExperiment, batches: 
     expected,
     verdicts: [...mostSevereOf(batches.flatMap(({ verdicts }) => verdicts)), checkElectionCounts(expected, messages, runs, brokenAssumption)],
   };
+}
+
+const minorityOf = ({ mode, nodes, down }: ElectionExperiment): string | undefined => explainMissingMajority(mode, nodes, new Set(down).size);
+
+/** Why the formula for the message counts does not apply, if it does not. */
+function findBrokenAssumption(experiment: ElectionExperiment): string | undefined {
+  const { loss, delay } = experiment;
+  if (loss > 0) return 'frames are lost';
+  return delay.distribution === 'normal' || delay.distribution === 'exponential' ? 'delays are unbounded' : minorityOf(experiment);
 }
 
 /** Disables clock synchronisation: the first reading is due after the end of the run. */

@@ -3,6 +3,7 @@
 import type { Algorithm, Mode } from '../../elections/config.ts';
 import { type ElectionConditions as BaseConditions, type ExpectedCount, type ExpectedCounts, type Limits, total } from '../../elections/cost.ts';
 import { electionDescriptorOf } from '../../elections/index.ts';
+import { majority } from '../../elections/safe-bully/votes.ts';
 import type { MessageCount } from '../../history.ts';
 import { pluralise } from '../plural.ts';
 import { type Verdict, verdictKindOf } from '../verdict.ts';
@@ -24,6 +25,10 @@ export function expectedCountsOf(conditions: CountConditions): ExpectedCounts {
     initiators: initiators.length,
   });
 }
+
+/** The formula of safe mode assumes that a candidate wins. Returns the reason if none can. */
+export const explainMissingMajority = (mode: Mode, members: number, down: number): string | undefined =>
+  mode === 'safe' && members - down < majority(members) ? 'only a minority is up, so no candidate can win' : undefined;
 
 /** The expected number of delivered messages of all kinds together. */
 export function totalDelivered(expected: ExpectedCounts): Limits {

@@ -18,7 +18,7 @@ import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
-import { checkElectionCounts, type ExpectedCounts, expectedCountsOf, reportCounts } from './counts.ts';
+import { checkElectionCounts, type ExpectedCounts, expectedCountsOf, explainMissingMajority, reportCounts } from './counts.ts';
 
 export interface FinishedElection {
   readonly algorithm: Algorithm;
@@ -166,6 +166,8 @@ export function trackElections({ cluster, brokenAssumptions, limits }: Observer,
     if (broken !== undefined) return [broken.description, broken.assumption];
     const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
     if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
+    const minority = explainMissingMajority(mode, cluster.members.size, down.length);
+    if (minority !== undefined) return [minority];
     // A delay is known only when the message arrives, and a pause only when it ends. Both may happen after the election has ended.
     if (outstanding !== 0) return [outstanding > 0 ? 'messages are still in flight' : 'messages arrived twice'];
     // A higher node challenged the winner although there was no fault. So the wrong node won, and the extra messages must count as a violation.

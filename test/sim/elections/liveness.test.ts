@@ -2,7 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { constantDelay } from '../../../shared/faults/delay.ts';
 import { nodeId } from '../../../shared/protocol.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
+import { verdictsOf } from '../../../shared/scenario/scenario.ts';
 import { measureElection } from '../../../shared/sim/measure-election.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { milliseconds, seconds } from '../../../shared/time.ts';
 import { ElectionCluster } from '../support/election-cluster.ts';
 
@@ -14,6 +17,36 @@ it.each([
   const { leader, verdicts } = measureElection({ algorithm: 'timed', mode: 'classic', ...cluster, ...draws });
   expect(leader).not.toBeNull();
   expect(verdicts.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+});
+
+describe('safe mode without a majority', () => {
+  const expectNoLeaderAndNoBug = (verdicts) => {
+    const byRule = Object.fromEntries(verdicts.map((verdict) => [verdict.rule, verdict]));
+    expect(byRule['election.agreement']).toMatchObject({ verdict: 'holds', detail: 'only a minority is up, and there is no leader' });
+    expect(byRule['election.counts']).toMatchObject({ verdict: 'expected-violation', detail: expect.stringContaining('no candidate can win') });
+    expect(verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
+  };
+
+  it.each([
+    { nodes: 2, down: [1], initiators: [2] },
+    { nodes: 5, down: [1, 2, 5], initiators: [3] },
+  ])('is no bug if $down of $nodes members never start', (cluster) => {
+    const links = { delay: constantDelay(milliseconds(10)), loss: 0 };
+    expectNoLeaderAndNoBug(measureElection({ algorithm: 'bully', mode: 'safe', ...cluster, ...links, span: undefined, runs: 1, seed: 1 }).verdicts);
+  });
+
+  it('is no bug if a member crashes before an election is called', () => {
+    const election = { algorithm: 'bully', mode: 'safe', begins: 'manual' };
+    const { scenario } = readScenario({
+      lockstep: 2,
+      name: 'minority',
+      nodes: ['a', 'b'],
+      election,
+      span: '9s',
+      timeline: ['0s kill b', '4s elect a'],
+    });
+    expectNoLeaderAndNoBug(verdictsOf(runScenario(scenario)));
+  });
 });
 
 describe.each([1, 2, 3])('safe mode, seed %i', (seed) => {
