@@ -49,6 +49,8 @@ export interface CollectorOptions {
 
 export interface Collector {
   readonly sendCommand: SendCommand;
+  /** Decodes the frames that would otherwise wait for the next tick. */
+  handleWaitingFrames(): void;
   close(): void;
 }
 
@@ -225,6 +227,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
 
   return {
     sendCommand,
+    handleWaitingFrames,
     close() {
       isClosed = true;
       dialler.close();

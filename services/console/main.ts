@@ -83,7 +83,7 @@ async function run(config: Config): Promise<void> {
   const epoch = nowUs();
   const processControl = createProcessControl(monitor, nowUs, collector.sendCommand, launcher?.act, () => agent.act, orchestrator);
   const commands = createCommandRouter(monitor, processControl, collector.sendCommand, (verb, args) => links.execute(verb, args), nowUs);
-  const port = createHttpPort(createApp(access, monitor, commands));
+  const port = createHttpPort(createApp(access, monitor, commands, undefined, collector.handleWaitingFrames));
   const wall = new WallAnchor();
   const live = serveLive({
     access,

@@ -14,33 +14,27 @@ export interface KeepAlivePolicy {
   readonly everyMs: number;
   /** The number of consecutive silent ticks after which the other end counts as gone. */
   readonly misses: number;
-  /** The number of silent ticks after which pings start. Default: 1. */
-  readonly pingAfter?: number;
 }
 
 /** For connections between peers: they carry little data, so a pong arrives at once and a failure can be detected early. */
 export const fastKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 3 });
 
 /** For monitoring connections: a ping may queue behind a megabyte of data, or wait for a node that gets little CPU time. */
-export const slowKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 12, pingAfter: 3 });
+export const slowKeepAlive = (everyMs: number): KeepAlivePolicy => ({ everyMs, misses: 12 });
 
 /** Watches an open socket until it closes. Calls `onDead` with the reason just before it terminates a silent socket. */
-export function keepAlive(
-  socket: WebSocket,
-  { everyMs, misses, pingAfter = 1 }: KeepAlivePolicy,
-  onDead: (reason: string) => void = () => undefined,
-): void {
+export function keepAlive(socket: WebSocket, { everyMs, misses }: KeepAlivePolicy, onDead: (reason: string) => void = () => undefined): void {
   let silentTicks = 0;
   const resetSilence = (): void => {
     silentTicks = 0;
   };
   const tick = (): void => {
     if (silentTicks >= misses) {
-      onDead(`it sent nothing and answered none of ${misses - pingAfter} pings`);
+      onDead(`it sent nothing and answered none of ${misses - 1} pings`);
       socket.terminate();
       return;
     }
-    if (silentTicks >= pingAfter) socket.ping();
+    if (silentTicks > 0) socket.ping();
     silentTicks += 1;
     timer = setTimeout(tick, untilNextTick(everyMs));
   };

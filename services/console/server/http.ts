@@ -58,7 +58,14 @@ const seconds = 1_000;
 const validate = { xForwardedForHeader: false, forwardedHeader: false };
 const pageLimit = { min: 1, default: 500, max: 1_000 };
 
-export function createApp(access: Access, monitor: Monitor, commands: CommandRouter, staticFolder: string = webUiFolder): Express {
+/** `updateHistory` adds the events that have arrived since the last tick, so that a client does not take them for later ones. */
+export function createApp(
+  access: Access,
+  monitor: Monitor,
+  commands: CommandRouter,
+  staticFolder: string = webUiFolder,
+  updateHistory: () => void = () => undefined,
+): Express {
   const app = express();
   app.disable('x-powered-by');
   app.use(securityHeaders);
@@ -92,6 +99,7 @@ export function createApp(access: Access, monitor: Monitor, commands: CommandRou
     const from = parseWholeNumber(request.query.from, 0);
     const to = parseWholeNumber(request.query.to, Number.MAX_SAFE_INTEGER);
     if (from === undefined || to === undefined) return fail(response, 400, 'from and to must be true times in whole microseconds');
+    updateHistory();
     const isAll = request.query.from === undefined && request.query.to === undefined;
     const found = isAll ? monitor.history.after(since, limit) : monitor.history.between(from, to, since, limit);
     // A client that saves a history starts at 0, and gets the run's configuration. A client that polls for new events does not need it again.

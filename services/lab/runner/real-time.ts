@@ -125,11 +125,11 @@ async function attemptRun(
     const down = await executeTimeline({ ...scenario, from, onStep, signal }, cluster);
     if (interruptedAt === undefined || interruptedAt < from) signal.throwIfAborted();
     // A later interrupt is too late to shorten the run.
-    const untilUs = interruptedAt;
-    await collector.finish();
+    const interruptedAfter = interruptedAt === undefined ? undefined : elapsed(from, interruptedAt);
+    const untilUs = interruptedAt ?? trueNow();
+    await collector.finish(untilUs);
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
     const { jitter, events } = prepareEvents(sorter, { scenario, from }, killed, untilUs);
-    const interruptedAfter = untilUs === undefined ? undefined : elapsed(from, untilUs);
     return { run: { scenario, from, epoch: wallNow() - trueNow(), jitter }, events, interruptedAfter };
   } catch (error) {
     sorter.close();
@@ -153,7 +153,7 @@ function prepareEvents(
   sorter: EventSorter,
   { scenario, from }: Pick<RunContext, 'scenario' | 'from'>,
   killed: ReadonlySet<number>,
-  untilUs: number = Number.POSITIVE_INFINITY,
+  untilUs: TrueTime,
 ): Pick<RunContext, 'jitter'> & Pick<Recorded, 'events'> {
   const collected = (): Iterable<HistoryEvent> => sorter.sorted().filter(({ trueUs }) => trueUs <= untilUs);
   const incarnations = new Incarnations();

@@ -104,6 +104,8 @@ export class Watchers {
       else if (frame.type === 'resume') this.#resume(watcher, frame.since, frame.most ?? Number.POSITIVE_INFINITY);
       else {
         const { afterwards, ...result } = this.#node.handleCommand(frame.verb, frame.args);
+        // `afterwards` may kill or pause this process, so events that wait for the tick must leave first.
+        if (afterwards !== undefined) this.#flush();
         socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => afterwards?.());
       }
     });

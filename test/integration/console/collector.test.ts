@@ -8,9 +8,12 @@ import { createAcceptor, runHandshake, SeenNonces } from '../../../services/comm
 import { type Collector, startCollector } from '../../../services/console/collector.ts';
 import { recordProcessFault } from '../../../services/console/control/process-control.ts';
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
+import { loopbackHosts } from '../../../services/console/server/access.ts';
+import { createApp } from '../../../services/console/server/http.ts';
 import { nodeId } from '../../../shared/protocol.ts';
 import { ppm } from '../../../shared/time.ts';
 import { startTcpProxy } from '../tcp-proxy.ts';
+import { sendRequest } from './web-client.ts';
 
 const key = Buffer.alloc(32, 1);
 
@@ -185,6 +188,22 @@ describe('a connection to a node', () => {
     recordProcessFault(monitor, 'kill', 'kmc', null);
     tick();
     expect(monitor.activeFaults.at(0)).toContainEqual(expect.objectContaining({ verb: 'kill', untilUs: null }));
+  });
+
+  it('gives a request for the history the events that wait for the next tick', async () => {
+    connectConsole(key, false);
+    await expectFirstFrame(0).toBeDefined();
+    const { socket } = connections[0] ?? expect.fail();
+    send(0, hello());
+    send(0, { type: 'events', events: [event(1)] });
+    socket.ping();
+    await once(socket, 'pong');
+    expect(monitor.history.newest).toBe(0);
+    const access = { hosts: new Set(loopbackHosts), origins: new Set(), basePath: '', operatorToken: 'operator-operator' };
+    const http = createApp(access, monitor, undefined, undefined, collector.handleWaitingFrames).listen(0, '127.0.0.1');
+    onTestFinished(() => void http.close());
+    await once(http, 'listening');
+    expect(JSON.parse((await sendRequest(http.address().port, '/api/history')).text).events).toMatchObject([{ request: 1 }]);
   });
 
   it('does not collect a flood of frames until the next tick', async () => {

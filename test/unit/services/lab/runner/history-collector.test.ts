@@ -44,3 +44,19 @@ it.each([
   const finished = collectHistory({ consoleUrl: `http://127.0.0.1:${server.address().port}` }, expect.fail).finish();
   expect([await finished.then(() => 'finished', String), requests]).toEqual([expected, 3]);
 });
+
+it('waits for the events that nodes hold back at the end of a run', async () => {
+  let polls = 0;
+  const server = createServer((request, response) => {
+    const query = new URL(request.url, 'http://console').searchParams;
+    if (query.get('limit') === '1') polls += 1;
+    const isComplete = polls >= 2;
+    const events = isComplete && query.get('since') === '0' ? [{ seq: 1, trueUs: 95, kind: 'cristian.sampled' }] : [];
+    response.end(JSON.stringify({ events, next: events.length, completeUntilUs: isComplete ? 100 : 90 }));
+  }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const times = [];
+  await collectHistory({ consoleUrl: `http://127.0.0.1:${server.address().port}` }, ({ trueUs }) => times.push(trueUs)).finish(100);
+  expect(times).toEqual([95]);
+});

@@ -29,7 +29,7 @@ beforeEach(() => {
     counts: () => counter.byKind,
     awaits: () => awaits,
     pingMs: 500,
-    handleCommand: (verb) => ({ ok: verb === 'step' }),
+    handleCommand: (verb) => (verb === 'kill' ? { ok: true, afterwards: () => undefined } : { ok: verb === 'step' }),
   });
   setInterval(() => watchers.tick(), 100);
 });
@@ -215,6 +215,13 @@ describe('a console', () => {
     const socket = connect();
     socket.receive({ type: 'command', id: 'a', verb: 'step', args: ['500ms', 3] });
     expect(socket.frames.at(-1)).toEqual({ type: 'result', id: 'a', ok: true });
+  });
+
+  it('receives the waiting events before the node kills itself', () => {
+    const socket = connect();
+    history.record({ seq: 1, kind: 'berkeley.sampled' });
+    socket.receive({ type: 'command', id: 'a', verb: 'kill', args: [] });
+    expect(socket.frames.map(({ type }) => type)).toEqual(['hello', 'events', 'result']);
   });
 
   it.each([[{ type: 'resume' }], [{ type: 'resume', since: -1 }], [{ type: 'command', id: 'a', verb: 'step' }], ['x'], [null]])(
