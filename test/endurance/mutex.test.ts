@@ -180,6 +180,14 @@ describe('with leases and fencing', () => {
   });
 });
 
+it('`enter` waits for a member that is inside, and reports the next entry', async () => {
+  const cluster = await up(['--mutex', 'ricart-agrawala'], { ...idle, MUTEX_HOLD_MS: '3000:3000' });
+  await cluster.until(({ nodes }) => nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')));
+  await send(cluster, 'enter', 'kmc');
+  await cluster.until(({ nodes }) => nodes[0]?.mutex?.state === 'held');
+  expect(JSON.parse((await cluster.lockstep('enter', 'kmc', '--json')).out)).toMatchObject({ ok: true, value: 2 });
+});
+
 it('a member that cannot enter reports which node it is waiting for', async () => {
   const cluster = await up(['--mutex', 'ricart-agrawala'], idle);
   await cluster.until(({ nodes }) => nodes.every(({ up: runs, role, leader }) => runs && (role === 'ledger' || leader === 'master')));

@@ -63,11 +63,11 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
     waitForResult(timeoutMs, failureMessage, async () => test(await fetchState(endpoint)));
 
   const initial = await waitForState('the clocks could not be compared', (state) => state.leader !== null && state.spreadUs !== null && state);
-  const oldLeader = initial.leader ?? '';
   log(`${initial.nodes.length} real processes are running. Each clock has its own offset and drift. Watch them: ${webUiUrl(endpoint)}`);
-  log(`${oldLeader} leads, and the members' clocks are ${formatLength(initial.spreadUs)} apart.`);
+  log(`${initial.leader} leads, and the members' clocks are ${formatLength(initial.spreadUs)} apart.`);
 
-  const synchronised = await waitForState('the clocks did not synchronise', (state) => isSynchronised(state) && state);
+  const synchronised = await waitForState('the clocks did not synchronise', (state) => hasOneLeader(state) && isSynchronised(state) && state);
+  const oldLeader = synchronised.leader ?? '';
   log(`Berkeley's algorithm has synchronised the clocks: they are ${formatLength(synchronised.spreadUs)} apart.`);
 
   const { ok, error } = await launcher.control('kill', oldLeader);
@@ -80,11 +80,12 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
   );
   log(describeElection(election, oldLeader));
 
+  // On a busy machine, a higher node may answer too late and then replace the winner.
   const final = await waitForState(
     'the clocks did not stay synchronised',
-    (state) => state.leader === election.leader && isSynchronised(state) && state,
+    (state) => state.leader !== null && state.leader !== oldLeader && isSynchronised(state) && state,
   );
-  log(`${election.leader} now coordinates the clocks: they are ${formatLength(final.spreadUs)} apart.`);
+  log(`${final.leader} now coordinates the clocks: they are ${formatLength(final.spreadUs)} apart.`);
   const failing = final.verdicts.filter(({ verdict }) => verdict !== 'holds');
   log(`${final.verdicts.length - failing.length} of the ${final.verdicts.length} invariants that were checked throughout the run hold.`);
   for (const { rule: invariant, verdict, detail } of failing) log(`  ${invariant} ${verdict}: ${detail}`);
@@ -92,7 +93,7 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
   return {
     spreadUs: { atFirst: initial.spreadUs, inStep: synchronised.spreadUs, afterwards: final.spreadUs },
     killed: oldLeader,
-    leader: election.leader ?? '',
+    leader: final.leader ?? '',
     electionUs: election.durationUs,
     delivered: election.delivered,
     bugs,
@@ -104,6 +105,10 @@ function describeElection({ initiators, leader, term, durationUs, delivered, exp
   const initiatorNames = initiators.join(' and ');
   return `${initiatorNames} suspected ${oldLeader} and started an election. ${leader} won it (term ${term?.split('.')[0]}) in ${formatLength(durationUs)}, with ${delivered} messages; theory predicts ${theory}.`;
 }
+
+/** A member that starts late may still take over, so all members must be up. */
+const hasOneLeader = ({ nodes, leader }: StateView): boolean =>
+  leader !== null && nodes.every((node) => node.role !== 'member' || (node.up && node.leader === leader));
 
 const isSynchronised = ({ nodes }: StateView): boolean =>
   nodes.every(({ up, role, clock }) => !up || role === 'ledger' || (clock.status === 'synchronized' && clock.boundUs !== null));

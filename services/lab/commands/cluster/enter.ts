@@ -37,7 +37,12 @@ export function registerEnter(program: Command): void {
 
 async function enter(endpoint: ConsoleEndpoint, nameOrId: string, timeoutMs: number, logProgress: (line: string) => void): Promise<CommandOutput> {
   const { id, name, mutex } = requireNodeView(await fetchState(endpoint), nameOrId, 'member');
-  if (mutex?.state === 'held') throw new Failure(`${name} is already in the critical section`);
+  // Members also enter by themselves, so one may be inside at any moment. It ignores a request then.
+  if (mutex?.state === 'held') {
+    logProgress(`${name} is in the critical section: waiting until it has left`);
+    const hasLeft = async (): Promise<boolean> => requireNodeView(await fetchState(endpoint), name, 'member').mutex?.state !== 'held';
+    await waitForResult(timeoutMs, `${name} did not leave`, hasLeft);
+  }
   const since = await fetchNewestSeq(endpoint);
   await executeCommand(endpoint, 'enter', [name]);
 
