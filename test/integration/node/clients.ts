@@ -62,7 +62,8 @@ export async function watch(cluster: LocalCluster, id: number, since = 0): Promi
   client.socket.on('message', (data) => {
     const frame = JSON.parse(String(data));
     if (frame.type === 'hello') watcher.hello.push(frame);
-    if (frame.type === 'upto') watcher.upto.push(frame);
+    // A frame has only the counts that changed.
+    if (frame.type === 'upto') watcher.upto.push({ ...frame, messages: { ...watcher.upto.at(-1)?.messages, ...frame.messages } });
     if (frame.type === 'result') watcher.results.push(frame);
     if (frame.type !== 'events') return;
     watcher.events.push(...frame.events);

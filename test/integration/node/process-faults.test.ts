@@ -1,6 +1,5 @@
 /** A node pauses or kills its own process on command. This is needed in a container, where no launcher can do it and the engine restarts the node. */
 import { readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { connect, authenticate as dial, identityOf, watch } from './clients.ts';
@@ -8,11 +7,10 @@ import { type Child, createLocalCluster, type LocalCluster, until } from './loca
 
 let cluster: LocalCluster;
 let node: Child;
-/** The folder in which the node writes the id of the process that times its pause. */
-const TMPDIR = tmpdir();
 beforeEach(async () => {
   cluster = await createLocalCluster('1', '2');
-  node = cluster.fork(cluster.env(2, { TMPDIR }));
+  // In TMPDIR, the node writes the id of the process that times its pause.
+  node = cluster.fork(cluster.env(2, { TMPDIR: cluster.folder }));
   await node.ready;
 });
 afterEach(() => cluster.close());
@@ -44,7 +42,7 @@ describe.skipIf(process.platform === 'win32')('a pause', () => {
     const console = await watch(cluster, 2);
     await until('the node sends watermarks', () => console.upto.length > 1);
     console.socket.send(commandFrame('pause', '10min'));
-    const paused = await until('the process id is written', () => Number(read(join(TMPDIR, 'paused'))) || undefined);
+    const paused = await until('the process id is written', () => Number(read(join(cluster.folder, 'paused'))) || undefined);
     const countBefore = console.upto.length;
     process.kill(paused);
     await until('the node resumes', () => console.upto.length > countBefore + 2);

@@ -44,8 +44,8 @@ describe('a cluster', () => {
 
   it("synchronises by Cristian's algorithm, and every request is answered", async () => {
     cluster = await createLocalCluster('1', '2');
-    await cluster.start(1, { CLOCK: 'cristian', OFFSET_MS: '80' });
-    await cluster.start(2, { CLOCK: 'cristian' });
+    await cluster.start(1, { CLOCK: 'cristian', MUTEX: 'off', OFFSET_MS: '80' });
+    await cluster.start(2, { CLOCK: 'cristian', MUTEX: 'off' });
     await waitUntilSynchronised(cluster, 1);
     const { events, upto } = await watch(cluster, 1);
     await until('a watermark', () => upto.length > 0);
@@ -65,12 +65,12 @@ describe('a cluster', () => {
     await cluster.start(2, { LINK_LOSS: '0.5' });
     await cluster.start(3, { LINK_LOSS: '0.5' });
     await waitUntilSynchronised(cluster, 2);
-    const { messages } = await until('polls were lost', async () => {
+    const { messages } = await until('polls were lost, and polls were unanswered', async () => {
       const state = await cluster.state(3);
-      return (state.messages['berkeley.poll']?.dropped ?? 0) > 0 && state;
+      const polls = state.messages['berkeley.poll'];
+      return polls?.dropped > 0 && polls.unanswered > 0 && state;
     });
     const { attempted, delivered, dropped, unanswered } = messages['berkeley.poll'] as Record<string, number>;
-    expect(unanswered).toBeGreaterThan(0);
     expect(attempted).toBeGreaterThanOrEqual((delivered ?? 0) + (dropped ?? 0) + (unanswered ?? 0));
     expect(await cluster.metric(3, 'lockstep_messages_total{kind="berkeley.poll",outcome="dropped"}')).toBeGreaterThan(0);
   });
