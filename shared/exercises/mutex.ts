@@ -4,7 +4,7 @@
  */
 import { pluralise } from '../checkers/plural.ts';
 import type { EventOf } from '../history.ts';
-import { kindsOf, lockNames, locks, type MutexAlgorithm } from '../locks/index.ts';
+import { type BuiltInLock, kindsOf, lockNames, locks } from '../locks/index.ts';
 import { didYouMean, listChoices, matchName } from '../names.ts';
 import { type NodeId, nodeId } from '../protocol.ts';
 import { formatMutexSheet } from '../scenario/catalog/mutex/sheet.ts';
@@ -21,19 +21,6 @@ const minSize = 5;
 const holdTime = milliseconds(100);
 /** A new coordinator, or a voter in Maekawa's algorithm, grants nothing for a while after it starts. The requests come after that period. */
 const requestsAt = seconds(2);
-
-/** The textbook's cost of one entry among n processes. */
-const formulas: Readonly<Record<Exclude<MutexAlgorithm, 'program'>, (n: number) => string>> = {
-  central: (n) => `3 messages, or none for the coordinator, process ${n}`,
-  'central-lease': (n) => `3 messages, or none for the coordinator, process ${n}`,
-  'token-ring': (n) => `up to n = ${n} passes of the token, which also travels when no process wants it`,
-  lamport: (n) => `3(n - 1) = 3 x ${n - 1} = ${3 * (n - 1)} messages`,
-  'ricart-agrawala': (n) => `2(n - 1) = 2 x ${n - 1} = ${2 * (n - 1)} messages`,
-  'roucairol-carvalho': (n) => `2 messages for each permission that the process lacks, so up to 2(n - 1) = ${2 * (n - 1)}`,
-  maekawa: () => '3(k - 1) messages with a quorum of k processes, and up to 5(k - 1) on average if requests compete',
-  'suzuki-kasami': (n) => `(n - 1) + 1 = ${n} messages, or none if the process has the token`,
-  raymond: () => 'up to 2 messages for each edge of the tree between the process and the token',
-};
 
 export const mutex: Exercise = {
   title,
@@ -82,7 +69,7 @@ const turnsIn = ({ history }: Run): readonly Turn[] =>
     return requested === undefined || exited === undefined ? [] : [{ requested, entered, exited }];
   });
 
-function answerOf(algorithm: keyof typeof formulas, ids: readonly NodeId[], requests: readonly NodeId[], run: Run): Answer | undefined {
+function answerOf(algorithm: BuiltInLock, ids: readonly NodeId[], requests: readonly NodeId[], run: Run): Answer | undefined {
   const turns = turnsIn(run);
   if (turns.length < requests.length) return undefined;
   // The ring's token never stops, so only the passes between the first request and the last entry count.
@@ -99,7 +86,7 @@ function answerOf(algorithm: keyof typeof formulas, ids: readonly NodeId[], requ
     lines: formatMutexSheet(run),
     working: [
       `Order of entry: ${order.join(', ')}${hasTimestamps && turns.length > 1 ? `, by (Lamport time, id) of the requests: ${stamps}` : ''}`,
-      `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${formulas[algorithm](ids.length)}.`,
+      `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${locks[algorithm].costInWords(ids.length)}.`,
       ...formatTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
       `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,
     ],

@@ -11,6 +11,8 @@ import type { LockOptions } from './options.ts';
 export interface LockDescriptor extends Descriptor {
   /** The idea of the algorithm in half a sentence, used in scenario titles. */
   readonly idea: string;
+  /** The textbook's cost of one entry among `n` processes. It completes the sentence "an entry costs ...". */
+  readonly costInWords: (n: number) => string;
   /** What allows a node to enter: the permission of its peers, the grant of a coordinator, or a token. */
   readonly basis: 'permission' | 'coordinator' | 'token';
   /** The communication structure, if the algorithm has a fixed one. */

@@ -5,6 +5,7 @@ import { type LockDescriptor, stableCluster } from './descriptor.ts';
 export const program = {
   ...programDescriptor,
   idea: 'your own program decides when a node enters',
+  costInWords: () => 'any number of messages',
   basis: 'permission',
   purposes: { 'program.mutex': 'request' },
   timers: ['program.mutex-timer'],

@@ -3,7 +3,7 @@
  * under a new name, added to a copy of the sources. It must compile, run in the simulator, appear on the command line and in the web UI, and have its
  * mutants caught. Every other algorithm gets such a twin too, because code that tests for an algorithm's name would treat the twin differently.
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -32,9 +32,10 @@ function addTwin(family: string, name: string, like: string): void {
     change(`${folder}/${file}`, (text) =>
       text.replaceAll(new RegExp(`(?<!rule: )'${like}`, 'g'), `'${name}`).replace(/ {2}safe: .*\n|.*safe-bully.*\n/g, ''),
     );
-  change(`shared/${family}/index.ts`, (text) =>
-    text.replace('const all = [', `import { ${descriptor} as ${name} } from './${name}/descriptor.ts';\n$&${name}, `),
-  );
+  change(`shared/${family}/index.ts`, (text) => {
+    expect(text).toContain('const builtIn = [');
+    return text.replace('const builtIn = [', `import { ${descriptor} as ${name} } from './${name}/descriptor.ts';\n$&${name}, `);
+  });
   change(
     `shared/${family}/messages.ts`,
     (text) => `import { messages as ${name} } from './${name}/messages.ts';\n${text.replace('} satisfies', `...${name}, $&`)}`,
@@ -59,7 +60,8 @@ afterAll(() => rmSync(copy, { recursive: true }));
 it('all twins compile, and are known to the web UI and the metrics', () => {
   const tsconfig = { extends: './tsconfig.json', include: ['shared', 'services'], exclude: ['services/web'], files: [] };
   writeFileSync(join(copy, 'tsconfig.copy.json'), JSON.stringify(tsconfig));
-  expect(run('node_modules/typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.copy.json')).toBe('');
+  const compiler = ['node_modules/typescript/bin/tsc', '--noEmit', '-p', 'tsconfig.copy.json'];
+  expect(spawnSync(process.execPath, compiler, { cwd: copy, encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' });
   expect(exported('node/catalogue', 'catalogue')).toMatchObject({
     tenth: { family: 'lock', paper: 'Ricart and Agrawala 1981', purposes: { 'tenth.request': 'request', 'tenth.reply': 'reply' } },
     sixth: { family: 'election', paper: 'Chang and Roberts 1979', topology: 'ring' },
@@ -87,6 +89,7 @@ it('a tenth lock works everywhere that the other nine do', () => {
   expect(JSON.parse(lockstep('mutants', '--of', 'tenth', '--json'))).toMatchObject({ planted: 4, caught: 4 });
   expect(JSON.parse(lockstep('search', 'tenth', '--nodes', '2', '--json'))).toMatchObject({ complete: true, violation: null });
   expect(JSON.parse(lockstep('run', 'mutual-exclusion-tenth', '--json'))).toMatchObject({ held: true });
+  expect(lockstep('exercise', 'mutex', '--algorithm', 'tenth')).toContain('an entry costs 2(n - 1)');
   expect(lockstep('up', '--help')).toContain('"tenth"');
 });
 

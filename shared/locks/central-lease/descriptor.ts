@@ -10,6 +10,7 @@ export const centralLease = {
   name: 'central-lease',
   title: 'Central lock with leases',
   idea: 'the coordinator grants leases, and the ledger checks their fencing tokens',
+  costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
   source: 'C. G. Gray and D. R. Cheriton 1989, SOSP 12; M. Kleppmann 2016, "How to do distributed locking"',
   basis: 'coordinator',
   purposes: {

@@ -9,6 +9,7 @@ export const central = {
   name: 'central',
   title: 'Central lock',
   idea: 'a central coordinator grants one request at a time',
+  costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
   basis: 'coordinator',
   purposes: { 'central.request': 'request', 'central.grant': 'grant', 'central.release': 'release' },

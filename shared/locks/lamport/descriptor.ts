@@ -7,6 +7,7 @@ export const lamport = {
   name: 'lamport',
   title: 'Lamport',
   idea: "every node has a copy of Lamport's request queue, over FIFO links",
+  costInWords: (n) => `3(n - 1) = 3 x ${n - 1} = ${3 * (n - 1)} messages`,
   source: 'L. Lamport 1978, CACM 21(7):558-565',
   basis: 'permission',
   purposes: { 'lamport.request': 'request', 'lamport.ack': 'reply', 'lamport.release': 'release' },

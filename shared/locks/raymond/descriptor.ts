@@ -10,6 +10,7 @@ export const raymond = {
   name: 'raymond',
   title: 'Raymond',
   idea: 'requests and the token travel along a tree',
+  costInWords: () => 'up to 2 messages for each edge of the tree between the process and the token',
   source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
   basis: 'token',
   topology: 'tree',

@@ -7,6 +7,7 @@ export const ricartAgrawala = {
   name: 'ricart-agrawala',
   title: 'Ricart and Agrawala',
   idea: 'every node must reply, and a node with an earlier request defers its reply',
+  costInWords: (n) => `2(n - 1) = 2 x ${n - 1} = ${2 * (n - 1)} messages`,
   source: 'G. Ricart and A. K. Agrawala 1981, CACM 24(1):9-17',
   basis: 'permission',
   purposes: { 'ricart-agrawala.request': 'request', 'ricart-agrawala.reply': 'reply' },

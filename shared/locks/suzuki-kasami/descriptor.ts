@@ -9,6 +9,7 @@ export const suzukiKasami = {
   name: 'suzuki-kasami',
   title: 'Suzuki and Kasami',
   idea: 'a node broadcasts a request for the token',
+  costInWords: (n) => `(n - 1) + 1 = ${n} messages, or none if the process has the token`,
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
   basis: 'token',
   purposes: { 'suzuki-kasami.request': 'request', 'suzuki-kasami.token': 'token' },

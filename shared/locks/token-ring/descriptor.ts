@@ -9,6 +9,7 @@ export const tokenRing = {
   name: 'token-ring',
   title: 'Token ring',
   idea: 'a token circulates around a ring',
+  costInWords: (n) => `up to n = ${n} passes of the token, which also travels when no process wants it`,
   source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
   basis: 'token',
   topology: 'ring',
