@@ -16,6 +16,8 @@ export interface LongTask {
   pause(): Promise<void>;
   /** Ends the effect of `defersInterrupts`. Call it before any work that needs cleaning up. Further calls do nothing. */
   handleInterrupts(): void;
+  /** Gives signals their default action for the rest of the task. Call it before a write that may block for ever. */
+  releaseInterrupts(): void;
 }
 
 interface LongTaskOptions {
@@ -73,6 +75,7 @@ export async function runLongTask<T>({ json, defersInterrupts = false }: LongTas
     return await work({
       signal,
       handleInterrupts,
+      releaseInterrupts: () => finished.abort(),
       show(text, fraction) {
         progress = { text, fraction };
       },

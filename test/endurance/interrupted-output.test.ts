@@ -1,7 +1,8 @@
 /** After a signal, a command's output file is unchanged or complete, and no other file remains. */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -45,6 +46,18 @@ describe.skipIf(process.platform === 'win32')('a signal', { timeout: 30_000 }, (
     child.kill(signal);
     expect([await code, filesIn(cwd)]).toEqual([expectedCode, { 'old.jsonl': 'old' }]);
     await expect.poll(() => isRunning(Number(readFileSync(pidFile, 'utf8'))), { timeout: 5_000 }).toBe(false);
+  });
+
+  it('ends a run whose history goes to a pipe that is not read', async () => {
+    const cwd = temporaryFolder();
+    execFileSync('mkfifo', ['pipe'], { cwd });
+    const { child, code } = start(cwd, ['run', 'mutual-exclusion', '--history', 'pipe']);
+    const pipe = await open(join(cwd, 'pipe'));
+    onTestFinished(() => pipe.close());
+    // The history is larger than the pipe's buffer, so the write that has begun cannot finish.
+    await pipe.read(Buffer.alloc(1));
+    child.kill('SIGINT');
+    expect(await code).toBe(130);
   });
 
   async function interruptExport(format, preload) {

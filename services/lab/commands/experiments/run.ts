@@ -68,7 +68,8 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
   const { on, seed = scenario.seed, json = false, stamps = false } = flags;
   const withTranscript = !json && (flags.transcript === true || stamps);
   const program = flags.program === undefined ? undefined : { command: flags.program, answerMs: flags.timeout };
-  const writer = flags.history === undefined ? undefined : new HistoryWriter(openOutput(flags.history), scenario);
+  const output = flags.history === undefined ? undefined : openOutput(flags.history);
+  const writer = output && new HistoryWriter(output, scenario);
   const printed = new Spool();
   const onPrinted = (line: string): void => {
     if (withTranscript) printed.write(`${printed.size === 0 ? '\nThe program printed:\n' : ''}${line}\n`);
@@ -91,6 +92,7 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
       const isWhole = interruptedAfter === undefined;
       const run = isWhole ? playback.run : cutRun(playback.run, interruptedAfter);
       const result = started.result(run, isWhole);
+      if (output?.isRegularFile === false) task.releaseInterrupts();
       const writeError = isWhole
         ? writer?.save(run, result, { runtime: on, seed })
         : writer && `${flags.history} was not written, because the run was interrupted`;
