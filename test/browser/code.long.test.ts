@@ -126,6 +126,12 @@ describe('with JavaScript', () => {
     expect(await page.evaluate('document.activeElement.textContent')).toBe('Task');
   });
 
+  it('lets the keyboard leave the editor if Escape also ends a selection', async () => {
+    await code.write('// mine');
+    for (const key of ['ControlOrMeta+a', 'Escape', 'Tab']) await page.keyboard.press(key);
+    expect(await page.evaluate('document.activeElement.textContent')).toBe('Task');
+  });
+
   it('asks before a reset, which can be undone', async () => {
     await code.write('// mine');
     page.once('dialog', (dialog) => void dialog.dismiss());

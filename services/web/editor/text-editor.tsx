@@ -44,9 +44,13 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
       return true;
     };
     const extensions = [
-      Prec.highest(keymap.of([{ key: 'Mod-Enter', run: check }])),
+      Prec.highest(
+        keymap.of([
+          { key: 'Mod-Enter', run: check },
+          { key: 'Escape', run: releaseTabKey },
+        ]),
+      ),
       basicSetup,
-      // After Escape, CodeMirror leaves the Tab key to the browser.
       keymap.of([indentWithTab]),
       languageSupport[language](),
       EditorView.lineWrapping,
@@ -64,6 +68,15 @@ export function TextEditor({ language, initialText, label, controls, onChange, o
   const keepInside = (event: Event): void => event.stopPropagation();
   // biome-ignore lint/a11y/noStaticElementInteractions: the listeners only stop events from the editor inside.
   return <div class="text-editor" ref={host} onKeyDown={keepInside} onDrop={keepInside} />;
+}
+
+/**
+ * Leaves the Tab key to the browser for two seconds. CodeMirror does this by itself after Escape, but not if Escape also closes a suggestion or ends a
+ * selection.
+ */
+function releaseTabKey(view: EditorView): boolean {
+  view.setTabFocusMode(2_000);
+  return false;
 }
 
 function controlsOf(view: EditorView): EditorControls {
