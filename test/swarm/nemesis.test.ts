@@ -53,7 +53,7 @@ it.runIf(hoursAsked > 0)(`a swarm of ${hoursAsked} cluster-hours at the default 
   expect(hours).toBeGreaterThanOrEqual(hoursAsked);
 });
 
-/** Regression seeds, in which a checker reported a false bug. */
+/** Regression seeds, in which a checker reported a bug, rightly or wrongly. */
 const regressionSeeds = [
   [493, 'a lie that is smaller than the delays is remembered for a minute'],
   [4215, 'a small jump is remembered for a minute'],
@@ -63,6 +63,9 @@ const regressionSeeds = [
   [3742, 'a lie within gamma is averaged'],
   [3817, 'the clock of a coordinator that is left out of its own average jumps'],
   [5056, 'a write without a token arrives after its section'],
+  [4729, 'a token waits for an earlier message of a sender that is paused'],
+  [8927, 'a new coordinator has one correct and one lying peer'],
+  [12224, 'another coordinator adjusts a clock during a round'],
 ] as const;
 it.each(regressionSeeds)('seed %i shows no bug: %s', (seed) => expect([...bugsIn(randomCluster(seed))]).toEqual([]));
 

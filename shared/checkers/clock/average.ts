@@ -43,21 +43,30 @@ export function averageChecker(
   const readingErrors = new Map<NodeId, Duration>();
   /** By coordinator: the offsets that it has read in its current round. */
   const offsetsRead = new Map<NodeId, Map<NodeId, Duration>>();
-  /** The clocks that changed since the round began, so that their readings are out of date. */
-  const disturbed = new Set<NodeId>();
-  /** The number of the current round. */
-  let round = 0;
+  /** By coordinator: the number of its current round, and the clocks that changed since it began, so that their readings are out of date. */
+  const currentRounds = new Map<NodeId, { readonly round: number; readonly disturbed: Set<NodeId> }>();
   let rounds = 0;
   /** Rounds that took the median although another rule is configured. */
   let fallbacks = 0;
-  const disturb = ({ node }: HistoryEvent): unknown => disturbed.add(node);
+
+  function disturb({ node }: HistoryEvent): void {
+    for (const { disturbed } of currentRounds.values()) disturbed.add(node);
+  }
+
+  /** A coordinator's next round starts while its previous adjustments are in transit. It reads no clock until those adjustments have arrived. */
+  function handleAdjustment({ node, round }: EventOf<'berkeley.adjusted'>): void {
+    const leader = cluster.follows.get(node)?.leader;
+    for (const [coordinator, current] of currentRounds)
+      if (round !== current.round - 1 || (leader ?? coordinator) !== coordinator) current.disturbed.add(node);
+  }
 
   function checkRound(event: EventOf<'berkeley.round-finished'>): void {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
     if (rule !== configured) fallbacks += 1;
     const own = segments.get(coordinator);
     const averagedSegments = averaged.flatMap((id) => segments.get(id) ?? []);
-    if (own === undefined || averagedSegments.length < averaged.length || [coordinator, ...averaged].some((id) => disturbed.has(id))) return;
+    const isDisturbed = [coordinator, ...averaged].some((id) => currentRounds.get(coordinator)?.disturbed.has(id));
+    if (own === undefined || averagedSegments.length < averaged.length || isDisturbed) return;
     rounds += 1;
     const target = (segment: ClockSegment): number => errorAt(segment, at) + pendingAt(segment, at);
     const offsetOf = (segment: SegmentEvent): Duration => (target(segment) - target(own)) as Duration;
@@ -116,13 +125,11 @@ export function averageChecker(
       'node.started': disturb,
       'node.stopped': disturb,
       'clock.fault': disturb,
-      // The next round starts while the previous adjustments are in transit. It reads no clock until those adjustments have arrived.
-      'berkeley.adjusted': (event) => event.round !== round - 1 && disturb(event),
+      'berkeley.adjusted': handleAdjustment,
       'berkeley.round-started': (event) => {
         readingErrors.set(event.node, none);
         offsetsRead.set(event.node, new Map());
-        disturbed.clear();
-        round = event.round;
+        currentRounds.set(event.node, { round: event.round, disturbed: new Set() });
       },
       'berkeley.sampled': ({ node, of, offset, error }) => {
         readingErrors.set(node, longest(readingErrors.get(node) ?? none, error));

@@ -4,8 +4,8 @@
  * lost.
  *
  * If the history does not show a token's creation, the token is assumed to be where it first appears. An arriving token counts as accepted unless the
- * receiver refuses it in the same step. This assumption can be wrong only if the sender has since crashed. The token may then have overtaken an
- * earlier message, and may still wait for that message, which is lost.
+ * receiver refuses it in the same step. This assumption can be wrong only if the sender has since crashed or fallen silent. The token may then have
+ * overtaken an earlier message, and may still wait for the sender to retransmit that message.
  */
 
 import type { EventOf, HistoryEvent } from '../../history.ts';
@@ -140,7 +140,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     const last = newest();
     // If the replaced token is later than any in the history, its creation was not recorded, and its holder is unknown.
     const isLast = last !== undefined && (replaced === null || compareTerms(replaced, last.epoch) <= 0);
-    if (isLast && last.holder !== undefined && !isHolderUncertain(last)) {
+    if (isLast && last.holder !== undefined && !isHolderUncertain(last, node)) {
       const hidden = observer.brokenAssumptions.findExplanation(assumptionsOf(lock).safety, hiddenHolderCause(origin, last.holder, last.since));
       if (hidden === undefined) recordViolation(event, `regenerated the token although ${cluster.name(last.holder)} holds it and is not suspected`);
     }
@@ -149,8 +149,9 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     put({ epoch, hop: 0, holder: node, sender: node, start: undefined, since, origin });
   }
 
-  /** True if no event shows that the holder accepted the token, and the token's sender has since crashed. */
-  const isHolderUncertain = ({ start, sender }: TokenLocation): boolean => start !== undefined && cluster.up.get(sender) !== start;
+  /** True if no event shows that the holder accepted the token, and the token's sender has since crashed or is suspected by `searcher`. */
+  const isHolderUncertain = ({ start, sender }: TokenLocation, searcher: NodeId): boolean =>
+    start !== undefined && (cluster.up.get(sender) !== start || cluster.detectorStateOf(searcher).get(sender) === 'suspected');
 
   /** The regeneration of a token, followed by those of the tokens that it replaced, newest first. */
   function chainOf(epoch: Term | null): readonly Regeneration[] {
