@@ -26,8 +26,9 @@ if (Number(process.versions.node.split('.')[0]) < 24) exitWithErrors([`this is N
 const result = readConfig(process.env);
 if (!result.ok) exitWithErrors(result.errors);
 
-tuneEngine();
 const { config } = result;
+// Manual elections belong to short experiments. Early compilation would delay their messages, which can make a timeout expire.
+if (config.node.election?.begins !== 'when-told') tuneEngine();
 const { port } = config.self;
 const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
