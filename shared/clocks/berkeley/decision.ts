@@ -1,7 +1,7 @@
 /** Decides a round: which clocks are averaged, by which rule, and with what result. */
 import type { Reading } from '../../protocol.ts';
 import { type Duration, driftOver, elapsed, magnitude, none, type RawTime, sum } from '../../time.ts';
-import { type Agreement, type Average, averageOffsets, largestSubset, median, minClocksFor } from '../agreement.ts';
+import { type Agreement, type Average, averageOffsets, median, minClocksFor } from '../agreement.ts';
 import { eligibleClocks, type Voter } from './eligible.ts';
 import type { PeerReading } from './probes.ts';
 import type { Config, State } from './types.ts';
@@ -47,7 +47,7 @@ function averageVotes(config: Config, voters: readonly Voter[], clocksRead: numb
  */
 function withGroupVote({ gamma }: Config, { member }: State, voters: readonly Voter[]): readonly Voter[] {
   const others = voters.filter(({ of }) => of !== member.self).map(({ offset }) => offset);
-  if (largestSubset(others, gamma).length * 2 <= others.length || magnitude(median(others)) > gamma) return voters;
+  if (averageOffsets('gamma', others, gamma).kind === 'refused' || magnitude(median(others)) > gamma) return voters;
   return voters.map((voter) => (voter.of === member.self ? { ...voter, offset: median(others) } : voter));
 }
 
