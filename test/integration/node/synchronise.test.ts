@@ -71,6 +71,7 @@ describe('a cluster', () => {
       return polls?.dropped > 0 && polls.unanswered > 0 && state;
     });
     const { attempted, delivered, dropped, unanswered } = messages['berkeley.poll'] as Record<string, number>;
+    expect(unanswered).toBeGreaterThan(0);
     expect(attempted).toBeGreaterThanOrEqual((delivered ?? 0) + (dropped ?? 0) + (unanswered ?? 0));
     expect(await cluster.metric(3, 'lockstep_messages_total{kind="berkeley.poll",outcome="dropped"}')).toBeGreaterThan(0);
   });
