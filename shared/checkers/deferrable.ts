@@ -2,7 +2,7 @@
  * Decides which events a node may hold back until its next tick. The console accepts the same events when they arrive late.
  *
  * A killed node loses the events that it has not sent, and a paused node withholds them. The checkers would draw wrong conclusions from that: without
- * `mutex.exited`, the next entry looks like an overlap. So an event may wait only if no checker checks it, or needs it to explain another
+ * `mutex.exited`, the next entry looks like an overlap. So an event may wait only if no checker checks it and none needs it to explain another
  * node's events. These are the steps of a clock reading. The event that ends a reading takes all earlier events with it.
  *
  * A sent command, such as a poll, waits only in classic mode. In safe mode, `election.one-lease` checks it against the lease that its sender held

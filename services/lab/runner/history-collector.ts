@@ -42,7 +42,7 @@ export function collectHistory(
 
   async function waitUntilComplete(untilUs: TrueTime): Promise<void> {
     const isComplete = async (): Promise<boolean> => ((await fetchRunInfo(endpoint)).completeUntilUs ?? untilUs) >= untilUs;
-    // The console's time stands still if every node is down. The next request reports a console that does not answer.
+    // The history never becomes complete if every node is down. The next request reports a console that does not answer.
     await waitForResult(completeWithinMs, 'the history was not complete', isComplete).catch(() => undefined);
   }
 
