@@ -14,9 +14,10 @@ import { PlaybackControls } from './panels/playback-controls.tsx';
 import { ProgramFailures } from './panels/program-failures.tsx';
 
 import { SpaceTimeDiagram } from './panels/space-time-diagram.tsx';
-import { LessonPanel, viewDefinitions, waitingText } from './views.tsx';
+import { viewDefinitions, waitingText } from './views.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
+const LessonScreen = lazy(async () => (await import('./prefetched.tsx')).LessonScreen);
 const LessonDialog = lazy(async () => (await import('./prefetched.tsx')).LessonDialog, true);
 
 export function App() {
@@ -28,11 +29,12 @@ export function App() {
   };
   useEffect(() => listenToKeys(openHelp), []);
 
-  const { Content } = viewDefinitions[view.value];
-  // The Code view does not show the cluster, and works without it.
-  if (view.value === 'code')
+  const isInLesson = lessonName.value !== undefined;
+  const Content = isInLesson ? LessonScreen : viewDefinitions[view.value].Content;
+  // A lesson shows only what its step needs. The Code view does not show the cluster, and works without it.
+  if (isInLesson || view.value === 'code')
     return (
-      <div class="room view-code">
+      <div class={`room view-${isInLesson ? 'lesson' : 'code'}`}>
         <Header openHelp={openHelp} />
         <main>
           <Content />
@@ -42,14 +44,11 @@ export function App() {
       </div>
     );
   return (
-    <div
-      class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''} ${lessonName.value === undefined ? '' : 'in-lesson'}`}
-    >
+    <div class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}>
       <Header openHelp={openHelp} />
       <LabErrors />
       <ProgramFailures />
       <Operate />
-      {view.value !== 'room' && <LessonPanel />}
       <Caveats />
       <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
       <footer>

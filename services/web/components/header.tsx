@@ -9,7 +9,7 @@ import { leadersOf } from '../analysis/activity.ts';
 import { convergenceOf } from '../analysis/spread.ts';
 import { recording } from '../playback/run-progress.ts';
 import { showsClocks } from '../state/display.ts';
-import { allNodes, store, view } from '../state/model.ts';
+import { allNodes, lessonName, openView, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import { views } from '../state/url-state.ts';
 import { describeSetup } from '../text/algorithms.ts';
@@ -28,8 +28,8 @@ const spreadStatuses = {
 } as const;
 
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
-  // The Code view hides the cluster's status, which would look like a result of the user's program there.
-  const showsCluster = view.value !== 'code';
+  // The Code view hides the cluster's status, which would look like a result of the user's program there. A lesson hides it too.
+  const showsCluster = view.value !== 'code' && lessonName.value === undefined;
   return (
     <header class="top">
       <div class="masthead">
@@ -135,7 +135,12 @@ function RunningAlgorithms() {
 const ViewTabs = () => (
   <nav class="views" aria-label="Views">
     {views.map((name) => (
-      <button key={name} type="button" aria-current={view.value === name ? 'page' : undefined} onClick={() => (view.value = name)}>
+      <button
+        key={name}
+        type="button"
+        aria-current={view.value === name && lessonName.value === undefined ? 'page' : undefined}
+        onClick={() => openView(name)}
+      >
         {viewDefinitions[name].title}
       </button>
     ))}

@@ -1,6 +1,6 @@
 /** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
-import { lessonName, store } from '../state/model.ts';
+import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { View } from '../state/url-state.ts';
 import { AsideNotes } from './panels/aside-notes.tsx';
@@ -9,15 +9,12 @@ import { StatusPanel } from './panels/status-panel.tsx';
 import { Topology } from './topology/topology.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
-export const LessonPanel = lazy(async () => (await import('./prefetched.tsx')).LessonPanel, true);
-
 const Overview = () => (
   <div class="with-stage">
     <Topology />
     <aside>
       <AsideNotes />
-      <LessonPanel />
-      {lessonName.value === undefined && <StatusPanel />}
+      <StatusPanel />
       <Inspector />
     </aside>
   </div>

@@ -2,7 +2,7 @@
 
 import { isLessonListOpen } from '../lessons/progress.ts';
 import { speeds } from '../playback/playback.ts';
-import { clocks, isLecture, lessonName, showsExplanations, store, view } from '../state/model.ts';
+import { clocks, isLecture, lessonName, openView, showsExplanations, store, view } from '../state/model.ts';
 import { views } from '../state/url-state.ts';
 import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from './actions.ts';
 import { selectMessage } from './message-selection.ts';
@@ -52,8 +52,8 @@ const handlers: Readonly<Record<string, () => unknown>> = {
   Home: () => playback.seek(store.snapshots.sinceUs),
   '<': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), -1), now()),
   '>': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), 1), now()),
-  '[': () => (view.value = neighbourOf(views, view.peek(), -1)),
-  ']': () => (view.value = neighbourOf(views, view.peek(), 1)),
+  '[': () => openView(neighbourOf(views, view.peek(), -1)),
+  ']': () => openView(neighbourOf(views, view.peek(), 1)),
 };
 
 export function listenToKeys(openHelp: () => void): () => void {

@@ -6,8 +6,7 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { isOperating, sendCommand } from '../control/operator.ts';
 import { fitDiagram } from '../state/diagram-span.ts';
-import { setLessonDisplay } from '../state/display.ts';
-import { lessonName, prefersReducedMotion, store, view } from '../state/model.ts';
+import { lessonName, prefersReducedMotion, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import { lessons } from './index.ts';
 import { assignRoles, contextOf, type Lesson, type LessonCluster, obstacleOf, type StepResult } from './lesson.ts';
@@ -56,8 +55,7 @@ async function startLesson(lesson: Lesson): Promise<void> {
   const chosen = simulateLesson?.(lesson) ?? liveCluster;
   cluster = chosen;
   const { topic } = lesson;
-  view.value = topic === 'clock' ? 'clocks' : 'room';
-  setLessonDisplay({ families: topic === 'lock' ? ['lock', 'ledger'] : [topic], clocks: topic === 'clock' });
+  store.wantsMessages.value = true;
   poll(() => {
     const start = chosen.knownUs() === undefined ? undefined : snapshots.at(chosen.startUs());
     const roles = start && (isSimulated || obstacleOf(lesson, start.state) === undefined) ? assignRoles(start.state) : undefined;
@@ -163,7 +161,6 @@ effect(() => {
     cluster?.close();
     cluster = undefined;
     lessonProgress.value = undefined;
-    setLessonDisplay(undefined);
     fitDiagram(undefined);
     if (lesson !== undefined) void startLesson(lesson);
   });

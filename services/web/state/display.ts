@@ -1,20 +1,13 @@
 /**
  * What the picture of the nodes and the space-time diagram leave out: families of messages (such as `election`), and the clocks' hands and numbers.
  *
- * Each view has its own message filter. A lesson's filter replaces the view's filter. While the diagram is zoomed to an election, a third filter
- * replaces both.
+ * Each view has its own message filter. While the diagram is zoomed to an election, another filter replaces it.
  */
 import { computed, signal } from '@preact/signals';
 import { type Family, families } from '../styles/message-style.ts';
 import { fittedFamilies } from './diagram-span.ts';
 import { store, view } from './model.ts';
 import type { View } from './url-state.ts';
-
-export interface LessonDisplay {
-  readonly families: readonly Family[];
-  /** Whether the lesson needs the clocks' hands and numbers. */
-  readonly clocks: boolean;
-}
 
 /** A view without an entry has the default filter. */
 const viewFamilies = signal<Readonly<Partial<Record<View, readonly Family[]>>>>({
@@ -29,24 +22,13 @@ const hasClockProgram = computed(() => store.shown.value?.setup?.clock === 'prog
 const defaultFamilies = computed((): readonly Family[] =>
   view.value === 'room' && !hasClockProgram.value ? ['election', 'lock', 'ledger'] : families,
 );
-const lessonDisplay = signal<LessonDisplay | undefined>(undefined);
 
-/** Pass `undefined` when the lesson closes. */
-export function setLessonDisplay(display: LessonDisplay | undefined): void {
-  lessonDisplay.value = display;
-}
-
-export const isLessonOpen = computed(() => lessonDisplay.value !== undefined);
-export const showsClocks = computed(() => lessonDisplay.value?.clocks ?? !store.hello.value?.hasIdleClocks);
-export const shownFamilies = computed(
-  () => fittedFamilies.value ?? lessonDisplay.value?.families ?? viewFamilies.value[view.value] ?? defaultFamilies.value,
-);
+export const showsClocks = computed(() => !store.hello.value?.hasIdleClocks);
+export const shownFamilies = computed(() => fittedFamilies.value ?? viewFamilies.value[view.value] ?? defaultFamilies.value);
 
 /** Shows or hides a family in the filter that currently applies. */
 export function toggleFamily(family: Family): void {
   const toggled = families.filter((other) => shownFamilies.peek().includes(other) !== (other === family));
-  const lesson = lessonDisplay.peek();
   if (fittedFamilies.peek() !== undefined) fittedFamilies.value = toggled;
-  else if (lesson !== undefined) lessonDisplay.value = { ...lesson, families: toggled };
   else viewFamilies.value = { ...viewFamilies.peek(), [view.peek()]: toggled };
 }

@@ -35,6 +35,12 @@ export const lessonName = signal<string | undefined>(undefined);
 /** The assignment in the Code view, as the URL names it. */
 export const assignment = signal<string | undefined>(undefined);
 
+/** Shows a view. That ends the lesson, if one is open. */
+export function openView(name: View): void {
+  view.value = name;
+  lessonName.value = undefined;
+}
+
 /** The span of true time that the space-time diagram shows. */
 export const diagram: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
 

@@ -2,7 +2,6 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { isOperating, operatorCapabilities } from '../../control/operator.ts';
-import { isLessonOpen } from '../../state/display.ts';
 import { isLecture, store } from '../../state/model.ts';
 import { shellCommandFor } from '../../text/commands.ts';
 
@@ -43,7 +42,7 @@ const tips: Readonly<Record<(typeof targets)[number], () => string>> = {
 
 export function FirstVisitHint() {
   const index = tipIndex.value;
-  const target = index === undefined || isLessonOpen.value || isLecture.value ? undefined : targets[index];
+  const target = index === undefined || isLecture.value ? undefined : targets[index];
   useLayoutEffect(() => {
     if (target === undefined) return;
     document.documentElement.dataset.hint = target;

@@ -11,7 +11,7 @@ import { statusIcons } from '../widgets/icons.tsx';
 import { Explained } from '../widgets/term.tsx';
 import { SimulationLink } from './lesson-list.tsx';
 
-export function LessonPanel() {
+export function LessonScreen() {
   const progress = lessonProgress.value;
   if (progress !== undefined) return <Step {...progress} />;
   if (lessonName.value === undefined) return null;

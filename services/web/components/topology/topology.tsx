@@ -8,11 +8,10 @@ import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { isLeading, type NodeActivity, shownActivityOf } from '../../analysis/activity.ts';
-import { isLessonOpen, showsClocks } from '../../state/display.ts';
+import { showsClocks } from '../../state/display.ts';
 import { allNodes, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
 import { isPaused } from '../../text/faults.ts';
-import { formatShortToken } from '../../text/format.ts';
 import { definitions } from '../../text/terms.ts';
 import { computeLayout, type Layout } from '../../topology/layout.ts';
 import { ringsOf } from '../../topology/structure.ts';
@@ -124,10 +123,8 @@ function StatusLabel({ id, activity }: { readonly id: number; readonly activity:
   return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, activity]).value}</span>;
 }
 
-function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock, mutex }: NodeView, state: StateView | undefined): string {
+function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
   if (activity === 'down' && isPaused(state, name)) return 'paused';
-  // While a lesson is open, the panel that normally shows the fencing token is hidden, so this label shows the token.
-  if (activity === 'inside' && isLessonOpen.value && mutex?.token) return `${statusLabels.inside}, token ${formatShortToken(mutex.token)}`;
   if (activity !== 'idle') return statusLabels[activity];
   if (role === 'ledger') return state?.ledger?.value == null ? 'shared resource' : `value ${state.ledger.value}`;
   if (leader === null) return 'no leader';
