@@ -8,7 +8,7 @@ import { printable } from '../report/transcript.ts';
 import { type Activity, type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
 import { type Excerpt, type ExportResult, inDisplayOrder, nodeEvents } from './excerpt.ts';
 import { type Attributes, element, escapeXml } from './markup.ts';
-import { lightPalette } from './palette.ts';
+import { familyLines, lightPalette } from './palette.ts';
 
 export interface Tick {
   /** From 0 to `plotWidth`. */
@@ -18,7 +18,7 @@ export interface Tick {
 
 /** The web UI passes the colours and the time axis that it shows. */
 export interface SvgStyle {
-  /** Resolves the name of a CSS variable, such as `lock`. Default: the light theme. */
+  /** Resolves the name of a CSS variable, such as `soft`. Default: the light theme. */
   readonly colour?: (name: string) => string;
   /** The colour of each node id, as an index into the palette: 3 selects the colour `hue-3`. */
   readonly hues?: ReadonlyMap<number, number>;
@@ -45,12 +45,12 @@ const familyOf = (kind: string) => programFamilyOf(kind) ?? familyByKind.get(kin
 const bars: Readonly<Record<ActivityKind, { readonly title: string; readonly colour?: string; readonly top: number; readonly height: number }>> = {
   up: { title: 'running', top: -1.5, height: 3 },
   stalled: { title: 'paused', colour: 'ground', top: -1.5, height: 3 },
-  leads: { title: 'leader', colour: 'election', top: -4, height: 2 },
-  election: { title: 'in an election', colour: 'election', top: -11, height: 6 },
-  round: { title: 'Berkeley round', colour: 'clock', top: -14, height: 2 },
-  wanted: { title: 'waits for the lock', colour: 'lock', top: -11, height: 6 },
-  held: { title: 'holds the lock', colour: 'lock', top: -11, height: 6 },
-  lapsed: { title: 'lease expired', colour: 'warn', top: -11, height: 6 },
+  leads: { title: 'leader', top: -3.5, height: 7 },
+  election: { title: 'in an election', colour: 'faint', top: -11, height: 6 },
+  round: { title: 'Berkeley round', colour: 'soft', top: -14, height: 2 },
+  wanted: { title: 'waits for the lock', top: -11, height: 6 },
+  held: { title: 'holds the lock', top: -11, height: 6 },
+  lapsed: { title: 'lease expired', colour: 'bad', top: -11, height: 6 },
 };
 
 interface Arrow {
@@ -91,12 +91,18 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
     return kind === 'wanted' ? { height, fill: 'none', stroke: fill } : { height, fill };
   }
 
+  const undelivered = { stroke: colour('bad'), 'stroke-dasharray': '3 3' };
+  const lineStyle = (family: keyof typeof familyLines): Attributes => ({
+    stroke: colour(familyLines[family].colour),
+    'stroke-width': familyLines[family].width,
+  });
+
   function drawArrow({ kind, outcome, from, to, sentUs, endUs }: Arrow): string {
     const [y1, y2] = [lanes.get(from)?.y, lanes.get(to)?.y];
     if (y1 === undefined || y2 === undefined) return '';
     const family = familyOf(kind);
-    const end = outcome === 'received' ? { 'marker-end': `url(#${family})` } : { 'stroke-dasharray': '3 3' };
-    return element('line', { x1: xOf(sentUs), y1, x2: xOf(endUs), y2, stroke: colour(family), ...end }, title(`${displayNameOf(kind)}, ${outcome}`));
+    const end = outcome === 'received' ? { 'marker-end': `url(#${family})` } : undelivered;
+    return element('line', { x1: xOf(sentUs), y1, x2: xOf(endUs), y2, ...lineStyle(family), ...end }, title(`${displayNameOf(kind)}, ${outcome}`));
   }
 
   const plotHeight = laneHeight * lanes.size;
@@ -109,14 +115,13 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
     const y = height - 9;
     const usedFamilies = new Set(arrows.map(({ kind }) => familyOf(kind)));
     const line = (more: Attributes) => (x: number) => element('line', { x1: x, y1: y - 4, x2: x + 16, y2: y - 4, ...more });
-    const bar = (kind: ActivityKind) => (x: number) => element('rect', { x, y: y - 4 - bars[kind].height / 2, width: 16, ...barStyle(kind, '') });
+    const bar = (kind: ActivityKind) => (x: number) =>
+      element('rect', { x, y: y - 4 - bars[kind].height / 2, width: 16, ...barStyle(kind, colour('soft')) });
     const entries = [
       ...families
         .filter((family) => usedFamilies.has(family))
-        .map((family) => ({ label: family, draw: line({ stroke: colour(family), 'marker-end': `url(#${family})` }) })),
-      ...(arrows.some(({ outcome }) => outcome !== 'received')
-        ? [{ label: 'not delivered', draw: line({ stroke: colour('soft'), 'stroke-dasharray': '3 3' }) }]
-        : []),
+        .map((family) => ({ label: family, draw: line({ ...lineStyle(family), 'marker-end': `url(#${family})` }) })),
+      ...(arrows.some(({ outcome }) => outcome !== 'received') ? [{ label: 'not delivered', draw: line(undelivered) }] : []),
       ...activityKinds
         .filter((kind) => kind !== 'up' && activities.some((activity) => activity.kind === kind))
         .map((kind) => ({ label: bars[kind].title, draw: bar(kind) })),
@@ -132,7 +137,7 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   const marker = { viewBox: '0 0 6 6', refX: 6, refY: 3, markerWidth: 6, markerHeight: 6, orient: 'auto' };
   const content = [
     '<defs>',
-    ...families.map((id) => element('marker', { id, ...marker }, element('path', { d: 'M0 0L6 3L0 6Z', fill: colour(id) }))),
+    ...families.map((id) => element('marker', { id, ...marker }, element('path', { d: 'M0 0L6 3L0 6Z', fill: colour(familyLines[id].colour) }))),
     element('clipPath', { id: 'plot' }, element('rect', { width: plotWidth, height: plotHeight })),
     '</defs>',
     element('rect', { x: -left, width, height, fill: colour('ground') }),

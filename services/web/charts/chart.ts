@@ -208,7 +208,7 @@ function paintBand(ctx: CanvasRenderingContext2D, xs: readonly number[], low: Cu
   ctx.fill();
 }
 
-const markColours = { leader: 'soft', down: 'bad', up: 'good', fault: 'warn' } as const;
+const markColours = { leader: 'soft', down: 'bad', up: 'soft', fault: 'bad' } as const;
 
 function paintMarkerLines(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, height: number): void {
   ctx.lineWidth = 1;

@@ -50,8 +50,8 @@ export const Legend = () => (
     </p>
     <h3>Messages</h3>
     <p>
-      Each flashing line is a message; its thick end is the receiver. In slow motion, a message is a moving dot. Clock messages are blue, election
-      messages amber, lock messages green and ledger messages violet. Click an entry of the legend to show or hide its messages. In the space-time
+      Each flashing line is a message; its thick end is the receiver. In slow motion, a message is a moving dot. A colour always stands for a node,
+      and red for a fault. The line style shows the kind of message. Click an entry of the legend to show or hide its messages. In the space-time
       diagram below, true time runs to the right, each node has a lane, and each message is an arrow. Click an arrow to see its causal past and
       future. The small ticks mark seconds on each node’s own clock.
     </p>

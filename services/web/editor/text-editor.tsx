@@ -131,7 +131,7 @@ const theme = EditorView.theme({
 const highlighting = HighlightStyle.define([
   { tag: tags.keyword, color: 'var(--hue-5)' },
   { tag: tags.comment, color: 'var(--soft)' },
-  { tag: [tags.string, tags.regexp], color: 'var(--good)' },
+  { tag: [tags.string, tags.regexp], color: 'var(--hue-3)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--hue-2)' },
-  { tag: [tags.className, tags.function(tags.definition(tags.variableName)), tags.definition(tags.propertyName)], color: 'var(--accent)' },
+  { tag: [tags.className, tags.function(tags.definition(tags.variableName)), tags.definition(tags.propertyName)], color: 'var(--hue-1)' },
 ]);

@@ -11,6 +11,7 @@ import type { Message } from '../history/messages.ts';
 import type { Focus } from '../playback/focus.ts';
 import { instantAt, snapToPixel, type Viewport, xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
+import type { Line } from '../styles/message-style.ts';
 import { arrowAt, hitRadiusPx } from './hit.ts';
 import { logicalScene } from './logical.ts';
 import { barsPx, paintArrow, paintLogical } from './paint.ts';
@@ -126,7 +127,7 @@ export class DiagramCanvas {
     this.#ctx.clearRect(0, 0, view.width, this.#height);
     if (this.isLogical) {
       const scene = logicalScene(view, atUs, this.rows, source);
-      paintLogical(this.#ctx, this.rows, scene, view.width, ({ message }) => cone && relationColour(cone, message.id));
+      paintLogical(this.#ctx, this.rows, scene, view.width, ({ message }) => cone && (relationLine(cone, message.id) ?? concurrentLine));
       return;
     }
     if (cone !== undefined) {
@@ -144,8 +145,8 @@ export class DiagramCanvas {
     this.#ctx.fillRect(0, 0, view.width, this.#height - axisHeight);
     this.#ctx.globalAlpha = 1;
     for (const arrow of arrowsOf(view, this.rows, this.#source())) {
-      const colourName = relationColour(cone, arrow.message.id);
-      if (colourName !== 'grid') paintArrow(this.#ctx, arrow, true, colourName);
+      const line = relationLine(cone, arrow.message.id);
+      if (line !== undefined) paintArrow(this.#ctx, arrow, true, line);
     }
     for (const { node, trueUs } of cone.hiddenEntries ?? []) {
       // Put the label on the side facing the selected message, where the lane has no arrow of the cone.
@@ -185,6 +186,10 @@ export class DiagramCanvas {
   }
 }
 
-/** The colour of a message by its causal relation to the selected one: the same message, its past, its future, or concurrent. */
-const relationColour = ({ of, past, future }: Cone, id: number): string =>
-  id === of.id ? 'text' : past.has(id) ? 'clock' : future.has(id) ? 'election' : 'grid';
+const concurrentLine: Line = { colour: 'grid', width: 1 };
+
+/** The selected message is thick, its causal past is solid, and its causal future is dotted. A concurrent message has no line of its own. */
+function relationLine({ of, past, future }: Cone, id: number): Line | undefined {
+  if (id !== of.id && !past.has(id) && !future.has(id)) return undefined;
+  return { colour: 'text', width: id === of.id ? 2.5 : 1.25, dashes: id !== of.id && future.has(id) ? [1.5, 2.5] : [] };
+}

@@ -6,7 +6,6 @@ import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { BarKind } from '../history/lanes.ts';
 import type { Focus } from '../playback/focus.ts';
 import { type Viewport, xOf } from '../playback/viewport.ts';
-import { familyOf } from '../styles/message-style.ts';
 import { Placement, type Position } from './placement.ts';
 import type { Arrow, Row, Scene, Span } from './scene.ts';
 
@@ -45,11 +44,11 @@ const fractions = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9
 const barLabels: Readonly<
   Partial<Record<BarKind, { readonly texts: (label: string) => readonly string[]; readonly colour: string; readonly minor?: true }>>
 > = {
-  leads: { texts: (term) => [`leader in ${term}`, term], colour: 'election' },
-  lapsed: { texts: (label) => [label], colour: 'warn' },
-  held: { texts: (token) => [...(token === '' ? [] : [`holds the lock, token ${token}`]), 'holds the lock'], colour: 'lock' },
-  wanted: { texts: () => ['wants the lock'], colour: 'lock', minor: true },
-  election: { texts: () => ['in an election'], colour: 'election', minor: true },
+  leads: { texts: (term) => [`leader in ${term}`, term], colour: 'text' },
+  lapsed: { texts: (label) => [label], colour: 'bad' },
+  held: { texts: (token) => [...(token === '' ? [] : [`holds the lock, token ${token}`]), 'holds the lock'], colour: 'text' },
+  wanted: { texts: () => ['wants the lock'], colour: 'text', minor: true },
+  election: { texts: () => ['in an election'], colour: 'text', minor: true },
   stalled: { texts: () => ['paused'], colour: 'soft', minor: true },
 };
 
@@ -80,7 +79,7 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
 
   for (const [i, arrow] of numbered.entries())
     add(
-      { text: `${i + 1}`, colour: familyOf(arrow.message.kind), isNumber: true },
+      { text: `${i + 1}`, colour: 'text', isNumber: true },
       fractions.map((t) => pointOn(arrow, t)),
       undefined,
       arrow,
@@ -92,7 +91,7 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   for (const { label: text, from, to, isPartition } of scene.faults)
     if (from < width && (isPartition ? to : from) > 0)
       add(
-        { text, colour: isPartition ? 'bad' : 'warn' },
+        { text, colour: 'bad' },
         [8, 23, 38].flatMap((y) => [after(text, Math.max(0, from), y), before(text, from, y)]),
       );
   const spans = scene.spans.filter(({ from, to }) => from < width && to > 0);
@@ -135,7 +134,7 @@ function labelEachKind(arrows: readonly Arrow[], measure: LabelArea['measure'], 
   return arrows.filter((arrow) => !labelled.has(arrow));
 }
 
-const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({ text: displayNameOf(kind), colour: familyOf(kind) });
+const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({ text: displayNameOf(kind), colour: 'text' });
 const pointOn = ({ from, to }: Arrow, t: number): Position => ({ x: from[0] + (to[0] - from[0]) * t, y: from[1] + (to[1] - from[1]) * t });
 /** The other arrows are drawn shorter than the way to their receiver. */
 const isComplete = ({ message: { outcome } }: Arrow): boolean => outcome === 'received' || outcome === 'unanswered';

@@ -2,9 +2,10 @@
  * Paints a scene (one time span of the space-time diagram) on a canvas. `services/web/spacetime/scene.ts` computes its content and layout. Each node
  * has a horizontal line, its lane. Bars along the lane show the node's activities.
  */
+import { familyLines } from '../../../shared/exports/palette.ts';
 import { displayNameOf } from '../../../shared/model/message-names.ts';
 import { colour } from '../styles/colours.ts';
-import { families, familyOf } from '../styles/message-style.ts';
+import { families, type Line, lineOf } from '../styles/message-style.ts';
 import type { AxisTick } from './axis.ts';
 import { columnWidth, type DensityCell, densityOf } from './density.ts';
 import type { LogicalScene } from './logical.ts';
@@ -17,7 +18,6 @@ const maxArrows = 2_500;
 /** An arrow gets a label if it is at least this long and only a few arrows are drawn. */
 const minLabelledArrowPx = 70;
 const maxLabels = 40;
-const arrowheadPx = 8;
 /** The maximum distance by which an arrowhead or a cross extends beyond its end point. */
 const endPx = 12;
 /** A diagram taller than this is probably on a projector or a large screen, and gets larger fonts. */
@@ -67,15 +67,14 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
   if (arrows.length <= maxLabels) for (const arrow of arrows) labelArrow(ctx, arrow, labelPositions);
   // Paint the labels last, so that they are on top.
   if (!isSparse) labelTerms();
-  for (const { from, to, label, isPartition, level } of faults)
-    drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, isPartition ? 'bad' : 'warn');
+  for (const { from, to, label, level } of faults) drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, 'bad');
 }
 
 /** Paints one band above each lane for each message family, such as `election`. */
 function paintDensity(ctx: CanvasRenderingContext2D, cells: readonly DensityCell[]): void {
   for (const { x, y, family, share } of cells) {
     ctx.globalAlpha = 0.25 + 0.75 * share;
-    ctx.fillStyle = colour(family);
+    ctx.fillStyle = colour(familyLines[family].colour);
     ctx.fillRect(x, y - 5 - 3 * (families.indexOf(family) + 1), columnWidth, 2.5);
   }
   ctx.globalAlpha = 1;
@@ -87,10 +86,10 @@ export function paintLogical(
   rows: readonly Row[],
   { arrows, counts }: LogicalScene,
   width: number,
-  colourOf: (arrow: Arrow) => string | undefined,
+  emphasisOf: (arrow: Arrow) => Line | undefined,
 ): void {
   for (const { y, hue } of rows) drawLine(ctx, [0, y], [width, y], `hue-${hue}`, 1.5);
-  for (const arrow of arrows) paintArrow(ctx, arrow, true, colourOf(arrow));
+  for (const arrow of arrows) paintArrow(ctx, arrow, true, emphasisOf(arrow));
   ctx.textAlign = 'center';
   ctx.font = '10px system-ui, sans-serif';
   for (const { row, x, time } of counts) {
@@ -110,7 +109,7 @@ export function paintLogical(
 /** Marks the start of a fault with a vertical line. A partition also tints its whole time span. */
 function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: FaultBand): void {
   const { height } = ctx.canvas;
-  ctx.fillStyle = colour(isPartition ? 'bad' : 'warn');
+  ctx.fillStyle = colour('bad');
   ctx.globalAlpha = 0.12;
   if (isPartition) ctx.fillRect(from, 0, to - from, height);
   ctx.globalAlpha = 0.8;
@@ -120,6 +119,7 @@ function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: Fa
 
 function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps, isPaused }: Span): void {
   const { y } = row;
+  const hue = `hue-${row.hue}`;
   const width = Math.max(1.5, to - from);
   const box = (top: number, height: number, fill: string): void => {
     ctx.fillStyle = colour(fill);
@@ -127,9 +127,7 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
   };
   switch (bar.kind) {
     case 'up':
-      ctx.globalAlpha = 0.75;
-      box(y - 1.5, 3, `hue-${row.hue}`);
-      ctx.globalAlpha = 1;
+      box(y - 1, 2, hue);
       if (bar.label === 'started') paintStart(ctx, from, y, row.hue);
       if (!isPaused) drawCross(ctx, to, y, 5);
       return;
@@ -140,27 +138,27 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
       ctx.setLineDash([]);
       return;
     case 'leads':
-      box(y - 4, 2, 'election');
+      box(y - 3, 6, hue);
       return;
     case 'round':
       // Berkeley rounds follow each other directly, so draw a thin line with a gap between rounds.
-      ctx.fillStyle = colour('clock');
+      ctx.fillStyle = colour('faint');
       ctx.fillRect(from + 1, y - 4 - barHeight, width - 2, 2);
       return;
     case 'election':
-      // The bar is pale, because the election's arrows cross it in the same colour.
+      // The bar is pale, because the election's arrows cross it.
       ctx.globalAlpha = 0.3;
-      box(y - 5 - barHeight, barHeight, 'election');
+      box(y - 5 - barHeight, barHeight, 'soft');
       ctx.globalAlpha = 1;
       return;
     case 'wanted':
-      ctx.strokeStyle = colour('lock');
+      ctx.strokeStyle = colour(hue);
       ctx.lineWidth = 1;
       ctx.strokeRect(from + 0.5, y - 4.5 - barHeight, width, barHeight - 1);
       return;
     case 'held':
     case 'lapsed':
-      box(y - 5 - barHeight, barHeight, bar.kind === 'held' ? 'lock' : 'warn');
+      box(y - 5 - barHeight, barHeight, bar.kind === 'held' ? hue : 'bad');
       if (overlaps) {
         ctx.strokeStyle = colour('bad');
         ctx.lineWidth = 2;
@@ -188,37 +186,38 @@ function paintSeconds(ctx: CanvasRenderingContext2D, seconds: readonly SecondMar
   ctx.globalAlpha = 1;
 }
 
-export function paintArrow(
-  ctx: CanvasRenderingContext2D,
-  { message, from, to }: Arrow,
-  hasHead: boolean,
-  colourName: string = familyOf(message.kind),
-): void {
+/** `emphasis` replaces the line style of the message's family. */
+export function paintArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow, hasHead: boolean, emphasis?: Line): void {
+  const { colour: colourName, width, dashes = message.outcome === 'flying' ? [3, 3] : [] } = emphasis ?? lineOf(message.kind);
   const [x, y] = from;
   const down = Math.sign(to[1] - y);
+  const drawShaft = (end: readonly [number, number]): void => {
+    ctx.setLineDash(dashes);
+    drawLine(ctx, from, end, colourName, width);
+    ctx.setLineDash([]);
+  };
   switch (message.outcome) {
     case 'lost':
     case 'cut': {
       const end = message.outcome === 'lost' ? y + (to[1] - y) * 0.6 : y + 14 * down;
-      drawLine(ctx, from, [x, end], colourName);
+      drawShaft([x, end]);
       drawCross(ctx, x, end, 4);
       return;
     }
     case 'flying':
-      ctx.setLineDash([3, 3]);
-      drawLine(ctx, from, [x + 10, y + 14 * down], colourName);
-      ctx.setLineDash([]);
+      drawShaft([x + 10, y + 14 * down]);
       return;
     case 'unanswered':
-      drawLine(ctx, from, to, colourName);
+      drawShaft(to);
       ctx.beginPath();
       ctx.arc(to[0], to[1], 4, 0, 2 * Math.PI);
       ctx.stroke();
       return;
     case 'received':
-      drawLine(ctx, from, to, colourName);
+      drawShaft(to);
       if (!hasHead) return;
   }
+  const arrowheadPx = 2 + 4 * width;
   const angle = Math.atan2(to[1] - y, to[0] - x);
   ctx.fillStyle = colour(colourName);
   ctx.beginPath();
@@ -237,7 +236,7 @@ function labelArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow,
   ctx.rotate(Math.atan2(dy, dx));
   ctx.font = '11px system-ui, sans-serif';
   ctx.textAlign = 'center';
-  ctx.fillStyle = colour(familyOf(message.kind));
+  ctx.fillStyle = colour('text');
   ctx.lineWidth = 3;
   ctx.strokeStyle = colour('ground');
   ctx.strokeText(displayNameOf(message.kind), 0, -4, Math.hypot(dx, dy) - 16);
@@ -250,7 +249,7 @@ function drawLine(
   from: readonly [number, number],
   to: readonly [number, number],
   colourName: string,
-  width = 1.25,
+  width: number,
 ): void {
   ctx.strokeStyle = colour(colourName);
   ctx.lineWidth = width;

@@ -1,5 +1,6 @@
-/** Distinguishes messages without labels: the colour shows the protocol family, and the shape shows the purpose. */
+/** Distinguishes messages without labels: the line style shows the protocol family, and the shape shows the purpose. */
 
+import { familyLines } from '../../../shared/exports/palette.ts';
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import { programFamilyOf } from '../../../shared/model/message-names.ts';
 import { purposeOf, senderOf } from '../text/algorithms.ts';
@@ -7,6 +8,13 @@ import { purposeOf, senderOf } from '../text/algorithms.ts';
 export const families = ['clock', 'election', 'lock', 'ledger'] as const;
 export type Family = (typeof families)[number];
 export type Shape = 'request' | 'answer' | 'order' | 'token';
+
+export interface Line {
+  /** The name of a colour. */
+  readonly colour: string;
+  readonly width: number;
+  readonly dashes?: readonly number[];
+}
 
 /** Any other purpose is drawn as an answer. */
 const shapes: Readonly<Partial<Record<Purpose, Shape>>> = {
@@ -19,4 +27,5 @@ const shapes: Readonly<Partial<Record<Purpose, Shape>>> = {
 };
 
 export const familyOf = (kind: string): Family => programFamilyOf(kind) ?? senderOf(kind)?.family ?? 'ledger';
+export const lineOf = (kind: string): Line => familyLines[familyOf(kind)];
 export const shapeOf = (kind: string): Shape => shapes[purposeOf(kind)] ?? 'answer';

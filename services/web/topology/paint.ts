@@ -3,7 +3,7 @@
 import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { Message } from '../history/messages.ts';
 import { colour } from '../styles/colours.ts';
-import { familyOf, type Shape, shapeOf } from '../styles/message-style.ts';
+import { lineOf, type Shape, shapeOf } from '../styles/message-style.ts';
 import type { Flight } from './flight.ts';
 import { type Layout, type Point, pointAlong, segmentBetween } from './layout.ts';
 
@@ -58,11 +58,12 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
     const labelPosition = pointAlong(from, to, Math.min(1 - edge, Math.max(edge, item.flight.progress)));
     const { message, flight } = item;
     ctx.globalAlpha = flight.opacity;
-    ctx.strokeStyle = ctx.fillStyle = colour(familyOf(message.kind));
+    const line = lineOf(message.kind);
+    ctx.strokeStyle = ctx.fillStyle = colour(flight.is === 'lost' || flight.is === 'cut' ? 'bad' : line.colour);
     ctx.lineWidth = 1.5;
     switch (flight.is) {
       case 'streak':
-        drawTaperedLine(ctx, from, to, size * 0.75);
+        drawTaperedLine(ctx, from, to, size * 0.6 * line.width);
         break;
       case 'dot':
         shapes[shapeOf(message.kind)](ctx, at, size);
@@ -161,5 +162,6 @@ function drawLabel(ctx: CanvasRenderingContext2D, text: string, { x, y }: Point,
   ctx.lineWidth = 4;
   ctx.strokeStyle = colour('ground');
   ctx.strokeText(text, position.x, position.y);
+  ctx.fillStyle = colour('text');
   ctx.fillText(text, position.x, position.y);
 }

@@ -22,7 +22,7 @@ export function ErrorBoundPanel() {
 
   useEffect(() => {
     if (host.current === null || selected === undefined) return;
-    const edge = { colour: 'claim-edge', width: 1 };
+    const edge = { colour: 'faint', width: 1 };
     const chart = createChart(host.current, {
       series: [edge, edge, { colour: `hue-${hue}`, width: 2 }],
       band: 'claim',

@@ -130,8 +130,7 @@ function CausalitySummary() {
 
 const Counts = ({ counts: { past, future, concurrent }, hiddenEntries }: Cone) => (
   <>
-    <span class="past">{formatCount(past)} events happened before it</span>, <span class="future">{formatCount(future)} after it</span>,{' '}
-    {formatCount(concurrent)} are concurrent
+    {formatCount(past)} events happened before it (solid), {formatCount(future)} after it (dotted), {formatCount(concurrent)} are concurrent
     <button
       type="button"
       aria-pressed={!hiddenEntries}

@@ -23,7 +23,7 @@ export function Elections() {
       <section class="panel wide" aria-labelledby="led-title">
         <div class="panel-head">
           <h2 id="led-title">
-            Leaders <span class="soft">in the last minute; elections in amber, two leaders at once in red</span>
+            Leaders <span class="soft">in the last minute; red if two nodes led at once</span>
           </h2>
         </div>
         <BarTimeline label="Leaders in the last minute" kinds={['leads', 'election']} exclusive="leads" />
