@@ -43,6 +43,7 @@ x-env: &env
   MODE: "${MODE:-classic}"
   MUTEX: "${MUTEX:-central-lease}"
   LINK_DELAY: "${LINK_DELAY:-uniform:2ms:8ms}"
+  SETTLE_MS: "${SETTLE_MS:-3000}"
 
 services:
   kmc:

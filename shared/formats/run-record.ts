@@ -13,7 +13,8 @@ import { type CheckResult, configOf, type Run, type Scenario } from '../scenario
 import { formatTimelineLine } from '../scenario/text.ts';
 import { type Duration, later } from '../time.ts';
 
-type Settings<Config> = Omit<Config, 'plant' | 'policy'>;
+/** The record needs no `firstRound`, because the event of each round names the rule that it used. */
+type Settings<Config> = Omit<Config, 'plant' | 'policy' | 'firstRound'>;
 
 /** The configuration that the nodes were started with. Defaults are written out, because a later release may change them. */
 export interface ClusterConfig {
@@ -86,8 +87,8 @@ export function clusterConfigOf(nodes: ClusterConfig['nodes'], member: NodeConfi
   };
 }
 
-function settingsOf<Config extends object>(config: Config & { readonly plant?: unknown; readonly policy?: unknown }): Settings<Config> {
-  const { plant, policy, ...settings } = config;
+function settingsOf<Config extends object>(config: Config & Partial<Record<'plant' | 'policy' | 'firstRound', unknown>>): Settings<Config> {
+  const { plant, policy, firstRound, ...settings } = config;
   return settings;
 }
 

@@ -40,6 +40,8 @@ export function protocolConfig(values: VariableValues, role: Role, cluster: Clus
       gather: values.BERKELEY_GATHER_MS ?? berkeley.gather,
       gamma: values.BERKELEY_GAMMA_MS ?? berkeley.gamma,
       average: values.AVERAGE ?? berkeley.average,
+      // A live cluster begins as on the lab sheet. A scenario on real nodes states its own rule in TUNING.
+      firstRound: 'mean',
       ...values.TUNING?.berkeley,
     },
     ...(marzullo && { marzullo }),

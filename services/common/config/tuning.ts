@@ -5,7 +5,8 @@ import { parseJson } from '../../../shared/formats/json.ts';
 import { clockSettingsSchemas } from '../../../shared/scenario/file/fields.ts';
 import type { Tuning } from '../../../shared/tuning.ts';
 
-const schema = z.strictObject(clockSettingsSchemas(z.int().min(0).max(3_600_000_000)));
+const time = z.int().min(0).max(3_600_000_000);
+const schema = z.strictObject(clockSettingsSchemas(time, time.positive(), { firstRound: z.enum(['mean', 'median']) }));
 
 type ClockTuning = Pick<Tuning, 'cristian' | 'berkeley'>;
 

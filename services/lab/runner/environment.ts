@@ -3,7 +3,7 @@
 import { formatDelay } from '../../../shared/faults/delay.ts';
 import { formatLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import { configOf, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { type Duration, milliseconds } from '../../../shared/time.ts';
 import { electionConfigOf, mutexConfigOf } from '../../../shared/tuning.ts';
 
@@ -29,6 +29,8 @@ export function sharedEnvironment(scenario: Scenario): Environment {
 export function nodesEnvironment(scenario: Scenario, seed: number, settle: Duration): Environment {
   const { clock, delay, loss, links = [], tuning = {} } = scenario;
   const { servers, ...algorithmTuning } = tuning;
+  // This default of a real node differs from a scenario's.
+  const { firstRound } = configOf(scenario, 'member').berkeley;
   return {
     ...sharedEnvironment(scenario),
     CLOCK: clock,
@@ -36,7 +38,7 @@ export function nodesEnvironment(scenario: Scenario, seed: number, settle: Durat
     LINK_LOSS: `${loss}`,
     LINKS: links.map((fault) => [fault.verb, ...formatLinkFaultArguments(fault)].join(' ')).join('; '),
     SETTLE_MS: inMs(settle),
-    TUNING: JSON.stringify(algorithmTuning),
+    TUNING: JSON.stringify({ ...algorithmTuning, berkeley: { ...tuning.berkeley, firstRound } }),
     ...(servers === undefined ? {} : { SERVERS: servers }),
     SEED: `${seed}`,
   };

@@ -7,6 +7,7 @@
 
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { fullNameOf } from '../../../shared/model/message-names.ts';
+import { firstRoundExplainer } from '../../common/first-round.ts';
 import type { Logger } from '../../common/log.ts';
 import { describeMessage, isCorrection, isElectionMessage, lineOf } from './log-lines.ts';
 import type { NameOf } from './log-reasons.ts';
@@ -21,6 +22,7 @@ interface Broadcast {
 export function eventLogger(log: Logger, nameOf: NameOf, average: string): (event: HistoryEvent) => void {
   let wasCorrected = false;
   const suspects = new Set<number>();
+  const explainFirstRound = firstRoundExplainer(nameOf);
   let pending: Broadcast | undefined;
 
   function flush(): void {
@@ -44,6 +46,7 @@ export function eventLogger(log: Logger, nameOf: NameOf, average: string): (even
     if (event.kind === 'message.sent' && isElectionMessage(event.message)) addRecipient(event);
     // Three in four events are messages, and they have no other line above level debug.
     if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
+    if (!wasCorrected) for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
     const { level, text } = lineOf(event, { nameOf, average, wasCorrected, suspects });
     wasCorrected ||= isCorrection(event);
     if (event.kind === 'heartbeat.suspected') suspects.add(event.peer);

@@ -118,7 +118,7 @@ function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineC
       return isLeaderChange(event.why) ? debug(text) : info(text);
     }
     case 'berkeley.round-finished':
-      if (event.rule === average) return undefined;
+      if (event.rule !== 'median' || event.rule === average) return undefined;
       return info(`Berkeley round ${event.round} used the ${event.rule} instead of AVERAGE=${average}, because too few clocks are known to agree`);
     case 'berkeley.round-refused':
       return warn(`Berkeley round ${event.round} corrected no clock: ${event.reason}`);

@@ -4,6 +4,9 @@
  * The correct clocks are a majority whose true offsets agree. Two clocks agree if they differ by at most the tolerance gamma. A round may misread the
  * clocks by up to the error that it reports. Only averaging rules that reject outliers guarantee this invariant. The plain mean and the `historical`
  * rule (that of BSD's `timed`) do not, and exist to demonstrate the failure.
+ *
+ * A cluster's first round may take the plain mean whatever the configured rule. No clock has been corrected yet, so each counts as correct wherever
+ * it is. The mean must lie within the range of them all, and tolerates no clock that is misreported.
  */
 
 import { type Average, toleratedFaults } from '../../clocks/agreement.ts';
@@ -11,7 +14,7 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { type ClockSegment, errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type Duration, formatOffset, longest, minus, none, shortest, sum } from '../../time.ts';
+import { type Duration, formatOffset, longest, magnitude, minus, none, shortest, sum } from '../../time.ts';
 import { forever } from '../broken-assumptions.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
@@ -45,6 +48,8 @@ export function averageChecker(
   const offsetsRead = new Map<NodeId, Map<NodeId, Duration>>();
   /** By coordinator: the number of its current round, and the clocks that changed since it began, so that their readings are out of date. */
   const currentRounds = new Map<NodeId, { readonly round: number; readonly disturbed: Set<NodeId> }>();
+  /** By node: the sum of its corrections since its start, as far as the history shows them. */
+  const corrections = new Map<NodeId, Duration>();
   let rounds = 0;
   /** Rounds that took the median although another rule is configured. */
   let fallbacks = 0;
@@ -54,7 +59,8 @@ export function averageChecker(
   }
 
   /** A coordinator's next round starts while its previous adjustments are in transit. It reads no clock until those adjustments have arrived. */
-  function handleAdjustment({ node, round }: EventOf<'berkeley.adjusted'>): void {
+  function handleAdjustment({ node, round, by }: EventOf<'berkeley.adjusted'>): void {
+    corrections.set(node, sum(corrections.get(node) ?? none, by));
     const leader = cluster.follows.get(node)?.leader;
     for (const [coordinator, current] of currentRounds)
       if (round !== current.round - 1 || (leader ?? coordinator) !== coordinator) current.disturbed.add(node);
@@ -62,7 +68,10 @@ export function averageChecker(
 
   function checkRound(event: EventOf<'berkeley.round-finished'>): void {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
-    if (rule !== configured) fallbacks += 1;
+    if (rule === 'median' && rule !== configured) fallbacks += 1;
+    // A coordinator cannot recognise a correction of at most gamma: see `showsCorrection`.
+    const isFirstMean = rule === 'mean' && rule !== configured && averaged.every((id) => magnitude(corrections.get(id) ?? none) <= gamma);
+    const tolerated = isFirstMean ? 0 : toleratedBy(rule, averaged.length);
     const own = segments.get(coordinator);
     const averagedSegments = averaged.flatMap((id) => segments.get(id) ?? []);
     const isDisturbed = [coordinator, ...averaged].some((id) => currentRounds.get(coordinator)?.disturbed.has(id));
@@ -87,7 +96,7 @@ export function averageChecker(
         // No averaging rule tolerates more than a minority of clocks that lie, freeze, drift or jump. Only the averaged clocks count, and they may be
         // few. A faulty coordinator also explains a violation: if its own clock is frozen, drifts too fast or keeps jumping, it misreads all peers by
         // more than it can detect.
-        ...(isPulled || faulty.length > toleratedBy(rule, averaged.length)
+        ...(isPulled || faulty.length > tolerated
           ? { assumptions: [...clockAssumptions.average, ...correctClockAssumptions], about: faulty }
           : {
               assumptions: [...clockAssumptions.average, 'bounded-drift', ...(isJumping ? (['continuous-clocks'] as const) : [])],
@@ -102,7 +111,7 @@ export function averageChecker(
     // If no honest majority agrees, no clock is more correct than another, so the range of all clocks bounds the average.
     const honest = averagedSegments.filter(({ node }) => meetsAssumptions(node, ['honest-clocks']));
     const hasHonestMajority = majorityOffsets(honest.map(offsetOf), width, offsets.length).length > 0;
-    const correct = hasHonestMajority && offsets.length - agreeing.length <= toleratedBy(rule, offsets.length) ? agreeing : offsets;
+    const correct = hasHonestMajority && offsets.length - agreeing.length <= tolerated ? agreeing : offsets;
     const [low, high] = [shortest(...correct), longest(...correct)];
     if (moved >= low - readingError && moved <= high + readingError) return;
     // A clock that is misreported by less than gamma is accepted as correct. It shifts the mean by that error divided by the number of clocks.
@@ -122,7 +131,10 @@ export function averageChecker(
   return {
     tally,
     on: {
-      'node.started': disturb,
+      'node.started': (event) => {
+        corrections.delete(event.node);
+        disturb(event);
+      },
       'node.stopped': disturb,
       'clock.fault': disturb,
       'berkeley.adjusted': handleAdjustment,

@@ -8,7 +8,7 @@ import { median } from '../agreement.ts';
 import { planCorrection, withFrequency } from '../correction.ts';
 import { fittedEvent } from '../disciplines/index.ts';
 import { asReference, isNewer, isStale, recordCorrection, statusChange, targetOf } from '../sync-state.ts';
-import { decideRound } from './decision.ts';
+import { decideRound, showsCorrection } from './decision.ts';
 import type { CoordinatorClock, Report } from './messages.ts';
 import { exclusionEvents, type Trusts, updateTrusts } from './outliers.ts';
 import { addProbeReply, type PeerReading, peerReading } from './probes.ts';
@@ -65,6 +65,7 @@ export function handleReport(config: Config, state: State, from: NodeId, report:
       incarnations: withEntry(gathering.incarnations, from, incarnation),
       probed: withEntry(gathering.probed, from, summary),
       inStep: inStep === null ? gathering.inStep : withEntry(gathering.inStep, from, inStep),
+      hasCorrectedPeer: gathering.hasCorrectedPeer || showsCorrection(config, report),
     },
   };
   if (gathering.spread > 0) return { state: updated, effects: [] };

@@ -1,8 +1,9 @@
 /** Decides a round: which clocks are averaged, by which rule, and with what result. */
-import type { Reading } from '../../protocol.ts';
-import { type Duration, driftOver, elapsed, magnitude, none, type RawTime, sum } from '../../time.ts';
+import { peers, type Reading } from '../../protocol.ts';
+import { type Duration, driftOver, elapsed, magnitude, mean, none, type RawTime, sum } from '../../time.ts';
 import { type Agreement, type Average, averageOffsets, median, minClocksFor } from '../agreement.ts';
 import { eligibleClocks, type Voter } from './eligible.ts';
+import type { Report } from './messages.ts';
 import type { PeerReading } from './probes.ts';
 import type { Config, State } from './types.ts';
 
@@ -17,7 +18,8 @@ export function decideRound(config: Config, state: State, readings: readonly Pee
   const eligible = eligibleClocks(config, state, readings);
   const voters = adopting ? withGroupVote(config, state, eligible.voters) : eligible.voters;
   const isFallback = eligible.isFallback || isStuckSinceElection(config, state, now);
-  const decision = averageVotes(config, voters, readings.length + 1, isFallback);
+  const fallbackRule = config.average === 'gamma' && isFirstRound(state, readings) ? config.firstRound : 'median';
+  const decision = averageVotes(config, voters, readings.length + 1, isFallback, fallbackRule);
   if (decision.agreement.kind === 'refused') return withoutJumpedClocks(config, state, decision, now);
   const own: Voter = { of: state.member.self, offset: none };
   const isRegular = !isFallback && voters.some(({ of }) => of === own.of);
@@ -27,18 +29,31 @@ export function decideRound(config: Config, state: State, readings: readonly Pee
 }
 
 /**
- * Averages with the configured rule, and falls back to the median in two cases. A clock has a vote if it may be part of the average. First, clocks
- * that were never in sync may be so far apart that no majority agrees. Second, enough clocks may have been read while too few have a vote: without
- * the median, a group of three would refuse every round after one restart.
+ * Whether this is the cluster's first round, and not only this coordinator's. A new or restarted coordinator must not take the mean of clocks that
+ * were in sync: one faulty clock, perhaps its own, would move them all. A member that did not answer may be such a clock.
  */
-function averageVotes(config: Config, voters: readonly Voter[], clocksRead: number, isFallback: boolean): Decision {
+const isFirstRound = ({ member, sync, gathering }: State, readings: readonly PeerReading[]): boolean =>
+  sync.updates === 0 && readings.length === peers(member).length && gathering?.hasCorrectedPeer === false;
+
+/**
+ * Whether a peer's clock has been corrected since its start. A peer that was read imprecisely, or was long without a leader, does not report that it
+ * is in sync, so the sum of its corrections counts too. A small sum proves nothing, because a node restores its frequency correction when it starts.
+ */
+export const showsCorrection = ({ gamma }: Config, { inStep, corrected }: Report): boolean => inStep !== null || magnitude(corrected) > gamma;
+
+/**
+ * Averages with the configured rule, and uses `fallbackRule` instead in two cases. A clock has a vote if it may be part of the average. First, clocks
+ * that were never in sync may be so far apart that no majority agrees. Second, enough clocks may have been read while too few have a vote: without
+ * the fallback, a group of three would refuse every round after one restart.
+ */
+function averageVotes(config: Config, voters: readonly Voter[], clocksRead: number, isFallback: boolean, fallbackRule: 'mean' | 'median'): Decision {
   const rule = config.average;
   const offsets = voters.map(({ offset }) => offset);
   const agreement = averageOffsets(rule, offsets, config.gamma);
-  const useMedian = agreement.kind === 'refused' && (rule === 'gamma' ? isFallback : clocksRead >= minClocksFor(rule));
-  return useMedian
-    ? { voters, rule: 'median', agreement: { kind: 'agreed', average: median(offsets), agreeing: offsets.length } }
-    : { voters, rule, agreement };
+  const needsFallback = agreement.kind === 'refused' && (rule === 'gamma' ? isFallback : clocksRead >= minClocksFor(rule));
+  if (!needsFallback) return { voters, rule, agreement };
+  const average = fallbackRule === 'mean' ? mean(offsets) : median(offsets);
+  return { voters, rule: fallbackRule, agreement: { kind: 'agreed', average, agreeing: offsets.length } };
 }
 
 /**
@@ -71,7 +86,7 @@ function withoutJumpedClocks(config: Config, { followed, completed }: State, ref
   if (completed === undefined || !isRecoveryDue(completed, config.period, now)) return refused;
   const voters = refused.voters.filter(({ of }) => followed.get(of)?.jumped !== true);
   if (config.average !== 'gamma' || voters.length === 0) return refused;
-  const decision = averageVotes(config, voters, voters.length, false);
+  const decision = averageVotes(config, voters, voters.length, false, 'median');
   return decision.agreement.kind === 'agreed' ? decision : refused;
 }
 

@@ -34,6 +34,7 @@ export const emptyGathering = (now: Reading): NonNullable<State['gathering']> =>
   incarnations: new Map(),
   probed: new Map(),
   inStep: new Map(),
+  hasCorrectedPeer: false,
   spread: 0,
 });
 

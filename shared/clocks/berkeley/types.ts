@@ -27,6 +27,11 @@ export interface Config {
   /** How long the coordinator waits for reports before it averages what it has. */
   readonly gather: Duration;
   readonly average: Average;
+  /**
+   * The rule that replaces `gamma` in a cluster's first round, if no majority of the clocks agrees. The mean is the lab sheet's rule, but one faulty
+   * clock can move it. A round is the first if it reads every member's clock, and none of them has been corrected.
+   */
+  readonly firstRound: 'mean' | 'median';
   /** Clocks further apart than this are not averaged together. */
   readonly gamma: Duration;
   /** The maximum drift that error bounds assume. */
@@ -45,6 +50,7 @@ export const defaults: Config = {
   probes: 5,
   gather: milliseconds(250),
   average: 'gamma',
+  firstRound: 'median',
   gamma: milliseconds(20),
   rho: ppm(200),
   policy: defaultPolicy,
@@ -112,6 +118,8 @@ export interface Gathering {
   readonly incarnations: ReadonlyMap<NodeId, Incarnation>;
   readonly probed: ReadonlyMap<NodeId, ProbeSummary>;
   readonly inStep: ReadonlyMap<NodeId, Round>;
+  /** Whether a report has shown that a peer's clock was corrected before this round. */
+  readonly hasCorrectedPeer: boolean;
   /** The number of probes sent so far in a round that spreads its probes over the period. It stays 0 if all probes are sent at once. */
   readonly spread: number;
 }

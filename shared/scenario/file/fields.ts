@@ -102,9 +102,13 @@ const optionalFields = (shape: Readonly<Record<string, z.ZodType>>): z.ZodType<o
 
 /**
  * The settings of the clock algorithms. `time` is the schema of a duration, which is not the same in a scenario file as in the environment variable
- * TUNING.
+ * TUNING. `moreBerkeley` has the settings that only TUNING can state.
  */
-export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<number> = time.refine((us) => us > 0)) {
+export function clockSettingsSchemas(
+  time: z.ZodType<number>,
+  period: z.ZodType<number> = time.refine((us) => us > 0),
+  moreBerkeley: Fields<Tuning['berkeley']> = {},
+) {
   const cristian = {
     ...{ period, settle: time, answerWithin: time, acceptWithin: time, leastDelay: time, voidAfter: time },
     ...{ samples: count, attempts: count, rho, estimator, discipline },
@@ -113,7 +117,7 @@ export function clockSettingsSchemas(time: z.ZodType<number>, period: z.ZodType<
     ...{ period, settle: time, gather: time, gamma: time, voidAfter: time },
     ...{ probes: count, rho, average, discipline },
   } satisfies Fields<Tuning['berkeley']>;
-  return { cristian: optionalFields(cristian), berkeley: optionalFields(berkeley) };
+  return { cristian: optionalFields(cristian), berkeley: optionalFields({ ...berkeley, ...moreBerkeley }) };
 }
 
 const verdictKinds = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const satisfies readonly VerdictKind[];
