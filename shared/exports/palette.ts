@@ -4,6 +4,7 @@
  */
 export const lightPalette: Readonly<Record<string, string>> = {
   ground: '#f2f1ec',
+  panel: '#fdfdfb',
   text: '#1a2230',
   soft: '#5b6676',
   faint: '#9aa1ab',

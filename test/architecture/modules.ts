@@ -29,6 +29,7 @@ const library = [
   ...clockModels,
   ...records,
   ...scenarios,
+  'shared/diagram/',
   'shared/exercises/',
   'shared/exports/',
   'shared/host/',
@@ -136,6 +137,9 @@ export const architecture: Architecture = {
     imports: [
       ...foundations,
       ...records,
+      'shared/diagram/',
+      'shared/exports/',
+      'shared/report/transcript.ts',
       'shared/faults/',
       'shared/program/',
       'shared/checkers/',
@@ -265,6 +269,7 @@ export const architecture: Architecture = {
     description: 'The lines of a timeline.',
     imports: [...foundations, 'shared/faults/', 'shared/scenario/scenario.ts', 'shared/scenario/command-parser.ts'],
   },
+  'shared/diagram/': { description: 'Lays out and draws space-time diagrams with evenly spaced steps.', imports: ['shared/exports/'] },
   'shared/exercises/': {
     description: 'The exercises of the lab sheet: their input, their arithmetic and their report.',
     imports: [...foundations, ...records, ...scenarios, 'shared/checkers/', 'shared/exports/', 'shared/faults/', 'shared/locks/', 'shared/table.ts'],

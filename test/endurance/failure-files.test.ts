@@ -32,6 +32,9 @@ test.each(stages)('%s, stage %s', (assignment, stage) => {
       failures += 1;
       const files = writeFailureFiles(failure, folder);
       expect(runProgram(readScenarioFile(files.scenario), launch).run.history).toEqual(failure.run.history);
+      const diagram = readFileSync(files.diagram, 'utf8');
+      expect(diagram).toContain(`>${(failure.at / 1e6).toFixed(3)} s</text>`);
+      expect(diagram).not.toMatch(/NaN|Infinity|undefined/);
       // A run that ends in its first step may have no event.
       if (failure.run.history.length > 0)
         expect(readHistory(readFileSync(files.history, 'utf8'), stage, { isForLabView: true }).error).toBeUndefined();

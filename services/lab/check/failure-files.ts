@@ -1,9 +1,8 @@
 /** Writes the files of a failure: its scenario, its history, its diagram, and the input of each process. */
 import { readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
+import { failureDiagramSvg } from '../../../shared/assignments/diagram.ts';
 import type { Failure, ProcessInput } from '../../../shared/assignments/types.ts';
-import { exportSvg } from '../../../shared/exports/svg.ts';
 import { writeHistory } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { writeScenario } from '../../../shared/scenario/file/writer.ts';
@@ -43,7 +42,7 @@ export function writeFailureFiles(failure: Failure, parent: string): FailureFile
       writeScenario(scenario, ['Run this scenario with your program: lockstep run scenario.yaml --program "COMMAND"']),
     ),
     history: write('history.jsonl', writeHistory({ version: 3, run: record }, run.history)),
-    diagram: write('diagram.svg', exportSvg({ events: run.history, nodes: scenario.nodes, ...diagramSpan(failure) }).text),
+    diagram: write('diagram.svg', failureDiagramSvg(failure)),
     inputs: inputs.map((input) => write(inputFileName(input), input.lines.join('\n'))),
     suspectInput: suspect && join(folder, inputFileName(suspect)),
   };

@@ -1,11 +1,11 @@
-/** The layout of a failing run. */
+/** The columns of a failing run. */
 import { expect, it } from 'vitest';
-import { layOut } from '../../../../../services/web/editor/diagram-layout.ts';
+import { columnsOf } from '../../../../shared/assignments/columns.ts';
 
 const ping = { type: 'ping' };
 const send = (at, node, to) => ({ at, node, input: { type: 'elect' }, actions: [{ type: 'send', to, message: ping }] });
 const receive = (at, node, peer, actions = []) => ({ at, node, input: { type: 'message', peer, message: ping }, actions });
-const layoutOf = (at, steps, history = [], more = {}) => layOut({ at, steps, run: { history }, inputs: [], nodes: [], ...more });
+const layoutOf = (at, steps, history = [], more = {}) => columnsOf({ at, steps, run: { history }, inputs: [], nodes: [], ...more });
 const arrivalsOf = ({ arrows }) => arrows.map(({ arrival }) => arrival);
 
 it('tells equal messages apart by their delay', () => {

@@ -1,27 +1,22 @@
-/**
- * Lays out the steps of a failing run as a space-time diagram, in columns.
- *
- * The columns keep the order of the steps but not their distances. A message takes milliseconds and a time-out takes seconds, so on a linear time
- * axis the arrows would be too short for their labels.
- */
-import type { Failure, TimedExchange } from '../../../shared/assignments/types.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import type { InputLine, ProgramAction, UserMessage } from '../../../shared/program/protocol.ts';
-import { formatSigned } from '../text/format.ts';
+/** Puts the steps of a failing run into the columns of a step diagram. */
+import type { HistoryEvent } from '../history.ts';
+import type { InputLine, ProgramAction, UserMessage } from '../program/protocol.ts';
+import { formatOffset, microseconds } from '../time.ts';
+import type { Failure, TimedExchange } from './types.ts';
 
-export interface Point {
+interface Point {
   readonly node: number;
   readonly column: number;
 }
 
 /** A step or a crash. `cause` is empty if a message caused the step, because the message's arrow shows the cause. */
-export interface Mark extends Point {
+interface Mark extends Point {
   readonly isCrash: boolean;
   readonly cause: string;
   readonly effect: string;
 }
 
-export interface Arrow {
+interface Arrow {
   readonly from: Point;
   readonly to: number;
   readonly message: UserMessage;
@@ -29,14 +24,14 @@ export interface Arrow {
   arrival: number | 'late' | 'lost';
 }
 
-export interface Bar {
+interface Bar {
   readonly kind: 'down' | 'leads' | 'inside';
   readonly node: number;
   readonly from: number;
   to: number;
 }
 
-export interface Layout {
+export interface Columns {
   /** The true time of the first mark in each column. */
   readonly columns: readonly number[];
   readonly marks: readonly Mark[];
@@ -59,12 +54,12 @@ type FailedRun = Pick<Failure, 'at' | 'steps' | 'inputs' | 'nodes'> & { readonly
 
 /** Returns the step in which the program failed, if there is one. That step is missing from `steps`, so it is taken from `inputs`. */
 function unansweredStep({ at, steps, inputs, nodes: [node] }: FailedRun): TimedExchange | undefined {
-  const lines = inputs.filter((process) => process.node === node).flatMap((process) => process.lines);
+  const lines = inputs.filter((input) => input.node === node).flatMap((input) => input.lines);
   const line = lines[steps.filter((step) => step.node === node).length];
   return node === undefined || line === undefined ? undefined : { at, node, input: JSON.parse(line), actions: [] };
 }
 
-export function layOut(failure: FailedRun): Layout {
+export function columnsOf(failure: FailedRun): Columns {
   const { at: untilUs, steps, run } = failure;
   const unanswered = unansweredStep(failure);
   const crashes = run.history.flatMap(({ kind, node, trueUs }): readonly Crash[] => (kind === 'node.stopped' ? [{ at: trueUs, node }] : []));
@@ -155,6 +150,6 @@ function causeOf(input: InputLine): string {
 
 function effectOf(action: ProgramAction): readonly string[] {
   if (action.type === 'leader') return [`follow ${nameOf(action.id)}`];
-  if (action.type === 'adjust') return [formatSigned(action.by)];
+  if (action.type === 'adjust') return [formatOffset(microseconds(action.by))];
   return action.type === 'enter' ? ['enter'] : [];
 }

@@ -1,0 +1,56 @@
+/** A step diagram that fills its parent, which must have a height. If the steps need more width, they scroll beside the names of the nodes. */
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { drawStepDiagram, namesWidthOf } from '../../../../shared/diagram/draw.ts';
+import { layOutInOrder } from '../../../../shared/diagram/in-order.ts';
+import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/diagram/types.ts';
+import { useSize } from './use-size.ts';
+import './step-diagram.css';
+
+interface DrawingProps {
+  readonly lanes: readonly Lane[];
+  /** Lays the diagram out for a width. The diagram is drawn again whenever this is another function. */
+  readonly layOut: (width: number) => Layout;
+  /** Describes the diagram to screen readers. */
+  readonly label: string;
+  readonly fontSize: number;
+  /** Whether a diagram that scrolls shows its last step at first. */
+  readonly showsEnd?: boolean;
+}
+
+export function StepDrawing({ lanes, layOut, label, fontSize, showsEnd = true }: DrawingProps) {
+  const [box, { width, height }] = useSize<HTMLDivElement>();
+  const scroller = useRef<HTMLDivElement>(null);
+  const namesWidth = namesWidthOf(lanes, fontSize);
+  const { layout, drawing } = useMemo(() => {
+    const laidOut = layOut(Math.max(0, width - namesWidth));
+    return { layout: laidOut, drawing: drawStepDiagram(laidOut, { colour: (name) => `var(--${name})`, height, fontSize }) };
+  }, [layOut, width, height, fontSize]);
+  const scrolls = namesWidth + layout.width > width || drawing.height > height;
+  useLayoutEffect(() => {
+    const lastX = Math.max(0, ...layout.arrows.map(({ toX }) => toX), ...layout.marks.map(({ x }) => x), ...(layout.times ?? []).map(({ x }) => x));
+    scroller.current?.scrollTo({ left: showsEnd ? namesWidth + lastX + 60 - width : 0 });
+  }, [layout]);
+  // The markup escapes every text.
+  return (
+    <div class="step-diagram" ref={box}>
+      <div ref={scroller} role="img" aria-label={label} tabIndex={scrolls ? 0 : undefined}>
+        <svg class="names" width={namesWidth} height={drawing.height} aria-hidden="true" dangerouslySetInnerHTML={{ __html: drawing.names }} />
+        <svg width={layout.width} height={drawing.height} aria-hidden="true" dangerouslySetInnerHTML={{ __html: drawing.plot }} />
+      </div>
+    </div>
+  );
+}
+
+interface Props {
+  readonly diagram: Diagram;
+  readonly label: string;
+  /** Hides what comes later. The rest keeps its place. */
+  readonly untilUs?: number | undefined;
+  readonly fontSize?: number;
+}
+
+/** Draws every node's events in their order. */
+export function StepDiagram({ diagram, label, untilUs, fontSize = 14 }: Props) {
+  const layOut = useMemo(() => (width: number) => layOutInOrder(diagram, width, fontSize, untilUs), [diagram, untilUs, fontSize]);
+  return <StepDrawing lanes={diagram.lanes} layOut={layOut} label={label} fontSize={fontSize} />;
+}

@@ -1,0 +1,87 @@
+/** The step diagram of a failing run, with the types of the user's messages. It ends at the violation. Lengths are in pixels. */
+import { drawStepDiagram, namesWidthOf } from '../diagram/draw.ts';
+import { textWidth } from '../diagram/labels.ts';
+import type { Lane, Layout } from '../diagram/types.ts';
+import { element, escapeXml } from '../exports/markup.ts';
+import { lightPalette } from '../exports/palette.ts';
+import { printable } from '../report/transcript.ts';
+import { columnsOf } from './columns.ts';
+import type { Failure } from './types.ts';
+
+export const fontSize = 11;
+const columnWidths = { min: 84, max: 140 };
+const maxLabelLength = 16;
+const barTexts = { down: '', leads: 'leader', inside: 'in the critical section' } as const;
+
+function shorten(text: string): string {
+  const characters = [...printable(text)];
+  return characters.length > maxLabelLength ? `${characters.slice(0, maxLabelLength - 1).join('')}…` : characters.join('');
+}
+
+export const lanesOf = ({ scenario }: Failure): readonly Lane[] =>
+  scenario.nodes.filter(({ role }) => role === 'member').map(({ id, name }, i) => ({ id, label: name, hue: (i % 12) + 1 }));
+
+export const heightOf = (lanes: readonly Lane[]): number => 70 + 58 * (lanes.length - 1);
+
+/** Lays out the last `maxColumns` columns. A diagram with few columns is stretched towards `width`. */
+export function layOutFailure(failure: Failure, width: number, maxColumns: number): Layout {
+  const { columns, marks, arrows, bars } = columnsOf(failure);
+  const first = Math.max(0, columns.length - maxColumns);
+  const columnWidth = Math.min(columnWidths.max, Math.max(columnWidths.min, width / (columns.length - first + 1)));
+  const xOf = (column: number): number => (Math.min(column, columns.length) - first + 0.5) * columnWidth;
+  const endX = xOf(columns.length);
+  const timeOf = (atUs: number): string => `${(atUs / 1e6).toFixed(3)} s`;
+  return {
+    lanes: lanesOf(failure),
+    width: Math.floor(endX + columnWidth / 2),
+    arrows: arrows
+      .filter(({ from, arrival }) => (typeof arrival === 'number' ? arrival : from.column) >= first)
+      .map(({ from, to, message, arrival }) => ({
+        from: from.node,
+        to,
+        fromX: xOf(from.column),
+        toX: arrival === 'late' ? endX : arrival === 'lost' ? xOf(from.column + 0.7) : xOf(arrival),
+        outcome: typeof arrival === 'number' ? 'received' : arrival,
+        label: shorten(message.type),
+        title: printable(`n${from.node} → n${to}: ${JSON.stringify(message)}`),
+      })),
+    marks: marks
+      .filter(({ column }) => column >= first)
+      .map(({ node, column, isCrash, cause, effect }) => ({ node, x: xOf(column), kind: isCrash ? 'crash' : 'step', text: shorten(cause), effect })),
+    bars: bars
+      .filter(({ to }) => to >= first)
+      .map(({ kind, node, from, to }) => ({
+        kind,
+        node,
+        fromX: Math.max(0, xOf(from)),
+        toX: xOf(to) + (to === Infinity ? columnWidth / 2 : 0),
+        text: barTexts[kind],
+      })),
+    times: [
+      ...columns.slice(first).map((atUs, i) => ({ x: xOf(first + i), text: timeOf(atUs) })),
+      { x: endX, text: timeOf(failure.at), isViolation: true },
+    ],
+  };
+}
+
+export const diagramKey = 'Time runs to the right, not to scale. A dashed arrow was not delivered. The vertical line is the failure.';
+
+/** With more columns, the texts would be too small on a screen that shows the whole file. */
+const maxColumnsInFile = 20;
+
+/** The diagram as an SVG file. */
+export function failureDiagramSvg(failure: Failure): string {
+  const colour = (name: string): string => lightPalette[name] ?? 'none';
+  const layout = layOutFailure(failure, 900, maxColumnsInFile);
+  const { names, plot, height } = drawStepDiagram(layout, { colour, height: heightOf(layout.lanes), fontSize });
+  const [margin, left] = [12, namesWidthOf(layout.lanes, fontSize)];
+  const size = { width: Math.ceil(Math.max(left + layout.width, textWidth(diagramKey, fontSize))) + 2 * margin, height: height + 20 + 2 * margin };
+  const content = [
+    element('rect', { x: -margin, y: -margin, ...size, fill: colour('panel') }),
+    names,
+    element('svg', { x: left, width: layout.width, height }, `\n${plot}\n`),
+    element('text', { y: height + 18, 'font-size': fontSize, fill: colour('soft') }, escapeXml(diagramKey)),
+  ];
+  const root = { xmlns: 'http://www.w3.org/2000/svg', viewBox: `${-margin} ${-margin} ${size.width} ${size.height}` };
+  return element('svg', { ...root, 'font-family': 'system-ui, sans-serif' }, `\n${content.join('\n')}\n`);
+}

@@ -1,0 +1,166 @@
+/** Draws a step diagram as SVG. An arrow has the colour of its sender. Lengths are in pixels. */
+import { type Attributes, element, escapeXml } from '../exports/markup.ts';
+import { type Box, createLabelPlacer, type Line, textWidth, xAt } from './labels.ts';
+import type { Lane, Layout, PlacedArrow, PlacedBar, PlacedMark } from './types.ts';
+
+export interface DrawingStyle {
+  /** Resolves the name of a CSS variable, such as `soft`. */
+  readonly colour: (name: string) => string;
+  /** The lanes spread over this height, within the limits of `laneHeights`. */
+  readonly height: number;
+  readonly fontSize: number;
+}
+
+/** The names of the lanes are separate, so that a page can scroll the plot beside them. Both are the content of an `svg` element. */
+export interface Drawing {
+  readonly names: string;
+  readonly plot: string;
+  readonly height: number;
+}
+
+/** In multiples of the font size. */
+const laneHeights = { min: 1.2, max: 6 };
+
+export const namesWidthOf = (lanes: readonly Lane[], fontSize: number): number =>
+  Math.ceil(Math.max(0, ...lanes.map(({ label }) => textWidth(label, fontSize + 1)))) + 12;
+
+export function drawStepDiagram(layout: Layout, { colour, height: availableHeight, fontSize }: DrawingStyle): Drawing {
+  const { lanes, width, arrows, marks, bars, headings, times } = layout;
+  const textHeight = fontSize + 1;
+  // Without headings, the texts of the marks need space above the first lane and below the last.
+  const top = headings === undefined ? textHeight + 10 : 2 * textHeight + 8;
+  const bottom = (headings === undefined ? textHeight + 10 : 10) + (times === undefined ? 0 : textHeight + 4);
+  const gaps = Math.max(1, lanes.length - 1);
+  const laneHeight = Math.max(laneHeights.min * fontSize, Math.min(laneHeights.max * fontSize, (availableHeight - top - bottom) / gaps));
+  const height = Math.floor(top + laneHeight * gaps + bottom);
+  const yOf = (node: number): number => top + laneHeight * lanes.findIndex(({ id }) => id === node);
+  const colourOf = (node: number): string => {
+    const hue = lanes.find(({ id }) => id === node)?.hue;
+    return colour(hue === undefined ? 'text' : `hue-${hue}`);
+  };
+  const lineOf = ({ from, to, fromX, toX }: PlacedArrow): Line => ({ x1: fromX, y1: yOf(from), x2: toX, y2: yOf(to) });
+  const place = createLabelPlacer(arrows.map(lineOf), width);
+  const boxOf = (text: string, x: number, y: number): Box => ({ x, y, width: textWidth(text, fontSize), height: textHeight });
+
+  function drawText(text: string, { x, y }: Pick<Box, 'x' | 'y'>, fill: string, more: Attributes = {}): string {
+    const halo = { stroke: colour('panel'), 'stroke-width': 3, 'paint-order': 'stroke' };
+    return element('text', { x, y: y + 0.36 * fontSize, 'font-size': fontSize, 'text-anchor': 'middle', fill, ...halo, ...more }, escapeXml(text));
+  }
+
+  /** Writes a text above or below a lane. `side` is -1 if above is better. */
+  function labelLane(text: string, x: number, node: number, side: 1 | -1, fill: string, more: Attributes = {}): string {
+    if (text === '') return '';
+    const shift = textWidth(text, fontSize) / 2;
+    const at = (direction: number, dx: number): Box => boxOf(text, x + dx, yOf(node) + direction * (textHeight / 2 + 5));
+    return drawText(text, place([at(side, 0), at(-side, 0), at(side, -shift), at(-side, -shift), at(side, shift), at(-side, shift)]), fill, more);
+  }
+
+  function drawLane({ id }: Lane): string {
+    const downs = bars.filter(({ node, kind }) => node === id && kind === 'down').toSorted((a, b) => a.fromX - b.fromX);
+    const ends = [0, ...downs.flatMap(({ fromX, toX }) => [fromX, toX]), width];
+    const d = ends.map((x, i) => (i % 2 === 0 ? `M${x.toFixed(1)} ${yOf(id).toFixed(1)}` : `H${x.toFixed(1)}`)).join('');
+    return element('path', { d, stroke: colour('soft'), 'stroke-opacity': 0.45 });
+  }
+
+  function drawBar({ node, kind, fromX, toX }: PlacedBar): string {
+    const style =
+      kind === 'down' ? { stroke: colour('bad'), 'stroke-dasharray': '2 5' } : { stroke: colourOf(node), 'stroke-width': kind === 'leads' ? 5 : 9 };
+    return element('line', { class: kind, x1: fromX, y1: yOf(node), x2: toX, y2: yOf(node), ...style });
+  }
+
+  function labelBar({ node, kind, fromX, toX, text = '' }: PlacedBar): string {
+    const x = kind === 'leads' ? Math.max((fromX + toX) / 2, toX - textWidth(text, fontSize) / 2 - 4) : (fromX + toX) / 2;
+    return labelLane(text, x, node, -1, kind === 'down' ? colour('bad') : colourOf(node), { 'font-weight': 700 });
+  }
+
+  function drawMark({ node, x, kind, text, isFaint }: PlacedMark): string {
+    const y = yOf(node);
+    if (kind === 'step') return element('circle', { cx: x, cy: y, r: 3.5, fill: isFaint ? colour('soft') : colourOf(node) });
+    if (kind === 'crash') return element('path', { d: crossAt(x, y, 6), stroke: colour('bad'), 'stroke-width': 2.5 });
+    const box = place([{ ...boxOf(text, x, y), width: waitWidthOf(text, fontSize), height: textHeight + 6 }]);
+    const frame = { x: box.x - box.width / 2, y: y - box.height / 2, width: box.width, height: box.height, rx: box.height / 2 };
+    const ink = colour(isFaint ? 'soft' : 'text');
+    return element('rect', { ...frame, fill: colour('panel'), stroke: isFaint ? ink : colourOf(node) }) + drawText(text, box, ink, { class: 'wait' });
+  }
+
+  function labelMark({ node, x, kind, text, effect = '', isFaint }: PlacedMark): string {
+    if (kind === 'wait') return '';
+    const fill = colour(kind === 'crash' ? 'bad' : isFaint ? 'soft' : 'text');
+    return labelLane(text, x, node, -1, fill) + labelLane(effect, x, node, 1, colour('text'), { 'font-weight': 700 });
+  }
+
+  /** The places directly beside an arrow, in each gap between two lanes that it crosses. */
+  function placesBeside(arrow: PlacedArrow): readonly Box[] {
+    const line = lineOf(arrow);
+    const crossed = Math.max(1, Math.round(Math.abs(line.y2 - line.y1) / laneHeight));
+    const offsets = laneHeight > 3 * textHeight ? [0.5, 0.27, 0.73] : [0.5];
+    return offsets.flatMap((offset) =>
+      Array.from({ length: crossed }, (_, i) => line.y2 + ((line.y1 - line.y2) * (i + offset)) / crossed).flatMap((y) => {
+        const ends = [xAt(line, y - textHeight / 2), xAt(line, y + textHeight / 2)];
+        const distance = textWidth(arrow.label, fontSize) / 2 + 2;
+        return [boxOf(arrow.label, Math.max(...ends) + distance, y), boxOf(arrow.label, Math.min(...ends) - distance, y)];
+      }),
+    );
+  }
+
+  /** The arrows of a broadcast share one label. */
+  function labelArrow(arrow: PlacedArrow): string {
+    const broadcast = arrows.filter(({ from, fromX, label }) => from === arrow.from && fromX === arrow.fromX && label === arrow.label);
+    if (arrow.label === '' || broadcast[0] !== arrow) return '';
+    const [first, ...others] = broadcast.flatMap(placesBeside);
+    if (first === undefined) return '';
+    const style = { class: 'message-name', 'font-weight': arrow.isFaint ? 400 : 700 };
+    return drawText(arrow.label, place([first, ...others]), arrow.isFaint ? colour('soft') : colourOf(arrow.from), style);
+  }
+
+  function drawArrow(arrow: PlacedArrow): string {
+    const { x1, y1, x2, y2 } = lineOf(arrow);
+    const { outcome, isFaint, title } = arrow;
+    const [dx, dy] = [x2 - x1, y2 - y1];
+    const distance = Math.sqrt(dx * dx + dy * dy) || 1;
+    const length = distance - 2;
+    const stroke = isFaint ? colour('soft') : colourOf(arrow.from);
+    const shaft = element('line', { x2: length - 4, ...(outcome !== 'received' && { 'stroke-dasharray': '4 3' }) });
+    const head =
+      outcome === 'lost'
+        ? element('circle', { cx: length + 2, r: 3, fill: colour('panel') })
+        : element('path', { d: `M${length.toFixed(1)} 0l-8 -3.2v6.4z`, fill: stroke, stroke: 'none' });
+    const transform = `matrix(${[dx / distance, dy / distance, -dy / distance, dx / distance, x1, y1].map((n) => +n.toFixed(4)).join(' ')})`;
+    const style = { stroke, 'stroke-width': outcome === 'received' ? 1.6 : 1.1, opacity: isFaint ? 0.5 : 1 };
+    return element(
+      'g',
+      { class: `message ${outcome}`, transform, ...style },
+      `${title ? element('title', {}, escapeXml(title)) : ''}${shaft}${head}`,
+    );
+  }
+
+  const plot = [
+    ...lanes.map(drawLane),
+    ...bars.map(drawBar),
+    ...arrows.map(drawArrow),
+    ...marks.map(drawMark),
+    ...marks.map(labelMark),
+    ...bars.map(labelBar),
+    ...arrows.map(labelArrow),
+    ...(headings ?? []).flatMap(({ fromX, toX, text }) => [
+      drawText(text, { x: (fromX + toX) / 2, y: textHeight / 2 + 1 }, colour('text'), { class: 'heading', 'font-weight': 600 }),
+      element('path', { d: `M${fromX.toFixed(1)} ${textHeight + 9}v-4H${toX.toFixed(1)}v4`, stroke: colour('soft'), fill: 'none' }),
+    ]),
+    ...(times ?? []).flatMap(({ x, text, isViolation }) => [
+      isViolation ? element('line', { x1: x, x2: x, y2: height - textHeight - 4, stroke: colour('bad'), 'stroke-dasharray': '4 3' }) : '',
+      drawText(text, { x, y: height - textHeight / 2 - 1 }, colour(isViolation ? 'bad' : 'soft')),
+    ]),
+  ];
+  const nameStyle = { 'text-anchor': 'start', 'font-size': fontSize + 1, 'font-weight': 600 };
+  return {
+    names: lanes.map(({ id, label }) => drawText(label, { x: 0, y: yOf(id) }, colourOf(id), nameStyle)).join('\n'),
+    plot: plot.filter((part) => part !== '').join('\n'),
+    height,
+  };
+}
+
+/** The width of the frame around the text of a wait. */
+export const waitWidthOf = (text: string, fontSize: number): number => textWidth(text, fontSize) + 14;
+
+const crossAt = (x: number, y: number, size: number): string =>
+  `M${(x - size).toFixed(1)} ${(y - size).toFixed(1)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`;

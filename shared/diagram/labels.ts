@@ -1,0 +1,50 @@
+/** Finds free places for the labels of a step diagram. Lengths are in pixels. */
+
+/** Estimates the width of a text. The estimate is large enough for the usual sans-serif fonts. */
+export const textWidth = (text: string, fontSize: number): number =>
+  [...text].reduce((width, character) => width + (/[A-Z]/.test(character) ? 0.72 : /[ ,.:[\]()ilt]/.test(character) ? 0.37 : 0.66), 0) * fontSize;
+
+export interface Line {
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+}
+
+/** `x` and `y` are the centre. */
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The horizontal position of a line at the height `y`, or of its nearer end. */
+export const xAt = ({ x1, y1, x2, y2 }: Line, y: number): number => x1 + (x2 - x1) * Math.min(1, Math.max(0, (y - y1) / (y2 - y1 || 1)));
+
+function crosses(line: Line, { x, y, width, height }: Box): boolean {
+  const [top, bottom] = [y - height / 2, y + height / 2];
+  if (Math.max(line.y1, line.y2) <= top || Math.min(line.y1, line.y2) >= bottom) return false;
+  const ends = [xAt(line, top), xAt(line, bottom)];
+  return Math.max(...ends) > x - width / 2 && Math.min(...ends) < x + width / 2;
+}
+
+const overlaps = (a: Box, b: Box): boolean => Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 3 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
+
+/** A label on top of another cannot be read, so that costs more than this many lines behind a label. */
+const overlapCost = 100;
+
+/** Returns a function that takes the first of some places that covers least, moved inside the diagram. Later labels avoid that place. */
+export function createLabelPlacer(lines: readonly Line[], width: number): (places: readonly [Box, ...Box[]]) => Box {
+  const taken: Box[] = [];
+  const costOf = (box: Box): number =>
+    lines.filter((line) => crosses(line, box)).length + overlapCost * taken.filter((other) => overlaps(other, box)).length;
+  return (places) => {
+    const { box } = places
+      .map((place) => ({ ...place, x: Math.max(place.width / 2, Math.min(width - place.width / 2, place.x)) }))
+      .map((place) => ({ box: place, cost: costOf(place) }))
+      .reduce((best, next) => (next.cost < best.cost ? next : best));
+    taken.push(box);
+    return box;
+  };
+}

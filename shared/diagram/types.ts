@@ -1,0 +1,79 @@
+/**
+ * A step diagram: a space-time diagram as in a textbook. It keeps the order of the steps but not their distances. A message takes milliseconds and a
+ * time-out takes seconds, so on a linear time axis the arrows would be too short for their labels.
+ *
+ * Times are in microseconds of true time, and lengths are in pixels.
+ */
+
+/** The horizontal line of one node. `hue` selects the node's colour: 3 is `hue-3`. */
+export interface Lane {
+  readonly id: number;
+  readonly label: string;
+  readonly hue?: number | undefined;
+}
+
+export interface Arrow {
+  readonly from: number;
+  readonly to: number;
+  readonly sentUs: number;
+  readonly endUs: number;
+  readonly label: string;
+  /** A `late` message is still on its way at the end of the diagram. */
+  readonly outcome: 'received' | 'lost' | 'late';
+  readonly isFaint?: boolean | undefined;
+}
+
+/** Something that happens on one node. The time of a `wait` is its end. */
+export interface Mark {
+  readonly node: number;
+  readonly atUs: number;
+  readonly text: string;
+  readonly kind: 'step' | 'crash' | 'wait';
+  readonly isFaint?: boolean | undefined;
+}
+
+/** A state of one node. Without `untilUs`, it lasts to the end of the diagram. */
+export interface Bar {
+  readonly node: number;
+  readonly fromUs: number;
+  readonly untilUs?: number | undefined;
+  readonly kind: 'down' | 'leads' | 'inside';
+  readonly text?: string | undefined;
+}
+
+export interface StepDiagram {
+  readonly lanes: readonly Lane[];
+  readonly arrows: readonly Arrow[];
+  readonly marks: readonly Mark[];
+  readonly bars: readonly Bar[];
+}
+
+/** The horizontal extent of a part of the diagram. */
+export interface Extent {
+  readonly fromX: number;
+  readonly toX: number;
+}
+
+export interface PlacedArrow extends Extent, Omit<Arrow, 'sentUs' | 'endUs'> {
+  /** The tooltip. */
+  readonly title?: string;
+}
+/** `text` goes above the lane, and `effect` below it. */
+export interface PlacedMark extends Omit<Mark, 'atUs'> {
+  readonly x: number;
+  readonly effect?: string;
+}
+export interface PlacedBar extends Extent, Omit<Bar, 'fromUs' | 'untilUs'> {}
+
+/** A step diagram whose parts have their horizontal positions. */
+export interface Layout {
+  readonly lanes: readonly Lane[];
+  readonly width: number;
+  readonly arrows: readonly PlacedArrow[];
+  readonly marks: readonly PlacedMark[];
+  readonly bars: readonly PlacedBar[];
+  /** Texts above the lanes. Each names what lies below it. */
+  readonly headings?: readonly (Extent & { readonly text: string })[];
+  /** Texts below the lanes. The one of a violation also gets a vertical line. */
+  readonly times?: readonly { readonly x: number; readonly text: string; readonly isViolation?: boolean }[];
+}
