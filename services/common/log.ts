@@ -19,6 +19,13 @@ export function createLog(name: string, level: string, format: LogFormat): Logge
   return pino(options, new Printer(1, undefined, format === 'text' ? formatLogLine : undefined));
 }
 
+/**
+ * The level of a routine entry, such as a connection that opens or closes. Programs read the JSON format and rely on the entry at `level`. People
+ * read the text format, where such entries would hide the algorithms.
+ */
+export const routineLevel = <Level extends 'info' | 'warn'>(format: LogFormat, level: Level): Level | 'debug' =>
+  format === 'json' ? level : 'debug';
+
 const throttleMs = 10_000;
 
 /**

@@ -42,7 +42,8 @@ export interface CollectorOptions {
   /** Frames are decoded on its ticks. Without it, they are decoded at once. */
   readonly ticker?: Pick<Ticker, 'onTick'>;
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
-  debug?(fields: Readonly<Record<string, unknown>>, message: string): void;
+  /** Logs a routine warning: a connection to a node has closed. */
+  logLostConnection?(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Called when a node has connected or reconnected and can receive commands. */
   onConnected?(node: NodeRecord): void;
 }
@@ -73,7 +74,7 @@ const maxBacklogChars = 8 * 1024 * 1024;
 const maxCharsPerWatermark = 1024 * 1024;
 
 export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, options: CollectorOptions): Collector {
-  const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, ticker, warn, debug, onConnected } = options;
+  const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, ticker, warn, logLostConnection, onConnected } = options;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
   const dialler = createNodeDialler(cluster, identity, pingMs);
   const roles = rolesOf(cluster);
@@ -140,7 +141,10 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
       if (connections.get(node) === socket) {
         connections.delete(node);
         if (!isClosed)
-          debug?.({ peer: node.name, code }, `lost the connection to ${node.name}: ${sanitise(closeReason ?? String(reason)) || 'it was closed'}`);
+          logLostConnection?.(
+            { peer: node.name, code },
+            `lost the connection to ${node.name}: ${sanitise(closeReason ?? String(reason)) || 'it was closed'}`,
+          );
         monitor.handleDisconnect(node, false);
       }
       if (!isClosed) scheduleReconnect(() => connect(peer, node, failures), backoffMs(failures, random, clusterBackoff));

@@ -11,7 +11,7 @@ import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
 import { tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
-import { createLog } from '../common/log.ts';
+import { createLog, routineLevel } from '../common/log.ts';
 import { startProcessMetrics } from '../common/metrics/process.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
@@ -66,7 +66,7 @@ async function run(config: Config): Promise<void> {
     pingMs: config.pingMs,
     ticker,
     warn: (fields, message) => log.warn(fields, message),
-    debug: (fields, message) => log.debug(fields, message),
+    logLostConnection: (fields, message) => log[routineLevel(config.logFormat, 'warn')](fields, message),
     onConnected: (node) => void links.syncNode(node),
   });
   const links = new LinkFaults(monitor, collector.sendCommand, nowUs);

@@ -5,7 +5,7 @@ import { ProgramError } from '../../shared/program/process.ts';
 import { readConfig } from '../common/config/node-config.ts';
 import { tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
-import { createLog } from '../common/log.ts';
+import { createLog, routineLevel } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
 import { waitWhileKilled } from './control/kill-marker.ts';
@@ -67,7 +67,7 @@ node.server.once('error', (error: NodeJS.ErrnoException) => {
 });
 node.server.listen(port, config.listenHost, () => {
   node.server.removeAllListeners('error').on('error', (error) => log.error({ error: error.message }, `HTTP server error: ${error.message}`));
-  log.debug({ port }, `listens on ${config.listenHost}:${port}`);
+  log[routineLevel(config.logFormat, 'info')]({ port }, `listens on ${config.listenHost}:${port}`);
   reportReady();
 });
 

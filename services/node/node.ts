@@ -19,7 +19,7 @@ import type { Config } from '../common/config/node-config.ts';
 import { type NodeCommand, parseNodeCommand } from '../common/control/commands.ts';
 import { FirstSamples } from '../common/first-samples.ts';
 import { initTrueTime } from '../common/host-clock.ts';
-import { createLogThrottle, type Logger, sanitise } from '../common/log.ts';
+import { createLogThrottle, type Logger, routineLevel, sanitise } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import { startProcessMetrics } from '../common/metrics/process.ts';
 import { createAcceptor, type HandshakeFailure, type Identity, runHandshake, SeenNonces } from '../common/net/handshake.ts';
@@ -122,11 +122,12 @@ export function startNode(
   const identity: Identity = { key: config.key, cluster: fingerprint(cluster), id: self.id, incarnation: restored.incarnation };
   const history = new History();
   const ticker = new Ticker();
-  const logEvent = eventLogger(log, nameOf, config.node.berkeley.average);
+  const logEvent = eventLogger(log, nameOf, config.node.berkeley.average, config.logFormat);
   const throttle = createLogThrottle();
   const mutexTracker = new MutexTracker(config.node.mutex);
   const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log });
   const superseded = Promise.withResolvers<string>();
+  const connectionLevel = routineLevel(config.logFormat, 'info');
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
     onFrame(from, frame, arrived) {
       if (frame.type !== 'line') return runtime.receive(from, frame, arrived);
@@ -134,12 +135,12 @@ export function startNode(
       runtime.setPeerSegment(from, frame.line);
     },
     onConnected(peer, isReconnect) {
-      log.debug({ peer: peer.name }, `connected to ${peer.name}`);
+      log[connectionLevel]({ peer: peer.name }, `connected to ${peer.name}`);
       if (isReconnect) meters.add({ metric: 'lockstep_peer_reconnects_total', labels: {}, value: 1 });
       runtime.handleConnected(peer.id);
     },
     onDisconnected(peer, reason) {
-      log.debug({ peer: peer.name }, `lost the connection to ${peer.name}: ${sanitise(reason)}`);
+      log[connectionLevel]({ peer: peer.name }, `lost the connection to ${peer.name}: ${sanitise(reason)}`);
       nodeMetrics.onDisconnected(peer);
       runtime.handleDisconnected(peer.id);
     },

@@ -8,7 +8,7 @@
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { fullNameOf } from '../../../shared/model/message-names.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
-import type { Logger } from '../../common/log.ts';
+import type { LogFormat, Logger } from '../../common/log.ts';
 import { describeMessage, isCorrection, isElectionMessage, lineOf } from './log-lines.ts';
 import type { NameOf } from './log-reasons.ts';
 
@@ -19,7 +19,7 @@ interface Broadcast {
 }
 
 /** Returns the function to call with each event. `average` is the configured averaging method of the Berkeley algorithm. */
-export function eventLogger(log: Logger, nameOf: NameOf, average: string): (event: HistoryEvent) => void {
+export function eventLogger(log: Logger, nameOf: NameOf, average: string, format: LogFormat): (event: HistoryEvent) => void {
   let wasCorrected = false;
   const suspects = new Set<number>();
   const explainFirstRound = firstRoundExplainer(nameOf);
@@ -47,7 +47,7 @@ export function eventLogger(log: Logger, nameOf: NameOf, average: string): (even
     // Three in four events are messages, and they have no other line above level debug.
     if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
     if (!wasCorrected) for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
-    const { level, text } = lineOf(event, { nameOf, average, wasCorrected, suspects });
+    const { level, text } = lineOf(event, { nameOf, average, format, wasCorrected, suspects });
     wasCorrected ||= isCorrection(event);
     if (event.kind === 'heartbeat.suspected') suspects.add(event.peer);
     if (event.kind === 'heartbeat.trusted') suspects.delete(event.peer);

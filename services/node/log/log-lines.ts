@@ -8,6 +8,7 @@ import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/model/message-names.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import type { FencingToken } from '../../../shared/protocol.ts';
+import { type LogFormat, routineLevel } from '../../common/log.ts';
 import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
 import { describeReason, isLeaderChange, type NameOf } from './log-reasons.ts';
 
@@ -21,6 +22,7 @@ export interface LineContext {
   readonly nameOf: NameOf;
   /** The configured averaging method of the Berkeley algorithm. */
   readonly average: string;
+  readonly format: LogFormat;
   /** Whether the clock has been corrected since this process started. */
   readonly wasCorrected: boolean;
   /** The peers that this node suspected before the event. */
@@ -109,13 +111,13 @@ const readingFailures = {
   'server-not-synchronized': 'that clock is not synchronised yet',
 } as const;
 
-function clockLine(event: HistoryEvent, { nameOf, average, wasCorrected }: LineContext): LogLine | undefined {
+function clockLine(event: HistoryEvent, { nameOf, average, format, wasCorrected }: LineContext): LogLine | undefined {
   if (isCorrection(event)) return correctionLine(event, wasCorrected);
   switch (event.kind) {
     case 'clock.status': {
       if (event.status === 'synchronized') return info('clock is synchronized');
       const text = `clock is ${event.status === 'unknown' ? 'not synchronized' : event.status}: ${describeReason(event.why, nameOf)}`;
-      return isLeaderChange(event.why) ? debug(text) : info(text);
+      return isLeaderChange(event.why) ? { level: routineLevel(format, 'info'), text } : info(text);
     }
     case 'berkeley.round-finished':
       if (event.rule !== 'median' || event.rule === average) return undefined;

@@ -11,10 +11,10 @@ const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const nameOf = (id) => names[id - 1] ?? 'other';
 const term = { number: 2, node: 5, incarnation: 7 };
 
-async function logOf(events, { level = 'info', average = 'gamma' } = {}) {
+async function logOf(events, { level = 'info', average = 'gamma', format = 'text' } = {}) {
   const lines: Record<string, never>[] = [];
   const log = pino({ level, formatters: { level: (label) => ({ level: label }) } }, { write: (line) => lines.push(JSON.parse(line)) });
-  const logEvent = eventLogger(log, nameOf, average);
+  const logEvent = eventLogger(log, nameOf, average, format);
   for (const event of events) logEvent({ node: 1, ...event });
   await Promise.resolve();
   return lines;
@@ -57,6 +57,12 @@ it.each([
     'warn accepted a stale write from master with token 2/3, because fencing is off',
   ],
 ])('logs %o', async (event, expected) => expect(await sentences([event], { level: 'debug' })).toEqual([expected]));
+
+it('logs the status of a clock after a change of leader at level info in JSON, and not in text', async () => {
+  const event = { kind: 'clock.status', status: 'free-running', why: withLeader(initialSyncState, 5 as never, term as never, 1 as never).why };
+  expect(await logOf([event], { format: 'json' })).toMatchObject([{ level: 'info', event: 'clock.status' }]);
+  expect(await logOf([event], { format: 'text' })).toEqual([]);
+});
 
 it('puts the kind in the key `event`, and at level debug the whole event', async () => {
   const events = [{ kind: 'node.stopped', how: 'left' }, sent(2, 'berkeley.poll')];
