@@ -28,6 +28,12 @@ export async function expectFullyReadable(path: string) {
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line));
+  // From version 3 on, the first line also has the marker and the run record, which are not part of its event.
+  const { format: _, version, eventCount: __, run, ...first } = stored[0];
+  if (version !== undefined) {
+    stored[0] = first;
+    expect(parseHistory(text)).toMatchObject({ version, run });
+  }
   // A migration may add fields and rename a kind of message, and must keep every other value.
   const renamed = stored.map((event) =>
     event.message?.kind === 'mutex.census' ? { ...event, message: { ...event.message, kind: 'mutex.locate' } } : event,

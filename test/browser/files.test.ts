@@ -4,13 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
+import { recordsOf, releasedPath as released } from '../interface/records.ts';
 import { parseHistory } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
+import { codeViewOf } from './code-view.ts';
 import { startLab } from './lab.ts';
 import { serveSite } from './site.ts';
 
-const released = (name) => join(import.meta.dirname, '../fixtures/released', name);
 const longTimeout = { timeout: 60_000 };
 
 let site;
@@ -43,11 +44,12 @@ async function saveHistory(page, format = 'JSONL') {
   return path;
 }
 
-it('opens the histories of both releases, also in UTF-16', async () => {
+it('opens the histories of every release, also in UTF-16', async () => {
   const page = await open(`${site.url}#view=lab`);
   const files = [
     ['0913cc4/history-mutual-exclusion.jsonl', 'utf8', 'bully, central-lease', /all \d+ invariants held/],
     ['86be207/history-saved-by-page.jsonl', 'utf16le', 'bully', /kmc follows tapmi.*tapmi crashed/],
+    ['6ff4177/history-saved-by-page.jsonl', 'utf8', 'bully, central-lease', /all \d+ invariants held/],
   ];
   for (const [i, [name, encoding, algorithms, outcome]] of files.entries()) {
     const buffer = Buffer.from(`\ufeff${readFileSync(released(name), 'utf8')}`, encoding);
@@ -70,6 +72,31 @@ it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   const saved = JSON.parse(decodeURIComponent((await link.getAttribute('href')).replace('data:application/json,', '')));
   const { scenario, edits } = JSON.parse(readFileSync(released('86be207/saved-run.json'), 'utf8'));
   expect(saved).toMatchObject({ format: 'lockstep-run', version: 2, scenario, edits });
+});
+
+it('opens a URL of 0.2.0 with its changes', async () => {
+  const page = await open(site.url + readFileSync(released('6ff4177/share-address.txt'), 'utf8').trim());
+  await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
+  await page.locator('.share .soft', { hasText: /the same run|recorded with 0\.2\.0/ }).waitFor();
+});
+
+it('opens the text that the editor of 0.2.0 saved, which still passes', async () => {
+  const stored = JSON.parse(readFileSync(released('6ff4177/editor-local-storage.json'), 'utf8'));
+  const page = await open('about:blank');
+  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+  await page.goto(`${site.url}#view=code`);
+  const code = codeViewOf(page);
+  expect(await code.download('bully.mjs')).toBe(stored['lockstep.code.bully.javascript']);
+  expect(await code.check()).toMatch(/All 6 stages passed/i);
+
+  // The saved assignment is also the default, so only another choice shows that the editor uses the recorded keys.
+  await code.choose('ring', 'Python');
+  await code.write('pass');
+  for (const { recorded } of recordsOf('localStorageKeys')) {
+    const keys = recorded.map((key) => key.replace('ASSIGNMENT.LANGUAGE', 'ring.python'));
+    const read = () => page.evaluate((names) => names.map((name) => localStorage.getItem(name)), keys);
+    await expect.poll(read).toEqual(['ring', 'python', 'pass']);
+  }
 });
 
 it('explains a URL of a later version, and leaves it in the address bar', async () => {

@@ -1,4 +1,4 @@
-/** Containers are restarted with their volumes kept: after an upgrade from release 0.1.0 to this checkout, and with fewer members. */
+/** Containers are restarted with their volumes kept: after an upgrade from each release to this checkout, and with fewer members. */
 import { execFile } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -14,7 +14,6 @@ import { choosePorts } from '../../services/lab/launcher/ports.ts';
 import { compareTerms, compareTokens, type Register, type Term } from '../../shared/protocol.ts';
 import { eventually } from './cluster.ts';
 
-const RELEASE = '86be207';
 const MINUTE = 60_000;
 const FIVE = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const TEN = [...FIVE, 'p6', 'p7', 'p8', 'p9', 'p10'];
@@ -33,7 +32,11 @@ interface Build {
   readonly tag: string;
   readonly options?: readonly string[];
 }
-const released: Build = { folder: join(scratch, RELEASE), tag: `upgrade-${process.pid}-${RELEASE}` };
+/** `stateVersion` is the version in the marker of a state file. Release 0.1.0 writes no marker. */
+const releases = [
+  { version: '0.1.0', commit: '86be207', stateVersion: undefined },
+  { version: '0.2.0', commit: '6ff4177', stateVersion: 3 },
+].map((release) => ({ ...release, folder: join(scratch, release.commit), tag: `upgrade-${process.pid}-${release.commit}` }));
 const current: Build = { folder: root, tag: `upgrade-${process.pid}` };
 const ten: Build = { ...current, options: ['--profile', 'ten', '--env-file', 'ten.env'] };
 
@@ -56,15 +59,15 @@ async function compose({ folder, tag, options = [] }: Build, ...args: readonly s
   return (await run('docker', command, { cwd: folder, env: { ...env, LOCKSTEP_VERSION: tag }, maxBuffer: 32 << 20 })).stdout;
 }
 
-async function extractRelease(): Promise<void> {
-  await run('git', ['cat-file', '-e', `${RELEASE}^{commit}`], { cwd: root }).catch((cause) => {
+async function extractRelease({ version, commit, folder }: (typeof releases)[number]): Promise<void> {
+  await run('git', ['cat-file', '-e', `${commit}^{commit}`], { cwd: root }).catch((cause) => {
     const remedy = 'Run it in a full Git clone; in a shallow one, run `git fetch --unshallow` first.';
-    throw new Error(`The upgrade test needs commit ${RELEASE} (release 0.1.0), and Git does not find it in ${root}. ${remedy}`, { cause });
+    throw new Error(`The upgrade test needs commit ${commit} (release ${version}), and Git does not find it in ${root}. ${remedy}`, { cause });
   });
   const archive = join(scratch, 'release.tar');
-  mkdirSync(released.folder);
-  await run('git', ['archive', '--output', archive, RELEASE], { cwd: root });
-  await run('tar', ['-xf', archive, '-C', released.folder]);
+  mkdirSync(folder);
+  await run('git', ['archive', '--output', archive, commit], { cwd: root });
+  await run('tar', ['-xf', archive, '-C', folder]);
 }
 
 interface StateFile {
@@ -136,8 +139,8 @@ function expectProgress(before: (name: string) => StateFile, after: (name: strin
 const built: Build[] = [];
 
 beforeAll(async () => {
-  await extractRelease();
-  for (const build of [released, current]) {
+  for (const release of releases) await extractRelease(release);
+  for (const build of [...releases, current]) {
     await compose(build, 'build', '--quiet');
     built.push(build);
   }
@@ -150,14 +153,14 @@ afterAll(async () => {
   rmSync(scratch, { recursive: true, force: true });
 }, 3 * MINUTE);
 
-test(
-  'terms, register and fencing tokens continue after an upgrade from release 0.1.0',
-  async () => {
+test.each(releases)(
+  'terms, register and fencing tokens continue after an upgrade from release $version',
+  async (released) => {
     await compose(released, 'up', '--detach', ...FIVE, ...OTHERS);
     await waitForWrites(FIVE);
     await switchLocks(FIVE);
     const before = await stopAndRead(released, FIVE);
-    expect(before('ledger').version).toBeUndefined();
+    expect(before('ledger').version).toBe(released.stateVersion);
     expect(before('ledger').register.generation).toBeGreaterThanOrEqual(2);
 
     await startFrom(before('ledger').register, current, FIVE);
@@ -183,12 +186,13 @@ test(
   10 * MINUTE,
 );
 
-test(
-  'a cluster of release 0.1.0 keeps writing while it is upgraded node by node',
-  async () => {
+test.each(releases)(
+  'a cluster of release $version keeps writing while it is upgraded node by node',
+  async (released) => {
     await compose(released, 'up', '--detach', ...FIVE, ...OTHERS);
     let { term } = await waitForWrites(FIVE);
-    for (const name of ['kmc', 'ledger', 'master']) {
+    const upgraded = ['kmc', 'ledger', 'master'];
+    for (const name of upgraded) {
       const incarnationOf = ({ nodes }: StateView) => nodes.find((node) => node.name === name)?.incarnation ?? 0;
       const before = await fetchState(endpoint);
       await compose(current, 'up', '--detach', '--no-deps', name);
@@ -201,7 +205,7 @@ test(
     await switchLocks(FIVE);
     expect((await fetchState(endpoint)).verdicts.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     const files = await stopAndRead(current, FIVE);
-    expect([...FIVE, 'ledger'].filter((name) => files(name).version === 3)).toEqual(['kmc', 'master', 'ledger']);
+    for (const name of [...FIVE, 'ledger']) expect(files(name).version, name).toBe(upgraded.includes(name) ? 3 : released.stateVersion);
   },
   10 * MINUTE,
 );

@@ -26,6 +26,7 @@ async function checkOut(commit) {
 const releases = [
   { commit: '0913cc4', scenarios: 46, hasTodaysEvents: false },
   { commit: '86be207', scenarios: 57, hasTodaysEvents: true },
+  { commit: '6ff4177', scenarios: 57, hasTodaysEvents: true },
 ];
 
 it.for(releases)('opens the history of every scenario of $commit', { timeout: 900_000 }, async ({ commit, scenarios: count, hasTodaysEvents }) => {
@@ -37,7 +38,7 @@ it.for(releases)('opens the history of every scenario of $commit', { timeout: 90
     const { verdicts } = await run('run', name, '--history', path);
     await expectFullyReadable(path);
     if (!hasTodaysEvents) continue;
-    // With its scenario, a version 2 history shows the same violations as it did then.
+    // With its scenario, a history of version 2 or later shows the same violations as it did then.
     const violations = (found) =>
       found.flatMap(({ rule, verdict }) => (['holds', 'at-risk'].includes(verdict) ? [] : [`${name} ${rule} ${verdict}`]));
     expect(violations(JSON.parse((await lockstep('replay', path, '--of', name, '--json')).out).verdicts)).toEqual(violations(verdicts));

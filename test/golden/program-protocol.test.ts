@@ -17,6 +17,10 @@ const limits = {
 };
 const record = { ...describeProtocol(conversations), version: 1, limits };
 
+it('has the record that release 0.2.0 wrote', () => {
+  expect(read('program-protocol/1.txt')).toBe(read('../fixtures/released/6ff4177/program-protocol-1.txt'));
+});
+
 it('still sends every recorded input, and accepts every recorded action', () => {
   expect(missingFromProtocol(record)).toEqual([]);
 });

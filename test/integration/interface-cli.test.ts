@@ -1,8 +1,10 @@
 /** The output and exit codes of commands that need no cluster, compared with the record of each release. */
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import { inTemporaryFolder, quickCommandLines, run } from '../interface/cli.ts';
+import { inTemporaryFolder, quickCommandLines, run, start } from '../interface/cli.ts';
 import { assertKeepsJsonKeys } from '../interface/json-output.ts';
 import { assertNothingMissing, missingFrom, recordsOf } from '../interface/records.ts';
 import { composeVariables } from '../interface/variables.ts';
@@ -16,12 +18,20 @@ describe('exit codes', () => {
     writeFileSync(join(folder, 'scenario.json'), JSON.stringify(scenario));
     return run('run scenario.json', {}, folder);
   };
+  const interruptCluster = async () => {
+    const child = start('up --nodes 1 --port-base 0 --console-port 0 --json');
+    const finished = Promise.all([once(child, 'close'), text(child.stderr)]);
+    child.stdout.once('data', () => child.kill('SIGINT'));
+    const [[code], err] = await finished;
+    return { code, err };
+  };
   /** A command for each recorded meaning. */
   const examples = {
     held: () => run('run lab-sheet-average'),
     'did not hold': () => inTemporaryFolder(unmetExpectation),
     'wrong usage': () => run('run lab-sheet-average --no-such-flag'),
     'cannot start as configured': () => run('up --port-base 0 --console-port 0', { ELECTION: 'ring', MODE: 'safe' }),
+    interrupted: interruptCluster,
   };
   const recorded = new Map(
     recordsOf('exitCodes').flatMap(({ file, recorded }) => Object.entries(recorded).map((row) => [row.join(), [...row, file]])),

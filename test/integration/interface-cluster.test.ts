@@ -1,4 +1,4 @@
-/** The routes, JSON keys and metrics of a real cluster, compared with the record of each release. Additions pass; removals fail. */
+/** The routes, JSON keys, log keys and metrics of a real cluster, compared with the record of each release. Additions pass; removals fail. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quickCommandLines, slowCommandLines } from '../interface/cli.ts';
 import { faultCommandLines, tourCluster } from '../interface/cluster-tour.ts';
@@ -22,6 +22,8 @@ const checks = {
   apiStateKeys: (keys) => missingFrom(seen.apiStateKeys, keys, '/api/state: '),
   nodeStateKeys: (keys) => missingFrom(seen.nodeStateKeys, keys, '/state: '),
   scrapedSeries: (series) => missingFromEach(seen.scrapedSeries, series).filter((name) => process.platform === 'linux' || !linuxOnly.includes(name)),
+  liveFrameKeys: (keys) => missingFromEach(seen.liveFrameKeys, keys),
+  logKeys: (keys) => missingFromEach(seen.logKeys, keys),
   scrapedLabelValues: (values) => missingFromEach(seen.scrapedLabelValues, values),
 };
 

@@ -1,11 +1,11 @@
 /** Runs the command line as a process, through the entry point that package.json names. */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { keyPaths } from './key-paths.ts';
-import { recordedCommandLines, root } from './records.ts';
+import { recordedCommandLines, releasedPath, root } from './records.ts';
 
 export const packageJson = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const entry = join(root, packageJson.scripts.lab.split(' ').at(-1));
@@ -42,14 +42,16 @@ export async function inTemporaryFolder(use) {
   }
 }
 
-/** Runs a command line that needs no cluster. If it names `history.jsonl`, a run writes that file first. */
+/** Runs a command line that needs no cluster. The line may name `history.jsonl`, the program `cristian.mjs` and the folder `checkout`. */
 export const runStandalone = (line) =>
   inTemporaryFolder(async (folder) => {
     if (line.includes('history.jsonl')) await run('run split-classic --history history.jsonl', {}, folder);
+    if (line.includes('cristian.mjs')) cpSync(releasedPath('6ff4177/programs/javascript'), folder, { recursive: true });
+    if (line.includes('checkout')) symlinkSync(root, join(folder, 'checkout'), 'junction');
     return runJson(line, {}, folder);
   });
 
-const isQuick = (line) => /^(?:simulate|run|scenarios|doctor|replay|diff)\b/.test(line);
+const isQuick = (line) => /^(?:simulate|run|scenarios|doctor|replay|diff|exercise|check)\b/.test(line);
 const isSlow = (line) => /^(?:bench|compare|demo|mutants|search)\b/.test(line);
 
 /** The recorded command lines that need no cluster. All others belong in `cluster-tour.ts`. */

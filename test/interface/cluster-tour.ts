@@ -1,6 +1,6 @@
 /** Takes a real cluster through the states in which the recorded keys appear, and returns what it saw in the form of a record. */
 import { withCluster } from './cluster.ts';
-import { probeCommandApi, probeRoutes, scrape } from './http.ts';
+import { probeCommandApi, probeLiveFrames, probeRoutes, scrape } from './http.ts';
 
 /** The members that the tour never kills. */
 const survivors = ['kmc', 'tapmi', 'sols', 'master'];
@@ -53,6 +53,15 @@ async function callSafeElectionWithoutMember(cluster) {
   await cluster.post({ verb: 'elect', args: ['kmc'] });
 }
 
+/** Returns the keys of the JSON log lines. The last two lines to come are those about a pause and about a finished election. */
+async function provokeLogLines(cluster) {
+  await cluster.post({ verb: 'stall', args: ['kmc', '1500ms'] });
+  const keysOf = (names) => [...new Set(names.flatMap((name) => cluster.readLog(name)).flatMap(Object.keys))].toSorted();
+  const read = () => ({ node: keysOf(cluster.up.nodes.map(({ name }) => name)), console: keysOf(['console']) });
+  await cluster.waitUntil('the log lines about a pause and an election', () => read().node.includes('forUs') && read().console.includes('sent'));
+  return read();
+}
+
 /** `newRoutes` are routes to try that no record has yet. */
 export const tourCluster = (newRoutes = {}) =>
   withCluster(async (cluster) => {
@@ -63,6 +72,7 @@ export const tourCluster = (newRoutes = {}) =>
     );
     const { routes, routeKeys } = await probeRoutes(cluster, newRoutes);
     const commandApi = await probeCommandApi(cluster);
+    const liveFrameKeys = await probeLiveFrames(cluster);
     await holdElections(cluster);
     const [scrapedSeries, scrapedLabelValues] = [{}, {}];
     await scrape(cluster, scrapedSeries, scrapedLabelValues);
@@ -78,13 +88,26 @@ export const tourCluster = (newRoutes = {}) =>
       await scrape(cluster, scrapedSeries, scrapedLabelValues);
       return scrapedSeries.nodejs_gc_duration_seconds_count !== undefined;
     });
+    const logKeys = await provokeLogLines(cluster);
     const launcher = [
       ...(new URL(cluster.up.consoleUrl).port === '8080' ? [] : ['CONSOLE_PORT']),
       ...(cluster.portBase === 4100 ? [] : ['LOCKSTEP_PORT_BASE']),
     ];
     const { jsonKeys, outputs, timeouts } = cluster;
     const [apiStateKeys, nodeStateKeys] = [cluster.apiStateKeys, cluster.nodeStateKeys].map((keys) => [...keys].toSorted());
-    return { launcher, routes, routeKeys, commandApi, apiStateKeys, nodeStateKeys, jsonKeys, scrapedSeries, scrapedLabelValues, outputs, timeouts };
+    const sections = {
+      routes,
+      routeKeys,
+      commandApi,
+      apiStateKeys,
+      nodeStateKeys,
+      jsonKeys,
+      scrapedSeries,
+      scrapedLabelValues,
+      liveFrameKeys,
+      logKeys,
+    };
+    return { ...sections, launcher, outputs, timeouts };
   });
 
 /** The remaining commands that need a cluster. None depends on a leader, so they can run in any state that the earlier ones leave. */
@@ -92,6 +115,7 @@ export const faultCommandLines = [
   'sine kmc 50ppm',
   'leap kmc',
   'flip kmc 10',
+  'scramble',
   'slow kmc 1',
   'stall kmc 10ms',
   'partition kmc/mit',

@@ -1,5 +1,7 @@
 /** A real cluster on loopback, used only through the command line and HTTP. It collects the JSON keys of everything it reads. */
 import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { setTimeout as nextPoll } from 'node:timers/promises';
@@ -86,6 +88,12 @@ class Cluster {
       ...nodeUrls.map((url) => read(`${url}/state`, this.nodeStateKeys)),
     ]);
     return state;
+  }
+
+  /** The complete JSON lines in the log of a node or of the console. */
+  readLog(name) {
+    const lines = readFileSync(join(this.up.folder, `${name}.log`), 'utf8').match(/^\{.*\}(?=\n)/gm) ?? [];
+    return lines.map((line) => JSON.parse(line));
   }
 
   /** Does not throw at the deadline. A removed key may be the cause, and the comparison with the record names it. */

@@ -1,5 +1,6 @@
 /** Finds out which routes, commands and metrics a running cluster serves. */
 import WebSocket from 'ws';
+import { openViewer } from '../integration/console/web-client.ts';
 import { keyPaths } from './key-paths.ts';
 import { recordsOf } from './records.ts';
 
@@ -52,6 +53,19 @@ export async function probeRoutes(cluster, newRoutes = {}) {
     }
   }
   return { routes, routeKeys };
+}
+
+/** Watches `/live` as the web UI does. Returns the keys of each type of frame. */
+export async function probeLiveFrames(cluster) {
+  const viewer = openViewer(Number(new URL(cluster.up.consoleUrl).port));
+  viewer.send({ type: 'auth', token: cluster.up.token });
+  viewer.send({ type: 'want', messagesSinceUs: 0 });
+  const types = recordsOf('liveFrameKeys').flatMap(({ recorded }) => Object.keys(recorded));
+  await cluster.waitUntil('a frame of each recorded type', () => types.every((type) => viewer.frames.some((frame) => frame.type === type)));
+  viewer.socket.close();
+  await viewer.closed;
+  const byType = Object.entries(Object.groupBy(viewer.frames, ({ type }) => type));
+  return Object.fromEntries(byType.map(([type, frames]) => [type, [...new Set(frames.flatMap(Object.keys))].toSorted()]));
 }
 
 /** A command without arguments is refused or harmless. It exists if its answer differs from the answer to an unknown command. */

@@ -6,14 +6,17 @@
  * Then move the file to `test/fixtures/released/COMMIT/`. The script runs the command lines and tries the routes of all earlier records.
  * Name new ones as further arguments: `'search bully --json'` for a command that needs no cluster, `'node GET /path'` for a route. Add a
  * new command that needs a cluster to `cluster-tour.ts`, and make the tour wait for each new key that appears only in some states.
+ *
+ * The script does not write the sections `starterLibraries`, `urlParameters` and `localStorageKeys`. Add them if they have changed.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { probeCheckAndGrade } from './check-and-grade.ts';
 import { inTemporaryFolder, packageJson, quickCommandLines, run, runStandalone, slowCommandLines } from './cli.ts';
 import { injectFaults, tourCluster } from './cluster-tour.ts';
 import { describeProtocol, playConversations } from './program-protocol.ts';
 import { recordsOf, root } from './records.ts';
-import { loadProgram, metrics, nodeVariables, readConsoleConfig } from './source.ts';
+import { assignmentInvariants, assignments, loadProgram, metrics, nodeVariables, readConsoleConfig } from './source.ts';
 import { baseEnvironments, composeVariables } from './variables.ts';
 
 /** The error message for a bad value says which values are allowed. */
@@ -54,6 +57,11 @@ function describeConsoleVariables(base) {
   return { console: [...names], consoleValues: Object.fromEntries(values) };
 }
 
+const describeAssignment = ({ name, workload, stages }) => [
+  name,
+  { workload, stages: Object.fromEntries(stages.map((stage) => [stage.name, stage.seeds])) },
+];
+
 /** The sections that need no process. */
 export async function recordStaticSections() {
   const program = await loadProgram();
@@ -69,6 +77,8 @@ export async function recordStaticSections() {
     metrics: Object.fromEntries(Object.entries(metrics).map(([name, { kind, labels, on, buckets }]) => [name, { kind, labels, on, buckets }])),
     npmScripts: Object.keys(packageJson.scripts),
     programProtocol: describeProtocol(playConversations()),
+    assignments: Object.fromEntries(Object.values(assignments).map(describeAssignment)),
+    assignmentInvariants: Object.keys(assignmentInvariants),
   };
 }
 
@@ -89,6 +99,7 @@ async function record(commit, additions) {
     scenarios: JSON.parse((await run('scenarios --json')).out).scenarios.map(({ name }) => name),
     exitCodes: Object.assign({}, ...recordsOf('exitCodes').map(({ recorded }) => recorded)),
     ...live,
+    ...(await probeCheckAndGrade()),
     jsonKeys: Object.fromEntries(Object.entries(jsonKeys).filter(([, keys]) => keys.length > 0)),
   };
 }

@@ -10,6 +10,9 @@ export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 const folder = join(root, 'test/fixtures/released');
 
+/** The path of a file that a release wrote, such as `6ff4177/saved-run.json`. */
+export const releasedPath = (name: string): string => join(folder, name);
+
 export const records = globSync('*/surface*.json', { cwd: folder })
   .toSorted()
   .map((file) => ({ file, surface: JSON.parse(readFileSync(join(folder, file), 'utf8')) }));

@@ -10,3 +10,7 @@ export { metrics } from '../../shared/metrics.ts';
 
 /** The Commander program of the command line, with all commands. */
 export const loadProgram = (): Promise<Command> => createProgram({ out: () => undefined, err: () => undefined }, registerAllCommands);
+
+export { parseUrlState } from '../../services/web/state/url-state.ts';
+export { assignments } from '../../shared/assignments/index.ts';
+export { assignmentInvariants } from '../../shared/assignments/invariants.ts';

@@ -18,7 +18,7 @@ export interface Part {
 /** `.ci/run` runs these. */
 const mainContainerTests = ['test/e2e/containers.test.ts'];
 const matrix = 'test/e2e/matrix.test.ts';
-const releasedHistories = 'test/endurance/released-histories.test.ts';
+const released = ['histories', 'programs'].map((name) => `test/endurance/released-${name}.test.ts`);
 const installed = 'test/endurance/installed.test.ts';
 const assignments = ['assignment-solutions', 'assignment-bugs', 'skeletons'].map((name) => `test/endurance/${name}.test.ts`);
 const upgrade = 'test/e2e/upgrade.test.ts';
@@ -43,7 +43,7 @@ export const parts: readonly Part[] = [
   {
     name: 'endurance',
     description: 'long tests on real processes',
-    commands: [['test:endurance', ...testsIn('test/endurance', [releasedHistories, installed, ...assignments])]],
+    commands: [['test:endurance', ...testsIn('test/endurance', [...released, installed, ...assignments])]],
   },
   {
     name: 'assignments',
@@ -67,9 +67,9 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'releases',
-    description: 'histories and container volumes written by the released versions',
+    description: 'histories, programs and container volumes of the released versions',
     commands: [
-      ['test:endurance', releasedHistories],
+      ['test:endurance', ...released],
       ['test:e2e', upgrade],
     ],
   },

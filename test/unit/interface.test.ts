@@ -2,6 +2,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { Command, Option } from 'commander';
 import { afterAll, describe, expect, it } from 'vitest';
 import { allowedValues } from '../interface/allowed-values.ts';
@@ -11,7 +12,7 @@ import { keyPaths } from '../interface/key-paths.ts';
 import { missingFromProtocol } from '../interface/program-protocol.ts';
 import { recordStaticSections } from '../interface/record.ts';
 import { assertNothingMissing, missingFrom, recordedCommandLines, records, recordsOf, root } from '../interface/records.ts';
-import { loadProgram, metrics, readConsoleConfig, readNodeConfig } from '../interface/source.ts';
+import { assignmentInvariants, assignments, loadProgram, metrics, parseUrlState, readConsoleConfig, readNodeConfig } from '../interface/source.ts';
 import { baseEnvironments, composeVariables, missingVariables } from '../interface/variables.ts';
 
 const program = await loadProgram();
@@ -36,6 +37,22 @@ const missingMetrics = (recorded) =>
     ];
   });
 
+/** The number of seeds is a default, on which the scores of a class depend. */
+const missingAssignments = (recorded) =>
+  Object.entries(recorded).flatMap(([name, { workload, stages }]) => {
+    const found = assignments[name];
+    if (found?.workload !== workload) return [`${name} with the workload ${workload}`];
+    const describeStage = ([stage, seeds]) => `stage ${stage} with ${seeds} seeds`;
+    const foundStages = found.stages.map((stage) => describeStage([stage.name, stage.seeds]));
+    return missingFrom(foundStages, Object.entries(stages).map(describeStage), `${name}: `);
+  });
+
+/** A parameter is read if it changes the state. The Overview is the default view, and every browser test of a live cluster uses `token`. */
+const missingUrlParameters = (recorded) =>
+  Object.entries(recorded)
+    .flatMap(([name, values]) => (name === 'token' ? [] : (values ?? ['2']).map((value) => `#${name}=${value}`)))
+    .filter((fragment) => isDeepStrictEqual(parseUrlState(fragment), parseUrlState('')) !== /^#view=(?:overview|room)$/.test(fragment));
+
 /** For each section of a record, a function that lists what this version lacks. */
 const checks = {
   globalFlags: (flags) => flags.filter((flag) => findOption(program, flag) === undefined),
@@ -48,6 +65,9 @@ const checks = {
   metrics: missingMetrics,
   npmScripts: (names) => missingFrom(Object.keys(packageJson.scripts), names, 'npm run '),
   programProtocol: missingFromProtocol,
+  assignments: missingAssignments,
+  assignmentInvariants: (names) => missingFrom(Object.keys(assignmentInvariants), names),
+  urlParameters: missingUrlParameters,
 };
 
 describe.each(Object.keys(checks).filter((section) => recordsOf(section).length > 0))('%s', (section) => {
@@ -55,25 +75,29 @@ describe.each(Object.keys(checks).filter((section) => recordsOf(section).length 
 });
 
 describe('the records', () => {
-  it('include both of the first releases', () => {
-    expect(records.map(({ file }) => file)).toEqual(expect.arrayContaining([join('0913cc4', 'surface.json'), join('86be207', 'surface.json')]));
+  it('include every release', () => {
+    const files = ['0913cc4', '86be207', '6ff4177'].map((commit) => join(commit, 'surface.json'));
+    expect(records.map(({ file }) => file)).toEqual(expect.arrayContaining(files));
   });
 
   it('have no section that the tests ignore', () => {
     const checkedWithProcesses = [
       ...['env.launcher', 'exitCodes', 'routes', 'routeKeys', 'commandApi', 'apiStateKeys', 'nodeStateKeys'],
-      ...['jsonKeys', 'scrapedSeries', 'scrapedLabelValues'],
+      ...['jsonKeys', 'scrapedSeries', 'scrapedLabelValues', 'liveFrameKeys', 'logKeys'],
+      ...['starterLibraries', 'programJsonKeys', 'gradeColumns', 'failureFiles'],
     ];
+    const checkedInBrowser = ['localStorageKeys'];
     const sections = records.flatMap(({ surface: { commit: _, note: __, env = {}, ...rest } }) => [
       ...Object.keys(rest),
       ...Object.keys(env).map((part) => `env.${part}`),
     ]);
-    expect(missingFrom([...Object.keys(checks), ...checkedWithProcesses], sections)).toEqual([]);
+    expect(missingFrom([...Object.keys(checks), ...checkedWithProcesses, ...checkedInBrowser], sections)).toEqual([]);
   });
 
   it('have the output of every released command that takes --json', () => {
     const commands = recordsOf('verbs').flatMap(({ recorded }) => Object.keys(recorded).filter((path) => '--json' in recorded[path].flags));
-    expect(commands.filter((path) => !recordedCommandLines.some((line) => `${line} `.startsWith(`${path} `)))).toEqual([]);
+    const lines = [...recordedCommandLines, ...recordsOf('programJsonKeys').flatMap(({ recorded }) => Object.keys(recorded))];
+    expect(commands.filter((path) => !lines.some((line) => `${line} `.startsWith(`${path} `)))).toEqual([]);
     expect([quickCommandLines.length, slowCommandLines.length]).not.toContain(0);
   });
 
@@ -102,6 +126,15 @@ describe('the comparison', () => {
     expect(missingCommands(renamed, recorded)).toEqual([]);
     agent.argument('<host>');
     expect(missingCommands(renamed, recorded)).toEqual(['lockstep hands without the new required argument <host>']);
+  });
+
+  it('names a removed stage, a changed number of seeds and a URL that is not read', () => {
+    expect(checks.assignments({ bully: { workload: 'election', stages: { gone: 1, start: 99 } }, paxos: { workload: 'election' } })).toEqual([
+      'bully: stage gone with 1 seeds',
+      'bully: stage start with 99 seeds',
+      'paxos with the workload election',
+    ]);
+    expect(checks.urlParameters({ gone: null, view: ['clocks', 'gone'] })).toEqual(['#gone=2', '#view=gone']);
   });
 
   it('lists the keys of every item of an array', () => {

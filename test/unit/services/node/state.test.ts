@@ -158,8 +158,12 @@ const released = (path: string): string => readFileSync(new URL(`../../../fixtur
 describe('the state file', () => {
   const file = () => join(folder, 'node.json');
 
-  describe.each(['0913cc4', '86be207'])('written by %s', (commit) => {
-    it.each(['member', 'device', 'ledger'])('for a %s is migrated to version 3 with all its content', (role) => {
+  describe.each([
+    ['0913cc4', ['member', 'device', 'ledger']],
+    ['86be207', ['member', 'device', 'ledger']],
+    ['6ff4177', ['member', 'member-program', 'device', 'ledger']],
+  ])('written by %s', (commit, roles) => {
+    it.each(roles)('for a %s is stored as version 3 with all its content', (role) => {
       const text = released(`${commit}/state-${role}.json`);
       const old = JSON.parse(text);
       const { bootId, began, offset, drift, wander } = old.oscillator;
@@ -170,7 +174,7 @@ describe('the state file', () => {
       for (const starts of [1, 2]) {
         const restored = restoreState(folder, sameHost);
         expect(restored).toMatchObject({ found: 'the same oscillator', incarnation: old.incarnation + starts });
-        expect(restored.stored).toEqual({ term: old.term, register: old.register });
+        expect(restored.stored).toEqual({ term: old.term, register: old.register, program: old.program });
         expect(restored.clock.reading(sameHost.now, 0 as MonoTime, 0).frequency).toBe(old.frequency ?? 0);
         expect(JSON.parse(readFileSync(file(), 'utf8'))).toEqual({
           format: 'lockstep-state',

@@ -1,16 +1,25 @@
 /** Files that a release wrote open in this build. Never edit a fixture: a failure here means that users' files no longer open. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseEnv } from 'node:util';
 import { describe, expect, it } from 'vitest';
+import { readConfig } from '../../../../services/common/config/node-config.ts';
 import { prepareExperiment } from '../../../../services/web/simulation/experiment/experiment.ts';
 import { compareWithRecorded, decodeSharedRun, readSavedRun } from '../../../../services/web/simulation/experiment/shared-run.ts';
+import { withParsedFile } from '../../../../services/web/simulation/scenario-file.ts';
 import { parseUrlState } from '../../../../services/web/state/url-state.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
+import { baseEnvironments } from '../../../interface/variables.ts';
 import { expectFullyReadable, parseHistory } from '../../../released-history.ts';
-import { lockstep } from '../../../run-command.ts';
+import { lockstep, temporaryFolder } from '../../../run-command.ts';
 
 const folder = join(import.meta.dirname, '../../../fixtures/released');
 const textOf = (name) => readFileSync(join(folder, name), 'utf8');
+const jsonLinesOf = (name) =>
+  textOf(name)
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line));
 const found = (pattern) => globSync(pattern, { cwd: folder }).sort();
 
 describe('a released history', () => {
@@ -19,6 +28,7 @@ describe('a released history', () => {
   it('has the version of its release', () => {
     expect(found('0913cc4/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([1, 1, 1]);
     expect(found('86be207/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([2, 2, 2, 2]);
+    expect(found('6ff4177/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3, 3, 3, 3, 3]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -30,10 +40,24 @@ describe('a released history', () => {
     expect([given.code, given.out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
   });
 
-  it.each(['0913cc4/history-bully-10-crashed.jsonl', '0913cc4/history-mutual-exclusion.jsonl', '86be207/history-saved-by-page.jsonl'])(
-    'passes if it has what the checkers need: %s',
-    async (name) => expect((await lockstep('replay', join(folder, name))).code).toBe(0),
-  );
+  it('shows the bug of a program that failed its check', async () => {
+    const { code, out } = await lockstep('replay', join(folder, '6ff4177/check/failures/bully-leader-dies/history.jsonl'), '--json');
+    const verdicts = expect.arrayContaining([expect.objectContaining({ rule: 'election.agreement', verdict: 'bug' })]);
+    expect([code, JSON.parse(out)]).toMatchObject([1, { events: 20, verdicts }]);
+  });
+
+  it('is decided by its own run record from version 3 on', async () => {
+    const { code, out } = await lockstep('replay', join(folder, '6ff4177/history-maekawa-deadlock.jsonl'));
+    expect([code, out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
+  });
+
+  it.each([
+    '0913cc4/history-bully-10-crashed.jsonl',
+    '0913cc4/history-mutual-exclusion.jsonl',
+    '86be207/history-saved-by-page.jsonl',
+    '6ff4177/history-saved-by-page.jsonl',
+    '6ff4177/history-live-program.jsonl',
+  ])('passes if it has what the checkers need: %s', async (name) => expect((await lockstep('replay', join(folder, name))).code).toBe(0));
 });
 
 it.each(found('*/scenario-*'))('a released scenario file meets its own expectations: %s', async (name) => {
@@ -58,10 +82,7 @@ describe('a run shared by 0.1.0', () => {
   });
 
   // A URL omits default values, so the defaults are part of the format. Each line has a URL and the scenario that 0.1.0 derived from it.
-  const urls = textOf('86be207/shared-urls.jsonl')
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line));
+  const urls = jsonLinesOf('86be207/shared-urls.jsonl');
   it.each(urls)('has the same scenario, seed and edits: $name', async ({ url, ...expected }) => {
     const { shared } = await decodeSharedRun(url);
     const { scenario, errors } = prepareExperiment(shared, scenarios);
@@ -77,4 +98,80 @@ describe('a run shared by 0.1.0', () => {
       edits: shared.edits,
     }).toEqual(expected);
   });
+});
+
+describe('a run shared by 0.2.0', () => {
+  const urls = jsonLinesOf('6ff4177/shared-urls.jsonl');
+
+  it.each(urls.filter(({ holds }) => holds))('opens from its URL with all its content: $holds.recorded.digest', async ({ url, holds }) => {
+    const decoded = await decodeSharedRun(parseUrlState(url).run);
+    expect(decoded.shared).toEqual(holds);
+    const { shared } = await withParsedFile(decoded);
+    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(holds.edits.length);
+  });
+
+  it('opens at the same view and instant', () => {
+    expect(parseUrlState(textOf('6ff4177/share-address.txt').trim())).toMatchObject({ view: 'lab', atUs: 3_900_000 });
+    expect(parseUrlState(urls.at(-1).url)).toMatchObject({ view: 'code', assignment: 'bully' });
+  });
+
+  it('opens from its file, and gives no warning if this version plays it differently', () => {
+    const text = textOf('6ff4177/saved-run.json');
+    const { scenario, edits, recorded } = JSON.parse(text);
+    const { shared } = readSavedRun(text, 'run.json');
+    expect(shared).toEqual({ scenario, edits, recorded });
+    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
+    expect(compareWithRecorded(recorded, '12345678')).toEqual({ text: 'recorded with 0.2.0, run with this version', isWarning: false });
+  });
+});
+
+describe('an export of 0.2.0', () => {
+  const exportAs = async (format) => {
+    const path = join(temporaryFolder(), 'exported');
+    await lockstep('export', join(folder, '6ff4177/history-lab-sheet-average.jsonl'), `--${format}`, '--to', path);
+    return readFileSync(path, 'utf8');
+  };
+
+  it.each([
+    ['csv', 'export.csv'],
+    ['mermaid', 'export.mmd'],
+    ['shiviz', 'export.shiviz.log'],
+    ['tsviz', 'export.tsviz.log'],
+  ])('as %s, which other programs read, is written again from its history', async (format, name) => {
+    expect(await exportAs(format)).toBe(textOf(`6ff4177/${name}`));
+  });
+
+  it('as SVG, whose look may change, is drawn again with the same messages', async () => {
+    const messagesIn = (svg) => svg.match(/(?<=<title>)berkeley\.\w+/g);
+    expect(messagesIn(textOf('6ff4177/export.svg'))).toHaveLength(6);
+    expect(messagesIn(await exportAs('svg'))).toEqual(messagesIn(textOf('6ff4177/export.svg')));
+  });
+});
+
+describe('an exercise of 0.2.0', () => {
+  const results = jsonLinesOf('6ff4177/exercise/results.jsonl');
+  const commands = textOf('6ff4177/exercise/commands.txt').trimEnd().split('\n');
+
+  it.each(commands.map((line, i) => [line, results[i]]))('has the same result and lab sheet lines: %s', async (line, recorded) => {
+    const { exercise, runtime, input, lines, result } = recorded;
+    expect(JSON.parse((await lockstep(...line.split(' '), '--json')).out)).toMatchObject({ exercise, runtime, input, lines, result });
+  });
+
+  it('can be repeated with the command in its report', async () => {
+    const [, line] = /<code>npx lockstep (.*?)<\/code><\/footer>/.exec(textOf('6ff4177/exercise/berkeley.html'));
+    const report = join(temporaryFolder(), 'report.html');
+    const { out } = await lockstep(...line.split(' '), '--report', report);
+    // The paragraphs are the lab sheet's lines, the table and the average. A remark follows them.
+    for (const paragraph of textOf('6ff4177/exercise/berkeley.txt').split('\n\n').slice(0, 3)) expect(out).toContain(paragraph);
+    expect(readFileSync(report, 'utf8')).toContain(line);
+  });
+});
+
+it('a node accepts the CLUSTER that 0.2.0 wrote', () => {
+  const [base] = baseEnvironments(temporaryFolder());
+  const { config } = readConfig({ ...base, ...parseEnv(textOf('6ff4177/cluster.env')) });
+  expect(config.cluster.map(({ id, name, role }) => `${id} ${name} ${role}`)).toEqual([
+    ...['1 kmc member', '2 mit member', '3 tapmi member'],
+    ...['101 mobile device', '102 laptop device', '103 ledger ledger'],
+  ]);
 });

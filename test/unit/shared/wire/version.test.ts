@@ -55,7 +55,10 @@ const currentSchemas = (): string => [`frame ${shape(frame)}`, '', ...all(messag
 const folder = fileURLToPath(new URL('../../../golden/wire/', import.meta.url));
 
 /** Wire versions that a release has used. The digest makes the test fail even if both copies of the record are edited. */
-const released = [{ version: 1, commit: '86be207', sha256: '63c9190e28506eed0fe870c719acfadc0a5dac7722d88f1ef48a571d4cb3a393' }];
+const released = [
+  { version: 1, commit: '86be207', sha256: '63c9190e28506eed0fe870c719acfadc0a5dac7722d88f1ef48a571d4cb3a393' },
+  { version: 2, commit: '6ff4177', sha256: '7b6f2200f6c4c7ba470c118260df9bc223b4a8fe259634d703dd2de5086f25d1' },
+];
 
 describe.each(released)('wire version $version, released with $commit', ({ version, commit, sha256 }) => {
   const original = () => readFileSync(new URL(`../../../fixtures/released/${commit}/wire-${version}.txt`, import.meta.url), 'utf8');
