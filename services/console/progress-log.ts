@@ -4,6 +4,7 @@
  */
 import type { Logger } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
+import { describeSplitBrain } from './protocol/leaders.ts';
 import type { ElectionView, StateView } from './protocol/live-frames.ts';
 
 const statusEveryMs = 10_000;
@@ -66,8 +67,9 @@ export function progressLogger(log: Logger, url: string | undefined, nowMs: () =
 
 function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
   const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
+  const splitBrain = describeSplitBrain({ nodes });
   const parts = [
-    leader === null ? 'there is no leader' : `the leader is ${leader}`,
+    splitBrain !== undefined ? `there are ${splitBrain}` : leader === null ? 'there is no leader' : `the leader is ${leader}`,
     ...(spreadUs === null ? [] : [`the clocks are ${formatMilliseconds(spreadUs)} apart (spread)`]),
     ...(down.length === 0 ? [] : [`down: ${down.join(', ')}`]),
   ];

@@ -89,7 +89,7 @@ describe('a cluster of processes', () => {
     expect(later.verdicts.map(({ rule }) => rule)).toEqual(expect.arrayContaining(['election.one-leader', 'election.agreement']));
     expect(later.verdicts.filter(isBroken)).toEqual([]);
 
-    expect(await cluster.lockstep('status')).toMatchObject({ code: 0, out: expect.stringMatching(/\* tapmi +synchronized/) });
+    expect(await cluster.lockstep('status')).toMatchObject({ code: 0, out: expect.stringMatching(/\* tapmi +in sync +itself/) });
     expect(JSON.parse((await cluster.lockstep('status', '--json')).out)).toMatchObject({ leader: 'tapmi', nodes: { length: 6 } });
   });
 

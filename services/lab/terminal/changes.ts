@@ -1,14 +1,22 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
+import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
+import { syncStatusWords } from './sync-status.ts';
 
 /** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
 export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {
   return [...leaderChange(before, after), ...nodeChanges(before, after), ...verdictChanges(before, after), ...synchronisationChange(before, after)];
 }
 
-function leaderChange(before: StateView | undefined, { leader, term }: StateView): readonly string[] {
-  if (leader === (before?.leader ?? null) && (leader === null || termNumber(term) === termNumber(before?.term ?? null))) return [];
-  return [leader === null ? 'there is no leader' : `${leader} leads (term ${termNumber(term)})`];
+function leaderChange(before: StateView | undefined, after: StateView): readonly string[] {
+  const description = describeLeaders(after);
+  return description === describeLeaders(before ?? { nodes: [], leader: null, term: null }) ? [] : [description];
+}
+
+function describeLeaders(state: Pick<StateView, 'nodes' | 'leader' | 'term'>): string {
+  const splitBrain = describeSplitBrain(state);
+  if (splitBrain !== undefined) return `there are ${splitBrain}`;
+  return state.leader === null ? 'there is no leader' : `${state.leader} leads (term ${termNumber(state.term)})`;
 }
 
 function nodeChanges(before: StateView | undefined, after: StateView): readonly string[] {
@@ -16,7 +24,7 @@ function nodeChanges(before: StateView | undefined, after: StateView): readonly 
     const previous = before?.nodes.find((node) => node.name === name);
     if (previous === undefined) return [];
     if (previous.up !== up) return [`${name} is ${up ? 'up' : 'down'}`];
-    return up && role !== 'ledger' && previous.clock.status !== clock.status ? [`${name} is ${clock.status}`] : [];
+    return up && role !== 'ledger' && previous.clock.status !== clock.status ? [`${name} is ${syncStatusWords[clock.status]}`] : [];
   });
 }
 
@@ -41,7 +49,7 @@ const minGroupSize = 3;
  */
 function synchronisationChange(before: StateView | undefined, after: StateView): readonly string[] {
   if (!isSynchronised(after) || (before !== undefined && isSynchronised(before))) return [];
-  return [`every running clock is synchronised, spread ${((after.spreadUs ?? 0) / 1_000).toFixed(1)} ms`];
+  return [`every running clock is in sync, spread ${((after.spreadUs ?? 0) / 1_000).toFixed(1)} ms`];
 }
 
 const isSynchronised = ({ nodes }: StateView): boolean =>

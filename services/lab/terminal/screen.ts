@@ -23,9 +23,21 @@ export function truncateLine(line: string, columns: number): string {
   return parts.join('');
 }
 
+/** Breaks text without colours at its spaces, into lines of at most `columns`. A longer word gets a line of its own. */
+export function wrapLine(text: string, columns: number): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + 1 + word.length <= columns) lines[lines.length - 1] = `${last} ${word}`;
+    else lines.push(word);
+  }
+  return lines;
+}
+
 export interface Screen {
   /** The number of lines that can be drawn. The cursor cannot move above the top of the window to redraw more. */
   readonly rows: number;
+  readonly columns: number;
   draw(lines: readonly string[]): void;
   clear(): void;
 }
@@ -33,6 +45,7 @@ export interface Screen {
 export function createScreen(stream: Pick<WriteStream, 'write' | 'rows' | 'columns' | 'on'>): Screen {
   let drawn = 0;
   const rows = (): number => (stream.rows || defaultSize.rows) - 1;
+  const columns = (): number => stream.columns || defaultSize.columns;
   const clear = (): void => {
     stream.write(clearAll);
     drawn = 0;
@@ -44,8 +57,11 @@ export function createScreen(stream: Pick<WriteStream, 'write' | 'rows' | 'colum
     get rows() {
       return rows();
     },
+    get columns() {
+      return columns();
+    },
     draw(lines) {
-      const shown = lines.slice(0, rows()).map((line) => truncateLine(line, stream.columns || defaultSize.columns));
+      const shown = lines.slice(0, rows()).map((line) => truncateLine(line, columns()));
       stream.write(`${wrap.off}${cursorUp(drawn)}\r${clearToEnd}${shown.map((line) => `${line}\n`).join('')}${wrap.on}`);
       drawn = shown.length;
     },

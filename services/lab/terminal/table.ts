@@ -6,7 +6,9 @@ import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { formatBound, formatOffset } from '../../../shared/time.ts';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
+import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictName, VerdictView } from '../../console/protocol/live-frames.ts';
+import { syncStatusWords } from './sync-status.ts';
 
 type Style = Parameters<typeof styleText>[0];
 /** Applies a style to text, or returns it unchanged if colours are off. */
@@ -27,8 +29,10 @@ const columns: readonly Column[] = [
   // The ledger's clock is never synchronised.
   {
     title: 'status',
-    cell: ({ up, role, clock, failure }) => (failure !== undefined ? 'program failed' : !up ? 'down' : role === 'ledger' ? 'ledger' : clock.status),
+    cell: ({ up, role, clock, failure }) =>
+      failure !== undefined ? 'program failed' : !up ? 'down' : role === 'ledger' ? 'ledger' : syncStatusWords[clock.status],
   },
+  { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, formatOffset) },
   { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetUs, formatOffset) },
   { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, formatBound) },
@@ -49,8 +53,8 @@ export function formatStatusTable(state: StateView, paint: Paint, rows: number =
   const holding = verdicts.filter(({ verdict }) => verdict === 'holds').map((verdict) => verdictLine(verdict, paint));
   const footer = [...electionLine(state, paint), ...criticalSectionLine(state)];
   const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
-  const leader = `  leader ${state.leader ?? 'none'}${state.term === null ? '' : ` (term ${state.term.split('.')[0]})`}   spread ${spread}`;
-  const fullTable = [leader, ...caveats, ...failing, '', ...nodeLines(state, state.nodes, paint), '', ...footer, ...holding];
+  const leader = `  ${formatLeaders(state, paint)}   spread ${spread}`;
+  const fullTable = [leader, ...caveats, ...failing, '', ...nodeLines(state.nodes, paint), '', ...footer, ...holding];
   if (fullTable.length <= rows) return fullTable;
 
   const summary = holding.length === 0 ? [] : [`  ${holding.length} invariants hold`];
@@ -63,11 +67,18 @@ export function formatStatusTable(state: StateView, paint: Paint, rows: number =
     ...caveats,
     ...truncateList(failing, freeRows - shownNodes, 'findings'),
     '',
-    ...truncateList(nodeLines(state, nodes, paint), shownNodes + 1, 'nodes'),
+    ...truncateList(nodeLines(nodes, paint), shownNodes + 1, 'nodes'),
     '',
     ...footer,
     ...summary,
   ];
+}
+
+function formatLeaders(state: StateView, paint: Paint): string {
+  const splitBrain = describeSplitBrain(state);
+  if (splitBrain !== undefined) return paint('red', splitBrain);
+  const [leader] = leadersOf(state);
+  return leader === undefined ? 'leader none' : `leader ${leader.name} (term ${leader.term?.split('.')[0] ?? '-'})`;
 }
 
 /** This many findings (verdicts other than `holds`) stay visible, however many nodes there are. */
@@ -77,23 +88,23 @@ const minFindings = 3;
 const truncateList = (lines: readonly string[], max: number, noun: string): readonly string[] =>
   lines.length <= max ? lines : [...lines.slice(0, Math.max(0, max - 1)), `  ... and ${lines.length - Math.max(0, max - 1)} more ${noun}`];
 
-/** Sorts the leader first, then the nodes that are down or not synchronised. */
-function sortByImportance({ nodes, leader }: StateView): readonly NodeView[] {
-  const rank = ({ name, up, role, clock }: NodeView): number =>
+/** Sorts the leaders first, then the nodes that are down or not synchronised. */
+function sortByImportance({ nodes }: StateView): readonly NodeView[] {
+  const rank = ({ name, up, role, leader, clock }: NodeView): number =>
     name === leader ? 0 : !up || (role !== 'ledger' && clock.status !== 'synchronized') ? 1 : 2;
   return nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Returns the column titles and one line per node. */
-function nodeLines({ leader }: StateView, nodes: readonly NodeView[], paint: Paint): readonly string[] {
+function nodeLines(nodes: readonly NodeView[], paint: Paint): readonly string[] {
   const rows = [columns.map(({ title }) => title), ...nodes.map((node) => columns.map((column) => column.cell(node)))];
   const style = (cell: string, row: number, column: number): string => {
     const node = nodes[row - 1];
     if (node === undefined) return paint('dim', cell);
     return columns[column]?.title === 'status' ? paint(styleOf(node), cell) : cell;
   };
-  const marks = [' ', ...nodes.map(({ name, up }) => (name === leader && up ? paint('yellow', '*') : ' '))];
-  return formatTable(rows, { leftColumns: 2, style }).map((line, row) => `${marks[row]} ${line}`);
+  const marks = [' ', ...nodes.map(({ name, leader }) => (name === leader ? paint('yellow', '*') : ' '))];
+  return formatTable(rows, { leftColumns: 3, style }).map((line, row) => `${marks[row]} ${line}`);
 }
 
 const verdictLine = ({ rule: invariant, verdict, detail }: VerdictView, paint: Paint): string =>

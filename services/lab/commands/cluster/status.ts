@@ -2,6 +2,7 @@
 
 import type { Command } from 'commander';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
+import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../../client/console-client.ts';
 import { listContainerSummaries } from '../../client/container-summaries.ts';
@@ -23,7 +24,8 @@ Examples:
 
 const legend = `
 The table:
-  *        marks the leader
+  *        marks each node that believes that it leads
+  follows  the leader that the node has accepted
   error    the node's clock minus true time; the node itself cannot know this
   offset   the leader's clock minus the node's clock, as the node estimates it
   bound    the maximum error of that estimate
@@ -42,7 +44,7 @@ export function registerStatus(program: Command): void {
       const cluster = await openCluster(selection, process.env, listContainerSummaries);
       const show =
         json === true
-          ? (state: StateView) => console.log(JSON.stringify({ ...state, cluster: cluster.name }))
+          ? (state: StateView) => console.log(JSON.stringify({ ...state, leaders: leadersOf(state).map(({ name }) => name), cluster: cluster.name }))
           : createPrinter(cluster, watch === true);
       const state = await fetchState(cluster.console);
       show(state);

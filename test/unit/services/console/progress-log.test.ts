@@ -69,3 +69,8 @@ it('logs a verdict each time it becomes bug', () => {
   at(0, healthy);
   expect(['bug', 'bug', 'expected-violation', 'bug'].map((verdict, i) => at(i, withVerdict(verdict)))).toEqual([[line], [], [], [line]]);
 });
+
+it('names every leader of a split brain', () => {
+  const nodes = [nodeView('kmc', {}, { leader: 'kmc', term: '2.1.7' }), up('mit')];
+  expect(start(url)(0, { ...healthy, nodes })).toEqual(['there are 2 leaders: kmc (term 2), mit (term 1); the clocks are 0.31 ms apart (spread)']);
+});

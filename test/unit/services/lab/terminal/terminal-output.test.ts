@@ -5,7 +5,7 @@ import type { StateView } from '../../../../../services/console/protocol/live-fr
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../../services/console/report.ts';
 import { checkMemory } from '../../../../../services/lab/commands/cluster/doctor.ts';
 import { changesOf } from '../../../../../services/lab/terminal/changes.ts';
-import { createScreen, truncateLine } from '../../../../../services/lab/terminal/screen.ts';
+import { createScreen, truncateLine, wrapLine } from '../../../../../services/lab/terminal/screen.ts';
 import { formatStatusTable, plain } from '../../../../../services/lab/terminal/table.ts';
 
 type Node = StateView['nodes'][number];
@@ -62,19 +62,46 @@ it('the table has a line per node, marks the leader, and shows a dash for unknow
   expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
     '  leader master (term 1)   spread 2.500ms',
     '',
-    '  node    status           error    offset     bound    drift',
-    '  kmc     down                 -         -         -        -',
-    '* master  synchronized  +1.250ms  -1.200ms  ±0.850ms  +80 ppm',
+    '  node    status   follows     error    offset     bound    drift',
+    '  kmc     down     -               -         -         -        -',
+    '* master  in sync  itself   +1.250ms  -1.200ms  ±0.850ms  +80 ppm',
     '',
     '  clock.bound holds: 9 of 9 readings were within their error bound',
   ]);
+});
+
+describe('in a split brain', () => {
+  const newer = { leader: 'mit', term: '2.2.7' };
+  const split = state({ ...newer, nodes: [node('kmc', newer), node('mit', newer), node('sols'), node('master')] });
+
+  it('the table shows every leader, and who follows whom', () => {
+    const [heading, , , ...rows] = formatStatusTable(split, plain);
+    expect(heading).toBe('  2 leaders: mit (term 2), master (term 1)   spread 2.500ms');
+    expect(rows.slice(0, 4).map((row) => row.slice(0, 25))).toEqual([
+      '  kmc     in sync  mit   ',
+      '* mit     in sync  itself',
+      '  sols    in sync  master',
+      '* master  in sync  itself',
+    ]);
+  });
+
+  it('the table shows the older leader after the newer one has crashed', () => {
+    const nodes = [node('kmc', newer), node('mit', down), node('master')];
+    expect(formatStatusTable(state({ leader: null, term: null, nodes }), plain)[0]).toContain('leader master (term 1)');
+  });
+
+  it('the list of changes has its start and its end', () => {
+    expect(changesOf(state(), split)).toEqual(['there are 2 leaders: mit (term 2), master (term 1)']);
+    expect(changesOf(split, split)).toEqual([]);
+    expect(changesOf(split, state())).toEqual(['master leads (term 1)']);
+  });
 });
 
 describe('the list of changes', () => {
   it('is empty if nothing changed', () => expect(changesOf(state(), state({ spreadUs: 9 }))).toEqual([]));
 
   it('starts with the leader, and says if the clocks are synchronised', () => {
-    expect(changesOf(undefined, state())).toEqual(['master leads (term 1)', 'every running clock is synchronised, spread 2.5 ms']);
+    expect(changesOf(undefined, state())).toEqual(['master leads (term 1)', 'every running clock is in sync, spread 2.5 ms']);
   });
 
   it.each<[string, Partial<StateView>, Partial<StateView>, string[]]>([
@@ -103,7 +130,7 @@ describe('the list of changes', () => {
 
   it('reports the last clock that becomes synchronised, and then that all are', () => {
     const before = state({ nodes: [node('kmc', { clock: { ...clock, status: 'unknown' } }), node('master')] });
-    expect(changesOf(before, state())).toEqual(['kmc is synchronized', 'every running clock is synchronised, spread 2.5 ms']);
+    expect(changesOf(before, state())).toEqual(['kmc is in sync', 'every running clock is in sync, spread 2.5 ms']);
   });
 });
 
@@ -171,6 +198,8 @@ describe('a screen', () => {
     expect(truncateLine(`ab${red}cdef${reset}gh`, 4)).toBe(`ab${red}cd${reset}`);
     expect(truncateLine('abc', 4)).toBe('abc');
   });
+
+  it('wraps a sentence at its spaces', () => expect(wrapLine('ab cd e fghijk l', 5)).toEqual(['ab cd', 'e', 'fghijk', 'l']));
 
   it('starts again after the window is resized', () => {
     const { window, ups, resize } = terminal(24);
