@@ -3,8 +3,9 @@
  * result and error.
  */
 import type { Command } from 'commander';
-import { findNode } from '../../../shared/names.ts';
+import { findNode, foldName, listChoices } from '../../../shared/names.ts';
 import type { Result } from '../../console/control/process-control.ts';
+import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, sendCommand } from '../client/console-client.ts';
 import type { RunningCluster } from '../client/find.ts';
@@ -54,11 +55,31 @@ export async function executeCommand(endpoint: ConsoleEndpoint, commandName: str
   return result;
 }
 
-/** Returns the node with this name or id, among those of `role` if one is given. Throws a usage error if there is none. */
+/**
+ * Returns the node with this name or id, among those of `role` if one is given. Throws a usage error if there is none. The name may be `leader`, as
+ * for `replaceLeader`.
+ */
 export function requireNodeView({ nodes }: Pick<StateView, 'nodes'>, nameOrId: string, role?: NodeView['role']): NodeView {
   const candidates = nodes.filter((node) => role === undefined || node.role === role);
-  const found = findNode(candidates, nameOrId);
+  const found = findNode(candidates, replaceLeader({ nodes }, nameOrId));
   if (found === undefined)
     throw usageFailure(`there is no ${role ?? 'node'} ${nameOrId}: use one of ${candidates.map(({ name }) => name).join(', ')}`);
   return found;
+}
+
+export const isLeaderWord = (text: string): boolean => foldName(text) === 'leader';
+
+/**
+ * Replaces the word `leader` by the name of the present leader, also inside a link such as `leader:kmc`. A node that is named `leader` keeps its
+ * name. Throws a `Failure` if the word is used while no node leads, or several do.
+ */
+export const replaceLeader = (state: Pick<StateView, 'nodes'>, text: string): string =>
+  text.replace(/[^\s,/:>]+/g, (word) => (isLeaderWord(word) && findNode(state.nodes, word) === undefined ? requireOneLeader(state) : word));
+
+function requireOneLeader(state: Pick<StateView, 'nodes'>): string {
+  const names = leadersOf(state).map(({ name }) => name);
+  const [name] = names;
+  if (name === undefined) throw new Failure('there is no leader at the moment: wait for an election and repeat the command, or name a node');
+  if (names.length > 1) throw new Failure(`there are ${describeSplitBrain(state)}; write ${listChoices(names)} instead of leader`);
+  return name;
 }

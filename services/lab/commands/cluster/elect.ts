@@ -27,7 +27,7 @@ export function registerElect(program: Command): void {
       .command('elect')
       .description('make a member start an election, and print the winner')
       .addHelpText('before', examples)
-      .option('--from <node>', 'the name or the id of the member (default: the running member with the lowest id)'),
+      .option('--from <node>', 'the name or the id of the member, or leader (default: the running member with the lowest id)'),
   ).action((flags: LiveFlags, command: Command) => {
     const { node } = parseCommandLine<'elect'>(command, parseClusterCommand);
     return runOnCluster(flags, ({ console }) => elect(console, node));

@@ -26,7 +26,7 @@ export function registerEnter(program: Command): void {
       .command('enter')
       .description('make a member enter the critical section once and write to the ledger; fails if the write is refused')
       .addHelpText('before', examples)
-      .argument('<node>', 'the name or the id of a member')
+      .argument('<node>', 'the name or the id of a member, or leader')
       .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),
   ).action((_: string, flags: LiveFlags & { readonly within?: string }, command: Command) => {
     const { node } = parseCommandLine<'enter'>(command, parseClusterCommand);

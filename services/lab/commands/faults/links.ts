@@ -9,7 +9,7 @@ import { optionsOf } from '../../../../shared/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { usageFailure } from '../../failure.ts';
-import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, replaceLeader, runOnCluster } from '../live.ts';
 
 interface CommandHelp {
   readonly description: string;
@@ -74,7 +74,7 @@ const linkForms = `
 A link is one of:
   kmc/mit   both directions between two nodes
   kmc:mit   one direction, from kmc to mit
-  kmc       every link of that node
+  kmc       every link of that node; the word leader can stand for a node
   all       every link`;
 
 const forOption = ['--for <time>', 'how long, up to ten minutes, such as 30s (default: 10min)'] as const;
@@ -90,7 +90,7 @@ export function registerLinkFaults(program: Command): void {
       const flags = actionArgs.at(-2) as Flags;
       if (flags.nth !== undefined && flags.message === undefined)
         throw usageFailure('--nth needs the kind of message to count, as in --message bully.ok');
-      await runOnCluster(flags, ({ console }) => injectLinkFault(console, [commandName, ...command.args, ...formatOptions(flags)]));
+      await runOnCluster(flags, ({ console }) => injectLinkFault(console, [commandName], command.args, flags));
     });
   }
   const drop = addCommand(program, 'drop', '<message> [link]', 'drop the next message of a given kind, on one link or on every link', [
@@ -100,7 +100,7 @@ export function registerLinkFaults(program: Command): void {
   ]);
   addLiveOptions(drop.option('--nth <n>', 'drop the nth such message instead of the next', '1').option(...forOption)).action(() => {
     const flags = drop.opts<Flags>();
-    return runOnCluster(flags, ({ console }) => injectLinkFault(console, ['drop', ...drop.args, ...formatOptions(flags)]));
+    return runOnCluster(flags, ({ console }) => injectLinkFault(console, ['drop', ...drop.args.slice(0, 1)], drop.args.slice(1), flags));
   });
 }
 
@@ -116,8 +116,10 @@ const formatOptions = ({ for: time, oneWay, message, nth }: Flags): readonly str
   ...(oneWay === true ? ['--one-way'] : []),
 ];
 
-async function injectLinkFault(console: ConsoleEndpoint, words: readonly string[]): Promise<CommandOutput> {
+/** `start` has the words before the link. They name no node, although a program's type of message may be called `leader`. */
+async function injectLinkFault(console: ConsoleEndpoint, start: readonly string[], values: readonly string[], flags: Flags): Promise<CommandOutput> {
   const { nodes, setup } = await fetchState(console);
+  const words = [...start, ...values.map((value) => replaceLeader({ nodes }, value)), ...formatOptions(flags)];
   // The kinds of message come with all schemas and algorithms, which take longer to load than the command takes to run.
   const namesMessage = words.some((word) => /^drop$|message/i.test(word));
   const messages = namesMessage ? (await import('../../../../shared/wire.ts')).messageKinds : [];

@@ -49,7 +49,7 @@ export function registerNemesis(program: Command): void {
       .description('make a node behave like a phone on 3G that sleeps and wakes, or like a laptop on WiFi')
       .addHelpText('before', '\nExamples:\n  npx lockstep profile mobile kmc\n  npx lockstep profile laptop 3 --for 2min\n')
       .addArgument(new Argument('<profile>', 'the kind of device').choices([...profiles]))
-      .argument('<node>', 'the name or the id of a node')
+      .argument('<node>', 'the name or the id of a node, or leader')
       .addOption(new Option('--seed <n>', 'random seed for the times at which it sleeps').default(1))
       .addOption(forOption()),
   ).action((_profile: string, _node: string, _flags: Flags, command: Command) => injectPlan(command));

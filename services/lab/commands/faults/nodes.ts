@@ -6,7 +6,7 @@ import { optionsOf } from '../../../../shared/scenario/command-names.ts';
 import { parseFaultCommand } from '../../../../shared/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { usageFailure } from '../../failure.ts';
-import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
+import { addLiveOptions, type CommandOutput, executeCommand, type LiveFlags, replaceLeader, requireNodeView, runOnCluster } from '../live.ts';
 
 interface CommandHelp {
   readonly description: string;
@@ -107,7 +107,8 @@ async function injectNodeFault(
 ): Promise<CommandOutput> {
   const state = await fetchState(console);
   const { name } = requireNodeView(state, nameOrId);
-  const args = time === undefined ? values : [...values, `--for=${time}`];
+  // The listeners of a lie are nodes too.
+  const args = [...values.map((value) => replaceLeader(state, value)), ...(time === undefined ? [] : [`--for=${time}`])];
   const parsed = parseFaultCommand([commandName, name, ...args], { nodes: state.nodes, seed: 0 });
   if (!parsed.ok) throw usageFailure(parsed.error);
   await executeCommand(console, commandName, [name, ...args]);

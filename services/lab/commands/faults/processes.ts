@@ -3,12 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { describeNodeFault } from '../../../../shared/faults/descriptions.ts';
 import { undoActionOf } from '../../../../shared/faults/types.ts';
+import { listChoices } from '../../../../shared/names.ts';
 import type { Duration } from '../../../../shared/time.ts';
 import type { ProcessCommandName } from '../../../console/control/process-control.ts';
+import { fetchState } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
-import { addLiveOptions, type LiveFlags, runOnCluster } from '../live.ts';
+import { addLiveOptions, isLeaderWord, type LiveFlags, requireNodeView, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
 const descriptions: Readonly<Record<ProcessCommandName, string>> = {
@@ -23,13 +25,16 @@ const timedCommands: readonly ProcessCommandName[] = ['kill', 'wipe', 'pause'];
 
 export function registerProcessCommands(program: Command): void {
   for (const [commandName, description] of Object.entries(descriptions) as [ProcessCommandName, string][]) {
-    const command = program.command(commandName).description(description).argument('<node>', 'the name or the id of a node, or console');
+    const command = program
+      .command(commandName)
+      .description(description)
+      .argument('<node>', `the name or the id of a node, ${commandName === 'resume' ? '' : 'leader, '}or console`);
     if (timedCommands.includes(commandName)) command.option('--for <time>', 'wait this long, up to ten minutes, then undo the fault');
     addLiveOptions(command.addHelpText('before', examples(commandName))).action((_: string, flags: LiveFlags) => {
       const typed = parseCommandLine<ProcessCommandName>(command);
       const duration = 'lasts' in typed ? typed.lasts : undefined;
       return runOnCluster(flags, async (cluster, logProgress) => {
-        const node = cluster.nameOf(typed.node);
+        const node = await resolveTarget(cluster, commandName, typed.node);
         if (commandName === 'wipe' && node === 'console') throw usageFailure('the console has no persisted state to wipe');
         const fault = { ...typed, node };
         await controlNode(cluster, commandName, node, duration);
@@ -47,6 +52,28 @@ export function registerProcessCommands(program: Command): void {
       });
     });
   }
+}
+
+/**
+ * Returns the name of the node to act on. Only the word `leader` needs the console. After `kill leader` or `pause leader` another node leads, so
+ * `restart leader` and `resume leader` would not undo the fault.
+ */
+export async function resolveTarget(
+  cluster: Pick<RunningCluster, 'nameOf' | 'console'>,
+  commandName: ProcessCommandName,
+  text: string,
+): Promise<string> {
+  try {
+    return cluster.nameOf(text);
+  } catch (error) {
+    if (!isLeaderWord(text)) throw error;
+  }
+  const state = await fetchState(cluster.console);
+  const down = state.nodes.filter(({ role, up }) => role === 'member' && !up).map(({ name }) => `${commandName} ${name}`);
+  const advice = down.length === 0 ? 'name the node' : `write ${listChoices(down)}`;
+  if (commandName === 'resume') throw usageFailure(`a paused node is no longer the leader: ${advice}`);
+  if (commandName === 'restart' && down.length > 0) throw new Failure(`a node that is down is no longer the leader: ${advice}, or name another node`);
+  return requireNodeView(state, text).name;
 }
 
 async function controlNode(cluster: RunningCluster, commandName: ProcessCommandName, node: string, duration?: Duration): Promise<void> {
