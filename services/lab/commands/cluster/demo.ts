@@ -3,10 +3,12 @@
  * for the clocks again. It prints each step with its measurements, then stops the cluster.
  */
 import type { Command } from 'commander';
+import { pluralise } from '../../../../shared/checkers/plural.ts';
 import { type Duration, formatOffset } from '../../../../shared/time.ts';
-import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
+import type { ElectionView, StateView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
+import { fetchFirstRound } from '../../client/first-round.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { exitCodes } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
@@ -68,7 +70,8 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
 
   const synchronised = await waitForState('the clocks did not synchronise', (state) => hasOneLeader(state) && isSynchronised(state) && state);
   const oldLeader = synchronised.leader ?? '';
-  log(`Berkeley's algorithm has synchronised the clocks: they are ${formatLength(synchronised.spreadUs)} apart.`);
+  for (const sentence of await fetchFirstRound(endpoint, synchronised)) log(`${sentence}.`);
+  log(`The clocks are in sync: they are ${formatLength(synchronised.spreadUs)} apart.`);
 
   const { ok, error } = await launcher.control('kill', oldLeader);
   if (!ok) throw new Error(error);
@@ -86,10 +89,8 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
     (state) => state.leader !== null && state.leader !== oldLeader && isSynchronised(state) && state,
   );
   log(`${final.leader} now coordinates the clocks: they are ${formatLength(final.spreadUs)} apart.`);
-  const failing = final.verdicts.filter(({ verdict }) => verdict !== 'holds');
-  log(`${final.verdicts.length - failing.length} of the ${final.verdicts.length} invariants that were checked throughout the run hold.`);
-  for (const { rule: invariant, verdict, detail } of failing) log(`  ${invariant} ${verdict}: ${detail}`);
-  const bugs = failing.filter(({ verdict }) => verdict === 'bug').map(({ rule: invariant, detail }) => `${invariant}: ${detail}`);
+  for (const line of summariseVerdicts(final.verdicts)) log(line);
+  const bugs = final.verdicts.filter(({ verdict }) => verdict === 'bug').map(({ rule: invariant, detail }) => `${invariant}: ${detail}`);
   return {
     spreadUs: { atFirst: initial.spreadUs, inStep: synchronised.spreadUs, afterwards: final.spreadUs },
     killed: oldLeader,
@@ -100,9 +101,22 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
   };
 }
 
+/** `at-risk` is not listed. It reports no violation, only that an assumption was broken a moment ago, and the demo's own crash does that. */
+export function summariseVerdicts(verdicts: readonly VerdictView[]): readonly string[] {
+  const findings = verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
+  const checked = `Lockstep checked ${pluralise(verdicts.length, 'invariant')} (rules that must always be true) during the run.`;
+  if (findings.length === 0) return [`${checked} None was violated.`];
+  const hasOnlyExpected = findings.every(({ verdict }) => verdict === 'expected-violation');
+  return [
+    `${checked} It found a problem with ${findings.length}:`,
+    ...findings.map(({ rule: invariant, verdict, detail }) => `  ${invariant} ${verdict}: ${detail}`),
+    ...(hasOnlyExpected ? ['An expected violation is not a bug: the run broke an assumption of the algorithm.'] : []),
+  ];
+}
+
 function describeElection({ initiators, leader, term, durationUs, delivered, expected }: ElectionView, oldLeader: string): string {
   const theory = expected.most === expected.least ? `${expected.least}` : `${expected.least} to ${expected.most ?? 'any number'}`;
-  const initiatorNames = initiators.join(' and ');
+  const initiatorNames = new Intl.ListFormat('en-GB').format(initiators);
   return `${initiatorNames} suspected ${oldLeader} and started an election. ${leader} won it (term ${term?.split('.')[0]}) in ${formatLength(durationUs)}, with ${delivered} messages; theory predicts ${theory}.`;
 }
 

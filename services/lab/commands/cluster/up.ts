@@ -14,6 +14,7 @@ import { formatProgramFailures } from '../../../common/program-failure.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../console/report.ts';
 import { fetchState } from '../../client/console-client.ts';
+import { fetchFirstRound, hasFinishedRound } from '../../client/first-round.ts';
 import { cannotStart, exitCodes, usageFailure } from '../../failure.ts';
 import { onInterrupt } from '../../interrupts.ts';
 import { clusterOf, maxLabMembers, minLabMembers } from '../../launcher/cluster.ts';
@@ -27,7 +28,7 @@ import { buildWebUi } from '../../launcher/web-build.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import { changesOf } from '../../terminal/changes.ts';
 import { bindKeyboard } from '../../terminal/keyboard.ts';
-import { createScreen } from '../../terminal/screen.ts';
+import { createScreen, wrapLine } from '../../terminal/screen.ts';
 import { coloured, formatStatusTable } from '../../terminal/table.ts';
 import { isInteractive } from '../../terminal/terminal.ts';
 
@@ -168,14 +169,22 @@ interface View {
   bindKeys(launcher: Launcher, quit: () => void): void;
   show(state: StateView, before: StateView | undefined): void;
   log(line: string): void;
+  /** Shows sentences that must not be truncated. On a terminal they stay under the table, if they fit there. */
+  explain(sentences: readonly string[]): void;
   /** Prints lines without truncating them. On a terminal they stay above the table. */
   print(lines: readonly string[]): void;
 }
 
 async function followState({ consoleUrl, workspace }: Launcher, view: View, isStopped: () => boolean): Promise<void> {
+  const endpoint = { consoleUrl, token: workspace.token };
   let before: StateView | undefined;
+  let hasExplainedRound = false;
   while (!isStopped()) {
-    const state = await fetchState({ consoleUrl, token: workspace.token }).catch(() => undefined);
+    const state = await fetchState(endpoint).catch(() => undefined);
+    if (state !== undefined && !hasExplainedRound && hasFinishedRound(state)) {
+      hasExplainedRound = true;
+      view.explain(await fetchFirstRound(endpoint, state));
+    }
     if (isStopped()) return;
     if (state !== undefined) {
       view.print(formatNewFailures(before, state));
@@ -195,7 +204,8 @@ function formatNewFailures(before: StateView | undefined, { nodes }: StateView):
 async function formatStartReport(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
   const { publicUrl: consoleUrl, workspace, readyMs } = launcher;
   const state = await fetchFirstState(launcher);
-  const suggestion = `npx lockstep kill ${state.leader ?? launcher.nodes[0]?.name}`;
+  // The first election may still be running, so the suggestion names no node.
+  const suggestion = 'npx lockstep kill leader';
   const urlLines = [...formatUrlLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
   return ['', formatReadyLine([...readyMs], totalMs), ...urlLines, formatLeaderLine(state, state.spreadUs, suggestion), ''];
 }
@@ -232,6 +242,9 @@ function createPipedView(json: boolean): View {
       if (!json) for (const change of changesOf(before, state)) log(change);
     },
     log,
+    explain: (sentences) => {
+      if (!json) for (const sentence of sentences) log(sentence);
+    },
     print: (lines) => {
       for (const line of lines) (json ? console.error : console.log)(line);
     },
@@ -242,6 +255,11 @@ function createTerminalView(): View {
   const window = createScreen(process.stdout);
   let messages: readonly string[] = [];
   let urlLines: readonly string[] = [];
+  const print = (lines: readonly string[]): void => {
+    if (lines.length === 0) return;
+    window.draw([]);
+    console.log(lines.join('\n'));
+  };
   return {
     async showStart(launcher, totalMs) {
       console.log((await formatStartReport(launcher, totalMs)).join('\n'));
@@ -268,11 +286,12 @@ function createTerminalView(): View {
     log: (text) => {
       messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);
     },
-    print: (lines) => {
-      if (lines.length === 0) return;
-      window.draw([]);
-      console.log(lines.join('\n'));
+    explain: (sentences) => {
+      const lines = sentences.flatMap((sentence) => wrapLine(sentence, window.columns - 2));
+      if (messages.length + lines.length > maxMessageLines) print(sentences);
+      else messages = [...messages, ...lines];
     },
+    print,
   };
 }
 

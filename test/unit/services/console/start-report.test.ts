@@ -53,3 +53,10 @@ it('does not name nodes that are up and only wait for their first correction', (
   expect(lines[1]).toBe('  All nodes are up. Waiting for their clocks to synchronise.');
   expect(links()).toBe(1);
 });
+
+it('suggests no node to kill before there is a leader', () => {
+  nowMs = 5_000;
+  report(stateView({ leader: null, term: null, nodes: [kmc] }));
+  expect(lines[1]).toBe('  All nodes are up. Waiting for a leader.');
+  expect(lines.join()).not.toContain('kill');
+});
