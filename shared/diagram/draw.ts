@@ -20,6 +20,8 @@ export interface Drawing {
 
 /** In multiples of the font size. */
 const laneHeights = { min: 1.2, max: 6 };
+/** With text larger than this, the arrows are thicker and the lanes may be further apart. */
+const normalFontSize = 14;
 
 export const namesWidthOf = (lanes: readonly Lane[], fontSize: number): number =>
   Math.ceil(Math.max(0, ...lanes.map(({ label }) => textWidth(label, fontSize + 1)))) + 12;
@@ -27,11 +29,12 @@ export const namesWidthOf = (lanes: readonly Lane[], fontSize: number): number =
 export function drawStepDiagram(layout: Layout, { colour, height: availableHeight, fontSize }: DrawingStyle): Drawing {
   const { lanes, width, arrows, marks, bars, headings, times } = layout;
   const textHeight = fontSize + 1;
+  const scale = Math.max(1, fontSize / normalFontSize);
   // Without headings, the texts of the marks need space above the first lane and below the last.
   const top = headings === undefined ? textHeight + 10 : 2 * textHeight + 8;
   const bottom = (headings === undefined ? textHeight + 10 : 10) + (times === undefined ? 0 : textHeight + 4);
   const gaps = Math.max(1, lanes.length - 1);
-  const laneHeight = Math.max(laneHeights.min * fontSize, Math.min(laneHeights.max * fontSize, (availableHeight - top - bottom) / gaps));
+  const laneHeight = Math.max(laneHeights.min * fontSize, Math.min(laneHeights.max * fontSize * scale, (availableHeight - top - bottom) / gaps));
   const height = Math.floor(top + laneHeight * gaps + bottom);
   const yOf = (node: number): number => top + laneHeight * lanes.findIndex(({ id }) => id === node);
   const colourOf = (node: number): string => {
@@ -117,7 +120,8 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     const { x1, y1, x2, y2 } = lineOf(arrow);
     const { outcome, isFaint, title } = arrow;
     const [dx, dy] = [x2 - x1, y2 - y1];
-    const distance = Math.sqrt(dx * dx + dy * dy) || 1;
+    // The arrow is drawn in its own coordinates, which `transform` turns and scales.
+    const distance = (Math.sqrt(dx * dx + dy * dy) || 1) / scale;
     const length = distance - 2;
     const stroke = isFaint ? colour('soft') : colourOf(arrow.from);
     const shaft = element('line', { x2: length - 4, ...(outcome !== 'received' && { 'stroke-dasharray': '4 3' }) });

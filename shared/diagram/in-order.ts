@@ -2,7 +2,9 @@
 import { waitWidthOf } from './draw.ts';
 import type { Layout, StepDiagram } from './types.ts';
 
-const columnWidths = { min: 26, max: 190 };
+const minColumnWidth = 26;
+/** In multiples of the font size. */
+const maxColumnWidth = 13.5;
 
 /** One instant on one node. `causes` are the sends of the messages that arrive then. */
 interface Point {
@@ -45,10 +47,10 @@ export function layOutInOrder(diagram: StepDiagram, width: number, fontSize: num
     lastColumns.set(point.node, last);
   }
 
-  const extraWidths = new Map(waits.map((wait) => [pointOfMark(wait).column, waitWidthOf(wait.text, fontSize) - columnWidths.min]));
+  const extraWidths = new Map(waits.map((wait) => [pointOfMark(wait).column, waitWidthOf(wait.text, fontSize) - minColumnWidth]));
   const extraBefore = (column: number): number =>
     [...extraWidths].reduce((sum, [other, extra]) => sum + (other < column ? extra : other === column ? extra / 2 : 0), 0);
-  const columnWidth = Math.min(columnWidths.max, Math.max(columnWidths.min, (width - extraBefore(last + 1)) / (last + 2)));
+  const columnWidth = Math.min(maxColumnWidth * fontSize, Math.max(minColumnWidth, (width - extraBefore(last + 1)) / (last + 2)));
   const xOf = ({ column }: Pick<Point, 'column'>): number => (column + 0.8) * columnWidth + extraBefore(column);
   const endX = Math.max(width, Math.floor(xOf({ column: last + 1 })));
   const shownEndX = Math.max(0, ...[...points.values()].filter(({ atUs }) => atUs <= untilUs).map(xOf)) + columnWidth;
