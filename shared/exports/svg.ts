@@ -48,7 +48,7 @@ const bars: Readonly<Record<ActivityKind, { readonly title: string; readonly col
   leads: { title: 'leader', top: -3.5, height: 7 },
   election: { title: 'in an election', colour: 'faint', top: -11, height: 6 },
   round: { title: 'Berkeley round', colour: 'soft', top: -14, height: 2 },
-  wanted: { title: 'waits for the lock', top: -11, height: 6 },
+  wanted: { title: 'wants the lock', top: -11, height: 6 },
   held: { title: 'holds the lock', top: -11, height: 6 },
   lapsed: { title: 'lease expired', colour: 'bad', top: -11, height: 6 },
 };

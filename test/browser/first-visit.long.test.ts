@@ -27,11 +27,10 @@ it('explains a term on hover and on focus, until Esc', async () => {
   await page.mouse.move(0, 0);
   await tooltip.waitFor({ state: 'detached' });
   await page.locator('.inspector .term', { hasText: 'bound' }).focus();
-  expect(await tooltip.textContent()).toBe(definitions['error bound']);
+  expect(await tooltip.textContent()).toContain(definitions['error bound']);
   expect(await seriousViolationsOn(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await tooltip.waitFor({ state: 'detached' });
-  await page.locator('.inspector .note', { hasText: 'The bound holds' }).waitFor();
 });
 
 it('leads through three tips to an election that fills the diagram', async () => {
@@ -59,11 +58,11 @@ it('has one message filter for each view', async () => {
   await press('clock messages');
   await page
     .getByRole('list', { name: 'Messages in transit' })
-    .getByText(/^berkeley\./)
+    .getByText(/^POLL /)
     .first()
     .waitFor({ state: 'attached' });
   await visit.show('Lock');
-  await expect.poll(shownFamilies).toEqual(['lock', 'ledger']);
+  await expect.poll(shownFamilies).toEqual(['lock']);
   await visit.show('Overview');
   await expect.poll(shownFamilies).toEqual(['clock', 'election', 'lock', 'ledger']);
 });

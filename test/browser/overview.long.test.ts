@@ -85,7 +85,7 @@ it('shows the same numbers as the API for the same instant', async () => {
   await navigate(`view=clocks&at=${atUs}`);
   await page.locator('.line.paused').waitFor();
   await expect
-    .poll(() => page.locator('.card .strong dd').allTextContents(), longTimeout)
+    .poll(() => page.locator('.clocks .error').allTextContents(), longTimeout)
     .toEqual(known.map(({ clock }) => formatSigned(clock.errorUs)));
   await goLive();
   await navigate('view=overview');
@@ -175,7 +175,7 @@ it('moves the crown when the leader is killed, and replays the election slowly',
   await page.locator('.line.replay').waitFor();
   await page
     .getByRole('list', { name: 'Messages in transit' })
-    .getByText(/^bully\.\w+ from/)
+    .getByText(/^(?:ELECTION|OK|COORDINATOR) from/)
     .first()
     .waitFor({ state: 'attached' });
   await page.locator('.line.live').waitFor();

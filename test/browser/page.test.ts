@@ -1,5 +1,5 @@
 /**
- * The web UI of a cluster of real processes: its clocks tick and synchronise, and a killed node is shown as down. Every page records its errors, and
+ * The web UI of a cluster of real processes: its clocks synchronise, and a killed node is shown as down. Every page records its errors, and
  * the last test checks them.
  */
 import type { Browser, BrowserContextOptions, Page, WebSocketRoute } from 'playwright-core';
@@ -39,11 +39,11 @@ async function openForTest(...args: Parameters<typeof open>): Promise<Page> {
 }
 
 const show = (page: Page, view: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
-const cardButton = (page: Page, name: string) => page.locator('.card h2 button', { hasText: name });
-const card = (page: Page, name: string) => page.locator('.card', { has: page.getByRole('button', { name }) });
+const clockButton = (page: Page, name: string) => page.locator('.clocks button', { hasText: name });
+const row = (page: Page, name: string) => page.locator('.clocks tr', { has: page.getByRole('button', { name }) });
 const allSynchronized = (page: Page) =>
   page
-    .locator('.card .standing.good')
+    .locator('.clocks .standing.good')
     .nth(clocks.length - 1)
     .waitFor();
 /** Waits until the text of an element changes. */
@@ -80,8 +80,7 @@ describe('the web UI', () => {
   afterAll(() => page.close());
 
   it('shows every clock, members first, and all of them synchronise', async () => {
-    const titles = async () =>
-      (await page.locator('.card h2 button').allTextContents()).map((title) => title.replace(', inside the critical section', ''));
+    const titles = () => page.locator('.clocks button').allTextContents();
     // The page can open before the first election is over.
     await expect.poll(titles, longTimeout).toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
@@ -107,13 +106,6 @@ describe('the web UI', () => {
     expect(await page.evaluate(() => sessionStorage.getItem('lockstep.token'))).toBe(lab.token);
   });
 
-  it('moves the hands of its clocks', async () => {
-    const angle = () => page.locator('.card .face .second').first().getAttribute('transform');
-    const before = await angle();
-    expect(before).toMatch(/^rotate\(/);
-    await expect.poll(angle, longTimeout).not.toBe(before);
-  });
-
   it('draws a curve for every clock, and the error bound of the selected one', async () => {
     for (const panel of ['.errors', '.claim']) {
       const coloured = () =>
@@ -128,7 +120,6 @@ describe('the web UI', () => {
         });
       await expect.poll(coloured, longTimeout).toBeGreaterThan(100);
     }
-    expect(await page.locator('.legend li').count()).toBe(clocks.length);
   });
 
   it('fits on a projector without scrolling', async () => {
@@ -140,18 +131,19 @@ describe('the web UI', () => {
   });
 
   it('shows the numbers of the charts in a table, the verdicts and the message counts', async () => {
-    const rows = page.locator('.numbers tbody tr');
+    const rows = page.locator('.clocks tbody tr');
     expect(await rows.count()).toBe(clocks.length);
-    expect(await rows.first().textContent()).toMatch(/^kmc[+−]?[\d.]+\sms/);
+    expect(await rows.first().textContent()).toMatch(/kmc in sync[+−]?[\d.]+\sms[+−]?[\d.]+\sms ±[\d.]+\sms/);
+    expect(await page.locator('.messages tbody th').allTextContents()).toEqual(['POLL', 'REPORT', 'ADJUST', 'REQUEST Cristian', 'REPLY Cristian']);
     await show(page, 'Verdicts');
     await page.locator('.verdicts li strong', { hasText: 'clock.bound' }).waitFor();
     await show(page, 'Elections');
-    await page.locator('.messages tbody th', { hasText: 'berkeley.poll' }).waitFor();
-    expect(await page.locator('.messages tbody th').allTextContents()).toEqual(expect.arrayContaining(['berkeley.poll', 'cristian.request']));
+    await page.locator('.messages tbody th', { hasText: 'COORDINATOR' }).waitFor();
+    expect(await page.locator('.messages tbody th').allTextContents()).toEqual(['ELECTION', 'OK', 'COORDINATOR']);
     expect(await page.locator('.messages thead th').allTextContents()).toEqual(expect.arrayContaining(['last election', 'theory']));
     await page.locator('.messages', { hasText: /Last election: started by .*; master won term/ }).waitFor();
-    const coordinator = page.locator('.messages tbody tr', { has: page.getByRole('rowheader', { name: 'bully.coordinator', exact: true }) });
-    expect((await coordinator.locator('td').allTextContents()).slice(-2)).toEqual([
+    const coordinator = page.locator('.messages tbody tr', { has: page.getByRole('rowheader', { name: 'COORDINATOR', exact: true }) });
+    expect((await coordinator.locator('td').allTextContents()).slice(0, 2)).toEqual([
       expect.stringMatching(/^\d+$/),
       expect.stringMatching(/^(?:≤\s)?\d+$/),
     ]);
@@ -160,10 +152,10 @@ describe('the web UI', () => {
   it('shows which node is in the critical section, and the value of the ledger', async () => {
     await show(page, 'Lock');
     const panel = page.locator('.mutex');
-    expect(await panel.locator('h2').textContent()).toMatch(/algorithm: central-lease$/);
+    expect(await panel.locator('h2').textContent()).toMatch(/Central lock with leases$/);
     expect(await panel.locator('tbody th').allTextContents()).toEqual(['kmc', 'mit', 'tapmi', 'sols', 'master']);
     await panel
-      .locator('tbody tr', { hasText: /inside, token/ })
+      .locator('tbody tr', { hasText: /holds the lock, token/ })
       .first()
       .waitFor();
     const ledgerValue = async (): Promise<number> =>
@@ -184,7 +176,7 @@ describe('the keyboard', () => {
   it('selects a clock by its number', async () => {
     await page.keyboard.press('3');
     await page.locator('#claim-title', { hasText: 'tapmi' }).waitFor();
-    expect(await cardButton(page, 'tapmi').getAttribute('aria-pressed')).toBe('true');
+    expect(await clockButton(page, 'tapmi').getAttribute('aria-pressed')).toBe('true');
     expect(await page.locator('.copy-line code').textContent()).toBe('npx lockstep kill tapmi');
   });
 
@@ -211,7 +203,7 @@ describe('the keyboard', () => {
   });
 
   it('keeps its focus while the numbers change', async () => {
-    await cardButton(page, 'sols').focus();
+    await clockButton(page, 'sols').focus();
     await waitForChange(page, '.reading');
     await waitForChange(page, '.reading');
     expect(await page.locator(':focus').textContent()).toBe('sols');
@@ -249,26 +241,6 @@ describe('accessibility', () => {
     await page.getByRole('dialog').waitFor();
     expect(await seriousViolationsOn(page)).toEqual([]);
   });
-
-  it('with reduced motion, the second hand stops only on whole seconds', async () => {
-    const page = await openForTest({ reducedMotion: 'reduce' });
-    const angles: readonly number[] = await page
-      .locator('.card .face .second')
-      .first()
-      .evaluate(
-        (hand) =>
-          new Promise((resolve) => {
-            const seen = new Set<number>();
-            const note = (): void => {
-              seen.add(Number(/[\d.]+/.exec(hand.getAttribute('transform'))?.[0]));
-              if (seen.size === 3) resolve([...seen]);
-            };
-            new hand.ownerDocument.defaultView.MutationObserver(note).observe(hand, { attributes: true });
-          }),
-      );
-    expect(angles).toHaveLength(3);
-    expect(angles.filter((angle) => angle % 6 !== 0)).toEqual([]);
-  });
 });
 
 describe('a node that is killed', () => {
@@ -278,8 +250,8 @@ describe('a node that is killed', () => {
     await page.keyboard.press('2');
     await lab.command('kill', 'mit');
     await page.locator('p[role=status].unseen', { hasText: 'mit is down' }).waitFor();
-    await card(page, 'mit').and(page.locator('.down')).waitFor();
-    expect(await card(page, 'mit').locator('.standing').textContent()).toBe('down');
+    await row(page, 'mit').locator('.standing.gone').waitFor();
+    expect(await row(page, 'mit').locator('.standing').textContent()).toBe(' down');
     await page.locator('.log li.bad', { hasText: 'mit is down' }).waitFor();
     expect(await page.locator('.copy-line code').textContent()).toBe('npx lockstep restart mit');
     await page.locator('.top .fact', { hasText: '7 of 8' }).waitFor();

@@ -82,7 +82,7 @@ async function calm(lab: Lab): Promise<void> {
   // Wait until the start-up has scrolled out of the space-time diagram.
   await waitForEntries(lab, 40);
   await page.locator('.now .sentence.good').waitFor();
-  await waitForMessage(/ledger\.\w+ from/);
+  await waitForMessage(/WRITE from/);
   await screenshot('overview', [...phones, ...screens]);
   for (const [name, key] of Object.entries({ lecturer: 'l' })) {
     await press(key);
@@ -113,7 +113,7 @@ async function cone(): Promise<void> {
 async function election(lab: Lab): Promise<void> {
   await lab.command('kill', 'master');
   await page.locator('.now li', { hasText: 'sols won' }).getByRole('button').click();
-  await waitForMessage(/bully\.\w+ from \w+ to \w+: \d+ %/, 1);
+  await waitForMessage(/(?:ELECTION|OK) from \w+ to \w+: \d+ %/, 1);
   await press('.');
   await screenshot('election');
   await press('End');

@@ -26,14 +26,14 @@ it('names both leaders and the algorithms in the header', async () => {
 
 it('shows both leaders in the Clocks view', async () => {
   await show('Clocks');
-  await page.locator('.card.leads').first().waitFor();
+  await page.locator('.clocks .crown').first().waitFor();
   const crowned = await page
-    .locator('.card', { has: page.locator('.icon.crown') })
-    .locator('h2 button')
+    .locator('.clocks tr', { has: page.locator('.icon.crown') })
+    .locator('button')
     .allTextContents();
   expect(crowned.map((title) => title.split(',')[0])).toEqual(['tapmi', 'master']);
   for (const name of ['tapmi', 'master']) {
-    await page.locator('.card button', { hasText: name }).click();
+    await page.locator('.clocks button', { hasText: name }).click();
     await page
       .locator('.claim', { hasText: `Error bound of ${name}` })
       .getByText('The leader’s clock is the reference')
@@ -44,27 +44,13 @@ it('shows both leaders in the Clocks view', async () => {
 
 it('gives the reason if an election used more or fewer messages than theory allows', async () => {
   await show('Elections');
-  await page
-    .locator('.messages .sum', { hasText: /violated, as expected .*; bully\.election from mit to master was dropped on a cut link$/ })
-    .waitFor();
+  await page.locator('.messages .sum', { hasText: /violated, as expected .*; ELECTION from mit to master was dropped on a cut link$/ }).waitFor();
 });
 
-/** A script that reads the waiting nodes from the table and from the queue in every frame, until the table has shown eight different sets. */
-const sampleWaitingNodes = `new Promise((resolve) => {
-  const said = [];
-  const look = () => {
-    const rows = [...document.querySelectorAll('.mutex tbody tr')].filter(({ textContent }) => textContent.includes('wants to enter'));
-    const queue = document.querySelectorAll('[aria-labelledby="queue-title"] .text');
-    said.push([rows.map((row) => row.querySelector('th')), [...queue]].map((names) => names.map(({ textContent }) => textContent).sort().join()));
-    if (new Set(said.map(([table]) => table)).size < 8) requestAnimationFrame(look);
-    else resolve(said);
-  };
-  look();
-})`;
-
-it('shows the same waiting nodes in the table and in the queue', async () => {
+it('says how long a node has wanted the lock', async () => {
   await show('Lock');
-  await page.locator('.mutex td', { hasText: 'wants to enter' }).first().waitFor();
-  const samples = await page.evaluate<readonly (readonly [string, string])[]>(sampleWaitingNodes);
-  expect(samples.filter(([table, queue]) => table !== queue)).toEqual([]);
+  await page
+    .locator('.mutex td', { hasText: /^wants the lock, for [\d.]+\ss$/ })
+    .first()
+    .waitFor();
 });

@@ -6,10 +6,9 @@
  */
 
 import { pluralise } from '../../../shared/checkers/plural.ts';
-import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
-import { findAlgorithm } from '../text/algorithms.ts';
+import { findAlgorithm, messageNameOf } from '../text/algorithms.ts';
 import { withNames } from '../text/event-sentences.ts';
 import { formatSigned, formatTimeSpan } from '../text/format.ts';
 
@@ -150,7 +149,7 @@ export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: Even
   const trigger =
     cause === undefined
       ? ''
-      : ` ${nameOf(cause.from)}’s ${displayNameOf(cause.kind)} had just arrived, with a delay of ${formatTimeSpan(cause.delayUs)}.`;
+      : ` ${nameOf(cause.from)}’s ${messageNameOf(cause.kind)} had just arrived, with a delay of ${formatTimeSpan(cause.delayUs)}.`;
   const [part = ''] = event.kind.split('.');
   const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
   const paper = findAlgorithm(name)?.paper ?? papers[part];

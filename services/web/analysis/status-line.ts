@@ -57,10 +57,9 @@ function problemOf(state: StateView, sinceUs: (id: number) => number | undefined
   if (fault !== undefined)
     return `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`;
   const blocked = nodes.find(({ mutex }) => mutex?.state === 'wanted' && mutex.waitingFor.some((name) => down.includes(name)));
-  if (blocked !== undefined)
-    return `${blocked.name} cannot enter the critical section: it is waiting for ${formatNames(blocked.mutex?.waitingFor ?? [])}.`;
+  if (blocked !== undefined) return `${blocked.name} cannot get the lock: it is waiting for ${formatNames(blocked.mutex?.waitingFor ?? [])}.`;
   const deadlocked = [...deadlockedNodes(nodes, sinceUs, atUs)];
-  if (deadlocked.length > 0) return `Deadlock: ${formatNames(deadlocked)} are waiting for each other, so none can enter.`;
+  if (deadlocked.length > 0) return `Deadlock: ${formatNames(deadlocked)} are waiting for each other, so none gets the lock.`;
   const starving = nodes.find(({ id }) => atUs - (sinceUs(id) ?? atUs) > longWaitUs);
   if (starving !== undefined) return `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`;
   return undefined;

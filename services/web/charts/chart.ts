@@ -9,6 +9,7 @@ import { lastUpTo } from '../history/series.ts';
 import { prefersReducedMotion } from '../state/model.ts';
 import type { Marker } from '../state/store.ts';
 import { colour } from '../styles/colours.ts';
+import { placeInRow } from './label-row.ts';
 import { adjustRange, extent, niceStep, type Range } from './scale.ts';
 
 export type Curve = readonly (number | null)[];
@@ -62,7 +63,7 @@ function easeTowards(range: Range, target: Range): Range {
 }
 
 /** The margin around the curves, in pixels. */
-const margin = { left: 66, right: 12, top: 10, bottom: 26 } as const;
+const margin = { left: 66, right: 12, top: 20, bottom: 26 } as const;
 
 export function createChart(host: HTMLElement, { series, band, initial, minRange, onPoint }: ChartOptions): Chart {
   const canvas = host.appendChild(document.createElement('canvas'));
@@ -83,6 +84,7 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
     ctx.translate(margin.left, margin.top);
     ctx.font = '12px system-ui, sans-serif';
     paintAxes(ctx, width, height, range, span);
+    paintMarkerLabels(ctx, markers, x, width);
     ctx.save();
     ctx.beginPath();
     ctx.rect(0, 0, width, height);
@@ -102,7 +104,6 @@ export function createChart(host: HTMLElement, { series, band, initial, minRange
       ctx.stroke();
     }
     ctx.setLineDash([]);
-    paintMarkerLabels(ctx, markers, x, width);
     if (pointerX !== undefined) paintPointer(pointerX, x, y, height);
     ctx.restore();
   }
@@ -223,21 +224,9 @@ function paintMarkerLines(ctx: CanvasRenderingContext2D, markers: readonly Marke
   }
 }
 
-/** Each label goes into the first row in which it overlaps no other. An outline keeps it legible on top of lines. */
+/** The labels are above the curves, so they cover none. */
 function paintMarkerLabels(ctx: CanvasRenderingContext2D, markers: readonly Marker[], xOf: (s: number) => number, width: number): void {
-  const rows: number[] = [];
-  const pen = { font: '11px system-ui, sans-serif', textAlign: 'left', textBaseline: 'alphabetic', lineJoin: 'round', lineWidth: 4 };
-  Object.assign(ctx, pen, { strokeStyle: colour('panel') });
-  for (const { atUs, label, tone } of markers) {
-    const x = xOf(atUs / 1e6);
-    if (x < 0 || x > width) continue;
-    const widthPx = ctx.measureText(label).width;
-    const start = Math.min(x + 4, width - widthPx - 4);
-    const free = rows.findIndex((end) => end < start);
-    const row = free === -1 ? rows.length : free;
-    rows[row] = start + widthPx + 8;
-    ctx.fillStyle = colour(markColours[tone]);
-    ctx.strokeText(label, start, 12 + row * 14);
-    ctx.fillText(label, start, 12 + row * 14);
-  }
+  Object.assign(ctx, { font: '11px system-ui, sans-serif', textAlign: 'left', textBaseline: 'alphabetic', fillStyle: colour('text') });
+  const marks = markers.map(({ atUs, label }) => ({ x: xOf(atUs / 1e6), text: label }));
+  for (const { x, text } of placeInRow(marks, width, (label) => ctx.measureText(label).width)) ctx.fillText(text, x, -6);
 }

@@ -1,32 +1,10 @@
-/**
- * Scales that map microseconds to a position on a gauge (the ring around a node's clock) or on a chart.
- *
- * Clock errors span four orders of magnitude in the first seconds: half a second at the start, and a millisecond soon after. So the gauge is
- * logarithmic on both sides of zero. The chart is linear, and its range follows the data.
- */
-
-/** The extent of the gauge on each side, in degrees from the top. */
-const maxDegrees = 150;
-const fullScaleUs = 1_000_000;
-const kneeUs = 1_000;
-
-/** Returns the gauge angle of an error, in degrees clockwise from the top. The top is true time, and a clock that is ahead points right. */
-export const gaugeAngle = (us: number): number =>
-  Math.sign(us) * maxDegrees * Math.min(1, Math.log1p(Math.abs(us) / kneeUs) / Math.log1p(fullScaleUs / kneeUs));
+/** The scales of charts. A chart is linear, and its range follows the data. */
 
 /** Returns the point on a circle around the origin, at `degrees` clockwise from the top. */
 export const onCircle = (degrees: number, radius: number): readonly [x: number, y: number] => [
   radius * Math.sin((degrees * Math.PI) / 180),
   -radius * Math.cos((degrees * Math.PI) / 180),
 ];
-
-/** Returns the SVG path of a clockwise arc around the origin. */
-export function arcPath(from: number, to: number, radius: number): string {
-  const [x1, y1] = onCircle(from, radius);
-  const [x2, y2] = onCircle(to, radius);
-  const large = to - from > 180 ? 1 : 0;
-  return `M${x1.toFixed(2)} ${y1.toFixed(2)}A${radius} ${radius} 0 ${large} 1 ${x2.toFixed(2)} ${y2.toFixed(2)}`;
-}
 
 export type Range = readonly [low: number, high: number];
 

@@ -1,7 +1,10 @@
 /** The content of the help dialog: terms, symbols and keyboard shortcuts. */
 
+import { Fragment } from 'preact';
 import { operatorCapabilities } from '../control/operator.ts';
-import { Crown, statusIcons } from './widgets/icons.tsx';
+import { stateWords } from '../text/states.ts';
+import { definitions } from '../text/terms.ts';
+import { Crown, Padlock, statusIcons } from './widgets/icons.tsx';
 import { NodeId } from './widgets/node-id.tsx';
 
 const shortcuts = [
@@ -22,6 +25,17 @@ const shortcuts = [
   ['? Esc', 'this help; close'],
 ] as const;
 
+const signs = [
+  [statusIcons.good, `${stateWords.synchronized}, holds`],
+  [statusIcons.warn, `${stateWords['catching-up']}, ${stateWords['free-running']}, at risk`],
+  [statusIcons.bad, `${stateWords.disrupted}, ${stateWords.paused}, bug`],
+  [statusIcons.plain, `${stateWords.unknown}, inconclusive`],
+  [statusIcons.gone, stateWords.down],
+  [() => <NodeId id={5} />, 'the id of a member'],
+  [Crown, 'leader'],
+  [Padlock, stateWords.held],
+] as const;
+
 export const Legend = () => (
   <>
     <p>
@@ -29,62 +43,30 @@ export const Legend = () => (
       nodes do not.
     </p>
     <dl>
-      <dt>error</dt>
-      <dd>the node’s clock minus true time. Positive: the clock is ahead.</dd>
-      <dt>offset</dt>
-      <dd>the leader’s clock minus this one, as the node estimates it. Positive: the leader is ahead.</dd>
-      <dt>true offset</dt>
-      <dd>the actual value of that difference.</dd>
-      <dt>bound</dt>
-      <dd>the maximum error of the offset, according to the node. Lockstep checks this bound continuously.</dd>
-      <dt>spread</dt>
-      <dd>the largest difference between two members’ clocks.</dd>
-      <dt>drift</dt>
-      <dd>the rate error of the uncorrected clock, in parts per million (ppm). Positive: it runs fast.</dd>
+      {(['error', 'offset', 'true offset', 'error bound', 'spread', 'drift'] as const).map((name) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd>{definitions[name]}</dd>
+        </Fragment>
+      ))}
     </dl>
-    <h3>The ring around a clock</h3>
+    <h3>Colours and lines</h3>
     <p>
-      The top of the ring is true time; right is ahead, left is behind. The marks are at 1, 10 and 100 ms, and the ends at one second. The needle
-      shows this clock’s error, and the triangle shows the leader’s. The pale band is the node’s error bound for the leader’s clock: the triangle must
-      point into it.
+      Each node has one colour in all views. Red marks a fault or a violation. In the Cluster view, each flashing line is a message, and its thick end
+      is the receiver. In slow motion, a message is a moving dot.
     </p>
-    <h3>Messages</h3>
     <p>
-      Each flashing line is a message; its thick end is the receiver. In slow motion, a message is a moving dot. A colour always stands for a node,
-      and red for a fault. The line style shows the kind of message. Click an entry of the legend to show or hide its messages. In the space-time
-      diagram below, true time runs to the right, each node has a lane, and each message is an arrow. Click an arrow to see its causal past and
-      future. The small ticks mark seconds on each node’s own clock.
+      In the space-time diagram, each node has a lane, which is thick while the node leads. A bar above the lane is hollow while the node{' '}
+      {stateWords.wanted}, and filled while it {stateWords.held}. Each message is an arrow: the buttons above the diagram show its line style, and
+      hide it. Pause to see the names of the messages, and click an arrow to see its causal past and future.
     </p>
     <h3>Symbols</h3>
     <ul class="signs">
-      <li class="good">
-        <statusIcons.good />
-        synchronized, holds
-      </li>
-      <li class="warn">
-        <statusIcons.warn />
-        catching up, free-running, at risk
-      </li>
-      <li class="bad">
-        <statusIcons.bad />
-        disrupted, bug
-      </li>
-      <li class="plain">
-        <statusIcons.plain />
-        unknown, no error bound
-      </li>
-      <li class="gone">
-        <statusIcons.gone />
-        down
-      </li>
-      <li>
-        <NodeId id={5} />
-        the id of a member
-      </li>
-      <li class="crowned">
-        <Crown />
-        leader
-      </li>
+      {signs.map(([Sign, meaning]) => (
+        <li key={meaning}>
+          <Sign /> {meaning}
+        </li>
+      ))}
     </ul>
     <h3>Keys</h3>
     <ul class="keys">

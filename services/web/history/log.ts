@@ -1,8 +1,8 @@
 /**
  * The event log, newest entry first, and short enough to read.
  *
- * A routine event may repeat every two seconds, and would push the rare events out of the log. So a repetition only updates the existing entry and
- * its count. After a non-routine entry, the routine event gets a new entry.
+ * A routine event may repeat every two seconds, and would push the rare events out of the log. So a repetition replaces the existing entry, and
+ * counts it. After a non-routine entry, the routine event gets a new entry.
  */
 
 import type { Sentence } from '../text/event-sentences.ts';
@@ -17,17 +17,30 @@ export interface LogEntry extends Sentence {
   readonly times: number;
 }
 
-export const maxLogLength = 50;
+export const maxLogLength = 150;
 
 export function appendToLog(log: readonly LogEntry[], entry: Omit<LogEntry, 'times'>): readonly LogEntry[] {
   if (entry.routine) {
     const barrier = log.findIndex((e) => !e.routine);
     const same = log.findIndex((e) => e.topic === entry.topic);
     const earlier = log[same];
-    if (earlier !== undefined && (barrier === -1 || same < barrier)) return log.with(same, { ...entry, id: earlier.id, times: earlier.times + 1 });
+    if (earlier !== undefined && (barrier === -1 || same < barrier))
+      return [{ ...entry, id: earlier.id, times: earlier.times + 1 }, ...log.toSpliced(same, 1)];
   }
   return [{ ...entry, times: 1 }, ...log].slice(0, maxLogLength);
 }
+
+/** The kinds of event that belong to each part. Any other entry, such as a crash or a new leader, concerns all parts. */
+const partTopics = {
+  clock: /^\d+\.(?:clock|berkeley|cristian|marzullo|node\.lies)\b/,
+  election: /^\d+\.(?:election|heartbeat)\./,
+  lock: /^\d+\.(?:mutex|ledger)\./,
+} as const;
+export type Part = keyof typeof partTopics;
+
+/** Leaves out the entries that belong to another part. */
+export const entriesAbout = (log: readonly LogEntry[], part: Part): readonly LogEntry[] =>
+  log.filter(({ topic }) => Object.entries(partTopics).every(([other, topics]) => other === part || !topics.test(topic)));
 
 type StoredEntry = Omit<LogEntry, 'times'>;
 

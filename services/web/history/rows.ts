@@ -1,6 +1,7 @@
 /** The history as table rows, newest first: events and individual messages together. */
-import { displayNameOf } from '../../../shared/model/message-names.ts';
+
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
+import { messageNameOf } from '../text/algorithms.ts';
 import type { Message } from './messages.ts';
 import type { Series } from './series.ts';
 
@@ -36,7 +37,7 @@ export function rowsOf(
       row = { atUs: event.trueUs, node: event.node, kind: event.kind, text: describe.event(event), event };
     } else {
       m -= 1;
-      row = { atUs: message.sentUs, node: message.from, kind: displayNameOf(message.kind), text: describe.message(message), message };
+      row = { atUs: message.sentUs, node: message.from, kind: messageNameOf(message.kind), text: describe.message(message), message };
     }
     if (isWanted(row)) rows.push(row);
   }

@@ -14,7 +14,7 @@ import { colour } from '../styles/colours.ts';
 import type { Line } from '../styles/message-style.ts';
 import { arrowAt, hitRadiusPx } from './hit.ts';
 import { logicalScene } from './logical.ts';
-import { barsPx, paintArrow, paintLogical } from './paint.ts';
+import { barsPx, faultRowPx, paintArrow, paintLogical } from './paint.ts';
 import { paintFocus } from './paint-focus.ts';
 import { arrowsOf, type Row, type Source, sceneOf } from './scene.ts';
 import { axisHeight, Sheet } from './sheet.ts';
@@ -68,8 +68,8 @@ export class DiagramCanvas {
     Object.assign(frame.style, { width: `${width}px`, height: `${height}px`, transform: isRotated ? `translateX(${height}px) rotate(90deg)` : '' });
     [canvas.width, canvas.height] = [width * this.#ratio, height * this.#ratio];
     this.#ctx.scale(this.#ratio, this.#ratio);
-    const laneHeight = (height - axisHeight) / nodes.length;
-    const yOf = (lane: number): number => Math.round(Math.max(Math.min(barsPx, laneHeight), laneHeight * (lane + 0.72)));
+    const laneHeight = (height - axisHeight - faultRowPx) / nodes.length;
+    const yOf = (lane: number): number => faultRowPx + Math.round(Math.max(Math.min(barsPx, laneHeight), laneHeight * (lane + 0.72)));
     // After rotation the top lane is on the right, so reverse the order.
     this.rows = (isRotated ? nodes.toReversed() : nodes).map(({ id, name, hue }, i) => ({ id, name, hue, y: yOf(i) }));
     this.#sheet = new Sheet(sheet, this.rows, height);
@@ -97,7 +97,13 @@ export class DiagramCanvas {
     for (const layer of [sheet, playhead]) layer.toggleAttribute('hidden', this.isLogical);
     this.#drawOverlay(view, atUs, cone);
     if (this.isLogical) return;
-    this.#sheet?.show(view, { source: this.#source(), atUs, isLive: this.isLive, utcOffset, hasLabels: this.focus === undefined });
+    this.#sheet?.show(view, {
+      source: this.#source(),
+      atUs,
+      isLive: this.isLive,
+      utcOffset,
+      hasLabels: this.focus === undefined || cone !== undefined,
+    });
     playhead.style.transform = `translateX(${Math.round(xOf(wanted, atUs) * this.#ratio) / this.#ratio}px)`;
   }
 

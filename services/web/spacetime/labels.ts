@@ -2,10 +2,11 @@
  * Chooses the labels of a fitted space-time diagram, and their positions. A fitted diagram does not scroll, so its labels are laid out for the whole
  * view at once, in order of importance. A label without a free position is omitted.
  */
-import { displayNameOf } from '../../../shared/model/message-names.ts';
+
 import type { BarKind } from '../history/lanes.ts';
 import type { Focus } from '../playback/focus.ts';
 import { type Viewport, xOf } from '../playback/viewport.ts';
+import { messageNameOf } from '../text/algorithms.ts';
 import { Placement, type Position } from './placement.ts';
 import type { Arrow, Row, Scene, Span } from './scene.ts';
 
@@ -29,11 +30,15 @@ export interface LabelArea {
 type AddLabel = (label: Omit<Label, keyof Position>, candidates: readonly Position[], maxCovered?: number, own?: Arrow) => boolean;
 
 /** With more arrows than this, no label could be matched with its arrow. */
-const maxLabelledArrows = 60;
+const maxLabelledArrows = 120;
+/** With more arrows than this, there is no free space between them. */
+const maxAvoidedArrows = 300;
 export const numberRadius = 9;
 /** The distance of a bracket below its lane, in pixels. */
 export const bracketPx = 9;
 const gapPx = 6;
+/** The distance from a lane down to the middle of an arrow's label. The bars of the next lane are further down. */
+const belowLanePx = 9;
 /** This much of each end of a bar stays visible beside its label. */
 const endPx = 6;
 
@@ -62,7 +67,7 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   const numbered = numberedArrows(scene, focus);
   const shown = numbered.length > 0 ? numbered : scene.arrows.filter(({ from }) => from[0] < width);
   const arrows = shown.length <= maxLabelledArrows ? shown : [];
-  const placement = new Placement(width, height, arrows);
+  const placement = new Placement(width, height, shown);
   const labels: Label[] = [];
   const add: AddLabel = (label, candidates, maxCovered, own) => {
     const position = placement.place(candidates, label.isNumber ? 2 * numberRadius + 4 : measure(label.text) + gapPx, maxCovered, own);
@@ -90,27 +95,26 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   }
   for (const { label: text, from, to, isPartition } of scene.faults)
     if (from < width && (isPartition ? to : from) > 0)
-      add(
-        { text, colour: 'bad' },
-        [8, 23, 38].flatMap((y) => [after(text, Math.max(0, from), y), before(text, from, y)]),
-      );
+      add({ text, colour: 'bad' }, [after(text, Math.max(0, from), 7), before(text, from, 7), ...within(text, from, width, 7)]);
   const spans = scene.spans.filter(({ from, to }) => from < width && to > 0);
+  if (shown.length > maxAvoidedArrows) return labels;
   for (const span of spans)
     for (const [text, x] of changesOf(span, scene))
-      if (x > 0 && x < width) add({ text, colour: 'text' }, [after(text, x, span.row.y - 10), before(text, x, span.row.y - 10)]);
+      if (x > 0 && x < width) add({ text, colour: 'text' }, [after(text, x, span.row.y - 10), before(text, x, span.row.y - 10)], 0);
   const labelBar = ({ bar, row, from, to }: Span): void => {
     const style = barLabels[bar.kind];
     if (style === undefined || (style.minor && numbered.length > 0)) return;
     const y = row.y - (bar.kind === 'leads' ? 12 : 8);
-    style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from + endPx, to - endPx, y), style.minor && 0));
+    style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from + endPx, to - endPx, y), 0));
   };
   // A critical section is often shorter than a label, so no other label may cover its bar.
   const sections = spans.filter(({ bar }) => bar.kind === 'held' || bar.kind === 'lapsed');
   for (const span of sections) labelBar(span);
   for (const { row, from, to } of sections) placement.reserve(Math.max(0, from), Math.min(width, to), row.y - 8);
-  const unlabelled = labelEachKind(arrows, measure, add);
+  const labelArrow = (arrow: Arrow): boolean => add(nameOf(arrow), beside(arrow, area), 0);
+  const unlabelled = labelEachKind(arrows, labelArrow);
   for (const span of spans) if (!sections.includes(span)) labelBar(span);
-  for (const arrow of unlabelled) add(nameOf(arrow), along(arrow, measure), 0, arrow);
+  for (const arrow of unlabelled) labelArrow(arrow);
   return labels;
 }
 
@@ -122,38 +126,26 @@ function changesOf({ bar, row, from, to, isPaused }: Span, { spans }: Scene): re
   return bar.kind === 'leads' && to > from && continues('up') && !continues('leads') ? [['steps down', to]] : [];
 }
 
-/** Labels one arrow of each kind of message, even if the label covers other arrows. Returns the other arrows. */
-function labelEachKind(arrows: readonly Arrow[], measure: LabelArea['measure'], add: AddLabel): readonly Arrow[] {
-  const labelled = new Set<Arrow>();
-  for (const ofKind of Map.groupBy(arrows, ({ message }) => message.kind).values()) {
-    const tryAll = (positionsOf: typeof along, maxCovered: number): Arrow | undefined =>
-      ofKind.find((arrow) => add(nameOf(arrow), positionsOf(arrow, measure), maxCovered, arrow));
-    const arrow = tryAll(along, 0) ?? tryAll(beside, 0) ?? tryAll(along, 1) ?? tryAll(along, 3);
-    if (arrow !== undefined) labelled.add(arrow);
-  }
-  return arrows.filter((arrow) => !labelled.has(arrow));
+/** Labels one arrow of each kind of message first, so that a frequent kind cannot take all the space. Returns the other arrows. */
+function labelEachKind(arrows: readonly Arrow[], labelArrow: (arrow: Arrow) => boolean): readonly Arrow[] {
+  const labelled = [...Map.groupBy(arrows, ({ message }) => message.kind).values()].map((ofKind) => ofKind.find(labelArrow));
+  return arrows.filter((arrow) => !labelled.includes(arrow));
 }
 
-const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({ text: displayNameOf(kind), colour: 'text' });
+const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({ text: messageNameOf(kind), colour: 'text' });
 const pointOn = ({ from, to }: Arrow, t: number): Position => ({ x: from[0] + (to[0] - from[0]) * t, y: from[1] + (to[1] - from[1]) * t });
 /** The other arrows are drawn shorter than the way to their receiver. */
 const isComplete = ({ message: { outcome } }: Arrow): boolean => outcome === 'received' || outcome === 'unanswered';
 
-/** The positions of a label that is parallel to its arrow. There are none if the arrow is too steep to read along. */
-function along(arrow: Arrow, measure: LabelArea['measure']): readonly Position[] {
-  const [dx, dy] = [arrow.to[0] - arrow.from[0], arrow.to[1] - arrow.from[1]];
-  const angle = Math.atan2(dy, dx);
-  if (!isComplete(arrow) || Math.abs(dy) > 1.5 * dx) return [];
-  const end = (measure(nameOf(arrow).text) / 2 + gapPx) / Math.hypot(dx, dy);
-  return fractions
-    .filter((t) => t >= end && t <= 1 - end)
-    .map((t) => pointOn(arrow, t))
-    .map(({ x, y }) => ({ x: x + 8 * Math.sin(angle), y: y - 8 * Math.cos(angle), angle }));
-}
-
-/** The positions of a horizontal label to the right or the left of a steep arrow. */
-function beside(arrow: Arrow, measure: LabelArea['measure']): readonly Position[] {
-  const distance = measure(nameOf(arrow).text) / 2 + gapPx + 2;
-  if (!isComplete(arrow) || Math.abs(arrow.to[1] - arrow.from[1]) < (arrow.to[0] - arrow.from[0]) / 2) return [];
-  return fractions.map((t) => pointOn(arrow, t)).flatMap(({ x, y }) => [distance, -distance].map((by) => ({ x: x + by, y })));
+/** The positions of a label to the right or the left of an arrow, just below each lane that the arrow leaves or crosses. */
+function beside(arrow: Arrow, { rows, measure }: LabelArea): readonly Position[] {
+  const { from, to } = arrow;
+  if (!isComplete(arrow)) return [];
+  const slope = (to[0] - from[0]) / (to[1] - from[1]);
+  const distance = measure(nameOf(arrow).text) / 2 + gapPx + belowLanePx * Math.abs(slope);
+  return rows
+    .map((row) => row.y + belowLanePx)
+    .filter((y) => y > from[1] !== y > to[1])
+    .sort((a, b) => Math.abs(a - from[1]) - Math.abs(b - from[1]))
+    .flatMap((y) => [distance, -distance].map((by) => ({ x: from[0] + slope * (y - from[1]) + by, y })));
 }

@@ -40,22 +40,17 @@ function paintBracket(ctx: CanvasRenderingContext2D, from: number, to: number, y
   ctx.stroke();
 }
 
-function paintLabel(ctx: CanvasRenderingContext2D, { text, x, y, angle, colour: colourName, isNumber }: Label): void {
+function paintLabel(ctx: CanvasRenderingContext2D, { text, x, y, colour: colourName, isNumber }: Label): void {
   ctx.save();
   ctx.translate(x, y);
-  ctx.rotate(angle ?? 0);
   ctx.fillStyle = ctx.strokeStyle = colour(isNumber ? colourName : 'ground');
   if (isNumber) {
     ctx.beginPath();
     ctx.arc(0, 0, numberRadius, 0, 2 * Math.PI);
     ctx.fill();
-  } else if (angle === undefined) {
+  } else {
     const width = ctx.measureText(text).width + 6;
     ctx.fillRect(-width / 2, -fontPx / 2, width, fontPx);
-  } else {
-    // A rectangle would hide the label's own arrow.
-    ctx.lineWidth = 4;
-    ctx.strokeText(text, 0, 0);
   }
   ctx.fillStyle = colour(isNumber ? 'ground' : colourName);
   ctx.fillText(text, 0, 0.5);

@@ -3,21 +3,17 @@
  * has a horizontal line, its lane. Bars along the lane show the node's activities.
  */
 import { familyLines } from '../../../shared/exports/palette.ts';
-import { displayNameOf } from '../../../shared/model/message-names.ts';
 import { colour } from '../styles/colours.ts';
 import { families, type Line, lineOf } from '../styles/message-style.ts';
 import type { AxisTick } from './axis.ts';
 import { columnWidth, type DensityCell, densityOf } from './density.ts';
 import type { LogicalScene } from './logical.ts';
-import { type Arrow, type FaultBand, maxLabelWidth, type Row, type Scene, type SecondMark, type Span } from './scene.ts';
+import { type Arrow, characterPx, type FaultBand, type Row, type Scene, type SecondMark, type Span } from './scene.ts';
 
 /** With more arrows than this, the arrowheads would overlap and are omitted. */
 const maxArrowheads = 320;
 /** With more arrows than this, only their density is drawn. */
 const maxArrows = 2_500;
-/** An arrow gets a label if it is at least this long and only a few arrows are drawn. */
-const minLabelledArrowPx = 70;
-const maxLabels = 40;
 /** The maximum distance by which an arrowhead or a cross extends beyond its end point. */
 const endPx = 12;
 /** A diagram taller than this is probably on a projector or a large screen, and gets larger fonts. */
@@ -25,8 +21,8 @@ const tallPx = 250;
 const barHeight = 6;
 /** The height of the bars above their lane. */
 export const barsPx = barHeight + 6;
-/** The vertical distance between two fault labels. */
-const labelPx = 15;
+/** The height of the row above all lanes that has the labels of faults. */
+export const faultRowPx = 15;
 
 /** Paints the background of a tile (one canvas of the diagram) that is `height` pixels high, and the tick labels along its lower edge. */
 export function paintAxis(ctx: CanvasRenderingContext2D, ticks: readonly AxisTick[], height: number): void {
@@ -48,26 +44,15 @@ export function paintScene(ctx: CanvasRenderingContext2D, scene: Scene, ticks: r
   const { faults, spans, arrows, expectedArrows, seconds } = scene;
   paintBackground(ctx);
   ctx.fillStyle = colour('grid');
-  for (const { x } of ticks) ctx.fillRect(Math.round(x), 0, 1, ctx.canvas.height / ctx.getTransform().d);
+  for (const { x } of ticks) ctx.fillRect(Math.round(x), faultRowPx, 1, ctx.canvas.height / ctx.getTransform().d);
   for (const fault of faults) paintFault(ctx, fault);
   for (const span of spans) if (span.to > sinceX - endPx) paintSpan(ctx, span);
   paintSeconds(ctx, seconds);
-  const labelTerms = (): void => {
-    for (const { bar, row, from, to } of spans) if (bar.kind === 'leads') drawLabel(ctx, bar.label, from, to, row.y - 6, 'soft');
-  };
-  // The label of a term is at the place where the winner's announcement arrows start. If there are few arrows, the label is painted first, so that it
-  // does not hide them.
-  const isSparse = expectedArrows <= maxLabels;
-  if (hasLabels && isSparse) labelTerms();
   if (expectedArrows > maxArrows) paintDensity(ctx, densityOf(arrows));
   else for (const arrow of arrows) if (arrow.to[0] > sinceX - endPx) paintArrow(ctx, arrow, expectedArrows <= maxArrowheads);
   if (!hasLabels) return;
-  /** The positions of the labels so far. A label that would cover another is omitted. */
-  const labelPositions: (readonly [number, number])[] = [];
-  if (arrows.length <= maxLabels) for (const arrow of arrows) labelArrow(ctx, arrow, labelPositions);
-  // Paint the labels last, so that they are on top.
-  if (!isSparse) labelTerms();
-  for (const { from, to, label, level } of faults) drawLabel(ctx, label, from - 4, to, 11 + level * labelPx, 'bad');
+  Object.assign(ctx, { font: `11px system-ui, sans-serif`, textAlign: 'left', fillStyle: colour('bad') });
+  for (const { label, labelX } of faults) if (labelX !== undefined) ctx.fillText(label, labelX, faultRowPx - 4, label.length * characterPx);
 }
 
 /** Paints one band above each lane for each message family, such as `election`. */
@@ -99,8 +84,7 @@ export function paintLogical(
     ctx.fill();
     ctx.lineWidth = 3;
     ctx.strokeStyle = colour('ground');
-    // There is little space above the first lane.
-    const y = Math.max(9, row.y - 5);
+    const y = row.y - 5;
     ctx.strokeText(`${time}`, x, y);
     ctx.fillText(`${time}`, x, y);
   }
@@ -113,7 +97,7 @@ function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: Fa
   ctx.globalAlpha = 0.12;
   if (isPartition) ctx.fillRect(from, 0, to - from, height);
   ctx.globalAlpha = 0.8;
-  ctx.fillRect(from, 0, 1, height);
+  ctx.fillRect(from, faultRowPx, 1, height);
   ctx.globalAlpha = 1;
 }
 
@@ -226,24 +210,6 @@ export function paintArrow(ctx: CanvasRenderingContext2D, { message, from, to }:
   ctx.fill();
 }
 
-function labelArrow(ctx: CanvasRenderingContext2D, { message, from, to }: Arrow, labelPositions: (readonly [number, number])[]): void {
-  const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
-  const [x, y] = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
-  if (dx < minLabelledArrowPx || labelPositions.some((other) => Math.hypot(other[0] - x, other[1] - y) < minLabelledArrowPx)) return;
-  labelPositions.push([x, y]);
-  ctx.save();
-  ctx.translate(x, y);
-  ctx.rotate(Math.atan2(dy, dx));
-  ctx.font = '11px system-ui, sans-serif';
-  ctx.textAlign = 'center';
-  ctx.fillStyle = colour('text');
-  ctx.lineWidth = 3;
-  ctx.strokeStyle = colour('ground');
-  ctx.strokeText(displayNameOf(message.kind), 0, -4, Math.hypot(dx, dy) - 16);
-  ctx.fillText(displayNameOf(message.kind), 0, -4, Math.hypot(dx, dy) - 16);
-  ctx.restore();
-}
-
 function drawLine(
   ctx: CanvasRenderingContext2D,
   from: readonly [number, number],
@@ -262,17 +228,4 @@ function drawLine(
 function drawCross(ctx: CanvasRenderingContext2D, x: number, y: number, size: number): void {
   drawLine(ctx, [x - size, y - size], [x + size, y + size], 'bad', 2);
   drawLine(ctx, [x + size, y - size], [x - size, y + size], 'bad', 2);
-}
-
-function drawLabel(ctx: CanvasRenderingContext2D, text: string, from: number, to: number, y: number, colourName: string): void {
-  // A label may extend into the next tile.
-  if (to - from < 60 || from < -maxLabelWidth) return;
-  const size = ctx.canvas.height / ctx.getTransform().d > tallPx ? 12.5 : 10;
-  ctx.font = `${size}px system-ui, sans-serif`;
-  ctx.textAlign = 'left';
-  // A background keeps the label legible on top of bars.
-  ctx.fillStyle = colour('ground');
-  ctx.fillRect(from + 7, y - size, ctx.measureText(text).width + 4, size + 2);
-  ctx.fillStyle = colour(colourName);
-  ctx.fillText(text, from + 9, y);
 }

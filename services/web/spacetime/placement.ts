@@ -2,23 +2,19 @@
 import { distanceToSegment } from './hit.ts';
 import type { Arrow } from './scene.ts';
 
-/** The centre of a label, and its rotation in radians. */
+/** The centre of a label. */
 export interface Position {
   readonly x: number;
   readonly y: number;
-  readonly angle?: number;
 }
 
 /** A label is treated as a row of discs with this radius. */
 const radius = 7;
 
-function discsOf({ x, y, angle = 0 }: Position, width: number): readonly Position[] {
+function discsOf({ x, y }: Position, width: number): readonly Position[] {
   const length = Math.max(0, width - 2 * radius);
   const gaps = Math.max(1, Math.ceil(length / radius));
-  return Array.from({ length: gaps + 1 }, (_, i) => {
-    const distance = length * (i / gaps - 0.5);
-    return { x: x + distance * Math.cos(angle), y: y + distance * Math.sin(angle) };
-  });
+  return Array.from({ length: gaps + 1 }, (_, i) => ({ x: x + length * (i / gaps - 0.5), y }));
 }
 
 export class Placement {

@@ -55,8 +55,8 @@ export interface FaultBand {
   readonly to: number;
   readonly label: string;
   readonly isPartition: boolean;
-  /** The text line of the label, counted from the top. Faults that start close together get separate lines. */
-  readonly level: number;
+  /** The left end of the label. All labels are in one row, and a label that would be too far from its fault has no place. */
+  readonly labelX: number | undefined;
 }
 export interface Scene {
   readonly faults: readonly FaultBand[];
@@ -79,8 +79,9 @@ const minMarkGapPx = 20;
 const second = 1_000_000;
 /** If a clock's progress between two snapshots differs from that of true time by more than this, the clock has jumped. It gets no marks there. */
 const jumpUs = 20_000;
-/** The maximum width of a fault label, in pixels. */
-export const maxLabelWidth = 300;
+/** The width that a fault's label has for each character, and the label's largest distance from its fault, in pixels. */
+export const characterPx = 6.5;
+const maxLabelShiftPx = 200;
 
 /** Marks of the clocks' seconds may be omitted to the left of `sinceX`. */
 export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, sinceX = 0): Scene {
@@ -114,18 +115,15 @@ const countShown = (source: MessageSource, fromUs: number, toUs: number): number
     ? source.messages.countBetween(fromUs, toUs)
     : shownBetween(source, fromUs, toUs).filter(({ sentUs }) => sentUs > fromUs).length;
 
-/** Label levels are assigned over all known faults, so that a label has the same level in every tile that it spans. */
+/** Labels are placed over all known faults, so that a label has the same position in every tile that it spans. */
 function faultBandsOf(view: Viewport, { faults }: Lanes): readonly FaultBand[] {
-  /** For each level, the x at which its last label ends. */
-  const labelEnds: number[] = [];
-  const bands = [...faults.values()].map(({ verb: command, label, fromUs, toUs }): FaultBand => {
-    const from = xOf(view, fromUs);
-    const free = labelEnds.findIndex((end) => end <= from);
-    const level = free === -1 ? labelEnds.length : free;
-    labelEnds[level] = from + maxLabelWidth;
-    return { from, to: Math.min(xOf(view, toUs), view.width + 100), label, isPartition: command === 'partition', level };
+  let freeX = Number.NEGATIVE_INFINITY;
+  return [...faults.values()].flatMap(({ verb: command, label, fromUs, toUs }) => {
+    const [from, to] = [xOf(view, fromUs), Math.min(xOf(view, toUs), view.width + 100)];
+    const labelX = freeX - from > maxLabelShiftPx ? undefined : Math.max(from, freeX);
+    if (labelX !== undefined) freeX = labelX + (label.length + 2) * characterPx;
+    return Math.max(to, freeX) > 0 && from < view.width ? [{ from, to, label, isPartition: command === 'partition', labelX }] : [];
   });
-  return bands.filter(({ from, to }) => Math.max(to, from + maxLabelWidth) > 0 && from < view.width);
 }
 
 export function arrowsOf(view: Viewport, rows: readonly Row[], source: MessageSource): readonly Arrow[] {

@@ -12,7 +12,7 @@ import type { View } from './url-state.ts';
 /** A view without an entry has the default filter. */
 const viewFamilies = signal<Readonly<Partial<Record<View, readonly Family[]>>>>({
   elections: ['election'],
-  lock: ['lock', 'ledger'],
+  lock: ['lock'],
 });
 const hasClockProgram = computed(() => store.shown.value?.setup?.clock === 'program');
 /**

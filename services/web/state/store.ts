@@ -6,7 +6,7 @@
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { type CurvePoints, pointsOf } from '../../console/protocol/curves.ts';
-import type { ConsoleEvent, HelloFrame, NodeView, PastFrame, ServerFrame, StateView } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, HelloFrame, PastFrame, ServerFrame, StateView } from '../../console/protocol/live-frames.ts';
 import { Events } from '../history/events.ts';
 import { Lanes } from '../history/lanes.ts';
 import { type LogEntry, LogHistory } from '../history/log.ts';
@@ -65,8 +65,6 @@ export interface Store {
   readonly time: TrueTimeEstimator;
   readonly history: () => { readonly ring: Ring; readonly markers: readonly Marker[] };
   readonly snapshots: SnapshotHistory;
-  /** Returns a node's state at a retained instant. */
-  readonly nodeAt: (name: string, atUs: number) => NodeView | undefined;
   /** Returns the ring column of a node's curve, or -1 if the node is not in the cluster. */
   readonly column: (name: string, curve: keyof typeof curves) => number;
   /** The number of the newest event received, from which the stream resumes. */
@@ -243,7 +241,6 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     time,
     history: () => ({ ring, markers }),
     snapshots,
-    nodeAt: (name, atUs) => snapshots.at(atUs)?.state.nodes.find((n) => n.name === name),
     column: (name, curve) => {
       const at = names.indexOf(name);
       return at === -1 ? -1 : at * curvesPerNode + curves[curve];

@@ -1,5 +1,6 @@
 /** The catalogue of algorithms, which the console sends when the web UI connects. The web UI has no other knowledge of the algorithms. */
 import type { Purpose } from '../../../shared/model/descriptor.ts';
+import { parseProgramName } from '../../../shared/model/message-names.ts';
 import type { Catalogue, Entry } from '../../../shared/node/catalogue.ts';
 import type { SetupView } from '../../console/protocol/live-frames.ts';
 
@@ -17,8 +18,15 @@ export const findAlgorithm = (name: string | null | undefined): Entry | undefine
 export const senderOf = (kind: string): Entry | undefined => senders.get(kind);
 export const purposeOf = (kind: string): Purpose => senderOf(kind)?.purposes[kind] ?? (kind === 'ledger.write' ? 'request' : 'reply');
 
+/** The name of a message as a textbook prints it: `REQUEST` for `ricart-agrawala.request`. A user's program keeps its own spelling. */
+export const messageNameOf = (kind: string): string => parseProgramName(kind)?.type ?? kind.slice(kind.indexOf('.') + 1).toUpperCase();
+
+/** Replaces each kind of message in a checker's sentence with its name. */
+export const withMessageNames = (text: string): string =>
+  text.replace(/[a-z-]+\.[a-z]+/g, (word) => (senders.has(word) ? messageNameOf(word) : word));
+
 /** The name of an algorithm for people. */
-const titleOf = (name: string): string => (name === 'program' ? 'your program' : (findAlgorithm(name)?.title ?? name));
+export const titleOf = (name: string): string => (name === 'program' ? 'your program' : (findAlgorithm(name)?.title ?? name));
 
 /** Names the cluster's algorithms for clocks, elections and the lock. A part that is off is left out. */
 export function describeSetup(

@@ -5,6 +5,7 @@
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Tone } from './event-sentences.ts';
 import { formatTermNumber } from './format.ts';
+import { absenceOf, stateWords } from './states.ts';
 
 export interface Change {
   readonly text: string;
@@ -22,7 +23,12 @@ export function changesBetween(before: StateView, after: StateView): readonly Ch
       ({ name, up }): Change =>
         up
           ? { text: `${name} is up`, tone: 'good', label: `${name} up`, marks: 'up' }
-          : { text: `${name} is down`, tone: 'bad', label: `${name} down`, marks: 'down' },
+          : {
+              text: `${name} is ${stateWords[absenceOf(after, name)]}`,
+              tone: 'bad',
+              label: `${name} ${stateWords[absenceOf(after, name)]}`,
+              marks: 'down',
+            },
     );
   return [...nodeChanges, ...leaderChanges(before, after)];
 }

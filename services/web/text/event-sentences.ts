@@ -2,8 +2,10 @@
  * Describes a history event in one sentence for the log. Events that do not matter to a viewer, such as single clock readings and ignored network
  * messages, have no sentence and do not appear in the log.
  */
+import type { Status } from '../../../shared/clocks/sync-state.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { formatPpm, formatSigned, formatTimeSpan } from './format.ts';
+import { stateWords } from './states.ts';
 
 /** How a log entry is highlighted. */
 export type Tone = 'plain' | 'good' | 'warn' | 'bad';
@@ -125,28 +127,28 @@ function describeToken(value: unknown): string {
 /** Events of the lock and the ledger. Entering the critical section is routine. */
 const mutexDescribers: Readonly<Record<string, Describer>> = {
   'mutex.entered': (e, name) => ({
-    text: `${name} entered the critical section after ${formatTimeSpan(toNumber(e.waited))}, ${describeToken(e.token)}`,
+    text: `${name} got the lock after ${formatTimeSpan(toNumber(e.waited))}, ${describeToken(e.token)}`,
     tone: 'plain',
     routine: true,
   }),
   'mutex.blocked': (e, name, nameOf) =>
     lengthOf(e.on) === 0
       ? { text: `${name} no longer waits for a suspected node`, tone: 'good' }
-      : { text: `${name} cannot enter: the algorithm must wait for ${formatNames(e.on, nameOf)}`, tone: 'warn' },
+      : { text: `${name} cannot get the lock: the algorithm must wait for ${formatNames(e.on, nameOf)}`, tone: 'warn' },
   'mutex.recovered': (e, name, nameOf) => ({ text: `${name} received a resent message from ${nameOf(e.from)}`, tone: 'plain', routine: true }),
   'mutex.skipped': (e, name, nameOf) => ({ text: `${name} continues without permission from ${nameOf(e.past)}`, tone: 'warn', routine: true }),
   'mutex.lapsed': (e, name) => ({
-    text: `${name} is still in the critical section after its lease expired, ${describeToken(e.token)}`,
+    text: `${name} still holds the lock after its lease expired, ${describeToken(e.token)}`,
     tone: 'warn',
   }),
   'mutex.reclaimed': (e, name, nameOf) => ({ text: `${name} reclaims the lock from ${nameOf(e.from)}${reasonSuffix(e.why)}`, tone: 'warn' }),
   'mutex.regenerated': (e, name) => ({ text: `${name} created a new token in term ${termNumber(e.term)}`, tone: 'warn' }),
   'mutex.fenced': (e, name) => ({
-    text: `${name}’s write was refused: it has ${describeToken(e.token)}, but the ledger has seen ${describeToken(e.highest)}`,
+    text: `${name}’s write was rejected: it has ${describeToken(e.token)}, but the ledger has seen ${describeToken(e.highest)}`,
     tone: 'warn',
     label: `${name} fenced`,
   }),
-  'mutex.unwritten': (_, name) => ({ text: `${name} left the critical section without writing: the ledger does not answer`, tone: 'bad' }),
+  'mutex.unwritten': (_, name) => ({ text: `${name} released the lock without writing: the ledger does not answer`, tone: 'bad' }),
   'ledger.accepted': (e, name, nameOf) =>
     e.stale === true
       ? { text: `${name} accepted a stale write from ${nameOf(e.from)}, ${describeToken(e.token)}: fencing is off`, tone: 'bad' }
@@ -158,7 +160,10 @@ const describers: Readonly<Record<string, Describer>> = {
   ...mutexDescribers,
   'clock.status': (e, name) => ({
     // A synchronised node may still have a large correction to make.
-    text: e.status === 'synchronized' ? `${name} knows its offset, within an error bound` : `${name} is ${text(e.status)}${reasonSuffix(e.why)}`,
+    text:
+      e.status === 'synchronized'
+        ? `${name} knows its offset, within an error bound`
+        : `${name} is ${stateWords[e.status as Status]}${reasonSuffix(e.why)}`,
     tone: e.status === 'synchronized' ? 'good' : e.status === 'disrupted' ? 'bad' : 'warn',
   }),
   'berkeley.round-finished': (e, name) => ({

@@ -19,6 +19,9 @@ export const formatSigned = (us: number | null | undefined): string =>
   us === null || us === undefined ? dash : us === 0 ? `0${gap}ms` : `${Math.abs(us) < 5 ? '' : us < 0 ? '−' : '+'}${magnitude(us)}`;
 export const formatErrorBound = (us: number | null | undefined): string =>
   us === null || us === undefined ? dash : us === 0 ? `±0${gap}ms` : `±${magnitude(us)}`;
+/** An estimated offset with its error bound: `+0.02 ms ±5.64 ms`. */
+export const formatEstimate = (clock: { readonly offsetUs: number | null; readonly boundUs: number | null } | undefined): string =>
+  `${formatSigned(clock?.offsetUs)}${clock?.offsetUs == null || clock.boundUs === null ? '' : ` ${formatErrorBound(clock.boundUs)}`}`;
 export const formatTimeSpan = (us: number | null | undefined): string => (us === null || us === undefined ? dash : magnitude(us));
 export const formatPpm = (rate: number | null | undefined): string =>
   rate === null || rate === undefined ? dash : `${rate < 0 ? '−' : '+'}${Math.abs(rate).toFixed(0)}${gap}ppm`;
@@ -50,8 +53,7 @@ export function formatTimeOfDay(epochUs: number, utcOffsetMinutes: number): stri
 
 const dayUs = 86_400_000_000;
 /** Microseconds since local midnight. */
-export const sinceMidnightUs = (epochUs: number, utcOffsetMinutes: number): number =>
-  (((epochUs + utcOffsetMinutes * 60_000_000) % dayUs) + dayUs) % dayUs;
+const sinceMidnightUs = (epochUs: number, utcOffsetMinutes: number): number => (((epochUs + utcOffsetMinutes * 60_000_000) % dayUs) + dayUs) % dayUs;
 
 /** Formats a duration roughly: `0.4 s`, `12 s`, `3 min`. */
 export function formatRoughDuration(us: number): string {

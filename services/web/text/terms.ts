@@ -11,7 +11,7 @@ export const definitions = {
   error: 'A clock minus true time. Positive: this clock is ahead.',
   offset: 'The leader’s clock minus this clock, as this node estimates it. Positive: the leader is ahead.',
   'true offset': 'The actual value of the offset. No node knows it.',
-  'error bound': 'The most by which a node’s estimated offset may differ from the true offset. It does not limit the error against true time.',
+  'error bound': 'The bound is the most by which the estimated offset may differ from the true offset.',
   spread: 'The largest difference between two members’ clocks.',
   drift: 'The rate error of the uncorrected clock, in ppm (microseconds per second). Positive: it runs fast.',
   slew: 'To correct a clock gradually, by making it run slightly faster or slower.',

@@ -1,9 +1,9 @@
 /** Draws messages on the canvas over the picture of the nodes. services/web/topology/flight.ts decides which messages are visible, and where. */
 
-import { displayNameOf } from '../../../shared/model/message-names.ts';
 import type { Message } from '../history/messages.ts';
 import { colour } from '../styles/colours.ts';
 import { lineOf, type Shape, shapeOf } from '../styles/message-style.ts';
+import { messageNameOf } from '../text/algorithms.ts';
 import type { Flight } from './flight.ts';
 import { type Layout, type Point, pointAlong, segmentBetween } from './layout.ts';
 
@@ -16,9 +16,9 @@ export interface DrawnMessage {
 export const maxDrawnMessages = 150;
 /** Up to this many moving messages get labels at any speed. */
 const maxLabelledMessages = 6;
-/** The minimum distance from the centre of a message label to a node's clock face, in pixels. */
+/** The minimum distance from the centre of a message label to a node, in pixels. */
 const labelClearance = 56;
-/** The size of the label below a face. */
+/** The size of a node's label. */
 const caption = { width: 84, height: 34 } as const;
 
 /** An occupied rectangle, given by its centre and size. */
@@ -27,14 +27,14 @@ interface OccupiedRect extends Point {
   readonly height: number;
 }
 
-/** Returns the rectangles that the faces and their labels occupy. */
+/** Returns the rectangles that the nodes and their labels occupy. */
 const nodeRects = ({ positions, radius }: Layout): OccupiedRect[] =>
-  [...positions.values()].flatMap(({ x, y }) => [
+  [...positions.values()].flatMap(({ x, y, outward }) => [
     { x, y, width: 2 * radius, height: 2 * radius },
-    { x, y: y + radius + caption.height / 2, ...caption },
+    { x: x + outward.x * (radius + caption.width / 2), y: y + outward.y * (radius + caption.height / 2), ...caption },
   ]);
 
-/** Returns a message's path between the edges of two faces, and its current position on that path. */
+/** Returns a message's path between the edges of two nodes, and its current position on that path. */
 export function messagePathOf(
   { positions, radius }: Layout,
   { message, flight }: DrawnMessage,
@@ -46,14 +46,14 @@ export function messagePathOf(
 }
 
 export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, drawn: readonly DrawnMessage[], forceLabels: boolean): void {
-  const size = Math.max(4, Math.min(8, layout.radius / 6));
+  const size = Math.max(4, Math.min(8, layout.radius / 5));
   const occupied = nodeRects(layout);
   const hasLabels = forceLabels || drawn.filter(({ flight }) => flight.is !== 'streak').length <= maxLabelledMessages;
   for (const item of drawn) {
     const path = messagePathOf(layout, item);
     if (path === undefined) continue;
     const { from, to, at } = path;
-    // Keep the label away from the faces, which would cover it.
+    // Keep the label away from the nodes, which would cover it.
     const edge = Math.min(0.5, labelClearance / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
     const labelPosition = pointAlong(from, to, Math.min(1 - edge, Math.max(edge, item.flight.progress)));
     const { message, flight } = item;
@@ -68,7 +68,7 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
       case 'dot':
         shapes[shapeOf(message.kind)](ctx, at, size);
         occupied.push({ ...at, width: 2 * size, height: 2 * size });
-        if (hasLabels) drawLabel(ctx, displayNameOf(message.kind), labelPosition, size, occupied);
+        if (hasLabels) drawLabel(ctx, messageNameOf(message.kind), labelPosition, size, occupied);
         break;
       case 'flying':
         drawDashedLine(ctx, from, at);
@@ -78,7 +78,7 @@ export function paintFlights(ctx: CanvasRenderingContext2D, layout: Layout, draw
         drawDashedLine(ctx, from, at);
         if (flight.is === 'unanswered') drawRing(ctx, at, size);
         else drawCross(ctx, at, size);
-        if (forceLabels) drawLabel(ctx, `${displayNameOf(message.kind)} ${flight.is}`, labelPosition, size, occupied);
+        if (forceLabels) drawLabel(ctx, `${messageNameOf(message.kind)} ${flight.is}`, labelPosition, size, occupied);
     }
   }
   ctx.globalAlpha = 1;

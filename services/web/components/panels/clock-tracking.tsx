@@ -198,8 +198,8 @@ function HistogramFigure({ histogram, boundUs }: { readonly histogram: Histogram
 const axes = { fromPpm: 1e-3, toPpm: 1e3, fromS: 0.1, toS: 60 };
 /** Reference lines: an oscillator whose rate changes randomly by 1 ppm in a second, and a clock with ±10 µs of noise in each reading. */
 const referenceLines: readonly (readonly [name: string, ppmAt: (tauS: number) => number])[] = [
-  ['wander of 1 ppm', (tauS) => Math.sqrt(tauS / 3)],
-  ['noise of 10 µs', (tauS) => (Math.sqrt(3) * 10) / tauS],
+  ['the rising line is a wander of 1 ppm', (tauS) => Math.sqrt(tauS / 3)],
+  ['the falling line is a reading noise of 10 µs', (tauS) => (Math.sqrt(3) * 10) / tauS],
 ];
 
 function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; readonly raw: readonly Deviation[] }) {
@@ -214,17 +214,14 @@ function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; rea
     <figure>
       <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
         {referenceLines.map(([name, ppmAt]) => (
-          <g key={name}>
-            <path class="guide" d={path([axes.fromS, axes.toS].map((tauS) => ({ tauS, ppm: ppmAt(tauS) })))} />
-            <text x="2" y={Number(y(ppmAt(axes.fromS))) - 3}>
-              {name}
-            </text>
-          </g>
+          <path key={name} class="guide" d={path([axes.fromS, axes.toS].map((tauS) => ({ tauS, ppm: ppmAt(tauS) })))} />
         ))}
         <path class="true" d={path(raw)} />
         <path class="line" d={path(allan)} />
       </svg>
-      <figcaption>{caption} Dashed: the oscillator alone. Over longer intervals, reading noise falls and oscillator wander rises.</figcaption>
+      <figcaption>
+        {caption} Dashed: the oscillator alone. For comparison, {referenceLines.map(([name]) => name).join(', and ')}.
+      </figcaption>
     </figure>
   );
 }

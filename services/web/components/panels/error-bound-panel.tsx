@@ -11,6 +11,7 @@ import { samplesSince } from '../../history/ring.ts';
 import { everyFrame } from '../../state/animation.ts';
 import { clocks, store } from '../../state/model.ts';
 import * as format from '../../text/format.ts';
+import { absenceOf, stateWords } from '../../text/states.ts';
 import { CopyCommand } from '../widgets/copy-command.tsx';
 
 const windowS = 30;
@@ -48,7 +49,7 @@ export function ErrorBoundPanel() {
     <section class="panel claim" aria-labelledby="claim-title">
       <div class="panel-head">
         <h2 id="claim-title">
-          Error bound of {selected ?? '–'} <span class="soft">offset minus true offset</span>
+          Error bound of {selected ?? '–'} <span class="soft">the error of its estimated offset must stay in the band</span>
         </h2>
       </div>
       <div
@@ -65,14 +66,14 @@ export function ErrorBoundPanel() {
 
 function describeBound(node: NodeView): string {
   const { offsetUs, trueOffsetUs, boundUs, steadyUs, status, why } = node.clock;
-  if (!node.up) return 'The node is down and has no error bound.';
+  if (!node.up) return `The node is ${stateWords[absenceOf(store.shown.value, node.name)]} and has no error bound.`;
   if (boundUs === null || offsetUs === null)
     return why === null || status === 'synchronized' ? 'The node has no error bound now.' : `The node has no error bound now: ${why}.`;
   if (trueOffsetUs === null) return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
   if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
   const deviation = offsetUs - trueOffsetUs;
   const narrower = steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
-  return `Bound ${format.formatErrorBound(boundUs)}${narrower}, error of the estimate ${format.formatTimeSpan(deviation)}: ${Math.abs(deviation) <= boundUs ? 'holds' : 'violated'}.`;
+  return `The estimate is ${format.formatTimeSpan(deviation)} off, ${Math.abs(deviation) <= boundUs ? 'within' : 'which violates'} its bound of ${format.formatErrorBound(boundUs)}${narrower}.${node.clock.slewing ? ' The clock is slewing.' : ''}`;
 }
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[]): void {

@@ -1,7 +1,7 @@
 /** Charts the true error of every clock over time. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { type Chart, createChart } from '../../charts/chart.ts';
+import { type Chart, type ChartOptions, createChart } from '../../charts/chart.ts';
 import { redrawOnChange } from '../../charts/redraw.ts';
 import { extent, type Range } from '../../charts/scale.ts';
 import { newestTime, samplesSince } from '../../history/ring.ts';
@@ -25,7 +25,7 @@ const convergenceSpreadMs = 100;
 /** With fewer seconds of data than this, some clocks may not have reported yet. */
 const minDataS = 10;
 
-export function ErrorPanel() {
+export function ErrorPanel({ onPoint }: Required<Pick<ChartOptions, 'onPoint'>>) {
   const host = useRef<HTMLDivElement>(null);
   const span = useSignal<number>(60);
   /**
@@ -34,8 +34,6 @@ export function ErrorPanel() {
    */
   const fit = useSignal<number>(fitAllS);
   const isFitChosen = useRef(false);
-  /** The error of each clock under the pointer, in milliseconds. `undefined` if the pointer is outside the chart. */
-  const hovered = useSignal<readonly (number | null)[] | undefined>(undefined);
   const shown = clocks.value;
   const names = shown.map((n) => n.name).join();
 
@@ -46,9 +44,7 @@ export function ErrorPanel() {
       series: clocks.peek().map(({ hue, role }) => ({ colour: `hue-${hue}`, width: 1.75, isDashed: role === 'device' })),
       initial: [-500, 500],
       minRange: 4,
-      onPoint: (values) => {
-        hovered.value = values;
-      },
+      onPoint,
     });
     const stop = everyFrame(
       redrawOnChange(
@@ -63,7 +59,8 @@ export function ErrorPanel() {
     };
   }, [names]);
 
-  const state = store.shown.value;
+  // The ranges follow the displayed state.
+  store.shown.value;
   const ranges = errorRangesOf(shown.map((n) => store.column(n.name, 'error')));
   useEffect(() => {
     if (isFitChosen.current || ranges === undefined || ranges.seconds < minDataS || ranges.all[1] - ranges.all[0] > convergenceSpreadMs) return;
@@ -78,30 +75,15 @@ export function ErrorPanel() {
     <section class="panel errors" aria-labelledby="errors-title">
       <div class="panel-head">
         <h2 id="errors-title">
-          True error <span class="soft">clock minus true time</span>
+          Error <span class="soft">clock minus true time</span>
         </h2>
         <Choice label="Time shown" options={spans} chosen={span.value} choose={(value) => (span.value = value)} />
         <Choice label="Fit the y-axis to" options={fits} chosen={fit.value} choose={choose} />
       </div>
       <div class="chart" ref={host} role="img" aria-label={describeChart(ranges)} />
-      <ul class="legend">
-        {shown.map((node, i) => {
-          const view = state?.nodes.find((n) => n.name === node.name);
-          const value = hovered.value === undefined ? (view?.up ? view.clock.errorUs : null) : toUs(hovered.value[i]);
-          return (
-            <li key={node.name} class={`hue-${node.hue} ${node.role} ${store.selected.value === node.name ? 'chosen' : ''}`}>
-              <span class="key" aria-hidden="true" />
-              {node.name}
-              <span class="value">{view !== undefined && !view.up && hovered.value === undefined ? 'down' : format.formatSigned(value)}</span>
-            </li>
-          );
-        })}
-      </ul>
     </section>
   );
 }
-
-const toUs = (ms: number | null | undefined): number | null => (ms === null || ms === undefined ? null : ms * 1_000);
 
 interface ErrorRanges {
   readonly seconds: number;
@@ -121,7 +103,7 @@ function errorRangesOf(columns: readonly number[]): ErrorRanges | undefined {
 function describeChart(ranges: ErrorRanges | undefined): string {
   const between = ([low, high]: Range): string => `between ${format.formatSigned(low * 1_000)} and ${format.formatSigned(high * 1_000)}`;
   const numbers = ranges === undefined ? '' : ` In the last minute ${between(ranges.all)}, now ${between(ranges.now)}.`;
-  return `Chart of the true error of every clock over time.${numbers} The numbers are in the table below.`;
+  return `Chart of the true error of every clock over time.${numbers} The numbers are in the table of clocks.`;
 }
 
 function draw(chart: Chart, nowUs: number, columns: readonly number[], span: number, fit: number): void {

@@ -1,18 +1,21 @@
-/** The event log, newest first. A repeated event is one line with a count. */
+/** The events of one view, newest first. A repeated event is one line with a count. */
 
+import { entriesAbout, type Part } from '../../history/log.ts';
 import { store, utcOffsetMinutes } from '../../state/model.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 const tones = { plain: statusIcons.plain, good: statusIcons.good, warn: statusIcons.warn, bad: statusIcons.bad } as const;
 
-export function EventLog() {
+export function EventLog({ part }: { readonly part: Part }) {
   const wallUs = store.hello.value?.wallUs ?? 0;
-  const entries = store.log.value;
+  const entries = entriesAbout(store.log.value, part);
   return (
     <section class="panel log" aria-labelledby="log-title">
       <div class="panel-head">
-        <h2 id="log-title">Event log</h2>
+        <h2 id="log-title">
+          Event log <span class="soft">newest first</span>
+        </h2>
       </div>
       {/* A scrollable list must be reachable by keyboard. */}
       <ol tabIndex={0} aria-labelledby="log-title">
@@ -20,14 +23,14 @@ export function EventLog() {
           const Shape = routine && tone === 'plain' ? statusIcons.routine : tones[tone];
           return (
             <li key={id} class={`${tone} ${routine ? 'routine' : ''}`}>
+              <time>{formatTimeOfDay(wallUs + atUs, utcOffsetMinutes()).slice(0, 8)}</time>
               <Shape />
               <span class="text">{text}</span>
               {times > 1 && (
-                <span class="times" title="Repetitions since the entry below">
+                <span class="times" title="Repetitions; the time is that of the last one">
                   ×{times}
                 </span>
               )}
-              <time>{formatTimeOfDay(wallUs + atUs, utcOffsetMinutes()).slice(0, 8)}</time>
             </li>
           );
         })}

@@ -1,38 +1,34 @@
 /** The details of the selected node: its clock, its leader and its lock state. */
+import type { ComponentChildren } from 'preact';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
-import { explainErrorAndBound } from '../../analysis/error-and-bound.ts';
 import { showsClocks } from '../../state/display.ts';
 import { clocks, nameOf, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
-import { formatCount, formatTermNumber } from '../../text/format.ts';
+import { formatCount, formatEstimate, formatPpm, formatSigned, formatTermNumber } from '../../text/format.ts';
+import { clockStateOf, stateWords } from '../../text/states.ts';
 import { definitions } from '../../text/terms.ts';
 import { quorumOf } from '../../topology/structure.ts';
-import { ClockFacts, Fact } from '../widgets/clock-facts.tsx';
 import { NodeId } from '../widgets/node-id.tsx';
+import { TooltipText } from '../widgets/term.tsx';
 import { RecentEvents } from './recent-events.tsx';
 
 export function Inspector() {
   const selected = store.selected.value;
   const view = store.shown.value?.nodes.find(({ name }) => name === selected);
-  const hue = clocks.value.find(({ name }) => name === selected)?.hue ?? 7;
+  const hue = clocks.value.find(({ name }) => name === selected)?.hue ?? 0;
   const hasClock = showsClocks.value && view?.role !== 'ledger';
-  const note = view?.role === 'ledger' ? definitions.ledger : hasClock ? explainErrorAndBound(view) : undefined;
   return (
     <section class={`panel inspector hue-${hue}`} aria-labelledby="inspector-title">
       <div class="panel-head">
         <h2 id="inspector-title">
           {view?.role === 'member' ? <NodeId id={view.id} /> : <span class="dot" aria-hidden="true" />} {selected ?? 'No node'}{' '}
-          <span class="soft">{view?.up === false ? 'down' : hasClock && view?.clock.status}</span>
+          <span class="soft">{view !== undefined && (hasClock || !view.up) && stateWords[clockStateOf(view, store.shown.value)]}</span>
         </h2>
       </div>
-      {hasClock && (
-        <dl>
-          <ClockFacts view={view} />
-        </dl>
-      )}
-      {note !== undefined && <p class="note">{note}</p>}
+      {view?.role === 'ledger' && <p class="note">{definitions.ledger}</p>}
       {view?.up && view.role !== 'ledger' && (
         <dl>
+          {hasClock && <ClockFacts clock={view.clock} />}
           <RoleFacts view={view} />
         </dl>
       )}
@@ -40,6 +36,41 @@ export function Inspector() {
     </section>
   );
 }
+
+interface FactProps {
+  readonly term: string;
+  readonly tooltip: string;
+  /** Whether the value needs a whole row. */
+  readonly wide?: boolean;
+  readonly children: ComponentChildren;
+}
+
+const Fact = ({ term, tooltip, wide, children }: FactProps) => (
+  <div class={wide ? 'wide' : ''}>
+    <dt>
+      <TooltipText tooltip={tooltip}>{term}</TooltipText>
+    </dt>
+    <dd>{children}</dd>
+  </div>
+);
+
+/** The bound limits the estimated offset, so it stands beside that number and above the true offset. */
+const ClockFacts = ({ clock }: Pick<NodeView, 'clock'>) => (
+  <>
+    <Fact term="estimated offset ± bound" tooltip={`${definitions.offset} ${definitions['error bound']}`} wide>
+      {formatEstimate(clock)}
+    </Fact>
+    <Fact term="true offset to the leader" tooltip={definitions['true offset']} wide>
+      {formatSigned(clock.trueOffsetUs)}
+    </Fact>
+    <Fact term="error against true time" tooltip={definitions.error} wide>
+      {formatSigned(clock.errorUs)}
+    </Fact>
+    <Fact term="drift" tooltip={definitions.drift} wide>
+      {formatPpm(clock.driftPpm)}
+    </Fact>
+  </>
+);
 
 function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly view: NodeView }) {
   const state = store.shown.value;
@@ -54,10 +85,7 @@ function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly
       </Fact>
       {mutex !== null && (
         <>
-          <Fact
-            term="lock"
-            tooltip={`Whether this node is inside the critical section. A number is its fencing token. ${definitions['fencing token']}`}
-          >
+          <Fact term="lock" tooltip={`Whether this node wants or holds the lock. ${definitions['fencing token']}`} wide>
             <LockState id={id} />
           </Fact>
           <Fact term="waits for" tooltip="The nodes whose permission this node still needs.">
@@ -81,8 +109,8 @@ function RoleFacts({ view: { id, leader, term: leaderTerm, mutex } }: { readonly
 function LockState({ id }: { readonly id: number }) {
   const labelAt = (atUs: number): string => {
     const held = store.lanes.at(id, 'held', atUs);
-    if (held !== undefined) return held.label === '' ? 'inside' : `inside, ${held.label}`;
-    return store.lanes.at(id, 'wanted', atUs) === undefined ? 'outside' : 'wants to enter';
+    if (held !== undefined) return held.label === '' ? stateWords.held : `${stateWords.held}, token ${held.label}`;
+    return store.lanes.at(id, 'wanted', atUs) === undefined ? stateWords.idle : stateWords.wanted;
   };
   return <>{usePlayhead((atUs) => labelAt(sectionsAt(atUs)), [id])}</>;
 }

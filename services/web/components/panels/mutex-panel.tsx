@@ -1,20 +1,20 @@
 /** The lock state of each member, and the state of the ledger. */
 import type { LedgerView, NodeView } from '../../../console/protocol/live-frames.ts';
-import { describeLockCost } from '../../analysis/lock-cost.ts';
 import { store } from '../../state/model.ts';
-import { formatCount, formatShortToken } from '../../text/format.ts';
-import { Padlock, statusIcons } from '../widgets/icons.tsx';
-import { Explained, Term } from '../widgets/term.tsx';
+import { titleOf } from '../../text/algorithms.ts';
+import { formatCount, formatRoughDuration, formatShortToken } from '../../text/format.ts';
+import { absenceOf, stateWords } from '../../text/states.ts';
+import { Padlock } from '../widgets/icons.tsx';
+import { Explained } from '../widgets/term.tsx';
 
 export function MutexPanel() {
   const state = store.shown.value;
-  const cost = state && describeLockCost(state);
   const members = (state?.nodes ?? []).filter(({ role }) => role === 'member');
   return (
     <section class="panel mutex" aria-labelledby="mutex-title">
       <div class="panel-head">
         <h2 id="mutex-title">
-          Lock state <span class="soft">{state?.mutex == null ? 'the lock is off' : `algorithm: ${state.mutex.algorithm}`}</span>
+          Lock state <span class="soft">{state?.mutex == null ? 'the lock is off' : titleOf(state.mutex.algorithm)}</span>
         </h2>
       </div>
       <section class="scroll" tabIndex={0} aria-labelledby="mutex-title">
@@ -34,7 +34,7 @@ export function MutexPanel() {
                 <td>
                   <LockState node={node} />
                 </td>
-                <td>{node.mutex?.waitingFor.join(', ')}</td>
+                <td title={node.mutex?.waitingFor.join(', ')}>{node.mutex?.waitingFor.join(', ')}</td>
                 <td>{node.mutex === null ? '–' : formatCount(node.mutex.entries)}</td>
               </tr>
             ))}
@@ -46,35 +46,26 @@ export function MutexPanel() {
           <Explained text={describeLedger(state.ledger)} />
         </p>
       )}
-      {cost === undefined ? null : <p class="soft">{cost}</p>}
     </section>
   );
 }
 
-function LockState({ node: { up, mutex } }: { readonly node: NodeView }) {
-  if (!up)
+function LockState({ node: { id, name, up, mutex } }: { readonly node: NodeView }) {
+  if (!up) return <span class="standing gone">{stateWords[absenceOf(store.shown.value, name)]}</span>;
+  const atUs = store.shownUs();
+  if (mutex?.state === 'wanted')
     return (
       <>
-        <statusIcons.gone /> down
+        {stateWords.wanted}, for {formatRoughDuration(atUs - (store.lanes.at(id, 'wanted', atUs)?.fromUs ?? atUs))}
       </>
     );
-  switch (mutex?.state) {
-    case 'held':
-      return (
-        <>
-          <Padlock /> inside
-          {mutex.token !== null && (
-            <>
-              , <Term name="fencing token">token</Term> {formatShortToken(mutex.token)}
-            </>
-          )}
-        </>
-      );
-    case 'wanted':
-      return <>wants to enter</>;
-    default:
-      return <>outside</>;
-  }
+  if (mutex?.state !== 'held') return <span class="soft">{stateWords.idle}</span>;
+  return (
+    <>
+      <Padlock /> {stateWords.held}
+      {mutex.token !== null && `, token ${formatShortToken(mutex.token)}`}
+    </>
+  );
 }
 
 function describeLedger({ value, accepted, refused, stale, overlaps }: LedgerView): string {

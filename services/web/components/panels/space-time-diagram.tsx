@@ -4,15 +4,15 @@
  * It scrolls with the playhead (the displayed instant), and dragging moves the playhead. Clicking a message shows its causal past and future. The
  * mouse wheel scrolls, and zooms with Ctrl. The History view has the same data as a table.
  */
-import { type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
+import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 
 import { useEffect, useRef } from 'preact/hooks';
-import { displayNameOf } from '../../../../shared/model/message-names.ts';
 import type { Cone } from '../../analysis/cone.ts';
 import type { Message } from '../../history/messages.ts';
-import { zoomToLastElection } from '../../input/actions.ts';
+import { zoomToLastElection, zoomToLastEntry } from '../../input/actions.ts';
 import { useFocus } from '../../input/focus.ts';
 import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
+import type { Focus } from '../../playback/focus.ts';
 import { defaultUsPerPx, followPlayhead, instantAt, zoomViewport } from '../../playback/viewport.ts';
 import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
 import { everyFrame, requestRepaint } from '../../state/animation.ts';
@@ -20,14 +20,23 @@ import { currentFocus, fittedSpan, isDiagramFitted, releaseScale, rescaleViewpor
 import { shownFamilies } from '../../state/display.ts';
 import { allNodes, diagram as diagramState, prefersReducedMotion, store, utcOffsetMinutes, view } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
+import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
 import { SelectedMessageFields } from '../widgets/message-fields.tsx';
+import { MessageFilter } from '../widgets/message-filter.tsx';
 import { NodeId } from '../widgets/node-id.tsx';
 import { MessageFaultButtons } from './message-faults.tsx';
 
 /** On a phone, time runs downwards. The breakpoint must match services/web/styles/overview.css. */
 const phone = matchMedia('(max-width: 560px)');
+
+/** Devices send only clock messages, so they have a lane only while those are shown. The same applies to the ledger and its messages. */
+const laneNodes = computed(() =>
+  allNodes.value.filter(({ role }) => role === 'member' || shownFamilies.value.includes(role === 'device' ? 'clock' : 'ledger')),
+);
+/** While playback is paused or slow, the whole diagram gets labels. */
+const everything: Focus = { fromUs: 0, toUs: Number.POSITIVE_INFINITY };
 
 /** The pointer's position in the diagram, and the message under it. */
 interface Hover {
@@ -43,7 +52,7 @@ export function SpaceTimeDiagram() {
   const hover = useSignal<Hover | undefined>(undefined);
   /** Whether the axis shows Lamport time instead of true time. */
   const isLogical = useSignal(false);
-  const nodes = allNodes.value;
+  const nodes = laneNodes.value;
   const names = nodes.map(({ name }) => name).join();
   // When a focused button disappears with the selected message, the focus returns here. In the Lab view it goes to the list of changes.
   const host = useFocus(view.value === 'lab' || selectedMessage.value);
@@ -60,26 +69,35 @@ export function SpaceTimeDiagram() {
 
   return (
     <section class="strip" aria-label="Space-time diagram" ref={host}>
-      <button
-        type="button"
-        class="axis-choice"
-        aria-pressed={isLogical.value}
-        onClick={() => {
-          isLogical.value = !isLogical.value;
-          requestRepaint();
-        }}
-        title="Switch the axis between true time and Lamport time"
-      >
-        {isLogical.value ? 'Lamport' : 'true time'}
-      </button>
-      <button type="button" class="axis-choice last-election" onClick={zoomToLastElection} title="z">
-        Zoom to the last election
-      </button>
+      <div class="tools">
+        <MessageFilter />
+        <button
+          type="button"
+          class="axis-choice"
+          aria-pressed={isLogical.value}
+          onClick={() => {
+            isLogical.value = !isLogical.value;
+            requestRepaint();
+          }}
+          title="Switch the axis between true time and Lamport time"
+        >
+          Lamport time
+        </button>
+        {view.value === 'lock' ? (
+          <button type="button" onClick={zoomToLastEntry}>
+            Zoom to the last entry
+          </button>
+        ) : (
+          <button type="button" onClick={zoomToLastElection} title="z">
+            Zoom to the last election
+          </button>
+        )}
+      </div>
       <ol class="lanes">
         {nodes.map(({ id, name, role, hue }) => (
           <li key={name} class={`hue-${hue} ${role}`}>
             {role === 'member' && <NodeId id={id} />}
-            {name}
+            <span>{name}</span>
           </li>
         ))}
       </ol>
@@ -106,7 +124,7 @@ function Tooltip({ x, y, xFraction, message: { kind, from, to, outcome, delayUs 
   const nameOf = (id: number): string => allNodes.value.find((node) => node.id === id)?.name ?? `${id}`;
   return (
     <p class={y < tooltipClearance ? 'tip beneath' : 'tip'} style={{ left: `${x}px`, top: `${y}px`, translate: `${-100 * xFraction}%` }}>
-      <strong>{displayNameOf(kind)}</strong> {nameOf(from)} → {nameOf(to)}, {outcome === 'received' ? formatTimeSpan(delayUs) : outcome}
+      <strong>{messageNameOf(kind)}</strong> {nameOf(from)} → {nameOf(to)}, {outcome === 'received' ? formatTimeSpan(delayUs) : outcome}
     </p>
   );
 }
@@ -118,7 +136,7 @@ function CausalitySummary() {
   if (message === undefined) return null;
   return (
     <p class="caused" role="status">
-      <strong>{displayNameOf(message.kind)}</strong>
+      <strong>{messageNameOf(message.kind)}</strong>
       <SelectedMessageFields />: {cone === undefined ? 'the surrounding events could not be fetched; old events are discarded' : <Counts {...cone} />}
       {isSimulated && <MessageFaultButtons message={message} />}
       <button type="button" onClick={() => void selectMessage(undefined)} title="Esc">
@@ -164,7 +182,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   let isScrubbing = false;
 
   const resizeObserver = new ResizeObserver(() => {
-    const width = drawing.resize(diagram, allNodes.peek(), phone.matches);
+    const width = drawing.resize(diagram, laneNodes.peek(), phone.matches);
     diagramState.view = { ...diagramState.view, width, usPerPx: diagramState.view.usPerPx || defaultUsPerPx(width) };
     // Force a scroll to the playhead, so that it stays visible in a smaller diagram.
     shownUs = 0;
@@ -183,7 +201,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
     shownUs = toUs;
     drawing.isLogical = isLogical.peek();
     drawing.isLive = isLive;
-    drawing.focus = currentFocus();
+    drawing.focus = currentFocus() ?? (!isLive && (playback.motion.peek() === 'still' || playback.speed.peek() < 1) ? everything : undefined);
     drawing.draw(diagramState.view, atUs, utcOffsetMinutes(), selectedCone.peek());
   };
   const stop = everyFrame(draw);
@@ -223,7 +241,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   });
   listen('wheel', (event) => {
     // In a view that scrolls, the wheel moves the page.
-    if (!event.ctrlKey && event.deltaX === 0 && diagram.closest('.diagram-panel') !== null) return;
+    if (!event.ctrlKey && event.deltaX === 0 && diagram.closest('.first-screen') !== null) return;
     event.preventDefault();
     hover.value = undefined;
     releaseScale();

@@ -2,7 +2,7 @@
 
 import { deadlockedNodes, waitEdgesOf, waitingNodes } from '../../analysis/waits.ts';
 import { onCircle } from '../../charts/scale.ts';
-import { store } from '../../state/model.ts';
+import { clocks, store } from '../../state/model.ts';
 import { hullPath } from '../../topology/hull.ts';
 import type { Point } from '../../topology/layout.ts';
 import { quorumOf, treeOf } from '../../topology/structure.ts';
@@ -28,7 +28,7 @@ export function WaitForGraph() {
         <h2 id="waits-title">
           Wait-for graph{' '}
           <span class="soft">
-            {cycle.size > 0 ? `${[...cycle].join(', ')} wait in a cycle` : waitingNodes(nodes).length === 0 ? 'no node is waiting' : 'no cycle'}
+            {cycle.size > 0 ? `${[...cycle].join(', ')} wait in a cycle` : waitingNodes(nodes).length === 0 ? 'no node waits' : 'no cycle'}
           </span>
         </h2>
       </div>
@@ -76,7 +76,11 @@ export function WaitForGraph() {
         {nodes.map(({ name, mutex, up }) => {
           const [x, y] = positionOf(name);
           return (
-            <g key={name} class={`${mutex?.state ?? ''} ${up ? '' : 'gone'}`} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}>
+            <g
+              key={name}
+              class={`hue-${clocks.value.find((node) => node.name === name)?.hue} ${mutex?.state ?? ''} ${up ? '' : 'gone'}`}
+              transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`}
+            >
               <circle r="11" />
               <text
                 x={x < -1 ? -16 : x > 1 ? 16 : 0}

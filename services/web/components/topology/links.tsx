@@ -9,9 +9,6 @@ import { hullPath } from '../../topology/hull.ts';
 import { type Layout, type Point, segmentBetween } from '../../topology/layout.ts';
 import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf } from '../../topology/structure.ts';
 
-/** Degraded links (with delay, loss and so on) get labels only if there are at most this many. More labels would overlap. */
-const maxLabels = 3;
-
 /** The parts of the snapshot that this component draws. Snapshots arrive four times a second, but this key rarely changes. */
 const renderKey = computed(() => {
   const { leader, setup, faults, nodes } = store.shown.value ?? {};
@@ -40,24 +37,25 @@ export function Links({ layout: { positions, radius } }: { readonly layout: Layo
   const selectedMember = members.find(({ name }) => name === store.selected.value);
   const quorum = quorumOf(state, hello, selectedMember?.id).flatMap((id) => positions.get(id) ?? []);
   const ring = ringsOf(state, hello).flatMap(ringLinks);
-  const degraded = faulty.filter(({ is }) => is === 'worse');
+  const degradations = [...new Set(faulty.flatMap(({ is, text }) => (is === 'worse' ? [text] : [])))];
   return (
-    <svg class="links" aria-hidden="true" focusable="false">
-      {quorum.length > 0 && <path class="quorum" d={hullPath(quorum)} stroke-width={2.7 * radius} />}
-      {ring.length === 0 && lines(everyPair(members.map(({ id }) => id)), 'mesh')}
-      {ring.length === 0 && lines(starLinks(state), 'used')}
-      {lines(ring, 'ring')}
-      <marker id="ring-arrow" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="4" markerHeight="4" orient="auto">
-        <path d="M0 0L10 5L0 10Z" />
-      </marker>
-      {lines(treeOf(state, hello), 'tree')}
-      {faulty.map((link) => {
-        const segment = endpointsOf(link.pair);
-        return (
-          segment && <FaultyLinkLine key={link.pair.join()} link={link} from={segment[0]} to={segment[1]} hasLabel={degraded.length <= maxLabels} />
-        );
-      })}
-    </svg>
+    <>
+      <svg class="links" aria-hidden="true" focusable="false">
+        {quorum.length > 0 && <path class="quorum" d={hullPath(quorum)} stroke-width={2.7 * radius} />}
+        {ring.length === 0 && lines(everyPair(members.map(({ id }) => id)), 'mesh')}
+        {ring.length === 0 && lines(starLinks(state), 'used')}
+        {lines(ring, 'ring')}
+        <marker id="ring-arrow" viewBox="0 0 10 10" refX="7" refY="5" markerWidth="4" markerHeight="4" orient="auto">
+          <path d="M0 0L10 5L0 10Z" />
+        </marker>
+        {lines(treeOf(state, hello), 'tree')}
+        {faulty.map((link) => {
+          const segment = endpointsOf(link.pair);
+          return segment && <FaultyLinkLine key={link.pair.join()} link={link} from={segment[0]} to={segment[1]} />;
+        })}
+      </svg>
+      {degradations.length > 0 && <p class="corner-note degraded">Double line: {degradations.join('; ')}</p>}
+    </>
   );
 }
 
@@ -65,11 +63,10 @@ interface FaultyLinkLineProps {
   readonly link: FaultyLink;
   readonly from: Point;
   readonly to: Point;
-  readonly hasLabel: boolean;
 }
 
-/** A cut link has a gap in the middle. A degraded link is a double line, labelled with its fault. */
-function FaultyLinkLine({ link: { is, text }, from, to, hasLabel }: FaultyLinkLineProps) {
+/** A cut link has a gap in the middle. A degraded link is a double line. */
+function FaultyLinkLine({ link: { is }, from, to }: FaultyLinkLineProps) {
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 };
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -82,16 +79,6 @@ function FaultyLinkLine({ link: { is, text }, from, to, hasLabel }: FaultyLinkLi
         </>
       ) : (
         <path d={`M${-length / 2} -2.5H${length / 2}M${-length / 2} 2.5H${length / 2}`} />
-      )}
-      {is === 'worse' && hasLabel && (
-        <text text-anchor="middle" transform={Math.abs(degrees) > 90 ? 'rotate(180)' : ''}>
-          {/* The fault's name goes above the link and its value below, shortened to fit between two clock faces. */}
-          {text.split(/ (?:constant:|uniform:)?(.*)/, 2).map((part, i) => (
-            <tspan key={i} x="0" y={i === 0 ? -8 : 17}>
-              {part}
-            </tspan>
-          ))}
-        </text>
       )}
     </g>
   );

@@ -2,12 +2,12 @@
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { displayNameOf } from '../../../../shared/model/message-names.ts';
 import { shownBetween } from '../../spacetime/scene.ts';
 import { everyFrame, isThrottled } from '../../state/animation.ts';
 import { fittedSpan } from '../../state/diagram-span.ts';
 import { shownFamilies } from '../../state/display.ts';
 import { prefersReducedMotion, store } from '../../state/model.ts';
+import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { flightAt } from '../../topology/flight.ts';
 import type { Layout } from '../../topology/layout.ts';
@@ -76,7 +76,7 @@ export function MessageLayer({ layout, width, height }: { readonly layout: Layou
     <>
       <canvas ref={canvas} class="flights" />
       {visible.value.sample !== undefined && (
-        <p class="crowd">
+        <p class="corner-note crowd">
           showing {formatCount(visible.value.sample[0])} of {formatCount(visible.value.sample[1])} messages a second
         </p>
       )}
@@ -104,7 +104,7 @@ function MessageList({ visible: { drawn, atUs }, layout }: { readonly visible: V
         // Use one text node per item and reuse the elements. The browser needs as long to lay out this hidden list as all visible elements together.
         return (
           <li key={i} data-id={message.id} data-part={flight.progress} data-at={atUs} data-x={x} data-y={y}>
-            {`${displayNameOf(message.kind)} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
+            {`${messageNameOf(message.kind)} from ${nameOf(message.from)} to ${nameOf(message.to)}: ${progress}`}
           </li>
         );
       })}

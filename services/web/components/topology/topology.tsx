@@ -11,15 +11,12 @@ import { isLeading, type NodeActivity, shownActivityOf } from '../../analysis/ac
 import { showsClocks } from '../../state/display.ts';
 import { allNodes, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
-import { isPaused } from '../../text/faults.ts';
+import { absenceOf, clockStateOf, stateWords } from '../../text/states.ts';
 import { definitions } from '../../text/terms.ts';
 import { computeLayout, type Layout } from '../../topology/layout.ts';
 import { ringsOf } from '../../topology/structure.ts';
 import { PartitionTool } from '../operate/partition-tool.tsx';
-import { ClockFace } from '../widgets/clock-face.tsx';
 import { Crown, Padlock } from '../widgets/icons.tsx';
-import { MessageFilter } from '../widgets/message-filter.tsx';
-import { NodeId } from '../widgets/node-id.tsx';
 import { tooltipProps } from '../widgets/tooltip.ts';
 import { Links } from './links.tsx';
 import { MessageLayer } from './message-layer.tsx';
@@ -56,7 +53,6 @@ export function Topology() {
           <Links layout={layout} />
           <PartitionTool layout={layout} />
           <MessageLayer layout={layout} width={width} height={height} />
-          <MessageFilter />
           <ul class="nodes">
             {cluster.map((node) => (
               <TopologyNode key={node.name} node={node} layout={layout} />
@@ -77,38 +73,27 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const shownNode = (): NodeView | undefined => store.shown.peek()?.nodes.find((node) => node.id === id);
   const activity = usePlayhead((atUs) => shownActivityOf(shownNode(), store.lanes, atUs, sectionsAt(atUs)), [id]);
   const isLeader = usePlayhead(() => isLeading(shownNode()), [id]);
-  const isNodePaused = usePlayhead(() => isPaused(store.shown.peek(), name), [name]);
-  // Reusing the same element lets Preact skip the diff of the clock face.
-  const hasClock = showsClocks.value;
-  const face = useMemo(
-    () => (role === 'ledger' ? <LedgerIcon /> : hasClock ? <ClockFace name={name} /> : <IdFace id={id} />),
-    [role, name, id, hasClock],
-  );
   const position = positions.get(id);
   if (position === undefined) return null;
   const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (
     <li
-      class={`node ${role} hue-${hue} ${activity}${isNodePaused ? ' paused' : ''}`}
-      style={{ left: `${position.x}px`, top: `${position.y - radius}px` }}
+      class={`node ${role} hue-${hue} ${activity}${isLeader ? ' leads' : ''}`}
+      style={{ left: `${position.x}px`, top: `${position.y}px`, '--radius': `${radius}px`, '--x': position.outward.x, '--y': position.outward.y }}
     >
       <button
         type="button"
-        style={{ top: `${-radius}px` }}
         aria-pressed={store.selected.value === name}
         onClick={() => (store.chosen.value = name)}
         {...(role === 'ledger' && tooltipProps(definitions.ledger))}
       >
-        <span class="body" style={{ width: `${radius * 2}px`, height: `${radius * 2}px` }}>
-          {face}
-          {isLeader && <Crown />}
-          {activity === 'inside' && <Padlock />}
-        </span>
+        <span class="body">{role === 'member' ? id : <Pictogram path={pictograms[role]} />}</span>
         <span class="caption">
-          {role === 'member' && hasClock && <NodeId id={id} />}
-          <span class="name">{name}</span>
+          <span>
+            {isLeader && <Crown />} <span class="name">{name}</span> {activity === 'inside' && <Padlock />}
+          </span>
+          <StatusLabel id={id} activity={activity} />
         </span>
-        <StatusLabel id={id} activity={activity} />
       </button>
     </li>
   );
@@ -123,38 +108,19 @@ function StatusLabel({ id, activity }: { readonly id: number; readonly activity:
   return <span class="state">{useMemo(() => computed(() => labelIn(store.shown.value)), [id, activity]).value}</span>;
 }
 
-function formatStatus(activity: NodeActivity['is'], { name, role, leader, clock }: NodeView, state: StateView | undefined): string {
-  if (activity === 'down' && isPaused(state, name)) return 'paused';
-  if (activity !== 'idle') return statusLabels[activity];
-  if (role === 'ledger') return state?.ledger?.value == null ? 'shared resource' : `value ${state.ledger.value}`;
+function formatStatus(activity: NodeActivity['is'], node: NodeView, state: StateView | undefined): string {
+  const { name, role, leader } = node;
+  if (activity === 'down') return stateWords[absenceOf(state, name)];
+  if (activity !== 'idle') return { electing: stateWords.electing, inside: stateWords.held, wanting: stateWords.wanted, leading: 'leader' }[activity];
+  if (role === 'ledger') return state?.ledger?.value == null ? 'no value yet' : `value ${state.ledger.value}`;
   if (leader === null) return 'no leader';
-  if (!showsClocks.value) return `follows ${leader}`;
-  if (clock.status === 'unknown') return 'not in sync yet';
-  return clock.status !== 'synchronized' ? clock.status : Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'out of sync' : 'in sync';
+  return showsClocks.value ? stateWords[clockStateOf(node, state)] : `follows ${leader}`;
 }
-/** A clock that is further than this from the leader's is shown as out of sync, whatever status the node reports. */
-const outOfSyncUs = 100_000;
-const statusLabels: Readonly<Record<Exclude<NodeActivity['is'], 'idle'>, string>> = {
-  down: 'down',
-  electing: 'in an election',
-  inside: 'holds the lock',
-  wanting: 'wants the lock',
-  leading: 'leader',
-};
 
-/** Replaces a node's clock face if the clocks are hidden. */
-const IdFace = ({ id }: { readonly id: number }) => (
-  <svg class="face id-face" viewBox="-100 -100 200 200" role="img" aria-label={`id ${id}`}>
-    <circle class="dial" r="92" />
-    <text dy="0.35em">{id}</text>
-    <path class="crossed" d="M-65 -65L65 65M65 -65L-65 65" />
-  </svg>
-);
-
-/** The icon of the ledger, the shared resource that the critical section protects. */
-const LedgerIcon = () => (
-  <svg class="book" viewBox="-50 -50 100 100" aria-hidden="true" focusable="false">
-    <rect x="-34" y="-40" width="68" height="80" rx="8" />
-    <path d="M-18 -18H18M-18 0H18M-18 18H6" />
+/** A device is a screen, and the ledger is a page. */
+const pictograms = { device: 'M-6-5H6V3H-6ZM-8 6H8', ledger: 'M-6-7H6V7H-6ZM-3-3H3M-3 0H3M-3 3H1' } as const;
+const Pictogram = ({ path }: { readonly path: string }) => (
+  <svg class="pictogram" viewBox="-10 -10 20 20" aria-hidden="true" focusable="false">
+    <path d={path} />
   </svg>
 );

@@ -1,34 +1,25 @@
-/** The Clocks view: each node's clock, its true error and its error bound. */
-import { explainErrorAndBound } from '../../analysis/error-and-bound.ts';
-import { clocks, store } from '../../state/model.ts';
+/** The Clocks view: each clock's true error over time, its numbers now, and the selected clock's error bound. */
+import { useSignal } from '@preact/signals';
+import type { Curve } from '../../charts/chart.ts';
+import { ClockTable } from '../panels/clock-table.tsx';
 import { ClockTracking } from '../panels/clock-tracking.tsx';
 import { ErrorBoundPanel } from '../panels/error-bound-panel.tsx';
 import { ErrorPanel } from '../panels/error-panel.tsx';
 import { EventLog } from '../panels/event-log.tsx';
-import { ClockCard } from '../widgets/clock-card.tsx';
-import { NumbersTable } from '../widgets/numbers-table.tsx';
+import { MessageCounts } from './messages.tsx';
 
-export const Clocks = () => (
-  <>
-    <section class={`clocks ${clocks.value.length > 8 ? 'dense' : ''}`} aria-label="Clocks">
-      {clocks.value.map((node, i) => (
-        <ClockCard key={node.name} node={node} digit={i < 9 ? i + 1 : undefined} />
-      ))}
-    </section>
-    <ErrorNote />
-    <div class="course">
-      <ErrorPanel />
-      <ErrorBoundPanel />
-      <EventLog />
-    </div>
-    <ClockTracking />
-    <NumbersTable />
-  </>
-);
-
-/** Explains why a clock's error exceeds its error bound. If several clocks have such an error, the selected clock is preferred. */
-function ErrorNote() {
-  const nodes = store.shown.value?.nodes ?? [];
-  const node = [...nodes.filter(({ name }) => name === store.selected.value), ...nodes].find(explainErrorAndBound);
-  return <p class="note error-note">{node && `Why is the error of ${node.name} larger than its bound? ${explainErrorAndBound(node)}`}</p>;
+export function Clocks() {
+  const pointedMs = useSignal<Curve | undefined>(undefined);
+  return (
+    <>
+      <div class="first-screen">
+        <ErrorPanel onPoint={(values) => (pointedMs.value = values)} />
+        <ClockTable pointedMs={pointedMs.value} />
+        <ErrorBoundPanel />
+        <EventLog part="clock" />
+      </div>
+      <ClockTracking />
+      <MessageCounts families={['clock']} />
+    </>
+  );
 }

@@ -1,14 +1,18 @@
 /** The Elections view: the leaders over time, the last ten elections, and the messages of the last election compared with theory. */
-import { parseProgramName } from '../../../../shared/model/message-names.ts';
+import type { ElectionView } from '../../../console/protocol/live-frames.ts';
 import { replaySlowly } from '../../input/actions.ts';
-import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
+import { withMessageNames } from '../../text/algorithms.ts';
 import { electCommandFor } from '../../text/commands.ts';
-import { formatCount, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
-import { DiagramPanel } from '../panels/diagram-panel.tsx';
+import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { EventLog } from '../panels/event-log.tsx';
+import { SpaceTimeDiagram } from '../panels/space-time-diagram.tsx';
 import { BarTimeline } from '../widgets/bar-timeline.tsx';
+import { NodeId } from '../widgets/node-id.tsx';
 import { Term } from '../widgets/term.tsx';
-import { Messages } from './messages.tsx';
+import { type Column, MessageCounts } from './messages.tsx';
+import { verdictStyles } from './verdicts.tsx';
 
 const maxElections = 10;
 
@@ -17,26 +21,19 @@ function howToElect(): string {
   return command === undefined ? 'Kill the leader to start one.' : `Kill the leader, or start an election: ${command}.`;
 }
 
-export function Elections() {
-  return (
-    <div class="two-columns">
-      <section class="panel wide" aria-labelledby="led-title">
-        <div class="panel-head">
-          <h2 id="led-title">
-            Leaders <span class="soft">in the last minute; red if two nodes led at once</span>
-          </h2>
-        </div>
-        <BarTimeline label="Leaders in the last minute" kinds={['leads', 'election']} exclusive="leads" />
-      </section>
-      <div class="column">
-        <RecentElections />
-        <MessagesBySender />
-      </div>
-      <Messages />
-      <DiagramPanel />
+export const Elections = () => (
+  <>
+    <div class="first-screen">
+      <SpaceTimeDiagram />
+      <ElectionMessages />
+      <RecentElections />
     </div>
-  );
-}
+    <div class="two-columns">
+      <BarTimeline title="Leaders" note="red if two nodes led at once" kinds={['leads', 'election']} exclusive="leads" />
+      <EventLog part="election" />
+    </div>
+  </>
+);
 
 /** Lists the last elections. Each event in which a node becomes leader counts as one finished election. */
 function RecentElections() {
@@ -49,7 +46,7 @@ function RecentElections() {
       <div class="panel-head">
         <h2 id="held-title">Recent elections</h2>
       </div>
-      <ul class="moments">
+      <ul class="moments scroll">
         {wins
           .slice(-maxElections)
           .reverse()
@@ -78,56 +75,45 @@ function RecentElections() {
   );
 }
 
-/** A table of the last election's retained messages, by sender and kind. */
-function MessagesBySender() {
-  const state = store.shown.value;
-  const last = state?.elections.last ?? null;
-  if (state === undefined || last === null) return null;
-  const kinds = Object.keys(last.messages);
-  const sent = store.messages
-    .between(last.beganUs, last.beganUs + last.durationUs)
-    .filter(({ kind, sentUs }) => sentUs >= last.beganUs && kinds.includes(kind));
-  const members = state.nodes.filter(({ role }) => role === 'member');
-  const roleOf = (name: string): string =>
-    last.crashed.includes(name)
-      ? 'down'
-      : last.initiators.includes(name)
-        ? 'initiator'
-        : sent.some(({ from }) => nameOf(from) === name)
-          ? 'participant'
-          : 'sent nothing';
-  if (sent.length === 0) return null;
+/** The last election's messages: as delivered, as theory predicts, and by sender. */
+function ElectionMessages() {
+  const last = store.shown.value?.elections.last ?? null;
+  if (last === null) return <MessageCounts families={['election']} />;
+  const hasTheory = last.algorithm !== 'program';
+  const sent = store.messages.between(last.beganUs, last.beganUs + last.durationUs).filter(({ sentUs }) => sentUs >= last.beganUs);
+  const column = (group: string, heading: Column['heading'], cellOf: (counts: ElectionView['messages'][string], kind: string) => string): Column => ({
+    group,
+    heading,
+    cellOf: (kind) => (last.messages[kind] === undefined ? '' : cellOf(last.messages[kind], kind)),
+  });
+  // The messages of an old election are no longer retained, so their senders are unknown.
+  const senders = sent.length === 0 ? [] : allNodes.value.filter(({ role }) => role === 'member');
+  const columns = [
+    column('last election', 'delivered', ({ delivered }) => formatCount(delivered)),
+    column('last election', 'theory', ({ expected }) => (hasTheory ? formatLimits(expected.delivered) : '')),
+    ...senders.map(({ id, name, hue }) =>
+      column(
+        'sent in it by',
+        <span class={`hue-${hue}`} title={name}>
+          <NodeId id={id} />
+        </span>,
+        (_, kind) => formatCount(sent.filter((message) => message.from === id && message.kind === kind).length),
+      ),
+    ),
+  ];
+  // The first part of the verdict's detail is the total, which the summary already has.
+  const reason = last.verdict.detail.split('; ').slice(1).join('; ');
   return (
-    <section class="panel" aria-labelledby="said-title">
-      <div class="panel-head">
-        <h2 id="said-title">
-          Messages sent in the last election <span class="soft">duration {formatTimeSpan(last.durationUs)}</span>
-        </h2>
-      </div>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">member</th>
-            <th scope="col">role</th>
-            {kinds.map((kind) => (
-              <th key={kind} scope="col">
-                {parseProgramName(kind)?.type ?? kind.split('.')[1]}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {members.map(({ id, name }) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              <td>{roleOf(name)}</td>
-              {kinds.map((kind) => (
-                <td key={kind}>{formatCount(sent.filter((message) => message.from === id && message.kind === kind).length)}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
+    <MessageCounts families={['election']} columns={columns}>
+      <p class="sum">
+        Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {formatTermNumber(last.term)} in{' '}
+        {formatTimeSpan(last.durationUs)}.{' '}
+        <strong>
+          {formatCount(last.delivered)} messages delivered
+          {hasTheory && `, in theory ${formatLimits(last.expected)}: ${verdictStyles[last.verdict.verdict].text}`}
+        </strong>{' '}
+        {last.verdict.verdict !== 'holds' && <span class="soft">{withMessageNames(reason)}</span>}
+      </p>
+    </MessageCounts>
   );
 }

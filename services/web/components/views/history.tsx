@@ -22,8 +22,8 @@ const refreshMs = 1_000;
 
 const formatters = {
   event: (event: ConsoleEvent): string => toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
-  message: ({ to, delayUs, outcome }: Message): string =>
-    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome}`,
+  message: ({ kind, to, delayUs, outcome }: Message): string =>
+    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome} (${kind})`,
 };
 
 /** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
@@ -63,7 +63,7 @@ export function History() {
     selectedRow.value = row;
     store.chosen.value = nameOf(row.node);
     store.playback.seek(row.atUs);
-    // Select the message too, so that the Overview shows its causal past and future.
+    // Select the message too, so that the space-time diagram shows its causal past and future.
     void selectMessage(row.message);
   };
   return (

@@ -1,69 +1,45 @@
-/** The Lock view: the wait-for graph, the order and duration of critical sections, and the state of the ledger. */
+/** The Lock view: the lock's messages, each member's state, the wait-for graph, and the order of critical sections. */
 
+import { describeLockCost } from '../../analysis/lock-cost.ts';
 import { tokenPathOf } from '../../analysis/token-path.ts';
-import { waitingNodes } from '../../analysis/waits.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
-import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
 import { usesTopology } from '../../topology/structure.ts';
-import { DiagramPanel } from '../panels/diagram-panel.tsx';
+import { EventLog } from '../panels/event-log.tsx';
 import { MutexPanel } from '../panels/mutex-panel.tsx';
+import { SpaceTimeDiagram } from '../panels/space-time-diagram.tsx';
 import { WaitForGraph } from '../panels/wait-for-graph.tsx';
 import { BarTimeline } from '../widgets/bar-timeline.tsx';
 import { Term } from '../widgets/term.tsx';
+import { MessageCounts } from './messages.tsx';
 
 const maxHolders = 12;
-/** Must match `.queue` in services/web/styles/views.css. */
-const queueColumns = 3;
 const lookBackUs = 60_000_000;
 
-export const Lock = () => (
-  <div class="two-columns">
-    <section class="panel wide" aria-labelledby="sections-title">
-      <div class="panel-head">
-        <h2 id="sections-title">
-          <Term name="critical section">Critical sections</Term>{' '}
-          <span class="soft">in the last minute; pale while waiting, red if two nodes held the lock at once</span>
-        </h2>
-      </div>
-      <BarTimeline label="Critical sections of the last minute" kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
-    </section>
-    <div class="column">
-      <MutexPanel />
-      <RecentHolders />
-      <Quorums />
-    </div>
-    <div class="column">
-      <WaitForGraph />
-      <Queue />
-    </div>
-    <DiagramPanel />
-  </div>
-);
-
-/** Lists the waiting members, longest wait first. */
-function Queue() {
-  const atUs = store.shownUs();
-  const members = store.hello.value?.cluster.filter(({ role }) => role === 'member') ?? [];
-  const waiting = waitingNodes(store.shown.value?.nodes ?? [])
-    .map(({ id, name }) => ({ name, sinceUs: store.lanes.at(id, 'wanted', atUs)?.fromUs ?? atUs }))
-    .sort((a, b) => a.sinceUs - b.sinceUs);
+export function Lock() {
+  const state = store.shown.value;
   return (
-    <section class="panel" aria-labelledby="queue-title">
-      <div class="panel-head">
-        <h2 id="queue-title">
-          Waiting <span class="soft">longest wait first</span>
-        </h2>
+    <>
+      <div class="first-screen">
+        <SpaceTimeDiagram />
+        <MutexPanel />
+        <WaitForGraph />
+        <MessageCounts families={['lock', 'ledger']}>
+          <p class="sum">{state && describeLockCost(state)}</p>
+        </MessageCounts>
       </div>
-      <ol class="moments queue" style={{ '--rows': Math.ceil(members.length / queueColumns) }}>
-        {waiting.map(({ name, sinceUs }) => (
-          <li key={name}>
-            <span class="text">{name}</span>
-            <span class="soft">{formatTimeSpan(atUs - sinceUs)}</span>
-          </li>
-        ))}
-        {waiting.length === 0 && <li class="soft">No node is waiting.</li>}
-      </ol>
-    </section>
+      <div class="two-columns">
+        <BarTimeline
+          title="Critical sections"
+          note="pale while a node wants the lock, red for a violation"
+          kinds={['wanted', 'held', 'lapsed']}
+          exclusive="held"
+        />
+        <EventLog part="lock" />
+        <RecentHolders />
+        <Quorums />
+      </div>
+    </>
   );
 }
 

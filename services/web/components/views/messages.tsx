@@ -1,60 +1,83 @@
-/** Message counts by kind and outcome. For the last election, the table also shows the counts that theory predicts. */
-import { displayNameOf, parseProgramName } from '../../../../shared/model/message-names.ts';
-import type { ElectionView, VerdictView } from '../../../console/protocol/live-frames.ts';
+/** The counts of one view's messages since the start, by kind and outcome. The running algorithm comes first. */
+import type { ComponentChildren } from 'preact';
+import { parseProgramName } from '../../../../shared/model/message-names.ts';
 import { store } from '../../state/model.ts';
-import { formatCount, formatLimits, formatTermNumber } from '../../text/format.ts';
-import { verdictStyles } from './verdicts.tsx';
+import { type Family, familyOf } from '../../styles/message-style.ts';
+import { messageNameOf, senderOf, titleOf } from '../../text/algorithms.ts';
+import { formatCount } from '../../text/format.ts';
 
-export function Messages() {
-  const last = store.shown.value?.elections.last ?? null;
-  /** The message kinds of the last election, and those that a user's program sends, are listed first. */
-  const isPrimary = (kind: string): boolean => last?.messages[kind] !== undefined || parseProgramName(kind) !== undefined;
-  const sortKey = (kind: string): string => `${isPrimary(kind) ? 0 : 1} ${kind}`;
-  const kinds = Object.entries(store.shown.value?.messages ?? {})
-    .filter(([kind, { attempted }]) => attempted > 0 || parseProgramName(kind) === undefined)
-    .sort(([a], [b]) => (sortKey(a) < sortKey(b) ? -1 : 1));
+export interface Column {
+  /** A heading above neighbouring columns. */
+  readonly group: string;
+  readonly heading: ComponentChildren;
+  readonly cellOf: (kind: string) => string;
+}
+
+interface MessageCountsProps {
+  readonly families: readonly Family[];
+  /** These come before the counts since the start. */
+  readonly columns?: readonly Column[];
+  /** A summary above the table. */
+  readonly children?: ComponentChildren;
+}
+
+const outcomes = ['attempted', 'delivered', 'dropped', 'unanswered'] as const;
+const algorithmOf = (kind: string): string => kind.slice(0, kind.indexOf('.'));
+
+export function MessageCounts({ families, columns = [], children }: MessageCountsProps) {
+  const { messages = {}, setup } = store.shown.value ?? {};
+  const isRunning = (kind: string): boolean => Object.values(setup ?? {}).includes(algorithmOf(kind));
+  const positionOf = (kind: string): number => Object.keys(senderOf(kind)?.purposes ?? {}).indexOf(kind);
+  const kinds = Object.entries(messages)
+    .filter(([kind, { attempted }]) => families.includes(familyOf(kind)) && (attempted > 0 || parseProgramName(kind) === undefined))
+    .sort(([a], [b]) => Number(isRunning(b)) - Number(isRunning(a)) || algorithmOf(a).localeCompare(algorithmOf(b)) || positionOf(a) - positionOf(b));
   return (
     <section class="panel messages" aria-labelledby="messages-title">
       <div class="panel-head">
-        <h2 id="messages-title">
-          Messages <span class="soft">measured and theoretical counts</span>
-        </h2>
+        <h2 id="messages-title">Messages</h2>
       </div>
-      {last === null ? null : (
-        <p class="sum">
-          Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {formatTermNumber(last.term)}.{' '}
-          <strong>
-            {formatCount(last.delivered)} messages delivered
-            {last.algorithm !== 'program' && `, in theory ${formatLimits(last.expected)}: ${verdictStyles[last.verdict.verdict].text}`}
-          </strong>{' '}
-          {last.verdict.verdict !== 'holds' && <span class="soft">{reasonOf(last.verdict)}</span>}
-        </p>
-      )}
+      {children}
       <section class="scroll" tabIndex={0} aria-labelledby="messages-title">
         <table>
           <thead>
+            <tr class="groups">
+              <td />
+              {[...Map.groupBy(columns, ({ group }) => group)].map(([group, { length }]) => (
+                <th key={group} scope="colgroup" colSpan={length}>
+                  {group}
+                </th>
+              ))}
+              <th scope="colgroup" colSpan={outcomes.length}>
+                since the start
+              </th>
+            </tr>
             <tr>
-              <th scope="col">kind</th>
-              <th scope="col">attempted</th>
-              <th scope="col">delivered</th>
-              <th scope="col">dropped</th>
-              <th scope="col">unanswered</th>
-              <th scope="col">last election</th>
-              <th scope="col">theory</th>
+              <th scope="col">message</th>
+              {columns.map(({ heading }, i) => (
+                <th key={i} scope="col">
+                  {heading}
+                </th>
+              ))}
+              {outcomes.map((outcome) => (
+                <th key={outcome} scope="col">
+                  {outcome}
+                </th>
+              ))}
             </tr>
           </thead>
           <tbody>
             {kinds.map(([kind, counts]) => (
-              <tr key={kind} class={isPrimary(kind) ? '' : 'soft'}>
+              <tr key={kind}>
                 <th scope="row" title={kind}>
-                  {displayNameOf(kind)}
+                  {messageNameOf(kind)}
+                  {!isRunning(kind) && <span class="soft"> {titleOf(algorithmOf(kind))}</span>}
                 </th>
-                <td>{formatCount(counts.attempted)}</td>
-                <td>{formatCount(counts.delivered)}</td>
-                <td>{formatCount(counts.dropped)}</td>
-                <td>{formatCount(counts.unanswered)}</td>
-                <td>{formatDelivered(last, kind)}</td>
-                <td>{formatExpected(last, kind)}</td>
+                {columns.map(({ cellOf }, i) => (
+                  <td key={i}>{cellOf(kind)}</td>
+                ))}
+                {outcomes.map((outcome) => (
+                  <td key={outcome}>{formatCount(counts[outcome])}</td>
+                ))}
               </tr>
             ))}
           </tbody>
@@ -63,17 +86,3 @@ export function Messages() {
     </section>
   );
 }
-
-/** Returns the verdict's detail without its first part, the total, which the panel already shows. */
-const reasonOf = ({ detail }: VerdictView): string => detail.split('; ').slice(1).join('; ');
-
-/** Counts delivered messages only, as the formulas for the theoretical counts do. */
-const formatDelivered = (last: ElectionView | null, kind: string): string => {
-  const counted = last?.messages[kind];
-  return counted === undefined ? '' : formatCount(counted.delivered);
-};
-
-const formatExpected = (last: ElectionView | null, kind: string): string => {
-  const counted = last?.messages[kind];
-  return counted === undefined || last?.algorithm === 'program' ? '' : formatLimits(counted.expected.delivered);
-};

@@ -1,6 +1,7 @@
 /** The Verdicts view: the result of checking each invariant against the history so far. */
 import type { EvidenceView } from '../../../console/protocol/live-frames.ts';
 import { nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { withMessageNames } from '../../text/algorithms.ts';
 import { formatTimeOfDay, shortenTerms } from '../../text/format.ts';
 import { invariantDescriptions } from '../../text/invariants.ts';
 import { statusIcons } from '../widgets/icons.tsx';
@@ -55,7 +56,7 @@ export function Verdicts() {
                   {invariantDescriptions[rule]?.statement} <span class="soft">({invariantDescriptions[rule]?.source})</span>
                 </span>
               )}
-              {detail !== '' && <span class="detail">{shortenTerms(detail)}</span>}
+              {detail !== '' && <span class="detail">{withMessageNames(shortenTerms(detail))}</span>}
               {evidence.length > 0 && (
                 <span class="evidence">
                   {evidence.map((item) => (

@@ -10,13 +10,14 @@ import { NodeId } from './node-id.tsx';
 const windowUs = 60_000_000;
 
 interface BarTimelineProps {
-  readonly label: string;
+  readonly title: string;
+  readonly note: string;
   readonly kinds: readonly BarKind[];
   /** The kind of bar that only one member may have at a time. */
   readonly exclusive: BarKind;
 }
 
-export function BarTimeline({ label, kinds, exclusive }: BarTimelineProps) {
+export function BarTimeline({ title, note, kinds, exclusive }: BarTimelineProps) {
   const toUs = useInstant();
   const fromUs = toUs - windowUs;
   const toPercent = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / windowUs;
@@ -31,7 +32,10 @@ export function BarTimeline({ label, kinds, exclusive }: BarTimelineProps) {
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.between(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
-    <figure class="ribbons" aria-label={label}>
+    <figure class="panel ribbons" aria-label={`${title} in the last minute`}>
+      <h2>
+        {title} <span class="soft">in the last minute; {note}</span>
+      </h2>
       {members.map(({ id, name, hue }, i) => (
         <div key={name} class={`ribbon hue-${hue}`}>
           <span>

@@ -1,4 +1,4 @@
-/** Status icons. Each status has its own shape as well as its own colour. Icons always accompany text, so screen readers skip them. */
+/** Status icons. Each status has its own shape, and only a fault has a colour. Icons always accompany text, so screen readers skip them. */
 import type { ComponentChildren } from 'preact';
 
 const Icon = ({ children, name }: { readonly children: ComponentChildren; readonly name: string }) => (
@@ -13,7 +13,7 @@ export const Crown = () => (
   </Icon>
 );
 
-/** Marks a node that is in the critical section. */
+/** Marks a node that holds the lock. */
 export const Padlock = () => (
   <Icon name="padlock">
     <path d="M5 7V5a3 3 0 0 1 6 0v2" fill="none" stroke="currentColor" stroke-width="1.8" />

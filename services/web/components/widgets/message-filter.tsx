@@ -19,7 +19,7 @@ export const MessageFilter = () => (
         >
           <svg width="18" height="8" aria-hidden="true">
             <path d="M0 4H18" stroke={`var(--${colour})`} stroke-width={1.5 * width} />
-          </svg>{' '}
+          </svg>
           {family}
         </button>
       );

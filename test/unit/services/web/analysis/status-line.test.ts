@@ -21,7 +21,7 @@ it('reports a healthy cluster', () => {
 
 it('reports a deadlock once it has lasted a while', () => {
   expect(textOf({ nodes: cycle }, 500_000)).toMatch(/^All is well/);
-  expect(textOf({ nodes: cycle }, 2_000_000)).toBe('Deadlock: kmc and mit are waiting for each other, so none can enter.');
+  expect(textOf({ nodes: cycle }, 2_000_000)).toBe('Deadlock: kmc and mit are waiting for each other, so none gets the lock.');
 });
 
 it('reports a long wait that is not a deadlock', () => {

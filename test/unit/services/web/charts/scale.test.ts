@@ -1,25 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { adjustRange, arcPath, extent, gaugeAngle, niceRange, niceStep } from '../../../../../services/web/charts/scale.ts';
-
-describe('the gauge', () => {
-  it('shows true time at the top, and is symmetric', () => {
-    expect(gaugeAngle(0)).toBe(0);
-    expect(gaugeAngle(-7_000)).toBe(-gaugeAngle(7_000));
-  });
-
-  it('rises up to an error of one second, and stays there', () => {
-    const angles = [100, 1_000, 10_000, 100_000, 1_000_000].map(gaugeAngle);
-    expect(angles).toEqual([...angles].sort((a, b) => a - b));
-    expect(gaugeAngle(1_000)).toBeGreaterThan(10);
-    expect(gaugeAngle(1_000_000)).toBe(150);
-    expect(gaugeAngle(60_000_000)).toBe(150);
-  });
-
-  it('draws an arc clockwise, with the large-arc flag if needed', () => {
-    expect(arcPath(0, 90, 10)).toBe('M0.00 -10.00A10 10 0 0 1 10.00 -0.00');
-    expect(arcPath(-150, 150, 10)).toContain('A10 10 0 1 1');
-  });
-});
+import { adjustRange, extent, niceRange, niceStep } from '../../../../../services/web/charts/scale.ts';
 
 describe('the range of a chart', () => {
   it.each([

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { appendToLog, type LogEntry, maxLogLength } from '../../../../../services/web/history/log.ts';
+import { appendToLog, entriesAbout, type LogEntry, maxLogLength } from '../../../../../services/web/history/log.ts';
 
 const entry = (id: number, topic: string, routine = false): Omit<LogEntry, 'times'> => ({
   id,
@@ -14,11 +14,11 @@ const all = (...entries: ReturnType<typeof entry>[]): readonly LogEntry[] => ent
 describe('the log', () => {
   it('is newest first', () => expect(all(entry(1, 'a'), entry(2, 'b')).map((e) => e.id)).toEqual([2, 1]));
 
-  it('counts repeated routine entries in place', () => {
+  it('counts a repeated routine entry, and moves it so that the log stays in order of time', () => {
     const log = all(entry(1, 'round', true), entry(2, 'read', true), entry(3, 'round', true));
     expect(log.map((e) => [e.id, e.text, e.times])).toEqual([
-      [2, 'read 2', 1],
       [1, 'round 3', 2],
+      [2, 'read 2', 1],
     ]);
   });
 
@@ -28,6 +28,16 @@ describe('the log', () => {
       ['round', 2],
       ['down', 1],
       ['round', 1],
+    ]);
+  });
+
+  it('gives each view its own events, and those that concern all views', () => {
+    const log = all(...['1.cristian.read', '2.mutex.entered', '3.election.elected', 'change.clock down'].map((topic, i) => entry(i, topic)));
+    const ids = (['clock', 'election', 'lock'] as const).map((part) => entriesAbout(log, part).map(({ id }) => id));
+    expect(ids).toEqual([
+      [3, 0],
+      [3, 2],
+      [3, 1],
     ]);
   });
 

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { Lanes } from '../../../../../services/web/history/lanes.ts';
 import { Messages } from '../../../../../services/web/history/messages.ts';
 import { SnapshotHistory } from '../../../../../services/web/history/snapshots.ts';
+import { distanceToSegment } from '../../../../../services/web/spacetime/hit.ts';
 import { labelsOf } from '../../../../../services/web/spacetime/labels.ts';
 import { sceneOf } from '../../../../../services/web/spacetime/scene.ts';
 import { families } from '../../../../../services/web/styles/message-style.ts';
@@ -35,8 +36,26 @@ it('labels a steep arrow, and keeps the label before the end of the span', () =>
   const source = sourceOf();
   source.messages.addFrame({ uptoUs: 2_000, kinds: ['bully.ok'], rows: [0, 0, 1, 5, 1_880, 5, 0], more: [] });
   const [label] = labels(source);
-  expect(label.text).toBe('bully.ok');
+  expect(label.text).toBe('OK');
   expect(label.x + measure(label.text) / 2).toBeLessThan(900);
+});
+
+it('puts no message name on a lane or an arrow', () => {
+  const source = sourceOf();
+  const sent = [
+    [1, 5],
+    [1, 3],
+    [4, 2],
+    [5, 1],
+    [2, 3],
+  ].map(([from, to], id) => [id, id % 2, from, to, 1_100 + 90 * id, 40 * id, 0]);
+  source.messages.addFrame({ uptoUs: 2_000, kinds: ['bully.election', 'bully.ok'], rows: sent.flat(), more: [] });
+  expect(new Set(texts(source))).toEqual(new Set(['ELECTION', 'OK']));
+  for (const { x, y, text } of labels(source)) {
+    for (const row of rows) expect(Math.abs(row.y - y)).toBeGreaterThan(6);
+    for (const { from, to } of sceneOf(view, rows, source).arrows)
+      for (let dx = -measure(text) / 2; dx <= measure(text) / 2; dx += 1) expect(distanceToSegment(from, to, x + dx, y)).toBeGreaterThan(3);
+  }
 });
 
 it('labels a bar and a fault that began before the view', () => {

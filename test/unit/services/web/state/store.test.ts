@@ -30,7 +30,7 @@ describe('ticks', () => {
     expect(store.shown.value?.spreadUs).toBe(3);
     store.updateDisplay(1_900);
     expect(store.shown.value?.spreadUs).toBe(4);
-    expect(store.nodeAt('kmc', 1_150_000)?.clock.errorUs).toBe(1_000);
+    expect(store.snapshots.at(1_150_000)?.state.nodes.find(({ name }) => name === 'kmc')?.clock.errorUs).toBe(1_000);
   });
 
   it('store the offset error beside the bound, and a gap if there is no estimate', () => {

@@ -1,14 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { describeSetup, setCatalogue } from '../../../../../services/web/text/algorithms.ts';
+import { describeSetup, messageNameOf, setCatalogue, withMessageNames } from '../../../../../services/web/text/algorithms.ts';
 import { nameWithId } from '../../../../../services/web/text/nodes.ts';
+import { stateWords } from '../../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../../services/web/text/terms.ts';
 import { catalogue } from '../../../../../shared/node/catalogue.ts';
 
-it('explains only terms of the glossary', () => {
+it('uses only terms and states of the glossary', () => {
   const rows = readFileSync('docs/glossary.md', 'utf8').matchAll(/^\| (.+?) \|/gm);
   const glossary = [...rows].flatMap(([, terms = '']) => terms.split(', '));
-  expect(glossary).toEqual(expect.arrayContaining(Object.keys(definitions)));
+  expect(glossary).toEqual(expect.arrayContaining([...Object.keys(definitions), ...Object.values(stateWords)]));
 });
 
 it('marks the first use of each term, prefers the longer term, and loses no text', () => {
@@ -20,6 +21,12 @@ it('marks the first use of each term, prefers the longer term, and loses no text
     { text: 'ledger', term: 'ledger' },
     { text: 'bound', term: 'error bound' },
   ]);
+});
+
+it('gives messages their textbook names, and leaves the names of invariants alone', () => {
+  setCatalogue(catalogue);
+  expect(['ricart-agrawala.request', 'bully.ok', 'program.election.myVote'].map(messageNameOf)).toEqual(['REQUEST', 'OK', 'myVote']);
+  expect(withMessageNames('election.counts: central-lease.grant was dropped')).toBe('election.counts: GRANT was dropped');
 });
 
 it('adds the id to a name, unless the name contains it', () => {

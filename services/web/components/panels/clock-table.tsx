@@ -1,0 +1,81 @@
+/** One row for each clock: its state, its true error, and its offset to the leader. The table is also the legend of the chart of errors. */
+import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../analysis/activity.ts';
+import type { Curve } from '../../charts/chart.ts';
+import { clocks, store, utcOffsetMinutes } from '../../state/model.ts';
+import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay } from '../../text/format.ts';
+import { clockStateOf, stateWords } from '../../text/states.ts';
+import { Crown, statusIcons } from '../widgets/icons.tsx';
+import { NodeId } from '../widgets/node-id.tsx';
+import { Term } from '../widgets/term.tsx';
+
+const tones = {
+  synchronized: 'good',
+  'catching-up': 'warn',
+  'free-running': 'warn',
+  disrupted: 'bad',
+  unknown: 'plain',
+  paused: 'bad',
+  down: 'gone',
+} as const;
+
+/** `pointedMs` has each clock's error at the point of the chart that is under the pointer. */
+export const ClockTable = ({ pointedMs }: { readonly pointedMs: Curve | undefined }) => (
+  <section class="panel clocks scroll" tabIndex={0} aria-label="Clocks">
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">clock</th>
+          <th scope="col">state</th>
+          <th scope="col">
+            <Term name="true offset" />
+          </th>
+          <th scope="col">
+            estimated <Term name="offset" /> ± <Term name="error bound">bound</Term>
+          </th>
+          <th scope="col">reading</th>
+          <th scope="col">
+            <Term name="error" />
+          </th>
+          <th scope="col">
+            <Term name="drift" />
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {clocks.value.map(({ name, hue }, i) => {
+          const node = store.shown.value?.nodes.find((one) => one.name === name);
+          return node && <ClockRow key={name} node={node} hue={hue} pointedMs={pointedMs?.[i]} />;
+        })}
+      </tbody>
+    </table>
+  </section>
+);
+
+function ClockRow({ node, hue, pointedMs }: { readonly node: NodeView; readonly hue: number; readonly pointedMs: Curve[number] | undefined }) {
+  const { id, name, role } = node;
+  const clock = node.up ? node.clock : undefined;
+  const state = clockStateOf(node, store.shown.value);
+  const Icon = statusIcons[tones[state]];
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  return (
+    <tr class={`hue-${hue}`}>
+      <th scope="row">
+        {role === 'member' ? <NodeId id={id} /> : <span class="dashes" />}
+        <button type="button" aria-pressed={store.selected.value === name} onClick={() => (store.chosen.value = name)}>
+          {name}
+          {isLeading(node) && <span class="unseen">, the leader</span>}
+        </button>
+        {isLeading(node) && <Crown />}
+      </th>
+      <td class={`standing ${tones[state]}`} title={clock?.why ?? undefined}>
+        <Icon /> {stateWords[state]}
+      </td>
+      <td>{formatSigned(clock?.trueOffsetUs)}</td>
+      <td>{formatEstimate(clock)}</td>
+      <td class="reading">{clock?.clockUs == null ? '–' : formatTimeOfDay(wallUs + clock.clockUs, utcOffsetMinutes())}</td>
+      <td class="error">{formatSigned(pointedMs === undefined ? clock?.errorUs : pointedMs && pointedMs * 1_000)}</td>
+      <td>{formatPpm(clock?.driftPpm)}</td>
+    </tr>
+  );
+}

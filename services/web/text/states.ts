@@ -1,0 +1,30 @@
+/** The one word that the web UI has for each state of a node, its clock and its lock. docs/glossary.md defines each of them. */
+import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
+import { isPaused } from './faults.ts';
+
+/** The keys of a clock's and a lock's states are their values in JSON. */
+export const stateWords = {
+  down: 'down',
+  paused: 'paused',
+  electing: 'in an election',
+  held: 'holds the lock',
+  wanted: 'wants the lock',
+  idle: 'idle',
+  synchronized: 'in sync',
+  'catching-up': 'catching up',
+  'free-running': 'free-running',
+  disrupted: 'disrupted',
+  unknown: 'not in sync',
+} as const;
+
+/** The state of a node that does not answer. */
+export const absenceOf = (state: Pick<StateView, 'faults'> | undefined, name: string): 'paused' | 'down' =>
+  isPaused(state, name) ? 'paused' : 'down';
+
+/** A clock that is further than this from the leader's is not in sync, even if the node has not noticed yet. */
+const outOfSyncUs = 100_000;
+
+export function clockStateOf({ name, up, clock }: NodeView, state: StateView | undefined): NodeView['clock']['status'] | 'paused' | 'down' {
+  if (!up) return absenceOf(state, name);
+  return clock.status === 'synchronized' && Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'unknown' : clock.status;
+}
