@@ -87,7 +87,7 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   await page.goto(`${site.url}#view=code`);
   const code = codeViewOf(page);
   expect(await code.download('bully.mjs')).toBe(stored['lockstep.code.bully.javascript']);
-  expect(await code.check()).toMatch(/All 6 stages passed/i);
+  expect(await code.check()).toContain('Your program passed all');
 
   // The saved assignment is also the default, so only another choice shows that the editor uses the recorded keys.
   await code.choose('ring', 'Python');
