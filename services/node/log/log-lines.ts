@@ -130,8 +130,12 @@ function clockLine(event: HistoryEvent, { nameOf, average, format, wasCorrected 
     }
     case 'berkeley.readmitted':
       return info(`includes ${nameOf(event.of)} in the average again`);
-    case 'cristian.failed':
-      return warn(`could not read the clock of ${nameOf(event.of)}: ${readingFailures[event.reason]}`);
+    case 'cristian.failed': {
+      // In a healthy start, a device may ask the leader just before the first Berkeley round.
+      const isEarly = event.reason === 'server-not-synchronized' && !wasCorrected;
+      const text = `could not read the clock of ${nameOf(event.of)}: ${readingFailures[event.reason]}`;
+      return isEarly && format === 'text' ? info(text) : warn(text);
+    }
     case 'cristian.disproved':
       return warn(`measured a round trip of ${formatMilliseconds(event.roundTrip)}, which is shorter than the configured minimum delay allows`);
     default:

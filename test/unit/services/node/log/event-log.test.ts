@@ -58,6 +58,14 @@ it.each([
   ],
 ])('logs %o', async (event, expected) => expect(await sentences([event], { level: 'debug' })).toEqual([expected]));
 
+it('does not warn a reader of the text format that the leader is not synchronised before the first correction', async () => {
+  const refused = { kind: 'cristian.failed', of: 5, reason: 'server-not-synchronized' };
+  const events = [refused, { kind: 'cristian.read', by: 1_000, how: 'step' }, refused];
+  const levels = async (format) => (await logOf(events, { format })).map(({ level }) => level);
+  expect(await levels('text')).toEqual(['info', 'info', 'warn']);
+  expect(await levels('json')).toEqual(['warn', 'info', 'warn']);
+});
+
 it('logs the status of a clock after a change of leader at level info in JSON, and not in text', async () => {
   const event = { kind: 'clock.status', status: 'free-running', why: withLeader(initialSyncState, 5 as never, term as never, 1 as never).why };
   expect(await logOf([event], { format: 'json' })).toMatchObject([{ level: 'info', event: 'clock.status' }]);
