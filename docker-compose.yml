@@ -216,6 +216,8 @@ services:
     <<: *hardened
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
+    # Waits for the console, which lists the targets.
+    entrypoint: ["sh", "/etc/lockstep/prometheus/start.sh"]
     command:
       # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. Prometheus reads it when it starts.
       - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-prometheus}.yml

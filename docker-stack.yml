@@ -113,9 +113,11 @@ services:
     <<: *hardened
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
+    entrypoint: ["sh", "/etc/prometheus/start.sh"]
     command: ["--config.file=/etc/prometheus/lockstep.yml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=6h"]
     configs:
       - {source: prometheus, target: /etc/prometheus/lockstep.yml}
+      - {source: prometheus-start, target: /etc/prometheus/start.sh}
       - {source: recording, target: /etc/prometheus/recording.yml}
       - {source: alerts, target: /etc/prometheus/alerts.yml}
     volumes: [*tmp, {type: volume, source: prometheus-data, target: /prometheus}]
@@ -134,6 +136,7 @@ secrets:
 
 configs:
   prometheus: {file: ./grafana/prometheus/prometheus.yml}
+  prometheus-start: {file: ./grafana/prometheus/start.sh}
   recording: {file: ./grafana/prometheus/recording.yml}
   alerts: {file: ./grafana/prometheus/alerts.yml}
 

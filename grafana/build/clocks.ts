@@ -334,6 +334,7 @@ const errorBound = timeSeries({
 
 export const clocks = dashboard({
   uid: 'lockstep-clocks',
+  refresh: '1s',
   title: 'Clocks',
   description: 'Clock synchronisation: the offset, drift and error bound of each node.',
   algorithms: { choice: 'clock', label: 'Clock algorithm', counter: 'lockstep_sync_rounds_total' },

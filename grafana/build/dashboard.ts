@@ -18,6 +18,11 @@ interface DashboardSpec {
   readonly description: string;
   /** The algorithm selector, if the dashboard has one. Its values come from the `algorithm` label of `counter`. */
   readonly algorithms?: { readonly choice: AlgorithmVariable; readonly label: string; readonly counter: string };
+  /**
+   * The default is ten seconds. Grafana cancels a refresh that has not finished when the next one is due, so a large dashboard may never be drawn at
+   * a short interval.
+   */
+  readonly refresh?: '1s' | '10s';
   readonly rows: readonly Row[];
   readonly sections?: readonly Section[];
 }
@@ -73,7 +78,7 @@ const annotations: readonly Annotation[] = [
   },
 ];
 
-export function dashboard({ uid, title, description, algorithms, rows, sections }: DashboardSpec): Dashboard {
+export function dashboard({ uid, title, description, algorithms, refresh = '10s', rows, sections }: DashboardSpec): Dashboard {
   return {
     uid,
     title,
@@ -82,7 +87,7 @@ export function dashboard({ uid, title, description, algorithms, rows, sections 
     schemaVersion: 42,
     editable: false,
     graphTooltip: 1,
-    refresh: '1s',
+    refresh,
     time: { from: 'now-5m', to: 'now' },
     timepicker: { refresh_intervals: ['1s', '5s', '10s', '1m'] },
     timezone: 'browser',

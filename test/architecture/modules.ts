@@ -518,8 +518,10 @@ export const architecture: Architecture = {
   },
   'grafana/dashboards/': { description: 'The generated dashboards.' },
   'grafana/provisioning/': { description: 'Grafana’s start-up configuration.' },
+  'grafana/provisioning/alerting/': { description: 'No alerts; Grafana expects the folder.' },
   'grafana/provisioning/dashboards/': { description: 'The location of the dashboards.' },
   'grafana/provisioning/datasources/': { description: 'The location of Prometheus.' },
+  'grafana/provisioning/plugins/': { description: 'No plugins; Grafana expects the folder.' },
   'grafana/prometheus/': { description: 'Scrape configuration, rules and their tests.' },
 
   'test/': { description: 'The test suites.' },

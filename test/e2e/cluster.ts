@@ -78,6 +78,12 @@ export async function json<T>(url: string): Promise<T> {
   return (await response.json()) as T;
 }
 
+/** The lines at level error or above in the logs of `services`, or of all services: in Lockstep's JSON, or in the logfmt of Prometheus and Grafana. */
+export async function loggedErrors(here: Cluster, ...services: readonly string[]): Promise<string[]> {
+  const lines = (await here.compose('logs', '--no-color', ...services)).split('\n');
+  return lines.filter((line) => /\blevel(?:=|":")(?:error|fatal|crit)/i.test(line));
+}
+
 /** Polls until the answer satisfies the condition. At the deadline, throws an error that includes the last answer. */
 export async function eventually<T>(
   what: string,

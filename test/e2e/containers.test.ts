@@ -13,6 +13,7 @@ import {
   hasCorrectBound,
   inStep,
   json,
+  loggedErrors,
   named,
   type Running,
   report,
@@ -100,6 +101,8 @@ describe('Prometheus', () => {
     expect(Math.max(...firstErrors) - Math.min(...firstErrors)).toBeGreaterThan(0.95);
   });
 });
+
+test('no container has logged an error since the first start', async () => expect(await loggedErrors(here)).toEqual([]));
 
 describe('the service `lockstep`', () => {
   const lockstep = async (...args: readonly string[]) => JSON.parse(await here.compose('run', '--rm', '-T', 'lockstep', ...args, '--json'));

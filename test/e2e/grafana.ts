@@ -1,11 +1,12 @@
 /**
  * Starts the Compose cluster, opens the home page and each dashboard in Chromium, and exits with 1 unless every panel is drawn without an
- * error. Screenshots go to dist/grafana/. It needs the real Grafana image, and is therefore in none of the test suites.
+ * error, and Grafana has started without one. Each dashboard refreshes at its own interval, as it does for a user. Screenshots go to
+ * dist/grafana/. The check needs the real Grafana image, and is therefore in none of the test suites.
  */
 import type { Browser } from 'playwright-core';
 import { startChromium } from '../browser/chromium.ts';
 import { dashboards } from '../unit/grafana/dashboards.ts';
-import { clockNodes, eventually, inStep, report, start } from './cluster.ts';
+import { clockNodes, eventually, inStep, loggedErrors, report, start } from './cluster.ts';
 import { checkDashboard, viewport } from './grafana-page.ts';
 
 const timeoutMs = Number(process.argv[2] ?? 120) * 1_000;
@@ -27,8 +28,7 @@ async function checkPage(browser: Browser, url: string, { name, path, dashboard 
     const { pathname } = new URL(response.url());
     if (response.status() >= 400 && /\/query$|\/api\/v1\//.test(pathname)) failedQueries.add(`${pathname} answered ${response.status()}`);
   });
-  // With every row expanded, a refresh each second can cancel queries before they finish.
-  await page.goto(`${url}${path}?refresh=10s`);
+  await page.goto(url + path);
   const problems = await checkDashboard(page, dashboard, nodes, timeoutMs);
   await page.screenshot({ path: `dist/grafana/${name}.png` });
   await page.close();
@@ -39,6 +39,9 @@ const { here, observed, end } = await start();
 try {
   const state = await eventually('the clocks are synchronised', 120_000, observed.latest, inStep);
   const nodes = clockNodes(state).map(({ name }) => name);
+  const startErrors = await loggedErrors(here, 'grafana');
+  report([`start of Grafana: ${startErrors.length === 0 ? 'no error' : 'FAILED'}`, ...startErrors].join('\n  '));
+  if (startErrors.length > 0) process.exitCode = 1;
   await using browser = await startChromium();
   for (const page of pages) {
     const problems = await checkPage(browser, here.grafana, page, nodes);

@@ -22,6 +22,8 @@ export function ownPrometheus(pods: readonly { readonly name: string; readonly a
     relabel_configs: parse(read('kubernetes/relabel-configs.yml')),
   };
   const { initContainers, ...pod } = parseAllDocuments(read('kubernetes/components/monitoring/prometheus.yaml'))[1].toJS().spec.template.spec;
+  // The script that waits for the console is in Lockstep's image, which a user's own Prometheus does not have.
+  pod.containers[0].command = undefined;
   pod.volumes[0] = { name: 'configuration', configMap: { name: 'prometheus', items: [{ key: 'config', path: 'prometheus/prometheus.yml' }] } };
   const metadata = { name: 'prometheus', namespace: 'monitoring' };
   const items = [

@@ -58,15 +58,16 @@ describe('monitoring', () => {
   const { services } = parse(read('docker-compose.yml'), { merge: true, maxAliasCount: -1 });
 
   test.each(['prometheus', 'grafana'])('%s has the image, user, arguments, variables and files that it has under Compose', (name) => {
-    const { image, user, command = [], environment = {} } = services[name];
+    const { image, user, entrypoint, command = [], environment = {} } = services[name];
     const { securityContext, containers, initContainers } = podOf(name);
     const [container] = containers;
     expect({
       image: container.image,
       user: `${securityContext.runAsUser}:${securityContext.runAsGroup}`,
+      entrypoint: container.command,
       command: container.args ?? [],
       environment: Object.fromEntries((container.env ?? []).map((variable) => [variable.name, variable.value])),
-    }).toEqual({ image, user, command: command.map((word) => word.replace(/\$\{\w+:-(\w+)\}/, '$1')), environment });
+    }).toEqual({ image, user, entrypoint, command: command.map((word) => word.replace(/\$\{\w+:-(\w+)\}/, '$1')), environment });
     expect(services.key.command.at(-1)).toContain(initContainers[0].command.join(' '));
   });
 

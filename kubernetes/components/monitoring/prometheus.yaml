@@ -31,6 +31,7 @@ spec:
       containers:
         - name: prometheus
           image: prom/prometheus:v3.13.2
+          command: [sh, /etc/lockstep/prometheus/start.sh]
           args:
             - --config.file=/etc/lockstep/prometheus/prometheus.yml
             - --storage.tsdb.path=/prometheus

@@ -195,10 +195,29 @@ describe('provisioning', () => {
     });
   });
 
-  test('allows the refresh interval of the dashboards, one second', () => {
-    const minRefresh = services.grafana.environment.GF_DASHBOARDS_MIN_REFRESH_INTERVAL;
+  test.each(['alerting', 'dashboards', 'datasources', 'plugins'])(
+    'has the folder %s, with only files that Grafana reads without a warning',
+    (name) => {
+      const names = readdirSync(new URL(`../../../grafana/provisioning/${name}`, import.meta.url));
+      expect(names).not.toEqual([]);
+      for (const file of names)
+        expect([file, yaml(`grafana/provisioning/${name}/${file}`).apiVersion]).toEqual([expect.stringMatching(/\.yaml$/), 1]);
+    },
+  );
+
+  test('refreshes only the home dashboard every second, and allows that interval', () => {
+    const { GF_DASHBOARDS_MIN_REFRESH_INTERVAL: minRefresh, GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: home } = services.grafana.environment;
     expect(minRefresh).toBe('1s');
-    for (const { refresh } of dashboards) expect(refresh).toBe(minRefresh);
+    for (const { uid, refresh, timepicker } of dashboards) {
+      expect(refresh, uid).toBe(home.endsWith(`/${uid.replace('lockstep-', '')}.json`) ? minRefresh : '10s');
+      expect(timepicker.refresh_intervals).toContain(refresh);
+    }
+  });
+
+  test('starts Prometheus through a script that waits for the list of targets', () => {
+    expect(services.prometheus.entrypoint).toEqual(['sh', '/etc/lockstep/prometheus/start.sh']);
+    const script = readFileSync(new URL('../../../grafana/prometheus/start.sh', import.meta.url), 'utf8');
+    expect(script).toContain(`\ntargets=${prometheus.scrape_configs[0].http_sd_configs[0].url}\n`);
   });
 
   test('reads the file that PROMETHEUS_CONFIG names, and prometheus.yml by default', () => {
