@@ -101,17 +101,18 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   for (const span of spans)
     for (const [text, x] of changesOf(span, scene))
       if (x > 0 && x < width) add({ text, colour: 'text' }, [after(text, x, span.row.y - 10), before(text, x, span.row.y - 10)], 0);
+  const hasRoomAboveBars = height / rows.length >= 36;
   const labelBar = ({ bar, row, from, to }: Span): void => {
     const style = barLabels[bar.kind];
     if (style === undefined || (style.minor && numbered.length > 0)) return;
-    const y = row.y - (bar.kind === 'leads' ? 12 : 8);
+    const y = row.y - (hasRoomAboveBars ? 19 : bar.kind === 'leads' ? 12 : 8);
     style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from + endPx, to - endPx, y), 0));
   };
   // A critical section is often shorter than a label, so no other label may cover its bar.
   const sections = spans.filter(({ bar }) => bar.kind === 'held' || bar.kind === 'lapsed');
   for (const span of sections) labelBar(span);
   for (const { row, from, to } of sections) placement.reserve(Math.max(0, from), Math.min(width, to), row.y - 8);
-  const labelArrow = (arrow: Arrow): boolean => add(nameOf(arrow), beside(arrow, area), 0);
+  const labelArrow = (arrow: Arrow): boolean => add(nameOf(arrow), beside(arrow, arrows, area), 0);
   const unlabelled = labelEachKind(arrows, labelArrow);
   for (const span of spans) if (!sections.includes(span)) labelBar(span);
   for (const arrow of unlabelled) labelArrow(arrow);
@@ -137,15 +138,22 @@ const pointOn = ({ from, to }: Arrow, t: number): Position => ({ x: from[0] + (t
 /** The other arrows are drawn shorter than the way to their receiver. */
 const isComplete = ({ message: { outcome } }: Arrow): boolean => outcome === 'received' || outcome === 'unanswered';
 
-/** The positions of a label to the right or the left of an arrow, just below each lane that the arrow leaves or crosses. */
-function beside(arrow: Arrow, { rows, measure }: LabelArea): readonly Position[] {
-  const { from, to } = arrow;
+/** Returns the x at which an arrow crosses `y`, or NaN if it does not. */
+const crossingOf = ({ from, to }: Arrow, y: number): number =>
+  y > from[1] === y > to[1] ? Number.NaN : from[0] + ((to[0] - from[0]) * (y - from[1])) / (to[1] - from[1]);
+
+/**
+ * The positions of a label to the right or the left of an arrow, just below each lane that the arrow leaves or crosses. A position that is as near
+ * to an arrow of another kind would name the wrong arrow, and is left out.
+ */
+function beside(arrow: Arrow, arrows: readonly Arrow[], { rows, measure }: LabelArea): readonly Position[] {
+  const { from, to, message } = arrow;
   if (!isComplete(arrow)) return [];
-  const slope = (to[0] - from[0]) / (to[1] - from[1]);
-  const distance = measure(nameOf(arrow).text) / 2 + gapPx + belowLanePx * Math.abs(slope);
+  const distance = measure(nameOf(arrow).text) / 2 + gapPx + belowLanePx * Math.abs((to[0] - from[0]) / (to[1] - from[1]));
+  const others = arrows.filter((other) => other.message.kind !== message.kind);
   return rows
     .map((row) => row.y + belowLanePx)
-    .filter((y) => y > from[1] !== y > to[1])
     .sort((a, b) => Math.abs(a - from[1]) - Math.abs(b - from[1]))
-    .flatMap((y) => [distance, -distance].map((by) => ({ x: from[0] + slope * (y - from[1]) + by, y })));
+    .flatMap((y) => [distance, -distance].map((by) => ({ x: crossingOf(arrow, y) + by, y })))
+    .filter(({ x, y }) => !Number.isNaN(x) && !others.some((other) => Math.abs(crossingOf(other, y) - x) <= distance + 1));
 }

@@ -81,7 +81,7 @@ const second = 1_000_000;
 const jumpUs = 20_000;
 /** The width that a fault's label has for each character, and the label's largest distance from its fault, in pixels. */
 export const characterPx = 6.5;
-const maxLabelShiftPx = 200;
+const maxLabelShiftPx = 300;
 
 /** Marks of the clocks' seconds may be omitted to the left of `sinceX`. */
 export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, sinceX = 0): Scene {

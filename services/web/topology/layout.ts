@@ -33,6 +33,8 @@ export interface Layout {
 /** The space for a node's name and state, in font heights. */
 const label = { width: 6.8, height: 2.7 } as const;
 const radii = { min: 14, max: 44 } as const;
+/** The least distance between a node and a link that passes it. */
+const linkGapPx = 9;
 /** The largest width of the ellipse relative to its height. */
 const maxAspect = 2.4;
 
@@ -45,7 +47,7 @@ export function computeLayout(cluster: readonly LayoutNode[], width: number, hei
   const [spaceX, spaceY] = [width / 2 - label.width * fontSize, height / 2 - label.height * fontSize];
   // The link between a node's two neighbours passes the node at this fraction of the ellipse's radius, or further away.
   const clearance = Math.min(0.3, 1 - Math.cos(step) || 1);
-  const radius = Math.floor(Math.max(radii.min, Math.min(radii.max, (Math.min(spaceX, spaceY) * clearance) / (1 + clearance))));
+  const radius = Math.floor(Math.max(radii.min, Math.min(radii.max, (Math.min(spaceX, spaceY) * clearance - linkGapPx) / (1 + clearance))));
   const radiusY = Math.max(radius, spaceY - radius);
   const radiusX = Math.max(radius, Math.min(spaceX - radius, maxAspect * radiusY));
   const placeAt = (angle: number): Place => {

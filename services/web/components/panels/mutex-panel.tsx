@@ -2,14 +2,13 @@
 import type { LedgerView, NodeView } from '../../../console/protocol/live-frames.ts';
 import { store } from '../../state/model.ts';
 import { titleOf } from '../../text/algorithms.ts';
-import { formatCount, formatRoughDuration, formatShortToken } from '../../text/format.ts';
+import { formatCount, formatRoughDuration } from '../../text/format.ts';
 import { absenceOf, stateWords } from '../../text/states.ts';
 import { Padlock } from '../widgets/icons.tsx';
 import { Explained } from '../widgets/term.tsx';
 
-export function MutexPanel() {
+export function MutexPanel({ members, atUs }: { readonly members: readonly NodeView[]; readonly atUs: number }) {
   const state = store.shown.value;
-  const members = (state?.nodes ?? []).filter(({ role }) => role === 'member');
   return (
     <section class="panel mutex" aria-labelledby="mutex-title">
       <div class="panel-head">
@@ -32,7 +31,7 @@ export function MutexPanel() {
               <tr key={node.name}>
                 <th scope="row">{node.name}</th>
                 <td>
-                  <LockState node={node} />
+                  <LockState node={node} atUs={atUs} />
                 </td>
                 <td title={node.mutex?.waitingFor.join(', ')}>{node.mutex?.waitingFor.join(', ')}</td>
                 <td>{node.mutex === null ? '–' : formatCount(node.mutex.entries)}</td>
@@ -50,9 +49,9 @@ export function MutexPanel() {
   );
 }
 
-function LockState({ node: { id, name, up, mutex } }: { readonly node: NodeView }) {
+function LockState({ node: { id, name, up, mutex }, atUs }: { readonly node: NodeView; readonly atUs: number }) {
   if (!up) return <span class="standing gone">{stateWords[absenceOf(store.shown.value, name)]}</span>;
-  const atUs = store.shownUs();
+  const token = store.lanes.at(id, 'held', atUs)?.label;
   if (mutex?.state === 'wanted')
     return (
       <>
@@ -63,7 +62,7 @@ function LockState({ node: { id, name, up, mutex } }: { readonly node: NodeView 
   return (
     <>
       <Padlock /> {stateWords.held}
-      {mutex.token !== null && `, token ${formatShortToken(mutex.token)}`}
+      {token && `, token ${token}`}
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** The wait-for graph. A cycle in it is a deadlock. The lock's tree or quorum, if it has one, is drawn in the background. */
 
+import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { deadlockedNodes, waitEdgesOf, waitingNodes } from '../../analysis/waits.ts';
 import { onCircle } from '../../charts/scale.ts';
 import { clocks, store } from '../../state/model.ts';
@@ -8,10 +9,8 @@ import type { Point } from '../../topology/layout.ts';
 import { quorumOf, treeOf } from '../../topology/structure.ts';
 
 /** Draws the members on a circle, with an arrow from each waiting member to every member whose permission it needs. */
-export function WaitForGraph() {
-  const nodes = (store.shown.value?.nodes ?? []).filter(({ role }) => role === 'member');
+export function WaitForGraph({ nodes, atUs }: { readonly nodes: readonly NodeView[]; readonly atUs: number }) {
   const waits = waitEdgesOf(nodes);
-  const atUs = store.shownUs();
   const cycle = deadlockedNodes(nodes, (id) => store.lanes.at(id, 'wanted', atUs)?.fromUs, atUs);
   const state = store.shown.value;
   const hello = store.hello.value;

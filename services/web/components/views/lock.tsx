@@ -2,7 +2,9 @@
 
 import { describeLockCost } from '../../analysis/lock-cost.ts';
 import { tokenPathOf } from '../../analysis/token-path.ts';
+import { withLockStateAt } from '../../analysis/waits.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { useInstant } from '../../state/use-playhead.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { usesTopology } from '../../topology/structure.ts';
 import { EventLog } from '../panels/event-log.tsx';
@@ -18,12 +20,14 @@ const lookBackUs = 60_000_000;
 
 export function Lock() {
   const state = store.shown.value;
+  const atUs = useInstant();
+  const members = (state?.nodes ?? []).filter(({ role }) => role === 'member').map((node) => withLockStateAt(node, store.lanes, atUs));
   return (
     <>
       <div class="first-screen">
         <SpaceTimeDiagram />
-        <MutexPanel />
-        <WaitForGraph />
+        <MutexPanel members={members} atUs={atUs} />
+        <WaitForGraph nodes={members} atUs={atUs} />
         <MessageCounts families={['lock', 'ledger']}>
           <p class="sum">{state && describeLockCost(state)}</p>
         </MessageCounts>
@@ -36,7 +40,7 @@ export function Lock() {
           exclusive="held"
         />
         <EventLog part="lock" />
-        <RecentHolders />
+        <RecentHolders atUs={atUs} />
         <Quorums />
       </div>
     </>
@@ -44,9 +48,7 @@ export function Lock() {
 }
 
 /** Lists the recent lock holders with their fencing tokens. */
-function RecentHolders() {
-  store.shown.value;
-  const atUs = store.shownUs();
+function RecentHolders({ atUs }: { readonly atUs: number }) {
   const wallUs = store.hello.value?.wallUs ?? 0;
   const holders = allNodes.value
     .flatMap(({ id }) => store.lanes.between(id, 'held', atUs - lookBackUs, atUs))

@@ -1,7 +1,8 @@
 /** Tests the wait-for graph and deadlock detection. */
 import { expect, it } from 'vitest';
 import type { MutexView } from '../../../../../services/console/protocol/live-frames.ts';
-import { deadlockedNodes, waitEdgesOf, waitingNodes } from '../../../../../services/web/analysis/waits.ts';
+import { deadlockedNodes, waitEdgesOf, waitingNodes, withLockStateAt } from '../../../../../services/web/analysis/waits.ts';
+import { Lanes } from '../../../../../services/web/history/lanes.ts';
 import { nodeView } from '../frames.ts';
 
 const wants = (...waitingFor: readonly string[]): MutexView => ({ state: 'wanted', entries: 0, waitingFor, token: null });
@@ -27,4 +28,20 @@ it('finds the nodes on a cycle once they have waited a while', () => {
 it('finds no deadlock while a node is in the critical section', () => {
   const inside = node(5, 'master', { state: 'held', entries: 1, waitingFor: [], token: null });
   expect(deadlockedNodes([...waiting, inside], since, 2_000_000).size).toBe(0);
+});
+
+it('takes the lock state from the bars, if the snapshot is older', () => {
+  const lanes = new Lanes();
+  const events = [
+    [100, 'mutex.requested'],
+    [200, 'mutex.entered'],
+    [300, 'mutex.exited'],
+  ] as const;
+  for (const [trueUs, kind] of events) lanes.addEvent({ node: 1, incarnation: 1, seq: trueUs, kind, trueUs });
+  const node = { id: 1, name: 'kmc', mutex: { state: 'wanted', waitingFor: ['mit'] } };
+  expect([150, 250, 350].map((atUs) => withLockStateAt(node, lanes, atUs).mutex)).toEqual([
+    { state: 'wanted', waitingFor: ['mit'] },
+    { state: 'held', waitingFor: [] },
+    { state: 'idle', waitingFor: [] },
+  ]);
 });

@@ -58,6 +58,21 @@ it('puts no message name on a lane or an arrow', () => {
   }
 });
 
+it('puts a name only on the side where its own arrow is the nearest', () => {
+  const source = sourceOf();
+  // An ELECTION arrives, and the OK leaves at once. The two arrows form a narrow peak.
+  source.messages.addFrame({
+    uptoUs: 2_000,
+    kinds: ['bully.election', 'bully.ok'],
+    rows: [0, 0, 2, 1, 1_400, 4, 0, 1, 1, 1, 2, 1_404, 4, 0],
+    more: [],
+  });
+  expect(labels(source).map(({ text, x }) => [text, x > 404])).toEqual([
+    ['ELECTION', false],
+    ['OK', true],
+  ]);
+});
+
 it('labels a bar and a fault that began before the view', () => {
   const source = sourceOf([2, 10, 'mutex.entered']);
   source.lanes.faults.set(1, { fault: { verb: 'partition', args: [] }, verb: 'partition', label: 'cut off: p5', fromUs: 500, toUs: 5_000 });
