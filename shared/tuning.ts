@@ -2,6 +2,7 @@
 import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from './clocks/berkeley/berkeley.ts';
 import { type Config as CristianConfig, defaults as cristianDefaults } from './clocks/cristian/cristian.ts';
 import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './clocks/marzullo/marzullo.ts';
+import { detectorTimeout } from './detector/heartbeat.ts';
 import { answerTimeoutFor, type ElectionConfig, electionDefaults, scaleTimeouts } from './elections/config.ts';
 import { type Delay, maxDelayOf, p90DelayOf } from './faults/delay.ts';
 import type { LinkFault } from './faults/types.ts';
@@ -97,3 +98,6 @@ export function parseElectionStart(text: string): ElectionConfig['begins'] | und
   const name = matchName(text, Object.keys(electionStarts) as (keyof typeof electionStarts)[]);
   return name && electionStarts[name];
 }
+
+/** The shortest silence after which a member suspects its leader. */
+export const heartbeatTimeoutOf = ({ detector }: ElectionConfig): Duration => detectorTimeout(detector);

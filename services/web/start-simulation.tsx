@@ -1,16 +1,11 @@
-/**
- * Starts the web UI with a simulated cluster: as the landing page, as the iframe that shows the second run of a comparison, or as the full
- * application.
- */
+/** Starts the web UI with a simulated cluster: as the full application, or as the iframe that shows the second run of a comparison. */
 import { render } from 'preact';
 import { App } from './components/app.tsx';
-import { Landing, startSlowPlayback } from './components/lab/landing.tsx';
 import { OtherRun } from './components/lab/other-run.tsx';
 import { setOperating } from './control/operator.ts';
-import { landingExperiment } from './simulation/experiment/landing.ts';
+import { homeExperiment, isHomeRun } from './simulation/experiment/home.ts';
 import { faultLevels } from './simulation/experiment/presets.ts';
-import { isLandingPage } from './simulation/opening.ts';
-import { loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';
+import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';
 import { syncWithUrl, view } from './state/model.ts';
 import { hasServedHistory } from './state/simulated.ts';
 import { parseUrlState } from './state/url-state.ts';
@@ -24,24 +19,17 @@ function prefetchViews(): void {
 
 export function start(app: HTMLElement): void {
   setTimeout(prefetchViews, prefetchDelayMs);
-  // The landing page and the iframe have no tabs. They use the Lab view's message filter.
-  view.value = 'lab';
-  if (isLandingPage) startSlowPlayback();
+  const opensHome = !hasServedHistory && parseUrlState(location.hash).view === 'home';
   // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web` serves. So that run is shown.
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
-  void syncRunWithUrl(isLandingPage ? landingExperiment : faultLevels['No faults']).then(async () => {
+  void syncRunWithUrl(opensHome ? homeExperiment : faultLevels['No faults']).then(async () => {
     if (opensHistory) await (await import('./simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
   });
-  if (isLandingPage) {
-    const leave = (): void => {
-      removeEventListener('hashchange', leave);
-      showApp(app);
-    };
-    // Pasting the URL of a run changes the fragment, which leaves the landing page.
-    addEventListener('hashchange', leave);
-    render(<Landing leave={leave} />, app);
-  } else if (location.search === '?beside') render(<OtherRun />, app);
-  else showApp(app);
+  if (location.search === '?beside') {
+    // The iframe has no tabs. It uses the Lab view's message filter.
+    view.value = 'lab';
+    render(<OtherRun />, app);
+  } else showApp(app);
 }
 
 /** Shows the full application with the Operate switch on, and opens any file that is dropped on the page. */
@@ -54,7 +42,8 @@ function showApp(app: HTMLElement): void {
   });
   setOperating(true);
   const hasNoFragment = location.hash === '';
-  syncWithUrl();
-  if (hasNoFragment) view.value = 'lab';
+  // The home page names no run, so that a reload begins again with the clocks apart, and does not repeat the visitor's faults.
+  syncWithUrl(() => view.value === 'home' && isHomeRun(experiment.value));
+  if (hasNoFragment && hasServedHistory) view.value = 'room';
   render(<App />, app);
 }

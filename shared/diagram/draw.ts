@@ -42,7 +42,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     return colour(hue === undefined ? 'text' : `hue-${hue}`);
   };
   const lineOf = ({ from, to, fromX, toX }: PlacedArrow): Line => ({ x1: fromX, y1: yOf(from), x2: toX, y2: yOf(to) });
-  const place = createLabelPlacer(arrows.map(lineOf), width);
+  const place = createLabelPlacer(arrows.map(lineOf), width, height);
   const boxOf = (text: string, x: number, y: number): Box => ({ x, y, width: textWidth(text, fontSize), height: textHeight });
 
   function drawText(text: string, { x, y }: Pick<Box, 'x' | 'y'>, fill: string, more: Attributes = {}): string {
@@ -72,8 +72,13 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
   }
 
   function labelBar({ node, kind, fromX, toX, text = '' }: PlacedBar): string {
-    const x = kind === 'leads' ? Math.max((fromX + toX) / 2, toX - textWidth(text, fontSize) / 2 - 4) : (fromX + toX) / 2;
-    return labelLane(text, x, node, -1, kind === 'down' ? colour('bad') : colourOf(node), { 'font-weight': 700 });
+    if (text === '') return '';
+    const x = kind === 'inside' ? (fromX + toX) / 2 : Math.max((fromX + toX) / 2, toX - textWidth(text, fontSize) / 2 - 2);
+    if (kind !== 'down') return labelLane(text, x, node, -1, colourOf(node), { 'font-weight': 700 });
+    // This label interrupts the dotted line, because the lane above may be close.
+    const box = place([boxOf(text, x, yOf(node))]);
+    const backing = element('rect', { x: box.x - box.width / 2, y: box.y - 2, width: box.width, height: 4, fill: colour('panel') });
+    return backing + drawText(text, box, colour('bad'), { 'font-weight': 700 });
   }
 
   function drawMark({ node, x, kind, text, isFaint }: PlacedMark): string {
@@ -147,7 +152,11 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     ...bars.map(labelBar),
     ...arrows.map(labelArrow),
     ...(headings ?? []).flatMap(({ fromX, toX, text }) => [
-      drawText(text, { x: (fromX + toX) / 2, y: textHeight / 2 + 1 }, colour('text'), { class: 'heading', 'font-weight': 600 }),
+      drawText(text, { x: (fromX + toX) / 2, y: textHeight / 2 + 1 }, colour('text'), {
+        class: 'heading',
+        'font-size': layout.headingSize ?? fontSize,
+        'font-weight': 600,
+      }),
       element('path', { d: `M${fromX.toFixed(1)} ${textHeight + 9}v-4H${toX.toFixed(1)}v4`, stroke: colour('soft'), fill: 'none' }),
     ]),
     ...(times ?? []).flatMap(({ x, text, isViolation }) => [
@@ -164,7 +173,7 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
 }
 
 /** The width of the frame around the text of a wait. */
-export const waitWidthOf = (text: string, fontSize: number): number => textWidth(text, fontSize) + 14;
+export const waitWidthOf = (text: string, fontSize: number): number => 0.9 * textWidth(text, fontSize) + 18;
 
 const crossAt = (x: number, y: number, size: number): string =>
   `M${(x - size).toFixed(1)} ${(y - size).toFixed(1)}l${2 * size} ${2 * size}m0 ${-2 * size}l${-2 * size} ${2 * size}`;

@@ -1,8 +1,10 @@
 /** Finds free places for the labels of a step diagram. Lengths are in pixels. */
 
-/** Estimates the width of a text. The estimate is large enough for the usual sans-serif fonts. */
-export const textWidth = (text: string, fontSize: number): number =>
-  [...text].reduce((width, character) => width + (/[A-Z]/.test(character) ? 0.72 : /[ ,.:[\]()ilt]/.test(character) ? 0.37 : 0.66), 0) * fontSize;
+const widthOf = (character: string): number =>
+  /[mwMW+−]/.test(character) ? 1 : /[A-Z]/.test(character) ? 0.76 : /[ ,.:[\]()iltrf\u00a0]/.test(character) ? 0.42 : 0.69;
+
+/** Estimates the width of a text. The estimate is large enough for the usual sans-serif fonts, also in bold. */
+export const textWidth = (text: string, fontSize: number): number => [...text].reduce((width, character) => width + widthOf(character), 0) * fontSize;
 
 export interface Line {
   readonly x1: number;
@@ -31,14 +33,15 @@ function crosses(line: Line, { x, y, width, height }: Box): boolean {
 
 const overlaps = (a: Box, b: Box): boolean => Math.abs(a.x - b.x) < (a.width + b.width) / 2 + 3 && Math.abs(a.y - b.y) < (a.height + b.height) / 2;
 
-/** A label on top of another cannot be read, so that costs more than this many lines behind a label. */
+/** A label on top of another, or below the picture, cannot be read, so that costs more than this many lines behind a label. */
 const overlapCost = 100;
 
 /** Returns a function that takes the first of some places that covers least, moved inside the diagram. Later labels avoid that place. */
-export function createLabelPlacer(lines: readonly Line[], width: number): (places: readonly [Box, ...Box[]]) => Box {
+export function createLabelPlacer(lines: readonly Line[], width: number, height: number): (places: readonly [Box, ...Box[]]) => Box {
   const taken: Box[] = [];
   const costOf = (box: Box): number =>
-    lines.filter((line) => crosses(line, box)).length + overlapCost * taken.filter((other) => overlaps(other, box)).length;
+    lines.filter((line) => crosses(line, box)).length +
+    overlapCost * (taken.filter((other) => overlaps(other, box)).length + Number(box.y + box.height / 2 > height));
   return (places) => {
     const { box } = places
       .map((place) => ({ ...place, x: Math.max(place.width / 2, Math.min(width - place.width / 2, place.x)) }))

@@ -74,6 +74,8 @@ export interface Layout {
   readonly bars: readonly PlacedBar[];
   /** Texts above the lanes. Each names what lies below it. */
   readonly headings?: readonly (Extent & { readonly text: string })[];
+  /** The font size of the headings, if it is not that of the other texts. */
+  readonly headingSize?: number;
   /** Texts below the lanes. The one of a violation also gets a vertical line. */
   readonly times?: readonly { readonly x: number; readonly text: string; readonly isViolation?: boolean }[];
 }

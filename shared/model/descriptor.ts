@@ -28,6 +28,8 @@ export interface Descriptor {
   readonly name: string;
   /** The display name. */
   readonly title: string;
+  /** The idea in one or two short sentences. The Overview shows it after the title and a colon. */
+  readonly rule?: string;
   /** The citation: authors, year and publication. */
   readonly source: string;
   /** The message kinds that the algorithm sends, and the purpose of each. Their schemas are in `messages.ts`, which a descriptor must not import. */

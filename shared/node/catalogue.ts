@@ -11,6 +11,7 @@ export interface Entry {
   readonly family: 'clock' | 'election' | 'lock';
   /** The display name. A console of an earlier release sends none. */
   readonly title?: string;
+  readonly rule?: string | undefined;
   /** The first citation, as surnames and year: `Ricart and Agrawala 1981`. */
   readonly paper: string;
   /** The algorithm's message kinds and the purpose of each. */
@@ -28,10 +29,11 @@ export type Catalogue = Readonly<Record<string, Entry>>;
 
 const entryOf = (
   family: Entry['family'],
-  { title, source, purposes, topology }: Pick<Lock, 'title' | 'source' | 'purposes' | 'topology'>,
+  { title, rule, source, purposes, topology }: Pick<Lock, 'title' | 'source' | 'purposes' | 'topology'> & Pick<Entry, 'rule'>,
 ): Entry => ({
   family,
   title,
+  rule,
   paper: source.replace(/,.*|[A-Z]\. /g, ''),
   purposes,
   topology,
@@ -48,7 +50,7 @@ function countWorstCases({ worst, cost }: Election): readonly number[] {
 }
 
 function electionOf(election: Election): Entry {
-  const { title, source, purposes, forwards, anyLeads, safe } = election;
+  const { title, rule, source, purposes, forwards, anyLeads, safe } = election;
   let messages: readonly number[] | undefined;
   const worst = {
     ...election.worst,
@@ -58,7 +60,7 @@ function electionOf(election: Election): Entry {
       return messages;
     },
   };
-  const entry = entryOf('election', { title, source, purposes: safe?.purposes ?? purposes });
+  const entry = entryOf('election', { title, rule, source, purposes: safe?.purposes ?? purposes });
   return { ...entry, topology: forwards && 'ring', anyLeads, safe: safe !== undefined, worst };
 }
 

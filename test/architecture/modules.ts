@@ -15,6 +15,7 @@ const scenarios = [
   'shared/scenario/file/fields.ts',
   'shared/scenario/file/reader.ts',
   'shared/scenario/file/',
+  'shared/scenario/default-cluster.ts',
   'shared/scenario/text.ts',
   'shared/scenario/final-leaders.ts',
   'shared/scenario/run-checker.ts',
@@ -60,6 +61,7 @@ const library = [
 const webProtocol = [
   'services/console/protocol/caveats.ts',
   'services/console/protocol/curves.ts',
+  'services/console/protocol/highlights.ts',
   'services/console/protocol/message-outcomes.ts',
   'services/console/protocol/shell-commands.ts',
 ];
@@ -278,6 +280,7 @@ export const architecture: Architecture = {
     description: 'Writers of CSV, Mermaid, SVG, ShiViz and TSViz, for the command line and the web UI.',
     imports: [...foundations, ...records, 'shared/node/', 'shared/replay/', 'shared/sim/', 'shared/report/transcript.ts'],
   },
+  'shared/scenario/default-cluster.ts': { description: 'The nodes of the default cluster.', imports: [] },
   'shared/scenario/file/': {
     description: 'The writer of scenario files, and the parts of the reader: syntax, value types, limits, checks across fields.',
     imports: [
@@ -435,6 +438,7 @@ export const architecture: Architecture = {
   'services/console/protocol/': { description: 'The frames between the console, the nodes and the web UI.' },
   'services/console/protocol/curves.ts': { description: 'The values that charts draw.', imports: [], mayImportAnyType: true },
   'services/console/protocol/caveats.ts': { description: 'Warnings about the accuracy of the figures.', imports: [], mayImportAnyType: true },
+  'services/console/protocol/highlights.ts': { description: 'What the Overview shows of the past.', imports: [], mayImportAnyType: true },
   'services/console/protocol/message-outcomes.ts': { description: 'The encoding of messages and their outcomes.', imports: [] },
   'services/console/protocol/shell-commands.ts': { description: 'Shell commands that control a container.', imports: [] },
   'services/console/server/': { description: 'The HTTP and WebSocket servers.' },
@@ -447,7 +451,7 @@ export const architecture: Architecture = {
   'services/web/analysis/': { description: 'Derives summaries and explanations from the history.' },
   'services/web/charts/': { description: 'Draws charts.' },
   'services/web/components/': { description: 'The layout, header and help.' },
-  'services/web/components/lab/': { description: 'The Lab view and the landing page.' },
+  'services/web/components/lab/': { description: 'The Lab view.' },
   'services/web/components/operate/': { description: 'The controls that inject faults.' },
   'services/web/components/panels/': { description: 'Panels that views are made of.' },
   'services/web/components/topology/': { description: 'The diagram of nodes and links.' },
@@ -464,6 +468,7 @@ export const architecture: Architecture = {
   'services/web/history/': { description: 'Stores recent events, messages and snapshots.' },
   'services/web/input/': { description: 'Keys, focus and selection.' },
   'services/web/lessons/': { description: 'Step-by-step lessons, on a live or a simulated cluster.' },
+  'services/web/overview/': { description: 'The Overview: the clocks, the leader and the last election.' },
   'services/web/playback/': { description: 'The playhead.' },
   'services/web/public/': { description: 'Static files.' },
   'services/web/simulation/': { description: 'Runs a simulated cluster in the browser.' },

@@ -44,7 +44,7 @@ async function open(browser: Browser, url: string): Promise<Page> {
   page.setDefaultTimeout(120_000);
   await page.addInitScript(stopwatch);
   await page.goto(url);
-  await page.locator('.node .crown').first().waitFor();
+  await page.locator('.crown').first().waitFor();
   return page;
 }
 
@@ -100,17 +100,16 @@ async function crown(browser: Browser): Promise<void> {
   const lab = await startLab();
   try {
     const page = await open(browser, lab.url);
-    await page.getByRole('switch', { name: 'Operate' }).click();
     await page.evaluate(`
       globalThis.crowned_ = {};
       const note = () => {
-        for (const node of document.querySelectorAll('.node')) {
-          const name = node.querySelector('.name').textContent;
+        for (const node of document.querySelectorAll('.member')) {
+          const name = node.querySelector('strong').textContent;
           if (node.querySelector('.crown') === null) delete crowned_[name];
           else crowned_[name] ??= Date.now();
         }
       };
-      new MutationObserver(note).observe(document.querySelector('.nodes'), { childList: true, subtree: true });
+      new MutationObserver(note).observe(document.querySelector('.picture-leader'), { childList: true, subtree: true });
     `);
     /** Waits until the node has the crown, and returns the time at which it appeared. */
     const crownedAt = (name: string): Promise<number> =>
@@ -121,7 +120,7 @@ async function crown(browser: Browser): Promise<void> {
     const delays: number[] = [];
     for (let i = 0; i < trials; i += 1) {
       const before = (await lab.state()).leader ?? '';
-      await page.keyboard.press('k');
+      await page.getByRole('button', { name: 'Kill the leader' }).click();
       let leader: string | null = before;
       while (leader === before || leader === null) {
         await sleep(10);
@@ -150,7 +149,7 @@ async function crowd(browser: Browser): Promise<void> {
     60,
   );
   try {
-    const page = await open(browser, lab.url);
+    const page = await open(browser, `${lab.url}&view=cluster`);
     await page.evaluate(coneWatch);
     const strip = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
     const middle = [strip.x + strip.width / 2, strip.y + strip.height / 2] as const;
@@ -207,7 +206,7 @@ const coneWatch = `{
 async function heap(browser: Browser): Promise<void> {
   const lab = await startSimulated({ members: 10 });
   try {
-    const page = await open(browser, lab.url);
+    const page = await open(browser, `${lab.url}&view=cluster`);
     const used: string[] = [];
     for (const events of [0, 360_000, 360_000, 360_000, 360_000])
       used.push(`${(await measureHeapAfter(events, lab, page)).toFixed(1)} MB at ${(lab.nowUs() / 60e6).toFixed(0)} min`);
@@ -218,14 +217,14 @@ async function heap(browser: Browser): Promise<void> {
   }
 }
 
-/** Measures how soon the static site shows a message on a CPU slowed four times, and how soon it shows a change made 30 s into a run. */
+/** Measures how soon the static site shows the clocks on a CPU slowed four times, and how soon it shows a change made 30 s into a run. */
 async function tab(browser: Browser): Promise<void> {
   const site = await serveSite();
   try {
     const first: number[] = [];
     for (let i = 0; i < trials; i += 1) {
       const page = await (await browser.newContext({ viewport })).newPage();
-      await page.addInitScript(firstMessage);
+      await page.addInitScript(firstClocks);
       await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
       await page.goto(site.url, { waitUntil: 'commit' });
       // Any call into the page during this time would delay it.
@@ -233,7 +232,7 @@ async function tab(browser: Browser): Promise<void> {
       first.push(await page.evaluate<number>('first_'));
       await page.context().close();
     }
-    report('first message in a tab, CPU slowed four times', formatStats(first));
+    report('first clocks in a tab, CPU slowed four times', formatStats(first));
 
     const page = await open(browser, `${site.url}#view=lab&at=30000000`);
     const [done, undone]: [number[], number[]] = [[], []];
@@ -258,11 +257,11 @@ async function tab(browser: Browser): Promise<void> {
   }
 }
 
-/** A script that records when the first message is shown, in milliseconds since navigation. The value is infinite until then. */
-const firstMessage = `
+/** A script that records when the clocks are first shown, in milliseconds since navigation. The value is infinite until then. */
+const firstClocks = `
   globalThis.first_ = Infinity;
   new MutationObserver(() => {
-    if (first_ === Infinity && document.querySelector('[aria-label="Messages in transit"] li')) first_ = performance.now();
+    if (first_ === Infinity && document.querySelector('.curve')) first_ = performance.now();
   }).observe(document, { childList: true, subtree: true });
 `;
 

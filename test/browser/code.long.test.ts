@@ -49,9 +49,9 @@ async function expectSameFailure(interpreter: string, extension: string): Promis
   expect(result).toContain(`seed ${seed} failed`);
 }
 
-it('is offered on the landing page, and loads each part on demand', async () => {
+it('is offered on the home page, and loads each part on demand', async () => {
   await page.goto(site.url);
-  const link = page.getByRole('link', { name: 'write your own algorithm' });
+  const link = page.getByRole('button', { name: 'Code', exact: true });
   await link.waitFor();
   expect(hasRequested(/code-view/)).toBe(false);
   await link.click();
@@ -88,8 +88,8 @@ describe('with JavaScript', () => {
       }
   });
 
-  it('opens the failing run in the Overview', async () => {
-    await button('Open this run in the Overview').click();
+  it('opens the failing run in the Cluster view', async () => {
+    await button('Open this run in the Cluster view').click();
     await page.getByRole('region', { name: 'Space-time diagram', exact: true }).getByText('n1').waitFor();
     await button('Code').click();
     await page.locator('.trace').waitFor();

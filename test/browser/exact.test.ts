@@ -21,7 +21,7 @@ beforeAll(async () => {
   observed = await openPage(browser, { viewport: { width: 1280, height: 720 } });
   ({ page } = observed);
   page.setDefaultTimeout(60_000);
-  await page.goto(lab.url);
+  await page.goto(`${lab.url}&view=cluster`);
   await page.locator('.node .crown').waitFor();
   await page.getByRole('button', { name: 'clock messages', pressed: false }).click();
 });

@@ -10,6 +10,7 @@ import { lockstep, temporaryFolder } from '../run-command.ts';
 import { openPage, startChromium } from './chromium.ts';
 import { codeViewOf } from './code-view.ts';
 import { startLab } from './lab.ts';
+import { showView } from './navigation.ts';
 import { serveSite } from './site.ts';
 
 const longTimeout = { timeout: 60_000 };
@@ -106,7 +107,7 @@ it('explains a URL of a later version, and leaves it in the address bar', async 
     .getByText(/format version 3.*Update Lockstep/)
     .waitFor();
   await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-  await page.getByRole('navigation').getByText('History').click();
+  await showView(page, 'History');
   await expect.poll(() => page.url(), longTimeout).toContain('view=history');
   expect(page.url()).toContain('run=3.abc');
   await page.goto(`${site.url}#run=4.abc`);
@@ -128,7 +129,7 @@ it('saves the same exports as the command line, with names as text', async () =>
   const run = await encodeSharedRun({ scenario: { nodes: names.map((name) => [name, 'member', 0, 0]), spanS: 4 }, edits: [] });
   const page = await open(`${site.url}#run=${run}&view=lab&at=3900000`);
   await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
-  await page.getByRole('navigation').getByText('History').click();
+  await showView(page, 'History');
   const history = await saveHistory(page);
   const exported = join(temporaryFolder(), 'exported');
   for (const format of ['CSV', 'ShiViz', 'TSViz', 'Mermaid']) {
@@ -151,7 +152,7 @@ it('saves a history of a live cluster that replay accepts', async () => {
   await page.locator('.fact.leader', { hasText: 'tapmi' }).waitFor();
   await lab.command('kill', 'tapmi');
   await page.locator('.fact.leader', { hasText: 'mit' }).waitFor();
-  await page.getByRole('navigation').getByText('History').click();
+  await showView(page, 'History');
   const path = await saveHistory(page);
   const { run, events } = parseHistory(readFileSync(path, 'utf8'));
   expect(run).toMatchObject({ runtime: 'processes', config: { election: { algorithm: 'bully' } } });

@@ -15,9 +15,9 @@ beforeAll(async () => {
   Object.assign(lab.hello, { grafana: 'http://127.0.0.1:3000' });
   page = await browser.newPage();
   page.setDefaultTimeout(60_000);
-  await page.goto(lab.url);
+  await page.goto(`${lab.url}&view=cluster`);
   await page.locator('.node .crown').waitFor();
-  await page.getByRole('link', { name: 'Dashboards' }).waitFor();
+  await page.getByRole('link', { name: 'Grafana' }).waitFor();
 });
 afterAll(async () => {
   await browser?.close();

@@ -17,7 +17,7 @@ beforeAll(async () => {
   observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
   page = observed.page;
   page.setDefaultTimeout(longTimeout.timeout);
-  await page.goto(lab.url);
+  await page.goto(`${lab.url}&view=cluster`);
   await page.locator('.line.live').waitFor();
   await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
 });
@@ -35,7 +35,7 @@ const press = async (name: string | RegExp): Promise<void> => {
 
 it('offers no commands without the operator token', async () => {
   const viewer = await openPage(browser, {});
-  await viewer.page.goto(lab.url.replace(/#.*/, ''));
+  await viewer.page.goto(lab.url.replace(/#.*/, '#view=cluster'));
   await viewer.page.locator('.line.live').waitFor();
   await viewer.page.keyboard.press('k');
   expect(await viewer.page.locator('.operate-switch, .operate, .toasts').count()).toBe(0);

@@ -2,11 +2,13 @@
  * The web UI of a cluster of real processes: its clocks synchronise, and a killed node is shown as down. Every page records its errors, and
  * the last test checks them.
  */
+
 import type { Browser, BrowserContextOptions, Page, WebSocketRoute } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { seriousViolationsOn } from './accessibility.ts';
 import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
+import { showView } from './navigation.ts';
 
 const longTimeout = { timeout: 60_000 };
 const projector = { width: 1280, height: 720 };
@@ -38,7 +40,6 @@ async function openForTest(...args: Parameters<typeof open>): Promise<Page> {
   return page;
 }
 
-const show = (page: Page, view: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
 const clockButton = (page: Page, name: string) => page.locator('.clocks button', { hasText: name });
 const row = (page: Page, name: string) => page.locator('.clocks tr', { has: page.getByRole('button', { name }) });
 const allSynchronized = (page: Page) =>
@@ -135,9 +136,9 @@ describe('the web UI', () => {
     expect(await rows.count()).toBe(clocks.length);
     expect(await rows.first().textContent()).toMatch(/kmc in sync[+−]?[\d.]+\sms[+−]?[\d.]+\sms ±[\d.]+\sms/);
     expect(await page.locator('.messages tbody th').allTextContents()).toEqual(['POLL', 'REPORT', 'ADJUST', 'REQUEST Cristian', 'REPLY Cristian']);
-    await show(page, 'Verdicts');
+    await showView(page, 'Verdicts');
     await page.locator('.verdicts li strong', { hasText: 'clock.bound' }).waitFor();
-    await show(page, 'Elections');
+    await showView(page, 'Elections');
     await page.locator('.messages tbody th', { hasText: 'COORDINATOR' }).waitFor();
     expect(await page.locator('.messages tbody th').allTextContents()).toEqual(['ELECTION', 'OK', 'COORDINATOR']);
     expect(await page.locator('.messages thead th').allTextContents()).toEqual(expect.arrayContaining(['last election', 'theory']));
@@ -150,7 +151,7 @@ describe('the web UI', () => {
   });
 
   it('shows which node is in the critical section, and the value of the ledger', async () => {
-    await show(page, 'Lock');
+    await showView(page, 'Lock');
     const panel = page.locator('.mutex');
     expect(await panel.locator('h2').textContent()).toMatch(/Central lock with leases$/);
     expect(await panel.locator('tbody th').allTextContents()).toEqual(['kmc', 'mit', 'tapmi', 'sols', 'master']);

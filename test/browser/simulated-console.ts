@@ -87,7 +87,8 @@ export function createSimulatedConsole({ members, ...overrides }: ClusterOverrid
           nowUs(),
         );
       if (nodeEvents.length > 0) room.handleFrame(node, { type: 'events', events: nodeEvents }, nowUs());
-      node.connected = up;
+      if (up) node.connected = true;
+      else room.handleDisconnect(node);
       if (state !== undefined && !paused.has(node.id))
         room.handleFrame(
           node,

@@ -2,6 +2,7 @@
  * Serves the web UI for a simulated cluster, with real snapshots, verdicts, frames and commands, at almost no CPU cost. Use it for tests of the web
  * UI that need no processes: a particular algorithm, a given instant, or very many messages.
  */
+
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import type { Page } from 'playwright-core';
@@ -10,6 +11,7 @@ import { createApp, createHttpPort } from '../../services/console/server/http.ts
 import { serveLive } from '../../services/console/server/live.ts';
 import { routeWebSockets } from '../../services/console/server/sockets.ts';
 import { startChromium } from './chromium.ts';
+import { showView } from './navigation.ts';
 import { type ClusterOverrides, createSimulatedConsole, type SimulatedConsole, tickMs } from './simulated-console.ts';
 
 const token = 'operator';
@@ -65,16 +67,16 @@ export interface Visit {
   end(): Promise<void>;
 }
 
-/** Starts a simulated cluster and opens its web UI in a new browser, at the size of a small projector. */
+/** Starts a simulated cluster and opens its Cluster view in a new browser, at the size of a small projector. */
 export async function visitSimulated(overrides: ClusterOverrides = {}, pastS?: number): Promise<Visit> {
   const [lab, browser] = await Promise.all([startSimulated(overrides, pastS), startChromium()]);
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   page.setDefaultTimeout(60_000);
-  await page.goto(lab.url);
+  await page.goto(`${lab.url}&view=cluster`);
   return {
     lab,
     page,
-    show: (view) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click(),
+    show: (view) => showView(page, view),
     async end() {
       await browser.close();
       await lab.stop();

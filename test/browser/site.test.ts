@@ -1,4 +1,5 @@
 /** The static site, which simulates its own cluster. Its runs must equal those in Node, and a shared URL must show the same run as the original. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -15,6 +16,7 @@ import { runScenario } from '../../shared/sim/run-scenario.ts';
 import { seriousViolationsOn } from './accessibility.ts';
 import { scriptsLoadedFirst, withStaticImports } from './bundle.ts';
 import { type ObservedPage, openPage, startChromium } from './chromium.ts';
+import { showView } from './navigation.ts';
 import { folder, type Site, serveSite } from './site.ts';
 
 let site: Site;
@@ -120,21 +122,29 @@ describe('the simulation in the browser', () => {
 });
 
 describe('the site', () => {
-  it('shows a running cluster at once, and one button that partitions its network', async () => {
+  it('opens with the Overview, in which the clocks come together and a visitor kills the leader', async () => {
     const page = await open();
-    await page
-      .getByText(/master is the leader|All is well/)
-      .first()
-      .waitFor();
-    expect(await page.locator('.act > button').allTextContents()).toEqual(['Partition the network']);
+    await page.getByText(/They started 98\d.ms apart/).waitFor();
+    await page.getByRole('heading', { name: /^The clocks agree/ }).waitFor();
     expect(await seriousViolationsOn(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Partition the network' }).click();
+    await page.getByRole('button', { name: 'Kill the leader' }).click();
+    await page.getByRole('heading', { name: 'sols is the leader' }).waitFor();
+    expect(parseUrlState(new URL(page.url()).hash).run).toBeUndefined();
+    // The Lab continues the same run at normal speed.
+    await showView(page, 'Lab');
     await page
-      .getByText(/each believe that they are the leader/)
-      .first()
+      .getByRole('region', { name: 'Your changes' })
+      .getByText(/kill master/)
       .waitFor();
-    await page.getByRole('button', { name: 'Explore in the lab' }).click();
-    await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    expect(await page.getByRole('button', { name: '1', exact: true }).getAttribute('aria-pressed')).toBe('true');
+    await page.close();
+  });
+
+  it('offers to start again when the run of the home page has ended', async () => {
+    const page = await open('#view=home&at=120000000');
+    await page.getByRole('button', { name: 'Start again' }).click();
+    await page.getByText('This cluster is simulated in your browser.').waitFor();
+    expect(await page.getByRole('button', { name: 'Start again' }).count()).toBe(0);
     await page.close();
   });
 
@@ -166,9 +176,9 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('opens a URL that is pasted into the landing page, and follows Back and Forward', async () => {
+  it('opens a URL that is pasted into the home page, and follows Back and Forward', async () => {
     const page = await open();
-    await page.getByRole('button', { name: 'Partition the network' }).waitFor();
+    await page.getByRole('button', { name: 'Kill the leader' }).waitFor();
     const run = await encodeSharedRun({ scenario: 'split-classic', edits: ['2s kill sols'] });
     await page.evaluate(`location.hash = 'run=${run}&view=lab&at=3000000'`);
     const change = page.getByRole('region', { name: 'Your changes' }).getByText('2 s kill sols');
@@ -349,8 +359,8 @@ describe('the site', () => {
     await expect.poll(() => page.evaluate<number>(fetched), { timeout: 30_000 }).toBe(1);
     await page.waitForLoadState('networkidle');
     await page.context().setOffline(true);
-    for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
-      await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
+    for (const view of ['Overview', 'Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
+      await showView(page, view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
     }
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();

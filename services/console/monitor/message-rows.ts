@@ -50,6 +50,17 @@ export class MessageRows {
   #reported: ReportedMessage[] = [];
   #batches: Batch[] = [];
   #budget = maxPerSecond;
+  readonly #onReport: ((message: ReportedMessage) => void) | undefined;
+
+  /** `onReport` gets every message, including those that are omitted from the frames. */
+  constructor(onReport?: (message: ReportedMessage) => void) {
+    this.#onReport = onReport;
+  }
+
+  #report(message: ReportedMessage): void {
+    this.#reported.push(message);
+    this.#onReport?.(message);
+  }
 
   /** `id` is the event's number in the console's history. */
   addEvent(event: ConsoleEvent, id: number): void {
@@ -60,7 +71,7 @@ export class MessageRows {
     if (eventKind === 'message.received') {
       const from = Number(event.from);
       const delayUs = Number(event.delayUs);
-      this.#reported.push({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
+      this.#report({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
       const key = `${from}/${node}/${event.sentLamport}`;
       if (!this.#inFlight.delete(key)) this.#earlyArrivals.set(key, trueUs);
       return;
@@ -73,12 +84,12 @@ export class MessageRows {
     } else if (eventKind === 'message.dropped') {
       // A link drops a message in the same step in which it is sent, so the dropped message is the last one that the node sent.
       this.#inFlight.delete(this.#lastSent.get(node) ?? '');
-      this.#reported.push({ id, kind, from: node, to, sentUs: trueUs, delayUs: 0, outcome: event.why === 'cut' ? 'cut' : 'lost' });
+      this.#report({ id, kind, from: node, to, sentUs: trueUs, delayUs: 0, outcome: event.why === 'cut' ? 'cut' : 'lost' });
     } else if (eventKind === 'message.unanswered') {
       const [found, sent] = [...this.#inFlight].find(([, open]) => open.from === node && open.to === to && open.kind === kind) ?? [];
       if (found !== undefined) this.#inFlight.delete(found);
       const sentUs = sent?.sentUs ?? trueUs;
-      this.#reported.push({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, outcome: 'unanswered' });
+      this.#report({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, outcome: 'unanswered' });
     }
   }
 
@@ -87,7 +98,7 @@ export class MessageRows {
     for (const [key, message] of this.#inFlight) {
       if (message.sentUs > atUs - inFlightAfterUs) break;
       this.#inFlight.delete(key);
-      this.#reported.push({ ...message, delayUs: 0, outcome: 'flying' });
+      this.#report({ ...message, delayUs: 0, outcome: 'flying' });
     }
     for (const [key, arrivedUs] of this.#earlyArrivals) if (arrivedUs < atUs - retentionUs) this.#earlyArrivals.delete(key);
     const last = this.#batches.at(-1);

@@ -16,10 +16,14 @@ import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { RunningAlgorithms } from '../../../shared/metrics/kinds.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import { mutexConfigOf } from '../../../shared/tuning.ts';
+import { heartbeatTimeoutOf, mutexConfigOf } from '../../../shared/tuning.ts';
+import type { Highlights } from '../protocol/highlights.ts';
 import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import { ActiveFaults } from './active-faults.ts';
+import { ConvergenceRecorder } from './convergence.ts';
+import { ElectionRecorder } from './election-steps.ts';
 import { HistoryRing, type HistoryStore } from './history-ring.ts';
+import { ChangeRecorder } from './last-change.ts';
 import { LiveChecker } from './live-checker.ts';
 import { MessageRows } from './message-rows.ts';
 import { createNodeRecord, type NodeRecord, recordEvent, recordHello, recordWatermark } from './node-record.ts';
@@ -44,10 +48,13 @@ interface Options {
   readonly heartbeatFaults?: readonly BrokenAssumption[];
 }
 
+/** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
+const overdueUs = 300_000;
+
 export class Monitor {
   readonly history: HistoryStore;
   readonly recentCurves = new RecentCurves();
-  readonly messages = new MessageRows();
+  readonly messages = new MessageRows((message) => this.#elections.addMessage(message));
   readonly suspicions = new Suspicions();
   readonly activeFaults = new ActiveFaults();
   readonly runtime: RuntimeName;
@@ -62,6 +69,11 @@ export class Monitor {
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
   readonly #switches = new SwitchLog();
+  readonly #convergence = new ConvergenceRecorder();
+  readonly #elections: ElectionRecorder;
+  readonly #changes = new ChangeRecorder();
+  readonly #timeoutUs: number | null;
+  #overdue: Highlights['overdue'] = [];
   #snapshot: Snapshot;
   /** The algorithms that the members last reported to run. */
   #running: RunningAlgorithms;
@@ -78,6 +90,8 @@ export class Monitor {
     this.history = history;
     this.runtime = runtime;
     this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
+    this.#elections = new ElectionRecorder(cluster.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
+    this.#timeoutUs = election === undefined ? null : heartbeatTimeoutOf(election);
     this.ring = election?.ring;
     this.lock = mutex ?? mutexConfigOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
@@ -88,6 +102,12 @@ export class Monitor {
   /** The newest snapshot. */
   get snapshot(): Snapshot {
     return this.#snapshot;
+  }
+
+  /** Each part stays the same object until it changes. */
+  get highlights(): Highlights {
+    const [convergence, election, change] = [this.#convergence.view, this.#elections.view, this.#changes.view];
+    return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue };
   }
 
   get running(): RunningAlgorithms {
@@ -120,6 +140,8 @@ export class Monitor {
           this.#checker.addEvent(event);
           this.#trackEvent(node, event);
           this.history.append(event);
+          this.#convergence.addEvent(event);
+          this.#elections.addEvent(event);
           this.messages.addEvent(event, this.history.newest);
         }
         break;
@@ -146,7 +168,7 @@ export class Monitor {
 
   /** Adds an event that the console creates itself to the history: a command for a node, or an observation about a node. */
   recordNote(node: NodeRecord, kind: Note, fields: Readonly<Record<string, unknown>>, atUs: number = this.#snapshot.atUs): void {
-    this.history.append({
+    const note = {
       ...fields,
       seq: 0,
       node: node.id,
@@ -157,7 +179,9 @@ export class Monitor {
       vector: {},
       hybrid: { l: atUs, c: 0 },
       kind,
-    });
+    };
+    this.history.append(note);
+    this.#elections.addEvent(note, node.gone);
   }
 
   /** Records that the console itself stalled for `gapUs` microseconds. */
@@ -185,13 +209,25 @@ export class Monitor {
       if (verdict !== before) this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
     }
     const elections = { last: this.#checker.lastElection(this.nodes) };
+    const before = this.#snapshot;
     this.#snapshot = {
       ...snapshot,
       state: { ...snapshot.state, verdicts, elections, faults: this.activeFaults.at(nowUs), ...this.#mutexState(snapshot) },
     };
     this.recentCurves.addSnapshot(this.#snapshot);
     this.messages.tick(this.#snapshot.atUs);
+    this.#convergence.addSnapshot(this.#snapshot);
+    this.#elections.addSnapshot(this.#snapshot);
+    this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
+    this.#updateOverdue();
     return this.#snapshot;
+  }
+
+  #updateOverdue(): void {
+    const members = this.nodes.filter(({ id, role }) => role === 'member' && this.#snapshot.up.has(id));
+    const newestUs = Math.max(...members.map(({ watermark = 0 }) => watermark));
+    const overdue = members.flatMap(({ id, watermark = 0 }) => (newestUs - watermark > overdueUs ? [{ node: id, sinceUs: watermark }] : []));
+    if (JSON.stringify(overdue) !== JSON.stringify(this.#overdue)) this.#overdue = overdue;
   }
 
   #trackEvent(node: NodeRecord, event: HistoryEvent): void {

@@ -14,6 +14,7 @@ import type { EventHeader } from '../../../shared/history.ts';
 import type { Catalogue } from '../../../shared/node/catalogue.ts';
 import type { Choice } from '../../../shared/node.ts';
 import type { LockStructure } from '../../../shared/view.ts';
+import type { Highlights } from './highlights.ts';
 import type { Orchestrator } from './shell-commands.ts';
 
 /** `catching-up`: the node has a good estimate of its offset, but the offset is still large. */
@@ -350,10 +351,18 @@ export interface MessagesFrame {
   readonly more: readonly number[];
 }
 
-export type ServerFrame = HelloFrame | PastFrame | StateFrame | TickFrame | TotalsFrame | EventsFrame | MessagesFrame;
+/** Sent to viewers that have requested it. Later frames have only the parts that changed. */
+export interface HighlightsFrame extends Partial<Highlights> {
+  readonly v: 1;
+  readonly seq: number;
+  readonly type: 'highlights';
+}
+
+export type ServerFrame = HelloFrame | PastFrame | StateFrame | TickFrame | TotalsFrame | EventsFrame | MessagesFrame | HighlightsFrame;
 
 export type ViewerFrame =
-  | { readonly type: 'auth'; readonly token?: string }
+  /** `highlights` requests the frames of that type. */
+  | { readonly type: 'auth'; readonly token?: string; readonly highlights?: boolean }
   /**
    * Requests the events after `seq`, the newest one that the viewer has received. The request is ignored if `epoch` is not this console's, because
    * the numbers of another console do not apply.

@@ -15,7 +15,8 @@ import type { RawData, WebSocket } from 'ws';
 import { keepAlive, slowKeepAlive } from '../../common/net/liveness.ts';
 import { BoundedSockets, markAuthenticated } from '../../common/net/port.ts';
 import type { Monitor } from '../monitor/monitor.ts';
-import { eventsForViewers, splitState } from '../monitor/viewer-data.ts';
+import { changedHighlights, eventsForViewers, splitState } from '../monitor/viewer-data.ts';
+import type { Highlights } from '../protocol/highlights.ts';
 import type { HelloFrame, ServerFrame, ViewerFrame } from '../protocol/live-frames.ts';
 import { decodeViewerFrame } from '../protocol/viewer-frames.ts';
 import { type Access, hasAllowedOrigin, mayCommand, mayView } from './access.ts';
@@ -62,6 +63,8 @@ interface Viewer {
   messagesUs: number | undefined;
   /** The frame number of the newest totals sent. */
   totals: number;
+  /** The highlights that were last sent; `undefined` if the viewer has not requested them. */
+  highlights: Partial<Highlights> | undefined;
   /** The number of turns per second in which the viewer gets an update. */
   hz: number;
   /** Whether the viewer may send commands. */
@@ -119,6 +122,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
       cursor: monitor.history.newest,
       messagesUs: undefined,
       totals: 0,
+      highlights: undefined,
       hz: viewersHz,
       isOperator: false,
       malformed: 0,
@@ -173,6 +177,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     viewer.isOperator = mayCommand(access, frame.token);
     viewer.admit(!viewer.isOperator && access.viewerToken === undefined);
     viewer.hz = maxHz(viewer);
+    if (frame.highlights === true) viewer.highlights = {};
     viewer.unsent.push(
       helloFrame(viewer.isOperator),
       encode({ type: 'past', ...monitor.recentCurves.frame() }),
@@ -256,6 +261,21 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
     }
   }
 
+  function sendHighlights(): void {
+    const { highlights } = monitor;
+    const encoded = new Map<string, EncodedFrame>();
+    for (const viewer of viewers) {
+      if (viewer.highlights === undefined || !isDue(viewer) || viewer.socket.bufferedAmount > slowBytes) continue;
+      const changed = changedHighlights(highlights, viewer.highlights);
+      if (changed === undefined) continue;
+      const parts = Object.keys(changed).join();
+      const frame = encoded.get(parts) ?? encode({ type: 'highlights', ...changed });
+      encoded.set(parts, frame);
+      viewer.unsent.push(frame);
+      viewer.highlights = highlights;
+    }
+  }
+
   function sendEvents(): void {
     const encoded = new Map<number, ReturnType<typeof encodeEventPage>>();
     for (const viewer of viewers) {
@@ -303,6 +323,7 @@ export function serveLive({ access, monitor, pingMs, hello, wallUs, can, guests:
       sendSnapshot();
       sendEvents();
       sendMessages();
+      sendHighlights();
       for (const viewer of viewers) if (!waitsForNext(viewer)) send(viewer);
     },
     viewers: () => viewers.size,

@@ -1,9 +1,7 @@
-/**
- * Defines the default cluster of `npm start`, and larger and smaller ones. Each clock has its own offset and drift. The values match the Compose
- * file, so that processes and containers behave alike.
- */
+/** The default cluster of `npm start`, and larger and smaller ones. */
 import type { Role } from '../../../shared/node.ts';
 import { between, stream } from '../../../shared/random.ts';
+import { defaultNodes } from '../../../shared/scenario/default-cluster.ts';
 
 export interface LabNode {
   readonly id: number;
@@ -15,20 +13,7 @@ export interface LabNode {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-const members: readonly LabNode[] = [
-  { id: 1, name: 'kmc', role: 'member', offsetMs: 480, driftPpm: 80 },
-  { id: 2, name: 'mit', role: 'member', offsetMs: -500, driftPpm: -60 },
-  { id: 3, name: 'tapmi', role: 'member', offsetMs: 210, driftPpm: 100 },
-  { id: 4, name: 'sols', role: 'member', offsetMs: -240, driftPpm: -95 },
-  { id: 5, name: 'master', role: 'member', offsetMs: 30, driftPpm: 15 },
-];
-
-const devices: readonly LabNode[] = [
-  { id: 101, name: 'mobile', role: 'device', offsetMs: -350, driftPpm: 45 },
-  { id: 102, name: 'laptop', role: 'device', offsetMs: 290, driftPpm: -75 },
-];
-
-const ledger: LabNode = { id: 103, name: 'ledger', role: 'ledger', offsetMs: 170, driftPpm: -20 };
+const members: readonly LabNode[] = defaultNodes.filter(({ role }) => role === 'member');
 
 export const minLabMembers = 1;
 /** Every node is a separate process or container. Use the simulator for larger clusters. */
@@ -37,8 +22,7 @@ export const maxLabMembers = 50;
 /** Returns members 1 to `count` (the highest leads), the two devices, and the ledger. */
 export const clusterOf = (count: number = members.length): readonly LabNode[] => [
   ...Array.from({ length: count }, (_, i) => members[i] ?? generateMember(i + 1)),
-  ...devices,
-  ledger,
+  ...defaultNodes.filter(({ role }) => role !== 'member'),
 ];
 
 /** Generates a member beyond the five named ones, with a repeatable offset of up to 500 ms and a drift of up to 100 ppm. */

@@ -7,6 +7,7 @@ import type { LogEntry } from '../history/log.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { describeFault, isPaused } from '../text/faults.ts';
 import { formatRoughDuration, formatTimeSpan } from '../text/format.ts';
+import { formatNames } from '../text/nodes.ts';
 import { isLeading } from './activity.ts';
 import { convergenceOf } from './spread.ts';
 import { deadlockedNodes } from './waits.ts';
@@ -15,9 +16,6 @@ export interface StatusLine {
   readonly text: string;
   readonly tone: Tone;
 }
-
-const formatNames = (names: readonly string[]): string =>
-  names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 
 /** In microseconds. A wait for the lock is reported if it is longer than this. For comparison, a critical section lasts at most 0.2 s. */
 const longWaitUs = 10_000_000;

@@ -1,4 +1,4 @@
-/** The root of the web UI: the header, the current view, and the playback controls that all views share. */
+/** The root of the web UI: the header, the current view, and the playback controls that the detailed views share. */
 
 import { useEffect, useRef } from 'preact/hooks';
 import { listenToKeys } from '../input/keys.ts';
@@ -51,10 +51,12 @@ export function App() {
       <Operate />
       <Caveats />
       <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
-      <footer>
-        <FooterNotices />
-        <PlaybackControls />
-      </footer>
+      {view.value !== 'home' && (
+        <footer>
+          <FooterNotices />
+          <PlaybackControls />
+        </footer>
+      )}
       {(view.value === 'room' || view.value === 'lab') && clocks.value.length > 0 && <SpaceTimeDiagram />}
       <p class="unseen" role="status">
         {store.announcement}

@@ -7,17 +7,20 @@ import { computed } from '@preact/signals';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { leadersOf } from '../analysis/activity.ts';
 import { convergenceOf } from '../analysis/spread.ts';
+import { isLessonListOpen } from '../lessons/progress.ts';
 import { recording } from '../playback/run-progress.ts';
 import { showsClocks } from '../state/display.ts';
 import { allNodes, lessonName, openView, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
-import { views } from '../state/url-state.ts';
+import type { View } from '../state/url-state.ts';
 import { describeSetup } from '../text/algorithms.ts';
+import { dashboardUrl } from '../text/dashboards.ts';
 import * as format from '../text/format.ts';
 import { nameWithId } from '../text/nodes.ts';
 import { OperateSwitch } from './operate/switch.tsx';
 import { viewDefinitions } from './views.tsx';
 import { Crown, statusIcons } from './widgets/icons.tsx';
+import { Menu } from './widgets/menu.tsx';
 import { NodeId } from './widgets/node-id.tsx';
 import { Term } from './widgets/term.tsx';
 
@@ -30,6 +33,8 @@ const spreadStatuses = {
 export function Header({ openHelp }: { readonly openHelp: () => void }) {
   // The Code view hides the cluster's status, which would look like a result of the user's program there. A lesson hides it too.
   const showsCluster = view.value !== 'code' && lessonName.value === undefined;
+  // The Overview's pictures say the same, and its buttons need no switch.
+  const showsDetails = showsCluster && view.value !== 'home';
   return (
     <header class="top">
       <div class="masthead">
@@ -38,12 +43,13 @@ export function Header({ openHelp }: { readonly openHelp: () => void }) {
           Lockstep
         </h1>
         <ViewTabs />
-        {showsCluster && <RunningAlgorithms />}
+        {showsDetails && <RunningAlgorithms />}
       </div>
-      {showsCluster && <ClusterSummary />}
+      {showsDetails && <ClusterSummary />}
       <div class="controls">
         {showsCluster && <ConnectionStatus />}
-        {showsCluster && <OperateSwitch />}
+        {showsCluster && <Dashboards />}
+        {showsDetails && <OperateSwitch />}
         <button type="button" onClick={openHelp} title="?">
           Help
         </button>
@@ -132,20 +138,50 @@ function RunningAlgorithms() {
   );
 }
 
-const ViewTabs = () => (
-  <nav class="views" aria-label="Views">
-    {views.map((name) => (
-      <button
-        key={name}
-        type="button"
-        aria-current={view.value === name && lessonName.value === undefined ? 'page' : undefined}
-        onClick={() => openView(name)}
-      >
-        {viewDefinitions[name].title}
+/** The views behind the More button. */
+const furtherViews: readonly View[] = ['room', 'verdicts', 'history', 'lab'];
+
+function ViewTabs() {
+  const current = lessonName.value === undefined ? view.value : undefined;
+  const tabOf = (name: View) => (
+    <button key={name} type="button" aria-current={current === name ? 'page' : undefined} onClick={() => openView(name)}>
+      {viewDefinitions[name].title}
+    </button>
+  );
+  const further = furtherViews.find((name) => name === current);
+  return (
+    <nav class="views" aria-label="Views">
+      {(['home', 'clocks', 'elections', 'lock'] as const).map(tabOf)}
+      <button type="button" aria-current={current === undefined ? 'page' : undefined} onClick={() => (isLessonListOpen.value = true)} title="q">
+        Lessons
       </button>
-    ))}
-  </nav>
-);
+      {tabOf('code')}
+      <Menu label={further === undefined ? 'More' : `More: ${viewDefinitions[further].title}`} isCurrent={further !== undefined}>
+        {furtherViews.map(tabOf)}
+      </Menu>
+    </nav>
+  );
+}
+
+/** A link to the displayed minute in Grafana, if the cluster has one. */
+function Dashboards() {
+  const hello = store.hello.value;
+  if (!hello?.grafana) return null;
+  const isLive = store.playback.motion.value === 'live';
+  // In the past, the link changes with the displayed snapshot.
+  const untilUs = isLive || store.shown.value === undefined ? undefined : store.shownUs() + hello.wallUs;
+  return (
+    <a
+      class="dashboards"
+      href={dashboardUrl(hello.grafana, untilUs, store.chosen.value)}
+      target="_blank"
+      rel="noopener"
+      title="The same minute in Grafana"
+    >
+      Grafana
+    </a>
+  );
+}
 
 const connectionStatuses = {
   connecting: { shape: statusIcons.plain, text: 'connecting' },

@@ -1,5 +1,6 @@
 /** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
+import { Overview } from '../overview/overview.tsx';
 import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { View } from '../state/url-state.ts';
@@ -9,7 +10,7 @@ import { StatusPanel } from './panels/status-panel.tsx';
 import { Topology } from './topology/topology.tsx';
 import { lazy } from './widgets/lazy.tsx';
 
-const Overview = () => (
+const Cluster = () => (
   <div class="with-stage">
     <Topology />
     <aside>
@@ -22,7 +23,8 @@ const Overview = () => (
 
 /** The title and component of each view. */
 export const viewDefinitions: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
-  room: { title: 'Overview', Content: Overview },
+  home: { title: 'Overview', Content: Overview },
+  room: { title: 'Cluster', Content: Cluster },
   clocks: { title: 'Clocks', Content: lazy(async () => (await import('./lazy-views.tsx')).Clocks) },
   elections: { title: 'Elections', Content: lazy(async () => (await import('./lazy-views.tsx')).Elections) },
   lock: { title: 'Lock', Content: lazy(async () => (await import('./lazy-views.tsx')).Lock) },

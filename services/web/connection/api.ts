@@ -25,6 +25,8 @@ export interface CommandResponse {
 export const simulatorApi: {
   history?: (fromUs: number, toUs: number) => Promise<FetchedHistory>;
   command?: (command: { readonly verb: string; readonly args: readonly (string | number)[]; readonly atUs?: number }) => CommandResponse;
+  /** Plays the run from its start, without the user's faults. */
+  restart?: () => void;
 } = {};
 
 /**

@@ -59,7 +59,7 @@ export function connectLive(store: Store, token: string | undefined, { connect: 
     socket.onopen = () => {
       timeoutMs = silenceMs;
       lastReceivedMs = nowMs();
-      send(token === undefined ? { type: 'auth' } : { type: 'auth', token });
+      send({ type: 'auth', ...(token !== undefined && { token }), highlights: true });
       if (store.lastSeq() > 0) resume(store.lastSeq());
     };
     socket.onmessage = ({ data }) => {

@@ -32,10 +32,10 @@ export type OperatorDialog =
   | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };
 
 /** Sends the command, or asks for confirmation first if it is disruptive. */
-export function requestCommand(command: OperatorCommand): void {
+export function requestCommand(command: OperatorCommand, { reportsSuccess = true } = {}): void {
   const state = store.shown.peek();
   const reason = state === undefined ? undefined : warningFor(command, state);
-  if (reason === undefined) void sendCommand(command);
+  if (reason === undefined) void sendCommand(command, { reportsSuccess });
   else pendingConfirmation.value = { command, reason };
 }
 

@@ -149,7 +149,7 @@ function FailureDetails({ failure }: { readonly failure: Failure }) {
           <div class="code-actions">
             <h2>Trace</h2>
             <button type="button" onClick={() => void openRun(failure)}>
-              {isSimulated ? 'Open this run in the Overview' : 'Download this run'}
+              {isSimulated ? 'Open this run in the Cluster view' : 'Download this run'}
             </button>
           </div>
           <pre tabIndex={0} class="trace">

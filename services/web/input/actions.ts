@@ -1,6 +1,5 @@
 /** The actions that keys and buttons share, to move the playhead (the displayed instant) and to zoom the space-time diagram. */
 
-import { lastElectionSpan } from '../analysis/election-span.ts';
 import { showNotice } from '../control/notices.ts';
 import { replayOf } from '../playback/replay.ts';
 import { xOf, zoomViewport } from '../playback/viewport.ts';
@@ -38,14 +37,14 @@ export function zoomDiagram(factor: number): void {
 /** Pauses at the end of the last election, fits the space-time diagram to it, and hides the other messages. */
 export function zoomToLastElection(): void {
   const liveUs = playback.live(now());
-  const span = lastElectionSpan(store, playback.at(now())) ?? lastElectionSpan(store, liveUs);
+  const span = store.highlights.elections.at(playback.at(now())) ?? store.highlights.elections.at(liveUs);
   if (span === undefined) {
     showNotice({ ok: false, text: 'This page has seen no election yet. Kill the leader to start one.' });
     return;
   }
   // A simulated run is computed in advance, so the end of an election in progress is already known. In a live cluster, that end is not known yet.
   playback.seek(isSimulated ? span.toUs : Math.min(span.toUs, liveUs));
-  fitDiagram(span, ['election']);
+  fitDiagram({ fromUs: span.fromUs, toUs: span.toUs }, ['election']);
   const strip = document.querySelector('.strip');
   if (strip === null) view.value = 'room';
   else strip.scrollIntoView({ block: 'nearest' });

@@ -1,7 +1,6 @@
 /** Runs a lesson's cluster in the browser tab. The player loads this file only there, because it starts the simulation worker. */
 import { effect } from '@preact/signals';
 import { recording } from '../playback/run-progress.ts';
-import { landingExperiment } from '../simulation/experiment/landing.ts';
 import { addEdit, experiment, openRun, runResult } from '../simulation/source.ts';
 import { lessonName, store } from '../state/model.ts';
 import { commandDelayUs } from './clusters.ts';
@@ -10,7 +9,7 @@ import type { Lesson, LessonCluster } from './lesson.ts';
 
 export function simulateLesson({ experiment: wanted, keeps, startUs }: Lesson): LessonCluster {
   const { scenario, instead } = experiment.peek();
-  const isUsersRun = [landingExperiment, ...lessons.map((lesson) => lesson.experiment)].every((other) => other.scenario !== scenario);
+  const isUsersRun = lessons.every((lesson) => lesson.experiment.scenario !== scenario);
   const chosen = keeps !== undefined && isUsersRun && instead?.[keeps];
   openRun({ ...wanted, instead: { ...wanted.instead, ...(chosen && { [keeps]: chosen }) } });
   store.playback.seek(startUs);

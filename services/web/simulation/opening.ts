@@ -1,19 +1,12 @@
 /**
- * The first script of the static site (the build of the web UI that has no console). It starts the simulation worker, which computes the landing
- * page's run while the browser loads the other scripts.
+ * The first script of the static site (the build of the web UI that has no console). It starts the simulation worker while the browser loads the other
+ * scripts.
  */
-import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from './experiment/landing.ts';
 import type { ToWorker } from './experiment/messages.ts';
 import { firstWorker } from './workers.ts';
 
-/** True if the URL names no run and no view. */
-export const isLandingPage = location.search !== '?beside' && location.hash === '';
-
 const worker = firstWorker();
-const wake: ToWorker = {
-  is: 'wake',
-  ...(isLandingPage && { first: { experiment: landingExperiment, untilUs: requiredUntilUs(landingStartUs, landingSpeed) } }),
-};
+const wake: ToWorker = { is: 'wake' };
 worker.postMessage(wake);
 /** Resolves when the worker has started. Wait for it before the first render, because a worker cannot start while the main thread is busy. */
 export const workerStarted = new Promise((resolve) => {

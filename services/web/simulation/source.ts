@@ -16,7 +16,6 @@ import { runText, store, utcOffsetMinutes } from '../state/model.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import type { Experiment } from './experiment/experiment.ts';
-import { requiredUntilUs } from './experiment/landing.ts';
 import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
 import type { RunResult } from './experiment/result.ts';
 import {
@@ -126,9 +125,15 @@ function startRun(repeat: () => void): void {
   });
 }
 
+/** This much playback is computed before anything is shown. The rest of the run is computed meanwhile. */
+const bufferUs = 300_000;
+/** A run is computed at least this far beyond the displayed time. By then, most messages in transit have been delivered or dropped. */
+const minLookaheadUs = 60_000;
+
 function createRunRequest(): RunRequest {
   const showUs = store.playback.at(performance.now());
-  return { run, showUs, untilUs: requiredUntilUs(showUs, store.playback.speed.peek()), eastMinutes: utcOffsetMinutes() };
+  const untilUs = showUs + Math.max(minLookaheadUs, bufferUs * Math.min(1, store.playback.speed.peek()));
+  return { run, showUs, untilUs, eastMinutes: utcOffsetMinutes() };
 }
 
 /** Runs an experiment and leaves the playhead where it is. */
@@ -232,6 +237,8 @@ simulatorApi.history = (fromUs, toUs) =>
     historyRequests.set(historyRequestCount, resolve);
     sendToWorker({ is: 'history', ask: historyRequestCount, fromUs, toUs });
   });
+
+simulatorApi.restart = () => openRun({ ...experiment.peek(), edits: [] });
 
 simulatorApi.command = ({ verb, args, atUs }) => {
   const [number] = args;

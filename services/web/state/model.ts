@@ -27,7 +27,7 @@ export const utcOffsetMinutes = (): number => -new Date().getTimezoneOffset();
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 export const prefersReducedMotion = (): boolean => reducedMotion.matches;
 
-export const view = signal<View>('room');
+export const view = signal<View>('home');
 /** Lecture mode shows less content at a larger size, for a projector. */
 export const isLecture = signal(false);
 /** The name of the current lesson. It is part of the URL, so a copied URL opens the same lesson. */
@@ -55,8 +55,8 @@ export function currentUrlState(run = runText.value): UrlState {
 /** The URL is updated this long after the last change. Otherwise dragging in the space-time diagram would rewrite the URL hundreds of times. */
 const urlDebounceMs = 300;
 
-/** Applies the URL now and whenever the user edits it, and keeps the URL up to date. */
-export function syncWithUrl(): void {
+/** Applies the URL now and whenever the user edits it, and keeps the URL up to date. While `omitsRun` is true, the URL names no run. */
+export function syncWithUrl(omitsRun: () => boolean = () => false): void {
   const applyFragment = (fragment: string): void => {
     const urlState = parseUrlState(fragment);
     view.value = urlState.view;
@@ -73,7 +73,7 @@ export function syncWithUrl(): void {
 
   let writeTimer = 0;
   effect(() => {
-    const urlState = currentUrlState();
+    const urlState = { ...currentUrlState(), ...(omitsRun() && { run: undefined }) };
     clearTimeout(writeTimer);
     writeTimer = window.setTimeout(
       () => history.replaceState(null, '', location.pathname + location.search + formatUrlState(urlState)),

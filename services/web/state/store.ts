@@ -8,6 +8,7 @@ import { batch, computed, type ReadonlySignal, type Signal, signal } from '@prea
 import { type CurvePoints, pointsOf } from '../../console/protocol/curves.ts';
 import type { ConsoleEvent, HelloFrame, PastFrame, ServerFrame, StateView } from '../../console/protocol/live-frames.ts';
 import { Events } from '../history/events.ts';
+import { HighlightHistory } from '../history/highlights.ts';
 import { Lanes } from '../history/lanes.ts';
 import { type LogEntry, LogHistory } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
@@ -59,6 +60,7 @@ export interface Store {
   /** Each node's activities over time. */
   readonly lanes: Lanes;
   readonly events: Events;
+  readonly highlights: HighlightHistory;
   /** The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is not the leader. */
   readonly chosen: Signal<string | undefined>;
   readonly selected: ReadonlySignal<string | undefined>;
@@ -90,6 +92,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const messages = new Messages();
   const lanes = new Lanes();
   const events = new Events();
+  const highlights = new HighlightHistory();
   const wantsMessages = signal(false);
   const isVisible = signal(true);
   let logHistory = new LogHistory();
@@ -137,6 +140,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       lastEventUs.clear();
       snapshots.clear();
       lanes.clear();
+      highlights.clear();
       events.all.clear();
       logHistory = new LogHistory();
       markers = [];
@@ -235,6 +239,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     isVisible,
     lanes,
     events,
+    highlights,
     shownUs: () => displayed?.atUs ?? 0,
     chosen,
     selected,
@@ -270,6 +275,9 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
             break;
           case 'messages':
             messages.addFrame(frame);
+            break;
+          case 'highlights':
+            highlights.addFrame(frame);
             break;
         }
       });

@@ -2,7 +2,8 @@
  * The state that is stored in the URL's fragment: the view and the node, plus the instant and the speed unless playback is live. A copied URL shows
  * another viewer the same picture, as long as the console retains that instant.
  */
-export const views = ['room', 'clocks', 'elections', 'lock', 'verdicts', 'history', 'lab', 'code'] as const;
+export const views = ['home', 'clocks', 'elections', 'lock', 'code', 'room', 'verdicts', 'history', 'lab'] as const;
+/** `home` is the Overview, and `room` is the Cluster view. */
 export type View = (typeof views)[number];
 
 export interface UrlState {
@@ -19,20 +20,31 @@ export interface UrlState {
   readonly assignment?: string | undefined;
 }
 
+/**
+ * Releases up to 0.2.0 called the Cluster view `overview` or `room`, and made it the default. A URL without a current view name is from that time if it
+ * has a run, a node, an instant or a speed, and it still opens the view that shows those.
+ */
+function viewOf(params: URLSearchParams, details: readonly unknown[]): View {
+  const name = params.get('view') === 'cluster' ? 'room' : params.get('view');
+  return views.find((view) => view === name) ?? (details.some((detail) => detail !== undefined) ? 'room' : 'home');
+}
+
 export function parseUrlState(fragment: string): UrlState {
   const params = new URLSearchParams(fragment.replace(/^#/, ''));
   const number = (name: string): number | undefined => {
     const value = Number(params.get(name) ?? Number.NaN);
     return Number.isFinite(value) && value > 0 ? value : undefined;
   };
-  return {
-    // `overview`, its old name `room` and every unknown name select the Overview. In the code, that view is called `room`.
-    view: views.find((view) => view === params.get('view')) ?? 'room',
+  const details = {
     node: params.get('node') ?? undefined,
     atUs: number('at'),
     speed: number('speed'),
     // A shared URL starts with `#run=`. If it is cut off inside that word, it holds an empty run, which is reported as damaged.
     run: params.get('run') ?? (/^#?ru?$/.test(fragment) ? '' : undefined),
+  };
+  return {
+    view: viewOf(params, Object.values(details)),
+    ...details,
     // `story` is the old name of this parameter.
     lesson: params.get('lesson') ?? params.get('story') ?? undefined,
     assignment: params.get('assignment') ?? undefined,
@@ -40,7 +52,7 @@ export function parseUrlState(fragment: string): UrlState {
 }
 
 export function formatUrlState({ view, node, atUs, speed, run, lesson, assignment }: UrlState): string {
-  const params = new URLSearchParams({ ...(run === undefined ? {} : { run }), view: view === 'room' ? 'overview' : view });
+  const params = new URLSearchParams({ ...(run === undefined ? {} : { run }), view: view === 'room' ? 'cluster' : view });
   if (node !== undefined) params.set('node', node);
   if (atUs !== undefined) params.set('at', `${Math.round(atUs)}`);
   if (speed !== undefined && speed !== 1) params.set('speed', `${speed}`);

@@ -39,3 +39,12 @@ export function describeSetup(
     ...(mutex === null ? [] : [{ part: 'lock', title: titleOf(mutex) }]),
   ];
 }
+
+/** The name and the idea of an algorithm. */
+export function describeRule(name: string | undefined, mode?: string): string {
+  if (name === 'program') return 'Your own program does this.';
+  const rule = findAlgorithm(name)?.rule;
+  return name === undefined || rule === undefined
+    ? ''
+    : `${titleOf(name)}: ${rule}${mode === 'safe' ? ' It first needs the votes of a majority.' : ''}`;
+}

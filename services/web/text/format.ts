@@ -61,3 +61,10 @@ export function formatRoughDuration(us: number): string {
   if (seconds < 10) return `${seconds.toFixed(1)}${gap}s`;
   return seconds < 120 ? `${Math.round(seconds)}${gap}s` : `${Math.round(seconds / 60)}${gap}min`;
 }
+
+/** A duration for a sentence or a label, without needless digits: `0.3 ms`, `980 ms`, `1.5 s`. */
+export function formatShortDuration(us: number): string {
+  if (us >= 999_500) return `${+(us / 1e6).toFixed(us < 1e7 ? 2 : 0)}${gap}s`;
+  return `${+(us / 1_000).toFixed(us < 100 ? 2 : us < 10_000 ? 1 : 0)}${gap}ms`;
+}
+export const formatShortOffset = (us: number): string => `${Math.abs(us) < 5 ? '' : us < 0 ? '−' : '+'}${formatShortDuration(Math.abs(us))}`;

@@ -4,6 +4,7 @@ import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts
 export const berkeley = {
   name: 'berkeley',
   title: 'Berkeley',
+  rule: 'the leader moves all clocks to their average.',
   source: 'R. Gusella and S. Zatti 1989, IEEE TSE 15(7):847-853',
   purposes: { 'berkeley.poll': 'request', 'berkeley.report': 'reply', 'berkeley.adjust': 'announcement' },
   timers: ['berkeley.round', 'berkeley.probe', 'berkeley.gather', 'berkeley.silence'],

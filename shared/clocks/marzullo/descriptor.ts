@@ -5,6 +5,7 @@ import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts
 export const marzullo = {
   name: 'marzullo',
   title: 'Marzullo',
+  rule: 'each node takes the time on which most of its servers agree.',
   source: 'K. Marzullo 1984, thesis, Stanford University',
   purposes: cristian.purposes,
   timers: ['marzullo.survey', 'marzullo.gather', 'marzullo.silence'],

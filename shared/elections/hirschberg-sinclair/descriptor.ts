@@ -10,6 +10,7 @@ import { hirschbergSinclair as createAlgorithm } from './hirschberg-sinclair.ts'
 export const hirschbergSinclair = {
   name: 'hirschberg-sinclair',
   title: 'Hirschberg and Sinclair',
+  rule: 'a node sends PROBE both ways, twice as far each time. Only the highest node’s PROBE goes all the way round.',
   source: 'D. Hirschberg and J. Sinclair 1980, CACM 23(11):627-628',
   purposes: { 'hirschberg-sinclair.probe': 'request', 'hirschberg-sinclair.reply': 'reply', 'hirschberg-sinclair.elected': 'announcement' },
   timers: ['hirschberg-sinclair.lap'],

@@ -10,6 +10,7 @@ import { ring as createAlgorithm } from './ring.ts';
 export const ring = {
   name: 'ring',
   title: 'Ring',
+  rule: 'ELECTION goes round the ring and collects the numbers. COORDINATOR then goes round with the highest.',
   source: "G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form",
   purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
   timers: ['ring.lap'],

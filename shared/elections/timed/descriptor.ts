@@ -9,6 +9,7 @@ import { timed as createAlgorithm } from './timed.ts';
 export const timed = {
   name: 'timed',
   title: 'Timed',
+  rule: 'the node whose random timer ends first sends ELECTION. It wins unless a node answers REFUSE.',
   source: 'R. Gusella and S. Zatti 1986, UCB/CSD-86-275',
   purposes: {
     'timed.election': 'request',

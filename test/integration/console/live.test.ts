@@ -102,6 +102,18 @@ describe('a viewer', () => {
     expect(await viewer.waitForFrame((frame) => frame.type === 'messages' && frame.uptoUs === 300_000)).toMatchObject({ rows: { length: 7 } });
   });
 
+  it('receives the highlights on request: first all, then only the parts that changed', async () => {
+    const viewer = openViewer(served.port);
+    viewer.send({ type: 'auth', token: served.token, highlights: true });
+    const highlights = () => viewer.frames.filter(({ type }) => type === 'highlights');
+    await expect.poll(() => afterTick(() => highlights().length), { interval: 20 }).toBe(1);
+    expect(highlights()[0]).toMatchObject({ election: null, change: { kind: 'started' } });
+    fakeNodes.kmc?.event('election.started', { number: 1, why: 'it knows no leader' });
+    advanceTo(300_000);
+    const { v, seq, type, ...parts } = await viewer.waitForFrame((frame) => frame.type === 'highlights' && frame.election != null);
+    expect(parts).toEqual({ election: expect.objectContaining({ starts: [expect.objectContaining({ node: 1 })] }) });
+  });
+
   it('receives each event once from where it resumes, without clock segments and messages', async () => {
     for (let i = 0; i < 1_200; i += 1) fakeNodes.kmc?.event('clock.status', { n: i });
     const viewer = await admitViewer();

@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsForViewers } from '../../../services/console/monitor/viewer-data.ts';
 import { leadersOf, shownActivityOf } from '../../../services/web/analysis/activity.ts';
-import { lastElectionSpan } from '../../../services/web/analysis/election-span.ts';
 import { statusLineOf } from '../../../services/web/analysis/status-line.ts';
 import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
 import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
@@ -122,7 +121,7 @@ describe('the span of the last election', () => {
     ['ring-678-crashed', 10],
   ])('of %s starts with it, and ends with the last of its %i messages', (scenario, count) => {
     const store = storeInTab(scenario);
-    const { fromUs, toUs } = lastElectionSpan(store, Number.POSITIVE_INFINITY);
+    const { fromUs, toUs } = store.highlights.elections.at(Number.POSITIVE_INFINITY);
     const delivered = store.messages.between(0, 1e9).filter(({ kind, outcome }) => familyOf(kind) === 'election' && outcome === 'received');
     expect(delivered).toHaveLength(count);
     expect([fromUs, toUs]).toEqual([150_000, Math.max(...delivered.map(({ sentUs, delayUs }) => sentUs + delayUs))]);
@@ -130,12 +129,12 @@ describe('the span of the last election', () => {
 
   it('is that of the last one before an instant', () => {
     const store = storeInTab({ nodes: 3, spanS: 4 }, ['1s kill tapmi', '3s restart tapmi']);
-    const secondsOf = (untilUs: number) => Object.values(lastElectionSpan(store, untilUs)).map((us) => Math.floor(us / 1e6));
+    const secondsOf = (untilUs: number) => ['fromUs', 'toUs'].map((end) => Math.floor(store.highlights.elections.at(untilUs)[end] / 1e6));
     expect([2_000_000, 2_900_000, 3_900_000].map(secondsOf)).toEqual([
       [0, 0],
       [2, 2],
       [3, 3],
     ]);
-    expect(lastElectionSpan(store, -1)).toBeUndefined();
+    expect(store.highlights.elections.at(-1)).toBeUndefined();
   });
 });

@@ -1,5 +1,5 @@
 /**
- * The operator's toolbar, shown while the Operate switch is on. It has commands for the leader, the selected node, the links and the algorithms,
+ * The operator's toolbar, shown in the detailed views while the Operate switch is on. It has commands for the leader, the selected node, the links and the algorithms,
  * followed by the active faults.
  */
 import { useSignal } from '@preact/signals';
@@ -15,7 +15,7 @@ import {
   scrambleCommand,
 } from '../../control/commands.ts';
 import { isOperating, openDialog, operatorCapabilities, pendingConfirmation, requestCommand, sendCommand } from '../../control/operator.ts';
-import { store } from '../../state/model.ts';
+import { store, view } from '../../state/model.ts';
 import { isPaused } from '../../text/faults.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { Menu } from '../widgets/menu.tsx';
@@ -49,7 +49,7 @@ export function Operate() {
   const dialog = openDialog.value;
   return (
     <>
-      {isOperating.value && (
+      {isOperating.value && view.value !== 'home' && (
         <section class="operate" aria-label="Operate">
           <button type="button" class="kill-leader" onClick={killLeader} aria-keyshortcuts="k">
             Kill leader <kbd>k</kbd>
@@ -63,7 +63,7 @@ export function Operate() {
           <button type="button" onClick={() => (openDialog.value = { kind: 'algorithms' })}>
             Algorithms
           </button>
-          <Menu label="More">
+          <Menu label="More faults">
             <button type="button" onClick={() => requestCommand(scrambleCommand)} disabled={!store.shown.value?.leader}>
               Scramble clocks
             </button>
@@ -106,14 +106,14 @@ function startElection(): void {
 /** The commands that apply to the selected node in its current state. */
 function NodeCommands({ node, openClockDialog }: { readonly node: string; readonly openClockDialog: () => void }) {
   const duration = useSignal<string>('5s');
-  const view = store.shown.value?.nodes.find(({ name }) => name === node);
+  const shown = store.shown.value?.nodes.find(({ name }) => name === node);
   const isNodePaused = isPaused(store.shown.value, node);
   const resumable = operatorCapabilities.value?.resume !== 'line';
-  if (view === undefined) return null;
+  if (shown === undefined) return null;
   return (
     <fieldset class="chosen" aria-label={`Commands for ${node}`}>
       <strong>{node}</strong>
-      {view.up ? (
+      {shown.up ? (
         <>
           <button type="button" onClick={() => requestCommand(killCommand(node))}>
             Kill
@@ -128,7 +128,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
               </option>
             ))}
           </select>
-          {view.role === 'member' && (
+          {shown.role === 'member' && (
             <button type="button" onClick={() => requestCommand(enterCommand(node))} aria-keyshortcuts="n">
               Enter <kbd>n</kbd>
             </button>

@@ -5,7 +5,6 @@
 import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { Notices } from '../operate/notices.tsx';
-import { FirstVisitHint } from './first-visit-hint.tsx';
 
 /** On a narrower screen the column is below the nodes. The breakpoint must match services/web/styles/overview.css. */
 const wide = matchMedia('(min-width: 1101px)');
@@ -18,12 +17,7 @@ export function AsideNotes() {
     asideCount.value += 1;
     return () => (asideCount.value -= 1);
   }, []);
-  return (
-    <>
-      <FirstVisitHint />
-      {isWide.value && <Notices />}
-    </>
-  );
+  return isWide.value ? <Notices /> : null;
 }
 
 export const FooterNotices = () => (isWide.value && asideCount.value > 0 ? null : <Notices />);

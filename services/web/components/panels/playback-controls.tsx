@@ -2,12 +2,10 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { stepToEvent } from '../../input/actions.ts';
-import { isLessonListOpen } from '../../lessons/progress.ts';
 import { speeds } from '../../playback/playback.ts';
 import { recording } from '../../playback/run-progress.ts';
 import { everyFrame } from '../../state/animation.ts';
-import { isLecture, lessonName, store, utcOffsetMinutes } from '../../state/model.ts';
-import { dashboardUrl } from '../../text/dashboards.ts';
+import { isLecture, store, utcOffsetMinutes } from '../../state/model.ts';
 import * as format from '../../text/format.ts';
 import { Choice } from '../widgets/choice.tsx';
 
@@ -30,36 +28,11 @@ export function PlaybackControls() {
         ›
       </button>
       <Choice label="Speed" options={options} chosen={playback.speed.value} choose={(speed) => playback.setSpeed(speed, performance.now())} />
-      <button type="button" aria-pressed={lessonName.value !== undefined} onClick={() => (isLessonListOpen.value = true)} title="q">
-        Lessons
-      </button>
       <button type="button" class="lecture-switch" aria-pressed={isLecture.value} onClick={() => (isLecture.value = !isLecture.peek())} title="l">
         Lecture
       </button>
-      <Dashboards />
       <PlayheadTime />
     </div>
-  );
-}
-
-/** A link to Grafana, if the cluster has one. */
-function Dashboards() {
-  const hello = store.hello.value;
-  const isLive = store.playback.motion.value === 'live';
-  // Subscribe to the displayed snapshot, which changes with the displayed time.
-  store.shown.value;
-  if (!hello?.grafana) return null;
-  const until = isLive ? undefined : store.shownUs() + hello.wallUs;
-  return (
-    <a
-      class="dashboards"
-      href={dashboardUrl(hello.grafana, until, store.chosen.value)}
-      target="_blank"
-      rel="noopener"
-      title="The same minute in Grafana"
-    >
-      Dashboards
-    </a>
   );
 }
 

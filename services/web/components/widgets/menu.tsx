@@ -4,7 +4,14 @@ import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { placePopover } from './popover.ts';
 
-export function Menu({ label, children }: { readonly label: string; readonly children: ComponentChildren }) {
+interface Props {
+  readonly label: string;
+  /** Whether the panel has the entry of the current page. */
+  readonly isCurrent?: boolean;
+  readonly children: ComponentChildren;
+}
+
+export function Menu({ label, isCurrent = false, children }: Props) {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const panel = useRef<HTMLDivElement>(null);
@@ -14,7 +21,7 @@ export function Menu({ label, children }: { readonly label: string; readonly chi
   });
   return (
     <>
-      <button type="button" class="menu-button" ref={button} popovertarget={id}>
+      <button type="button" class="menu-button" ref={button} popovertarget={id} aria-current={isCurrent || undefined}>
         {label}
       </button>
       <div

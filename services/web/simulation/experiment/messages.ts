@@ -16,16 +16,11 @@ export interface RunRequest {
   readonly untilUs: number;
   readonly eastMinutes: number;
 }
-/** A run that the web UI is about to request, and how far to compute it in advance. */
-export interface Precompute {
-  readonly experiment: Experiment;
-  readonly untilUs: number;
-}
 export type ToWorker =
   /** The worker answers with `ready`. */
   | { readonly is: 'hello' }
-  /** The worker answers with `awake`, and starts to compute `first` before the web UI requests it. */
-  | { readonly is: 'wake'; readonly first?: Precompute }
+  /** The worker answers with `awake`. */
+  | { readonly is: 'wake' }
   /** Tells the worker which time is on the screen. */
   | { readonly is: 'shown'; readonly showUs: number }
   /** The first frames of the run are on the screen. */

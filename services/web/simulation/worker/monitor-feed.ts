@@ -16,7 +16,8 @@ import { delaysOf, electionConfigOf, mutexConfigOf } from '../../../../shared/tu
 import { structureOf } from '../../../../shared/view.ts';
 import { Monitor } from '../../../console/monitor/monitor.ts';
 import type { NodeRecord } from '../../../console/monitor/node-record.ts';
-import { eventsForViewers, splitState } from '../../../console/monitor/viewer-data.ts';
+import { changedHighlights, eventsForViewers, splitState } from '../../../console/monitor/viewer-data.ts';
+import type { Highlights } from '../../../console/protocol/highlights.ts';
 import type { ConsoleEvent, HelloFrame, ServerFrame, SetupView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { WholeHistory } from './whole-history.ts';
 
@@ -60,6 +61,7 @@ export class MonitorFeed {
   /** How far the web UI has been updated: the position in the monitor's history, and the time of the last message. */
   #sentSeq = 0;
   #messagesUs = 0;
+  #sentHighlights: Partial<Highlights> = {};
   #frameCount = 0;
   #lastSummary = '';
 
@@ -145,10 +147,13 @@ export class MonitorFeed {
     this.#sentSeq = next;
     const messages = monitor.messages.after(this.#messagesUs);
     this.#messagesUs = messages?.uptoUs ?? this.#messagesUs;
+    const highlights = changedHighlights(monitor.highlights, this.#sentHighlights);
+    this.#sentHighlights = monitor.highlights;
     return [
       this.#frame(isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: splitState(state).moment }),
       this.#frame({ type: 'events', events: eventsForViewers(events) }),
       ...(messages === undefined ? [] : [this.#frame({ type: 'messages', ...messages })]),
+      ...(highlights === undefined ? [] : [this.#frame({ type: 'highlights', ...highlights })]),
     ];
   }
 

@@ -2,6 +2,7 @@
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
 import { type Experiment, prepareExperiment } from '../experiment/experiment.ts';
+import { homeScenario } from '../experiment/home.ts';
 import type { FromWorker, RunRequest, ToWorker } from '../experiment/messages.ts';
 import { resultOf } from '../experiment/result.ts';
 import type { RunSource } from '../experiment/run-source.ts';
@@ -20,10 +21,10 @@ const drawTimeoutMs = 500;
  */
 const standbyFromUs = 2_000_000;
 
-/** The built-in scenarios, loaded on demand. A custom cluster does not need them. */
-let scenarios: readonly Scenario[] = [];
+/** The other built-in scenarios are loaded on demand. The home page and a custom cluster do not need them. */
+let scenarios: readonly Scenario[] = [homeScenario];
 const loadScenarios = async (): Promise<readonly Scenario[]> => {
-  ({ scenarios } = await import('./on-demand.ts'));
+  scenarios = [homeScenario, ...(await import('./on-demand.ts')).scenarios];
   return scenarios;
 };
 
@@ -59,13 +60,7 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     if (data.run === currentRun) deferred?.resume();
     return;
   }
-  if (data.is === 'wake') {
-    send({ is: 'awake' });
-    const { first } = data;
-    if (first === undefined) return;
-    standby = new StandbyRun(first.experiment, scenarios);
-    return precompute(standby, first.untilUs);
-  }
+  if (data.is === 'wake') return send({ is: 'awake' });
   shownUs = data.showUs;
   if (data.is === 'shown') return advanceStandby();
   const { run } = data;
@@ -78,16 +73,10 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     void import('./on-demand.ts').then(({ Recording }) => withErrorReport(run, () => startRun(data, new Recording(file))));
     return;
   }
-  if (typeof data.experiment.scenario === 'string' && scenarios.length === 0) void loadScenarios().then(() => runExperiment(data));
+  const { scenario } = data.experiment;
+  if (typeof scenario === 'string' && !scenarios.some(({ name }) => name === scenario)) void loadScenarios().then(() => runExperiment(data));
   else runExperiment(data);
 });
-
-/** Computes the start of a run in advance. It stops when the web UI requests a run. */
-function precompute(run: StandbyRun, untilUs: number): void {
-  if (standby !== run) return;
-  const endMs = performance.now() + sliceMs;
-  if (!run.advance(untilUs, () => performance.now() < endMs)) setTimeout(() => precompute(run, untilUs));
-}
 
 /** Defers `then` until the web UI has drawn. Otherwise the web UI would process all further frames before it draws anything. */
 function afterDrawn(run: number, then: () => void): void {

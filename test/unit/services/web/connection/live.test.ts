@@ -68,10 +68,10 @@ describe('the connection to the console', () => {
   it('authenticates first, with the token if there is one', () => {
     const socket = start('abc');
     socket.onopen?.();
-    expect(socket.sent[0]).toEqual({ type: 'auth', token: 'abc' });
+    expect(socket.sent[0]).toEqual({ type: 'auth', token: 'abc', highlights: true });
     const other = start();
     other.onopen?.();
-    expect(other.sent).toEqual([{ type: 'auth' }]);
+    expect(other.sent).toEqual([{ type: 'auth', highlights: true }]);
   });
 
   it('is live from the first state on', () => {

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { type Experiment, type PreparedExperiment, prepareExperiment } from '../../../../../../services/web/simulation/experiment/experiment.ts';
-import { landingExperiment, landingSpeed, landingStartUs, requiredUntilUs } from '../../../../../../services/web/simulation/experiment/landing.ts';
 import { SimulatedCluster } from '../../../../../../services/web/simulation/worker/cluster.ts';
 import { Recording } from '../../../../../../services/web/simulation/worker/recording.ts';
 import { StandbyRun, standbyLagUs } from '../../../../../../services/web/simulation/worker/standby-run.ts';
@@ -97,29 +96,6 @@ describe('an experiment', () => {
   ])('reports the error in %j', (experiment, why) => {
     const found = prepareExperiment(experiment, scenarios);
     expect(found.ok ? '' : found.errors.join()).toContain(why);
-  });
-});
-
-describe('the landing page', () => {
-  const cluster = new SimulatedCluster(prepareExperiment(landingExperiment, []) as PreparedExperiment);
-  const frames: ReturnType<typeof cluster.tick>[number][] = [];
-  while (cluster.uptoUs < landingStartUs + 30e6 * landingSpeed) frames.push(...cluster.tick());
-
-  it('starts with a leader, after a short simulation', () => {
-    const snapshot = frames.findLast((frame) => frame.type === 'tick' && frame.atUs <= landingStartUs);
-    expect(snapshot).toMatchObject({ state: { leader: 'master' } });
-    expect(requiredUntilUs(landingStartUs, landingSpeed)).toBeLessThan(1.1e6);
-  });
-
-  it('shows a message at nearly every instant', () => {
-    let knownUs = landingStartUs;
-    let stillUs = 0;
-    for (const { trueUs, delayUs } of received(cluster.history).toSorted((a, b) => a.trueUs - a.delayUs - (b.trueUs - b.delayUs))) {
-      stillUs = Math.max(stillUs, trueUs - delayUs - knownUs);
-      knownUs = Math.max(knownUs, trueUs);
-    }
-    expect(knownUs).toBeGreaterThan(landingStartUs + 29e6 * landingSpeed);
-    expect(stillUs / landingSpeed).toBeLessThan(200_000);
   });
 });
 

@@ -1,7 +1,8 @@
 /**
- * The Overview of a cluster of real processes: every drawn message is in the history, all numbers are from one instant, and an election can be
+ * The Cluster view of a cluster of real processes: every drawn message is in the history, all numbers are from one instant, and an election can be
  * replayed slowly.
  */
+
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
@@ -12,6 +13,7 @@ import { seriousViolationsOn } from './accessibility.ts';
 import { scriptsLoadedFirst } from './bundle.ts';
 import { type ObservedPage, openPage, startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
+import { showView } from './navigation.ts';
 
 const longTimeout = { timeout: 60_000 };
 let lab: Lab;
@@ -24,7 +26,7 @@ beforeAll(async () => {
   observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, colorScheme: 'dark' });
   ({ page } = observed);
   page.setDefaultTimeout(60_000);
-  await page.goto(lab.url);
+  await page.goto(`${lab.url}&view=cluster`);
   await page.locator('.line.live').waitFor();
   await page.locator('.node.leading', { hasText: 'master' }).waitFor();
   await page.getByRole('button', { name: 'clock messages', pressed: false }).click();
@@ -39,7 +41,7 @@ afterAll(async () => {
 const navigate = (fragment: string) => page.evaluate(`location.hash = ${JSON.stringify(fragment)}`);
 const goLive = () => page.keyboard.press('End');
 const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
-const show = (view: string) => page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: view, exact: true }).click();
+const show = (view: string) => showView(page, view);
 
 /** The messages that the topology draws at this instant. */
 const drawn = () =>
@@ -171,7 +173,7 @@ it('moves the crown when the leader is killed, and replays the election slowly',
   await page.locator('.now .warn', { hasText: 'master is down. sols is the leader.' }).waitFor();
   await show('Elections');
   await page.locator('.moments li', { hasText: 'sols won, term 2' }).getByRole('button').click();
-  await show('Overview');
+  await show('Cluster');
   await page.locator('.line.replay').waitFor();
   await page
     .getByRole('list', { name: 'Messages in transit' })
@@ -195,7 +197,7 @@ describe('axe finds no serious problem, and no view overflows', () => {
   it.each(variants)('at $width x $height, $colorScheme', async ({ width, height, colorScheme }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
-    for (const view of ['Overview', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
+    for (const view of ['Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
       await show(view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
       expect(await seriousViolationsOn(page), view).toEqual([]);
@@ -206,7 +208,7 @@ describe('axe finds no serious problem, and no view overflows', () => {
 
 it('rotates the diagram on a phone: time runs downwards, and a tap moves the playhead', async () => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await show('Overview');
+  await show('Cluster');
   const { width, height } = (await page.locator('.diagram .picture').boundingBox()) ?? { width: 0, height: 0 };
   const shown: string[] = [];
   for (const part of [0.25, 0.5, 0.75]) {

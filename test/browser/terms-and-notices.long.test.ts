@@ -1,4 +1,4 @@
-/** A first visit to a live cluster: the three tips, the terms that explain themselves, the message filter, and the notices. */
+/** The Cluster view of a console: the terms that explain themselves, the message filter, and the notices. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { definitions } from '../../services/web/text/terms.ts';
@@ -15,7 +15,6 @@ beforeAll(async () => {
 afterAll(() => visit?.end());
 
 const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
-const tip = (text: string) => page.locator('.hint', { hasText: text }).waitFor();
 const shownFamilies = () => page.locator('.families [aria-pressed="true"]').allTextContents();
 
 it('explains a term on hover and on focus, until Esc', async () => {
@@ -33,10 +32,7 @@ it('explains a term on hover and on focus, until Esc', async () => {
   await tooltip.waitFor({ state: 'detached' });
 });
 
-it('leads through three tips to an election that fills the diagram', async () => {
-  await tip('These are the clocks');
-  await press('Next tip');
-  await tip('Switch on “Operate”');
+it('reports a kill beside the nodes, and zooms to its election', async () => {
   await page.getByRole('switch', { name: 'Operate' }).click();
   await page.getByRole('button', { name: /^Kill leader/ }).click();
   const notice = await page.locator('.toasts li', { hasText: 'master was killed' }).boundingBox();
@@ -44,12 +40,9 @@ it('leads through three tips to an election that fills the diagram', async () =>
   expect(notice.x).toBeGreaterThan(topology.x + topology.width);
   expect(notice.y + notice.height).toBeLessThan(diagram.y);
   await page.locator('.fact.leader', { hasText: 'sols' }).waitFor();
-  await press('Next tip');
-  await tip('Watch the election');
   await press('Zoom to the last election');
   await page.locator('.line.paused').waitFor();
   expect(await shownFamilies()).toEqual(['election']);
-  await press('Done');
   await page.keyboard.press('End');
   await expect.poll(shownFamilies).toEqual(['election', 'lock', 'ledger']);
 });
@@ -63,7 +56,7 @@ it('has one message filter for each view', async () => {
     .waitFor({ state: 'attached' });
   await visit.show('Lock');
   await expect.poll(shownFamilies).toEqual(['lock']);
-  await visit.show('Overview');
+  await visit.show('Cluster');
   await expect.poll(shownFamilies).toEqual(['clock', 'election', 'lock', 'ledger']);
 });
 
@@ -73,15 +66,9 @@ it('removes an error by itself, and retains it in the log', async () => {
   const error = page.locator('.toasts li', { hasText: 'refused for the test' });
   await error.waitFor();
   await error.waitFor({ state: 'detached' });
-  await press('More');
+  await press('More faults');
   await page.locator('.notice-log li', { hasText: 'refused for the test' }).waitFor();
   expect(await seriousViolationsOn(page)).toEqual([]);
   await press('Links');
   await page.getByRole('dialog').waitFor();
-});
-
-it('shows no tip on the next visit', async () => {
-  await page.reload();
-  await page.locator('.node .crown').waitFor();
-  expect(await page.locator('.hint').count()).toBe(0);
 });

@@ -1,0 +1,72 @@
+/** Records the last time that the clocks came together. */
+import { type ClockSample, type ConvergenceView, maxAgreeingSpreadUs, spreadOf } from '../protocol/highlights.ts';
+import type { ConsoleEvent } from '../protocol/live-frames.ts';
+import type { Snapshot } from './snapshot.ts';
+
+/** Recording ends when the clocks have agreed for this long. */
+const settledUs = 3_000_000;
+/** Clocks that do not come together are recorded for this long. */
+const maxRecordingUs = 120_000_000;
+/** The steps of one scramble reach the nodes within this time. */
+const sameJumpUs = 1_000_000;
+/** A clock must move by this part of the largest spread to get a new sample. That is about one pixel. */
+const resolution = 1 / 250;
+const minResolutionUs = 200;
+/** Limits the size of a frame. */
+const maxValues = 4_000;
+
+export class ConvergenceRecorder {
+  /** A new object after each change. */
+  view: ConvergenceView | null = null;
+  #previous: ClockSample | undefined;
+  #peakUs = 0;
+  /** The injected steps of clocks that no snapshot has shown yet. */
+  #steps: readonly { readonly node: number; readonly atUs: number }[] = [];
+
+  addEvent({ kind, fault, node, trueUs }: ConsoleEvent): void {
+    if (kind === 'clock.fault' && fault === 'step') this.#steps = [...this.#steps, { node, atUs: trueUs }];
+  }
+
+  addSnapshot({ atUs, state: { nodes } }: Snapshot): void {
+    const errorsUs = nodes.map(({ role, clock: { errorUs } }) => (role === 'ledger' || errorUs === null ? null : Math.round(errorUs)));
+    const previous = this.#previous;
+    if (atUs <= (previous?.atUs ?? 0) || errorsUs.every((us) => us === null)) return;
+    const sample = { atUs, errorsUs };
+    const stepped = this.#steps.filter((step) => step.atUs <= atUs).map(({ node }) => node);
+    const returned = nodes.filter((_, i) => errorsUs[i] !== null && previous?.errorsUs[i] === null).map(({ id }) => id);
+    this.#steps = this.#steps.filter((step) => step.atUs > atUs);
+    this.#previous = sample;
+
+    const { view } = this;
+    const isApart = spreadOf(errorsUs) > maxAgreeingSpreadUs;
+    const isSettled = view?.togetherUs != null && atUs - view.togetherUs > settledUs;
+    if (view === null || previous === undefined) this.#begin('start', [], sample);
+    else if (isApart && stepped.length > 0) {
+      const same = view.cause === 'jump' && atUs - view.fromUs < sameJumpUs ? view : undefined;
+      this.#begin('jump', [...new Set([...(same?.nodes ?? []), ...stepped])], sample, same?.fromUs);
+    } else if (!isSettled) {
+      this.#peakUs = Math.max(this.#peakUs, spreadOf(errorsUs));
+      const togetherUs = isApart ? null : (view.togetherUs ?? atUs);
+      const samples = this.#withSample(view, previous, sample);
+      if (togetherUs !== view.togetherUs || samples !== view.samples) this.view = { ...view, togetherUs, samples };
+    } else if (isApart && returned.length > 0 && spreadOf(previous.errorsUs) <= maxAgreeingSpreadUs) this.#begin('restart', returned, sample);
+  }
+
+  #begin(cause: ConvergenceView['cause'], nodes: readonly number[], sample: ClockSample, fromUs = sample.atUs): void {
+    this.#peakUs = spreadOf(sample.errorsUs);
+    this.view = { fromUs, cause, nodes, togetherUs: this.#peakUs > maxAgreeingSpreadUs ? null : sample.atUs, samples: [sample] };
+  }
+
+  /** Adds the sample if a clock has moved. If a clock has moved far, the sample before is added too, so that a step is not drawn as a slope. */
+  #withSample({ fromUs, samples }: ConvergenceView, previous: ClockSample, sample: ClockSample): readonly ClockSample[] {
+    const last = samples.at(-1) ?? sample;
+    const resolutionUs = Math.max(minResolutionUs, this.#peakUs * resolution);
+    const movesBy = (limitUs: number): boolean =>
+      sample.errorsUs.some((us, i) =>
+        us === null || last.errorsUs[i] == null ? us !== last.errorsUs[i] : Math.abs(us - last.errorsUs[i]) > limitUs,
+      );
+    const isFull = sample.atUs - fromUs > maxRecordingUs || samples.length * sample.errorsUs.length > maxValues;
+    if (isFull || !movesBy(resolutionUs)) return samples;
+    return last !== previous && movesBy(2 * resolutionUs) ? [...samples, previous, sample] : [...samples, sample];
+  }
+}

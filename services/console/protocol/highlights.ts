@@ -1,0 +1,85 @@
+/**
+ * The highlights of a run: the last time that the clocks came together, the last election and the last change of the cluster. The console retains them
+ * for as long as they are the last, so the Overview can show them to a viewer who comes late. Times are in microseconds of true time.
+ */
+import type { MessageRowOutcome } from './message-outcomes.ts';
+
+/** The clocks count as agreeing if no two differ by more than this. */
+export const maxAgreeingSpreadUs = 50_000;
+
+/** The largest difference between the known values, or 0. */
+export function spreadOf(errorsUs: readonly (number | null)[]): number {
+  const known = errorsUs.filter((us) => us !== null);
+  return known.length === 0 ? 0 : Math.max(...known) - Math.min(...known);
+}
+
+export interface ClockSample {
+  readonly atUs: number;
+  /** The error of each clock, in the order of `cluster`. It is `null` for the ledger and for a node that is down. */
+  readonly errorsUs: readonly (number | null)[];
+}
+
+/** The clocks from the moment at which they were apart. */
+export interface ConvergenceView {
+  readonly fromUs: number;
+  /** `start` is the console's first snapshot. `jump` is an injected step of clocks, such as a scramble. `restart` brought back a node's own error. */
+  readonly cause: 'start' | 'jump' | 'restart';
+  /** The nodes that jumped or restarted. */
+  readonly nodes: readonly number[];
+  /** Since when the clocks have agreed; `null` if they do not agree yet. */
+  readonly togetherUs: number | null;
+  /** Only the corners of the curves. After the last sample, no clock moved visibly until the clocks agreed. */
+  readonly samples: readonly ClockSample[];
+}
+
+export interface ElectionMessage {
+  readonly kind: string;
+  readonly from: number;
+  readonly to: number;
+  readonly sentUs: number;
+  readonly delayUs: number;
+  readonly outcome: MessageRowOutcome;
+}
+
+export interface ElectionStart {
+  readonly node: number;
+  readonly atUs: number;
+  /** As in the event `election.started`. */
+  readonly why: string;
+  /** Present if the node started because it suspected its leader. */
+  readonly suspicion?: { readonly atUs: number; readonly why: string };
+}
+
+/** The steps of one election, from its first start to the arrival of its last message. */
+export interface ElectionSteps {
+  readonly fromUs: number;
+  readonly toUs: number;
+  /** The algorithm that ran at that time. */
+  readonly algorithm: string;
+  readonly mode: string;
+  readonly starts: readonly ElectionStart[];
+  /** Each time that a member accepted a leader, which is itself if it won. */
+  readonly results: readonly { readonly node: number; readonly leader: number; readonly atUs: number }[];
+  /** The periods in which members were down. `null` is a time long before, or after, the election. */
+  readonly absences: readonly { readonly node: number; readonly fromUs: number | null; readonly toUs: number | null; readonly isCrash: boolean }[];
+  /** In order of sending. Of a very long election, these are only the first of `messageCount`. */
+  readonly messages: readonly ElectionMessage[];
+  readonly messageCount: number;
+}
+
+export interface ChangeView {
+  readonly fromUs: number;
+  /** A `silent` node keeps its connections but reports nothing, as a paused process does. */
+  readonly kind: 'crashed' | 'silent' | 'started' | 'restarted' | 'resumed' | 'partitioned' | 'healed';
+  readonly nodes: readonly number[];
+}
+
+export interface Highlights {
+  readonly convergence: ConvergenceView | null;
+  readonly election: ElectionSteps | null;
+  readonly change: ChangeView | null;
+  /** The failure detector's shortest time-out; `null` if the cluster holds no elections. */
+  readonly timeoutUs: number | null;
+  /** The members whose reports are overdue, with the time of their last one. The state shows them as down only a second later. */
+  readonly overdue: readonly { readonly node: number; readonly sinceUs: number }[];
+}

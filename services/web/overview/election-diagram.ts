@@ -1,0 +1,118 @@
+/** Turns the steps of an election into a textbook diagram and its sentences. It knows no algorithm, so it works for a user's program too. */
+import type { Step } from '../../../shared/diagram/in-groups.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
+import { parseProgramName } from '../../../shared/model/message-names.ts';
+import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../console/protocol/highlights.ts';
+import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { formatShortDuration } from '../text/format.ts';
+import { formatNames } from '../text/nodes.ts';
+
+type NameOf = (id: number) => string;
+
+/** A node's step and the message that caused it are recorded within this time. */
+const sameStepUs = 1_000;
+/** A shorter pause is not marked as a wait. */
+const minWaitUs = 20_000;
+const maxNameLength = 14;
+
+/** `ELECTION` for a built-in message, and the user's own spelling for a program's. */
+function messageNameOf(kind: string): string {
+  const name = parseProgramName(kind)?.type ?? kind.slice(kind.indexOf('.') + 1).toUpperCase();
+  return name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
+}
+
+/** Leaves out what happens after `atUs`. A simulated run is computed in advance, so its whole election is known from the start. */
+export const electionUpTo = (election: ElectionSteps, atUs: number): ElectionSteps =>
+  atUs >= election.toUs
+    ? election
+    : {
+        ...election,
+        starts: election.starts.filter((start) => start.atUs <= atUs),
+        results: election.results.filter((result) => result.atUs <= atUs),
+        messages: election.messages.filter(({ sentUs }) => sentUs <= atUs),
+      };
+
+/** The nodes that believe at the end that they have won. A partition can give two. */
+export const winnersOf = ({ results }: ElectionSteps): ElectionSteps['results'] =>
+  results.filter((result, i) => result.node === result.leader && results.findLastIndex(({ node }) => node === result.node) === i);
+
+/** Whether a message arrived at the node, or turned out to be undeliverable, in its step at `atUs`. */
+const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atUs: number): boolean =>
+  messages.some(
+    ({ from, to, sentUs, delayUs, outcome }) =>
+      (outcome === 'received' ? to : outcome === 'unanswered' ? from : undefined) === node && Math.abs(atUs - sentUs - delayUs) < sameStepUs,
+  );
+
+function causeOf({ why, suspicion }: ElectionStart): string {
+  if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
+  return why.includes('no leader') ? 'no leader' : why.includes('lower') ? 'lower leader' : 'begins';
+}
+
+/** A node that sends or wins without a cause at that instant has waited for a timer. */
+function waitsOf({ messages, results, starts, algorithm }: ElectionSteps, causes: readonly Mark[]): readonly Mark[] {
+  const actions = [
+    ...messages.map(({ from, sentUs }) => ({ node: from, atUs: sentUs })),
+    ...results.filter(({ node, leader }) => node === leader),
+  ].toSorted((a, b) => a.atUs - b.atUs);
+  const reply = Object.entries(findAlgorithm(algorithm)?.purposes ?? {}).find(([, purpose]) => purpose === 'reply')?.[0];
+  return actions.flatMap(({ node, atUs }, i): readonly Mark[] => {
+    const isRepeat = actions.some((other, j) => j < i && other.node === node && atUs - other.atUs < sameStepUs);
+    const hasCause = causes.some((mark) => mark.node === node && Math.abs(atUs - mark.atUs) < sameStepUs);
+    if (isRepeat || hasCause || reactsToMessage(messages, node, atUs)) return [];
+    const sent = messages.filter(({ from, sentUs }) => from === node && sentUs < atUs - sameStepUs);
+    // The timer was most likely set with the node's last request. The purposes of a program's messages are unknown.
+    const request =
+      sent.findLast(({ kind }) => purposeOf(kind) === 'request') ?? sent.findLast(({ outcome }) => outcome !== 'received') ?? sent.at(-1);
+    const start = starts.findLast((one) => one.node === node && one.atUs <= atUs);
+    const sinceUs = request?.sentUs ?? start?.suspicion?.atUs ?? start?.atUs ?? atUs;
+    if (atUs - sinceUs < minWaitUs) return [];
+    const isAnswered = messages.some(({ kind, to, sentUs }) => kind === reply && to === node && sentUs > sinceUs && sentUs < atUs);
+    const missing = reply === undefined || request === undefined || isAnswered ? '' : `: no ${messageNameOf(reply)}`;
+    return [{ node, atUs, kind: 'wait', text: `waits ${formatShortDuration(atUs - sinceUs)}${missing}` }];
+  });
+}
+
+export function electionDiagramOf(election: ElectionSteps, lanes: readonly Lane[], nameOf: NameOf): StepDiagram {
+  const { messages, starts, absences } = election;
+  const causes = starts
+    .filter(({ node, atUs }) => !reactsToMessage(messages, node, atUs))
+    .map((start): Mark => ({ node: start.node, atUs: start.suspicion?.atUs ?? start.atUs, kind: 'step', text: causeOf(start) }));
+  const presence = absences.flatMap(({ node, fromUs, toUs, isCrash }): readonly Mark[] => [
+    ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: isCrash ? 'crash' : 'silent' } as const]),
+    ...(toUs === null ? [] : [{ node, atUs: toUs, kind: 'step', text: 'starts' } as const]),
+  ]);
+  const arrows = messages.map(({ kind, from, to, sentUs, delayUs, outcome }): Arrow => {
+    return { from, to, sentUs, endUs: sentUs + delayUs, label: messageNameOf(kind), outcome: outcome === 'received' ? 'received' : 'lost' };
+  });
+  const bars: readonly Bar[] = [
+    ...absences.map(({ node, fromUs, toUs }): Bar => {
+      const text = toUs === null ? 'down' : '';
+      return { node, kind: 'down', fromUs: fromUs ?? Number.NEGATIVE_INFINITY, untilUs: toUs ?? undefined, text };
+    }),
+    ...winnersOf(election).map(({ node, atUs }): Bar => ({ node, kind: 'leads', fromUs: atUs, text: `${nameOf(node)} wins` })),
+  ];
+  return { lanes, arrows, marks: [...presence, ...causes, ...waitsOf(election, causes)], bars };
+}
+
+/** The predicates for one node and for several, by the text of their mark. */
+const markPhrases: Readonly<Record<string, readonly [one: string, several: string]>> = {
+  crash: ['crashes', 'crash'],
+  silent: ['stops answering', 'stop answering'],
+  starts: ['starts', 'start'],
+  'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
+  'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
+  'no leader': ['knows no leader', 'know no leader'],
+  'lower leader': ['has a higher number than the leader', 'have a higher number than the leader'],
+  begins: ['begins an election', 'begin an election'],
+};
+
+/** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
+export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): string {
+  const namesOf = (ids: readonly number[]): readonly string[] => [...new Set(ids.toSorted((a, b) => a - b))].map(nameOf);
+  const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node));
+  const isOne = subjects.length === 1;
+  if (kind !== 'send') return `${formatNames(subjects)} ${markPhrases[label]?.[isOne ? 0 : 1] ?? (isOne ? label : label.replace(/^waits/, 'wait'))}.`;
+  const unreached = namesOf(arrows.filter(({ outcome }) => outcome !== 'received').map(({ to }) => to));
+  const sentence = `${formatNames(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${formatNames(namesOf(arrows.map(({ to }) => to)))}.`;
+  return unreached.length === 0 ? sentence : `${sentence} It does not reach ${formatNames(unreached)}.`;
+}

@@ -1,0 +1,86 @@
+/** The Overview: three pictures, and one line each for the lock and the verdicts. */
+import type { ComponentChildren } from 'preact';
+import { Notices } from '../components/operate/notices.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
+import { simulatorApi } from '../connection/api.ts';
+import { operatorCapabilities } from '../control/operator.ts';
+import { recording } from '../playback/run-progress.ts';
+import { openView, store } from '../state/model.ts';
+import { isSimulated } from '../state/simulated.ts';
+import { shellCommandFor } from '../text/commands.ts';
+import { ClockPicture } from './clocks.tsx';
+import { LastElection } from './last-election.tsx';
+import { LeaderPicture } from './leader.tsx';
+import { hasRunEnded, resumePlayback, watchingNoteId } from './picture.tsx';
+import { lockLineOf, verdictLineOf } from './summary-lines.ts';
+
+export const Overview = () => (
+  <div class="overview">
+    <Note />
+    <ClockPicture />
+    <LeaderPicture />
+    <LastElection />
+    <Summary />
+  </div>
+);
+
+/** Says why the pictures do not move, why the buttons are off, or that the cluster is simulated. */
+function Note() {
+  const { motion, speed } = store.playback;
+  const hello = store.hello.value;
+  const note = (text: ComponentChildren, button?: readonly [string, () => unknown]) => (
+    <p class="overview-note" id={watchingNoteId}>
+      <span>{text}</span>
+      {button && (
+        <button type="button" onClick={button[1]}>
+          {button[0]}
+        </button>
+      )}
+    </p>
+  );
+  if (store.connection.value.is === 'reconnecting') return note('The connection to the console is lost. This is the last known state.');
+  if (recording.value !== undefined)
+    return note(
+      'This is a recorded run. It cannot be changed, so the buttons are off.',
+      motion.value === 'still' ? ['Play', resumePlayback] : undefined,
+    );
+  if (hasRunEnded()) return note('The simulated run has ended, so the buttons are off.', ['Start again', () => simulatorApi.restart?.()]);
+  if (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated))
+    return note(motion.value === 'still' ? 'Playback is paused.' : 'This is a replay.', [
+      isSimulated ? 'Play at normal speed' : 'Go live',
+      resumePlayback,
+    ]);
+  if (isSimulated) return note('This cluster is simulated in your browser. Its nodes synchronise their clocks, elect a leader and share a lock.');
+  if (operatorCapabilities.value !== null) return null;
+  const leader = store.shown.value?.leader;
+  return note(
+    <>
+      The buttons are off, because this page has no token. To use them, open the URL with <code>#token=</code> that the terminal printed.
+      {leader && (
+        <>
+          {' '}
+          Or type <code>{shellCommandFor(hello, 'kill', leader)}</code>
+        </>
+      )}
+    </>,
+  );
+}
+
+function Summary() {
+  const state = store.shown.value;
+  if (state === undefined) return null;
+  const [lock, verdicts] = [lockLineOf(state), verdictLineOf(state)];
+  const Icon = statusIcons[verdicts.tone];
+  return (
+    <div class="summary-lines">
+      <p class={lock.tone}>{lock.text}</p>
+      <Notices />
+      <p class={verdicts.tone}>
+        <Icon />
+        <button type="button" onClick={() => openView('verdicts')}>
+          {verdicts.text}
+        </button>
+      </p>
+    </div>
+  );
+}

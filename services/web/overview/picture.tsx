@@ -1,0 +1,85 @@
+/** What the three pictures of the Overview share: their frame, their button, and the instant that they show. */
+import type { ComponentChildren } from 'preact';
+import type { OperatorCommand } from '../control/commands.ts';
+import { operatorCapabilities, requestCommand } from '../control/operator.ts';
+import { runProgress } from '../playback/run-progress.ts';
+import { store } from '../state/model.ts';
+import { isSimulated } from '../state/simulated.ts';
+import { usePlayhead } from '../state/use-playhead.ts';
+import { formatRoughDuration } from '../text/format.ts';
+import './overview.css';
+
+interface Props {
+  readonly name: 'clocks' | 'leader' | 'election';
+  readonly title: ComponentChildren;
+  readonly sentence?: ComponentChildren;
+  readonly button?: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+export const Picture = ({ name, title, sentence, button, children }: Props) => (
+  <section class={`panel picture picture-${name}`} aria-labelledby={`picture-${name}`}>
+    <h2 id={`picture-${name}`}>{title}</h2>
+    {button}
+    <p class="soft">{sentence}</p>
+    {children}
+  </section>
+);
+
+/** Returns the playhead's instant. The component renders again whenever the displayed state changes, or the playhead jumps. */
+export function useCoarseInstant(): number {
+  store.shown.value;
+  store.playback.moved.value;
+  // The displayed state stays the same while a paused node holds back the snapshots.
+  usePlayhead((atUs) => Math.floor((atUs - store.shownUs()) / 1e6), []);
+  return Math.max(store.playback.at(performance.now()), store.shownUs());
+}
+
+export const formatAge = (us: number): string => (us < 1e6 ? 'just now' : `${formatRoughDuration(us).replace(/\.\d/, '')} ago`);
+
+/** Whether a simulated run has been played to its end. */
+export const hasRunEnded = (): boolean =>
+  isSimulated && store.playback.motion.value === 'still' && runProgress.isOver && store.playback.at(performance.now()) >= runProgress.uptoUs;
+
+/** Plays at normal speed. A live cluster is shown as it is now, and a simulated run continues from the playhead. */
+export function resumePlayback(): void {
+  const { playback } = store;
+  playback.setSpeed(1, performance.now());
+  if (!isSimulated) playback.toLive();
+  else if (playback.motion.peek() === 'still') playback.toggle(performance.now());
+}
+
+/** The element that says why the user cannot send commands. */
+export const watchingNoteId = 'watching-note';
+
+interface ButtonProps {
+  /** Without a command, the button is off, and `whyOff` gives the reason. */
+  readonly commands: readonly OperatorCommand[];
+  readonly whyOff?: string;
+  readonly label?: string;
+  readonly children: ComponentChildren;
+}
+
+/** A button that acts on the cluster. It keeps the keyboard focus when it goes off. The picture shows its result, so only an error gets a notice. */
+export function CommandButton({ commands, whyOff, label, children }: ButtonProps) {
+  const isWatching = operatorCapabilities.value === null || hasRunEnded();
+  const isOff = isWatching || commands.length === 0;
+  const onClick = (): void => {
+    if (isOff) return;
+    resumePlayback();
+    for (const command of commands) requestCommand(command, { reportsSuccess: false });
+  };
+  return (
+    <button
+      type="button"
+      class="command"
+      aria-label={label}
+      aria-disabled={isOff}
+      aria-describedby={isWatching ? watchingNoteId : undefined}
+      title={isOff && !isWatching ? whyOff : undefined}
+      onClick={onClick}
+    >
+      {children}
+    </button>
+  );
+}

@@ -1,0 +1,37 @@
+/** The run on the site's home page: the default cluster of `docker compose up`. */
+import { uniformDelay } from '../../../../shared/faults/delay.ts';
+import { nodeId } from '../../../../shared/protocol.ts';
+import { defaultNodes } from '../../../../shared/scenario/default-cluster.ts';
+import type { Scenario } from '../../../../shared/scenario/scenario.ts';
+import { milliseconds, ppm, seconds } from '../../../../shared/time.ts';
+import type { Experiment } from './experiment.ts';
+
+/** Shared URLs name this scenario, so a change here changes their runs. */
+export const homeScenario: Scenario = {
+  name: 'default-cluster',
+  title: 'The cluster of docker compose up, without faults.',
+  seed: 1,
+  nodes: defaultNodes.map(({ id, name, role, offsetMs, driftPpm }) => ({
+    id: nodeId(id),
+    name,
+    role,
+    offset: milliseconds(offsetMs),
+    drift: ppm(driftPpm),
+  })),
+  clock: 'berkeley',
+  election: {},
+  mutex: { workload: { think: seconds(2), shortest: milliseconds(50), longest: milliseconds(200) } },
+  delay: uniformDelay(milliseconds(2), milliseconds(8)),
+  loss: 0,
+  // The first correction waits, so that a visitor sees the clocks apart.
+  tuning: { berkeley: { settle: seconds(3), firstRound: 'mean' }, cristian: { settle: seconds(3.5) } },
+  span: seconds(120),
+  timeline: [],
+  expectations: [],
+};
+
+export const homeExperiment: Experiment = { scenario: homeScenario.name, edits: [] };
+
+/** Whether an experiment is the home page's, apart from the visitor's faults. */
+export const isHomeRun = ({ scenario, seed, instead }: Experiment): boolean =>
+  scenario === homeScenario.name && seed === undefined && instead === undefined;

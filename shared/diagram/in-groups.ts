@@ -1,0 +1,149 @@
+/**
+ * Lays out a step diagram one group of messages after another, as a textbook draws an election. When several nodes start at once, their messages cross
+ * and cannot be followed. Here each message arrives within its step. A step still comes after every message that its sender had received.
+ */
+import { waitWidthOf } from './draw.ts';
+import { textWidth } from './labels.ts';
+import type { Arrow, Extent, Layout, Mark, StepDiagram } from './types.ts';
+
+/** Messages with one label, or marks with one text. */
+export interface Step {
+  readonly kind: 'send' | Mark['kind'];
+  readonly label: string;
+  readonly arrows: Arrow[];
+  readonly marks: Mark[];
+}
+
+/** A node's messages with one label count as one broadcast if it sent them within this time. */
+const broadcastUs = 1_000;
+/** In pixels. */
+const stepWidths = { min: 14, max: 150 };
+/** Steps and headings shrink to this part of their size if the diagram then needs no scrolling. */
+const minScale = 0.8;
+
+type Item = Pick<Step, 'kind' | 'label' | 'arrows' | 'marks'> & { readonly node: number; readonly atUs: number };
+
+function itemsOf({ arrows, marks }: StepDiagram): readonly Item[] {
+  const broadcasts: Item[] = [];
+  for (const arrow of arrows.toSorted((a, b) => a.sentUs - b.sentUs)) {
+    const last = broadcasts.findLast(({ node }) => node === arrow.from);
+    if (last?.label === arrow.label && arrow.sentUs - last.atUs < broadcastUs && last.arrows.every(({ to }) => to !== arrow.to))
+      last.arrows.push(arrow);
+    else broadcasts.push({ kind: 'send', label: arrow.label, arrows: [arrow], marks: [], node: arrow.from, atUs: arrow.sentUs });
+  }
+  const markItems = marks.map((mark): Item => ({ kind: mark.kind, label: mark.text, arrows: [], marks: [mark], node: mark.node, atUs: mark.atUs }));
+  return [...markItems, ...broadcasts].toSorted((a, b) => a.atUs - b.atUs);
+}
+
+/** Unless `mayCross` is set, the arrows of a step lie side by side, or form one fan. */
+export function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly Step[] {
+  const rows = new Map(diagram.lanes.map(({ id }, row) => [id, row]));
+  const rowsOf = ({ from, to }: Arrow): readonly number[] => [rows.get(from) ?? 0, rows.get(to) ?? 0];
+  const areApart = (a: Arrow, b: Arrow): boolean =>
+    Math.max(...rowsOf(a)) <= Math.min(...rowsOf(b)) || Math.max(...rowsOf(b)) <= Math.min(...rowsOf(a));
+  function fits(item: Item, step: Step): boolean {
+    if (step.kind !== item.kind || step.label !== item.label || step.marks.some(({ node }) => node === item.node)) return false;
+    if (item.arrows.some((a) => step.arrows.some((b) => a.from === b.from && a.to === b.to))) return false;
+    const all = [...step.arrows, ...item.arrows];
+    const isFan = (end: 'from' | 'to'): boolean => all.every((arrow) => arrow[end] === all[0]?.[end]);
+    return mayCross || isFan('from') || isFan('to') || item.arrows.every((a) => step.arrows.every((b) => areApart(a, b)));
+  }
+
+  const steps: Step[] = [];
+  /** Nothing moves to before a crash or a wait. */
+  let barrier = -1;
+  for (const item of itemsOf(diagram)) {
+    const { kind, label, node, atUs } = item;
+    const isCause = (step: Step): boolean =>
+      step.arrows.some(({ from, to, endUs, outcome }) =>
+        from === node ? step.label !== label : to === node && outcome === 'received' && endUs <= atUs,
+      ) || step.marks.some((mark) => mark.node === node);
+    const isBarrier = kind === 'crash' || kind === 'wait';
+    const after = Math.max(steps.findLastIndex(isCause), isBarrier ? steps.length - 2 : barrier);
+    const step = steps.find((other, index) => index > after && fits(item, other));
+    if (step === undefined) steps.push({ kind, label, arrows: [...item.arrows], marks: [...item.marks] });
+    else {
+      step.arrows.push(...item.arrows);
+      step.marks.push(...item.marks);
+    }
+    if (isBarrier) barrier = steps.length - 1;
+  }
+  return steps;
+}
+
+/** Returns the runs of neighbouring steps with one label. A run has one heading. */
+function runsOf(steps: readonly Step[]): readonly (readonly [Step, ...Step[]])[] {
+  const runs: [Step, ...Step[]][] = [];
+  for (const step of steps) {
+    const last = runs.at(-1);
+    if (last?.[0].label === step.label && step.kind !== 'wait') last.push(step);
+    else runs.push([step]);
+  }
+  return runs;
+}
+
+/** The width that each step needs for its heading or its text, and then the width that the texts of the bars need at the end. */
+function minWidthsOf(steps: readonly Step[], { bars }: StepDiagram, fontSize: number): readonly number[] {
+  const widths = runsOf(steps).flatMap((run) => {
+    const [{ kind, label }] = run;
+    const width = kind === 'wait' ? waitWidthOf(label, fontSize) : textWidth(label, fontSize) + 6;
+    return run.map(() => Math.max(stepWidths.min, width / run.length));
+  });
+  return [...widths, Math.max(10, ...bars.map(({ text = '' }) => textWidth(text, fontSize) + 10))];
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+
+/** Returns the steps without crossing arrows if those fit into `width`. */
+export function stepsFor(diagram: StepDiagram, width: number, fontSize: number): readonly Step[] {
+  const steps = groupSteps(diagram, false);
+  return sum(minWidthsOf(steps, diagram, fontSize)) <= width ? steps : groupSteps(diagram, true);
+}
+
+/** The layout fills `width` if it can. It has only the first `count` steps, at the positions that they have in the whole diagram. */
+export function layOutInGroups(diagram: StepDiagram, steps: readonly Step[], width: number, fontSize: number, count = steps.length): Layout {
+  const needed = minWidthsOf(steps, diagram, fontSize);
+  const scale = sum(needed) * minScale > width ? 1 : Math.min(1, width / sum(needed));
+  const minWidths = needed.map((one) => one * scale);
+  const widthsFor = (even: number): readonly number[] => minWidths.map((min, i) => (steps[i]?.kind === 'send' ? Math.max(min, even * scale) : min));
+  let even = stepWidths.max;
+  while (even > stepWidths.min && sum(widthsFor(even)) > width) even -= 1;
+  const widths = widthsFor(even);
+  const endX = Math.max(width, Math.floor(sum(widths)));
+  const extents = steps.map((_, i): Extent => ({ fromX: sum(widths.slice(0, i)) + 3, toX: sum(widths.slice(0, i + 1)) - 3 }));
+  const extentOf = (step: Step): Extent => extents[steps.indexOf(step)] as Extent;
+  const middleOf = (step: Step): number => (extentOf(step).fromX + extentOf(step).toX) / 2;
+  const shown = steps.slice(0, count);
+  const shownX = count < steps.length ? sum(widths.slice(0, count)) : endX;
+
+  /** The position of a node's first step from this time on. If there is none, the position after the last step that involves the node. */
+  function xAt(node: number, atUs: number): number {
+    if (atUs === Number.NEGATIVE_INFINITY) return 0;
+    const next = steps.find(
+      ({ arrows, marks }) =>
+        arrows.some(({ from, sentUs }) => from === node && sentUs >= atUs) ||
+        marks.some((mark) => mark.node === node && mark.atUs >= atUs && mark.kind !== 'wait'),
+    );
+    if (next !== undefined) return next.kind === 'send' ? extentOf(next).fromX : middleOf(next);
+    const last = steps.findLast(
+      ({ arrows, marks }) => arrows.some(({ from, to }) => from === node || to === node) || marks.some((mark) => mark.node === node),
+    );
+    return last === undefined ? 0 : extentOf(last).toX;
+  }
+
+  return {
+    lanes: diagram.lanes,
+    width: endX,
+    headingSize: fontSize * scale,
+    arrows: shown.flatMap((step) => step.arrows.map((arrow) => ({ ...arrow, ...extentOf(step), label: '' }))),
+    marks: shown.flatMap((step) => step.marks.map((mark) => ({ ...mark, x: middleOf(step), text: step.kind === 'wait' ? mark.text : '' }))),
+    bars: diagram.bars.flatMap((bar) => {
+      const fromX = xAt(bar.node, bar.fromUs);
+      const toX = Math.min(shownX, bar.untilUs === undefined ? endX : xAt(bar.node, bar.untilUs));
+      return fromX < toX ? [{ ...bar, fromX, toX, text: shownX === endX ? bar.text : '' }] : [];
+    }),
+    headings: runsOf(steps)
+      .filter(([first]) => first.kind !== 'wait' && shown.includes(first))
+      .map((run) => ({ text: run[0].label, fromX: extentOf(run[0]).fromX, toX: extentOf(run.at(-1) ?? run[0]).toX })),
+  };
+}
