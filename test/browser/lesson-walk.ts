@@ -7,14 +7,13 @@ export interface ShownStep {
   readonly text: string;
 }
 
-/** Calls `visit` at each step, when playback has paused there. It answers each question with the first option, and closes the lesson. */
+/** Calls `visit` at each step, when its events have happened. It answers each question with the first option, and closes the lesson. */
 export async function walkLesson(page: Page, visit: (step: ShownStep) => Promise<void>): Promise<void> {
   const panel = page.locator('.lesson');
   for (let number = 1, label = ''; label !== 'Done'; number += 1) {
     await panel.locator('h2 .soft', { hasText: new RegExp(`^${number} of`) }).waitFor();
     const next = panel.locator('.onwards', { hasText: /^(Next|Skip the question|Done)$/ });
     label = await next.textContent();
-    await page.locator('.line.paused').waitFor();
     await visit({ number, text: await panel.locator('.said').textContent() });
     await (label === 'Skip the question' ? panel.locator('.options button').first() : next).click();
   }

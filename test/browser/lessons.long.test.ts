@@ -1,6 +1,6 @@
 /**
- * Opens every step of every lesson on a 1280 by 720 projector: in a browser tab, and on a live cluster of processes. Whatever a step's text mentions
- * must be visible without scrolling. If SCREENSHOTS names a folder, a picture of each step is saved there.
+ * Opens every step of every lesson on a 1280 by 720 projector: in a browser tab, and on a live cluster of processes. Each step must be visible
+ * without scrolling. If SCREENSHOTS names a folder, a picture of each step is saved there.
  */
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -18,48 +18,36 @@ beforeAll(async () => {
 });
 afterAll(() => browser?.close());
 
-/** The elements that a text refers to. A lesson on clocks opens the Clocks view, and the others open the Overview. */
-function selectorsFor(text: string, isAboutClocks: boolean): readonly string[] {
-  const names = [...new Set(text.match(/\b(kmc|mit|tapmi|sols|master|mobile|ledger|p\d+)\b/g))];
-  const node = (name) => `${isAboutClocks ? '.card' : '.node'}:has(${isAboutClocks ? 'h2' : '.name'}:has-text("${name}")) >> nth=0`;
-  return [
-    '.lesson .said',
-    '.lesson .ways',
-    ...(isAboutClocks ? ['.top .spread', '.course .chart >> nth=0', '.course .chart >> nth=1'] : ['.top .leader', '.diagram']),
-    ...names.map(node),
-  ];
-}
-
-/** Returns why an element cannot be seen whole, or nothing. It runs in the page. */
-function whyHidden(element) {
-  const { left, top, right, bottom, width } = element.getBoundingClientRect();
-  const footer = document.querySelector('footer').getBoundingClientRect();
-  if (width === 0) return 'is not displayed';
-  if (left < 0 || top < 0 || right > innerWidth || bottom > innerHeight) return 'is outside the window';
-  if (left < footer.right && top < footer.bottom && bottom > footer.top + 1) return 'is under the playback controls';
-  if (element.matches('.said') && element.scrollHeight > element.clientHeight + 1) return 'needs scrolling';
-  return undefined;
+/** Returns what does not fit on the screen. It runs in the page. */
+async function findMisfits() {
+  // A diagram is laid out again after its size is known.
+  for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
+  const scrolls = (element) => element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1;
+  const scrolling = [document.documentElement, ...document.querySelectorAll('.step-diagram > div')].filter(scrolls);
+  const labels = [...document.querySelectorAll('.picture text, .picture span')].filter(({ textContent }) => textContent !== '');
+  const { left, right } = document.querySelector('.lesson').getBoundingClientRect();
+  const outside = labels.filter((label) => label.getBoundingClientRect().left < left || label.getBoundingClientRect().right > right);
+  return [...scrolling.map(({ tagName }) => `${tagName} scrolls`), ...outside.map(({ textContent }) => `“${textContent}” is outside`)];
 }
 
 async function checkLesson(page: Page, lesson, place: string): Promise<void> {
-  let count = 0;
+  let [count, ruleCount] = [0, 0];
   await walkLesson(page, async ({ number, text }) => {
     count = number;
     const step = `${place}-${lesson.name}-${number}`;
-    // The pointer would open a tooltip.
-    await page.mouse.move(0, 0);
-    // A live cluster has the same panels, and axe would slow its nodes down.
+    expect.soft(await page.evaluate(findMisfits), step).toEqual([]);
+    // A live cluster has the same screen, and axe would slow its nodes down.
     if (place === 'tab') expect.soft(await seriousViolationsOn(page), step).toEqual([]);
     if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${step}.png`) });
-    for (const selector of selectorsFor(text, lesson.topic === 'clock'))
-      expect.soft(await page.locator(selector).evaluate(whyHidden), `${step}: ${selector}`).toBeUndefined();
-    expect.soft(await page.locator('.top .spread').isVisible(), `${step}: the spread`).toBe(lesson.topic === 'clock');
+    if (text.startsWith('Rule ')) ruleCount += 1;
+    const isLast = text.startsWith('The rules of this lesson');
+    expect.soft(await page.locator('.lesson .picture').count(), `${step}: pictures`).toBe(isLast ? 0 : 1);
+    if (isLast) expect(await page.locator('.said li').count()).toBe(ruleCount);
   });
-  expect(count).toBe(lesson.steps.length + 1);
+  expect(count).toBe(lesson.parts.reduce((sum, { stepCount }) => sum + stepCount, 1));
 }
 
 async function open(url: string) {
-  // With reduced motion, a step is not replayed.
   const observed = await openPage(browser, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' });
   observed.page.setDefaultTimeout(60_000);
   await observed.page.goto(url);
@@ -72,8 +60,6 @@ describe('in a browser tab', () => {
   beforeAll(async () => {
     site = await serveSite();
     observed = await open(site.url);
-    await observed.page.getByRole('navigation', { name: 'Lessons' }).getByRole('link').first().waitFor();
-    if (process.env.SCREENSHOTS) await observed.page.screenshot({ path: join(process.env.SCREENSHOTS, 'landing.png'), fullPage: true });
   });
   afterAll(async () => {
     await observed?.page.close();
@@ -94,7 +80,9 @@ describe('on a live cluster', () => {
     lab = await startLab();
     await vi.waitUntil(async () => ((await lab.state()).spreadUs ?? Number.POSITIVE_INFINITY) < 10_000, { timeout: 60_000, interval: 500 });
     observed = await open(lab.url);
-    await observed.page.getByRole('switch', { name: 'Operate' }).click();
+    // The first lesson that sends a command offers to turn Operate on.
+    const operate = observed.page.getByRole('button', { name: 'Turn on Operate and run this step' });
+    await observed.page.addLocatorHandler(operate, () => operate.click());
   });
   afterAll(() => lab?.stop());
 
@@ -103,7 +91,7 @@ describe('on a live cluster', () => {
   // The lessons on clocks come last. They need settled clocks, and a frozen clock takes minutes to catch up.
   it.each(liveLessons.toSorted((a, b) => Number(a.topic === 'clock') - Number(b.topic === 'clock')))('$name', async (lesson) => {
     const { page, errors } = observed;
-    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: 'Lessons', exact: true }).click();
     await page.getByRole('link', { name: lesson.title }).click();
     await checkLesson(page, lesson, 'live');
     expect(errors.splice(0).join('\n')).toBe('');

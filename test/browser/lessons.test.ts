@@ -11,7 +11,6 @@ let page;
 let errors;
 beforeAll(async () => {
   [lab, browser] = await Promise.all([startSimulated({}, 5), startChromium()]);
-  // With reduced motion, a step is not replayed.
   ({ page, errors } = await openPage(browser, { viewport: { width: 1280, height: 720 }, reducedMotion: 'reduce' }));
   page.setDefaultTimeout(60_000);
 });
@@ -22,6 +21,7 @@ afterAll(async () => {
 
 const said = (text) => page.locator('.lesson .said', { hasText: text }).waitFor();
 const button = (name) => page.getByRole('button', { name, exact: true });
+const verdict = () => page.locator('.lesson .verdict');
 const goTo = (fragment) => page.evaluate(`location.hash = '${fragment}'`);
 
 it('opens the URL of a story, and lets a viewer without the token wait for the operator', async () => {
@@ -42,20 +42,24 @@ it('says if a lesson is unknown, or needs another cluster', async () => {
 it('runs on the live cluster with the keys of a presentation remote, and shows the answer only after the prediction', async () => {
   await page.goto('about:blank');
   await page.goto(lab.url);
-  await page.locator('.node.leading').waitFor();
-  await page.keyboard.press('PageDown');
+  await page.locator('.line.live').waitFor();
+  await page.keyboard.press('q');
   await page.getByRole('link', { name: 'Split brain' }).waitFor();
   expect(await seriousViolationsOn(page)).toEqual([]);
   await page.getByRole('link', { name: 'Split brain' }).click();
+  await said('Rule 1.');
+  await page.keyboard.press('PageDown');
   await said('How many leaders');
   expect(lab.monitor.snapshot.state.faults).toEqual([]);
   await button('one').click();
   await button('Turn on Operate and run this step').click();
-  await said(/cannot reach the other nodes.*You predicted: one\.$/);
+  await said('No message crosses the partition');
+  expect(await verdict().count()).toBe(0);
   await page.keyboard.press('PageDown');
-  await said(/elects tapmi.*Answer: two\. You predicted: one\./);
+  await said(/tapmi.*wins/);
+  expect(await verdict().textContent()).toContain('Answer: two. You predicted: one.');
   await page.keyboard.press('PageUp');
-  await said('cannot reach');
+  await said('No message crosses the partition');
   await button('Close').click();
   await page.locator('.line.live').waitFor();
 });
@@ -67,10 +71,13 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
   await said('the worst case of chang-roberts');
   await button('13 to 24').focus();
   await page.keyboard.press('Enter');
-  await said('wins');
+  await said('Rule 1.');
   await expect.poll(() => page.evaluate('document.activeElement.textContent')).toBe('Next');
   await page.keyboard.press('Enter');
-  await said(/^14 messages.*You were right/);
+  await said('count too');
+  await page.keyboard.press('Enter');
+  await said('This run took 14.');
+  expect(await verdict().textContent()).toContain('You were right');
   await page.keyboard.press('Enter');
   await said('npx lockstep new election');
   expect(await page.locator('.lesson a').getAttribute('href')).toBe('#view=code&assignment=election');
@@ -78,6 +85,15 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
 
 it('ends if another run is opened', async () => {
   await goTo(`run=${await encodeSharedRun({ scenario: { nodes: 2, spanS: 2 }, edits: [] })}`);
+  await page.locator('.lesson').waitFor({ state: 'detached' });
+});
+
+it('shows nothing but the lesson, and ends if a view is chosen', async () => {
+  await goTo('lesson=ring');
+  await said('Rule 1.');
+  expect(await page.locator('main > *').count()).toBe(1);
+  expect(await page.locator('main button').allTextContents()).toEqual(['Back', 'Next', 'Close']);
+  await button('Overview').click();
   await page.locator('.lesson').waitFor({ state: 'detached' });
 });
 

@@ -6,11 +6,18 @@ import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { inTab, live, play } from '../sim/web/lesson-play.ts';
 
-const defaultState = live().store.snapshots.last.state;
+const clusters = {
+  'the default cluster': {},
+  ...Object.fromEntries([1, 2, 3, 4].map((seed) => [`seed ${seed}`, { seed }])),
+  ...Object.fromEntries([3, 10].map((members) => [`${members} members`, { members }])),
+  ...Object.fromEntries(electionNames.map((algorithm) => [algorithm, { election: { algorithm } }])),
+  'safe mode': { election: { mode: 'safe' } },
+};
 
-it.each(lessons.filter((lesson) => obstacleOf(lesson, defaultState) === undefined))('$name finishes on the default live cluster', (lesson) =>
-  play(lesson, live()),
-);
+describe.each(Object.entries(clusters))('live, with %s', (_, overrides) => {
+  const { state } = live(overrides).store.snapshots.last;
+  it.each(lessons.filter((lesson) => obstacleOf(lesson, state) === undefined))('$name finishes', (lesson) => play(lesson, live(overrides)));
+});
 
 describe.each(lessons.filter(({ keeps }) => keeps !== undefined))('$title, with the algorithm that the user chose', (lesson) => {
   it.each({ election: electionNames, mutex: lockNames }[lesson.keeps])('finishes with %s', (name) =>

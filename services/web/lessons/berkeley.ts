@@ -1,97 +1,227 @@
-/** Lessons on Berkeley's algorithm: a clock that jumps, and a frozen clock. */
-import type { StateView } from '../../console/protocol/live-frames.ts';
+/** Lessons on Berkeley's algorithm: one round, a clock that jumps, and a frozen clock. */
+import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
 import { freezeCommand, stepCommand } from '../control/commands.ts';
-import { formatSigned, formatTimeSpan } from '../text/format.ts';
-import { clockCluster } from './clusters.ts';
-import { findEvent, findState, introduction, type Lesson, resultAt, type StepContext } from './lesson.ts';
+import { berkeleyCluster } from './clusters.ts';
+import { type Context, findEvent, findState, formatOffset, formatWait, inMs, isDelivered, type Lesson, type Part, type Step } from './lesson.ts';
+import { arrowsOf, diagramOf, type LessonNode, markAt, type OffsetPicture, type OffsetRow, withoutIds } from './pictures.ts';
 
-/** The clocks count as synchronised if their spread is at most this. */
+/** The clocks are in sync if their spread is at most this. */
 const maxSpreadUs = 20_000;
 
 const berkeleyLesson = {
-  minutes: 3,
   topic: 'clock',
   assignment: 'berkeley',
-  // By this time every clock has had its first three corrections, which may step it back.
-  startUs: 10_000_000,
+  experiment: berkeleyCluster,
+  startUs: 0,
   needs: ({ setup, spreadUs }: StateView) =>
-    setup?.clock !== 'berkeley' ? 'Berkeley’s algorithm' : spreadUs === null || spreadUs > maxSpreadUs ? 'synchronised clocks' : undefined,
+    setup?.clock !== 'berkeley' ? 'Berkeley’s algorithm' : spreadUs === null || spreadUs > maxSpreadUs ? 'clocks that are in sync' : undefined,
 } as const;
 
-const synchronisedStep = introduction(
-  ({ members, leader }, { spreadUs }) =>
-    `${leader.label} averages ${members.length} drifting clocks and corrects them. Their spread is ${formatTimeSpan(spreadUs)}. No node knows the true time.`,
-);
+/** A finished round. Times are rounded as they are displayed, so that the displayed sums are correct. */
+interface Round {
+  readonly finished: ConsoleEvent;
+  readonly master: LessonNode;
+  /** The offset of each clock from the master's, and whether the mean leaves it out. */
+  readonly clocks: readonly (LessonNode & { readonly us: number; readonly isLeftOut: boolean })[];
+  readonly meanUs: number;
+}
 
-const faultTimeOf = (context: StepContext): number => findEvent(context, 'clock.fault', context.lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
-const clockOf = ({ lowest }: StepContext, { nodes }: StateView) => nodes.find(({ id }) => id === lowest.id)?.clock;
+const rounded = (us: unknown): number => Math.round(Number(us) / 10) * 10;
 
-/** On a live cluster, the node may have restarted just before the lesson. */
-const describeCorrection = (context: StepContext): string =>
-  findEvent(context, 'berkeley.adjusted', context.lowest, (e) => e.how === 'step') === undefined
-    ? `${context.lowest.label} is slewing: its clock runs slower until it is correct, because a clock must not go backwards.`
-    : `${context.lowest.label} has set its clock back in one step. It may do that only shortly after its start; later it would slow the clock down.`;
+function roundsOf({ events, members, node }: Context): readonly Round[] {
+  return events.flatMap((finished) => {
+    if (finished.kind !== 'berkeley.round-finished') return [];
+    const master = node(finished.node);
+    // The master emits its readings directly before the result of their round.
+    const own = events.filter((e) => e.node === master.id && e.seq < finished.seq);
+    const readings = own.filter(({ kind }) => kind === 'berkeley.sampled').slice(1 - Number(finished.heard));
+    const offsets = members.flatMap((member) => {
+      const offset = member.id === master.id ? 0 : readings.find(({ of }) => of === member.id)?.offset;
+      return offset === undefined ? [] : [{ ...member, us: rounded(offset) }];
+    });
+    const meanUs = rounded(finished.average);
+    // The event lists the candidates. Those that agree are the ones nearest to the result.
+    const agreeing = offsets
+      .filter(({ id }) => (finished.averaged as readonly number[]).includes(id))
+      .toSorted((a, b) => Math.abs(a.us - meanUs) - Math.abs(b.us - meanUs))
+      .slice(0, Number(finished.agreeing));
+    return [{ finished, master, meanUs, clocks: offsets.map((clock) => ({ ...clock, isLeftOut: !agreeing.includes(clock) })) }];
+  });
+}
+
+const operand = (us: number): string => (us < 0 ? `(${inMs(us)})` : inMs(us));
+const sumOf = (clocks: Round['clocks']): number => clocks.reduce((sum, { us }) => sum + us, 0);
+
+/** A live cluster can be set to use another average than the mean. */
+function workingOf({ finished, clocks, meanUs }: Round): string {
+  const counted = clocks.filter(({ isLeftOut }) => !isLeftOut);
+  const [sumUs, count] = [sumOf(counted), counted.length];
+  const terms = counted.map(({ us }) => operand(us)).join(' + ');
+  if (finished.rule !== 'median' && finished.rule !== 'trimmed')
+    return `mean = (${terms}) / ${count} = ${inMs(sumUs)} / ${count} ${sumUs === count * meanUs ? '=' : '≈'} ${formatOffset(meanUs)}`;
+  return `${finished.rule === 'median' ? 'median' : 'trimmed mean'} of ${clocks.map(({ us }) => inMs(us)).join(', ')} = ${formatOffset(meanUs)}`;
+}
+
+const offsetsOf = (rows: readonly OffsetRow[]): OffsetPicture => ({ kind: 'offsets', reference: 'the master’s clock', rows });
+const rowOf = ({ name, hue, us }: Round['clocks'][number]): OffsetRow => ({ label: name, hue, us, text: formatOffset(us) });
+
+const meanPicture = ({ clocks, meanUs }: Round): OffsetPicture => ({
+  ...offsetsOf(
+    clocks.map((clock) => ({ ...rowOf(clock), ...(clock.isLeftOut && { isLeftOut: true, text: `${formatOffset(clock.us)}, left out` }) })),
+  ),
+  mean: { us: meanUs, text: `mean ${formatOffset(meanUs)}` },
+});
+
+/** A clock's first three corrections may set it back, so a simulated fault must come after this round. */
+const settledRound = 3;
+
+/** Creates a part about the first round that the lesson has seen from its start. */
+const roundPart = (stepCount: number, describe: (context: Context, round: Round) => readonly Step[]): Part => ({
+  preview: () => 'The master starts a round.',
+  stepCount,
+  explain(context) {
+    const rounds = roundsOf(context);
+    const round = rounds.find(({ finished }) => findEvent(context, 'berkeley.round-started', undefined, (e) => e.round === finished.round));
+    const settled = rounds.find(({ finished }) => finished.seq >= Number(round?.finished.seq) && Number(finished.round) >= settledRound);
+    return round && settled && { atUs: settled.finished.trueUs, steps: describe(context, round) };
+  },
+});
+
+function describeRound(context: Context, round: Round): readonly Step[] {
+  const { finished, master, clocks, meanUs } = round;
+  const peers = clocks.filter(({ id }) => id !== master.id);
+  const delivered = (kind: string) => context.messages.filter((message) => message.kind === kind && isDelivered(message));
+  // A live master polls several times in a round. The diagram shows the last time.
+  const reports = peers.flatMap(({ id }) => delivered('berkeley.report').findLast((m) => m.from === id && m.sentUs < finished.trueUs) ?? []);
+  const polls = reports.flatMap(({ from, sentUs }) => delivered('berkeley.poll').findLast((m) => m.to === from && m.sentUs < sentUs) ?? []);
+  const adjusts = reports.flatMap(({ from, sentUs }) => delivered('berkeley.adjust').find((m) => m.to === from && m.sentUs > sentUs) ?? []);
+  const offsetOf = (node: number): number => clocks.find(({ id }) => id === node)?.us ?? 0;
+  const lanes = withoutIds(clocks);
+  const adjustmentOf = (us: number): string => `${operand(meanUs)} − ${operand(us)} = ${formatOffset(meanUs - us)}`;
+  return [
+    {
+      rule: 'In Berkeley’s algorithm, one node is the master. It sends POLL to every other node, at regular intervals.',
+      text: `No node knows the true time, so the ${clocks.length} clocks can only agree with each other. Time runs from left to right.`,
+      picture: diagramOf(lanes, { arrows: arrowsOf(polls) }),
+    },
+    {
+      rule: 'Each node answers with a REPORT of its clock. The master works out each offset: that clock minus its own.',
+      text: 'The master allows for the travel time of the REPORT, which it takes as half of the round trip. A positive offset means “ahead”.',
+      picture: diagramOf(
+        lanes,
+        { arrows: arrowsOf(polls, () => '') },
+        {
+          arrows: arrowsOf(reports, () => ''),
+          marks: reports.map(({ from, sentUs }) => markAt(from, sentUs, `REPORT: ${formatOffset(offsetOf(from))}`)),
+        },
+      ),
+    },
+    {
+      rule: 'The master takes the mean of the offsets, including its own offset of 0.',
+      text: 'The mean is the time that all clocks will move to.',
+      picture: meanPicture(round),
+      working: [workingOf(round)],
+    },
+    {
+      rule: 'The master sends each node an ADJUST message. The adjustment is the mean minus that node’s offset.',
+      text: 'It sends a difference and not a time, because a time would be old when it arrives.',
+      picture: diagramOf(lanes, {
+        arrows: arrowsOf(adjusts, () => ''),
+        marks: adjusts.map(({ to, sentUs, delayUs }) => markAt(to, sentUs + delayUs, `ADJUST by ${formatOffset(meanUs - offsetOf(to))}`)),
+      }),
+      working: peers.map(({ name, us }) => `${name}: ${adjustmentOf(us)}`),
+    },
+    {
+      rule: 'Every node, and the master too, moves its clock by its adjustment.',
+      text: `All ${clocks.length} clocks end at the mean. They are in sync.`,
+      picture: {
+        ...meanPicture(round),
+        rows: clocks.map((clock) => ({ ...rowOf(clock), toUs: meanUs, text: `moves by ${formatOffset(meanUs - clock.us)}` })),
+      },
+    },
+  ];
+}
+
+const offsetIn = ({ clocks }: Round, { id }: LessonNode): number => clocks.find((clock) => clock.id === id)?.us ?? 0;
+const hasMoved = ({ meanUs }: Round): boolean => Math.abs(meanUs) > maxSpreadUs;
+
+/** Explains what a round does with one faulty clock. */
+const outlierStep = (round: Round, { name }: LessonNode): Step => ({
+  ...(hasMoved(round)
+    ? { rule: 'With the plain mean, one faulty clock moves all the others.', text: `This master counts the clock of ${name} like any other.` }
+    : {
+        rule: 'The master leaves a clock out of the mean if it is far from the others.',
+        text: `With ${name}, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}. One faulty clock must not move the correct ones.`,
+      }),
+  picture: meanPicture(round),
+  working: [workingOf(round)],
+});
+
+const jumpMs = 500;
+
+/** Shows the true offset of the clock that jumped, at some times. The first is that of the jump. */
+function returnPicture(context: Context, timesUs: readonly number[]): OffsetPicture {
+  const { lowest, leader } = context;
+  const jumpUs = timesUs[0] ?? 0;
+  const rows = timesUs.map((timeUs): OffsetRow => {
+    const nodes = findState(context, (_, atUs) => atUs >= timeUs)?.state.nodes;
+    const errorOf = ({ id }: LessonNode): number => nodes?.find((node) => node.id === id)?.clock.errorUs ?? 0;
+    const us = Math.round((errorOf(lowest) - errorOf(leader)) / 1_000) * 1_000;
+    return { label: `${lowest.name} after ${Math.round((timeUs - jumpUs) / 1e6)} s`, hue: lowest.hue, us, text: formatOffset(us) };
+  });
+  return offsetsOf(rows);
+}
 
 export const jumpLesson: Lesson = {
   ...berkeleyLesson,
   name: 'jump',
   title: 'One clock jumps ahead',
-  experiment: clockCluster(24),
-  steps: [
-    synchronisedStep,
-    {
-      ask: ({ lowest }) => ({
-        text: `Suppose that the clock of ${lowest.label} jumps ahead by 500 ms. How far do the other clocks move towards it?`,
+  minutes: 4,
+  parts: [
+    roundPart(6, (context, round) => [
+      ...describeRound(context, round),
+      {
+        text: `Suppose that the clock of ${context.lowest.name} now jumps ahead by ${jumpMs} ms. How far do the other clocks move towards it?`,
         options: ['not at all', 'part of the way'],
-      }),
-    },
+      },
+    ]),
     {
-      preview: ({ lowest }) => `The clock of ${lowest.label} jumps.`,
-      commands: ({ lowest }) => [stepCommand(lowest.name, 500)],
-      findResult: (context) =>
-        resultAt(
-          findState(context, (_, atUs) => atUs >= faultTimeOf(context) + 200_000),
-          ({ state }) =>
-            `The error of ${context.lowest.label} is ${formatSigned(clockOf(context, state)?.errorUs)}. A node cannot see its own clock jump, so its bound is wrong until it compares clocks again.`,
-        ),
-    },
-    {
-      preview: ({ leader }) => `${leader.label} reads all clocks.`,
-      findResult(context) {
-        const isFar = (average: unknown): boolean => Math.abs(Number(average)) > maxSpreadUs;
-        const round = findEvent(context, 'berkeley.round-finished', undefined, (e) => e.agreeing !== e.heard || isFar(e.average));
+      preview: ({ lowest }) => `The clock of ${lowest.name} jumps, and the master starts another round.`,
+      commands: ({ lowest }) => [stepCommand(lowest.name, jumpMs)],
+      stepCount: 2,
+      explain(context) {
+        const round = roundsOf(context).find((one) => offsetIn(one, context.lowest) > maxSpreadUs);
         if (round === undefined) return undefined;
-        return resultAt(
-          findState(context, (_, atUs) => atUs >= round.trueUs + 300_000),
-          () => ({
-            text: isFar(round.average)
-              ? `${context.leader.label} takes the plain mean of all clocks, so the others move too.`
-              : `${context.leader.label} averages only the ${round.agreeing} of ${round.heard} clocks that agree, so they stay where they are. ${context.lowest.label} withdraws its bound and gets a large correction.`,
-            answer: isFar(round.average) ? 'part of the way' : 'not at all',
-          }),
-        );
+        const steps = [
+          { ...outlierStep(round, context.lowest), answer: hasMoved(round) ? 'part of the way' : 'not at all' },
+          {
+            text: `${context.lowest.name} still gets its adjustment. How far apart are the clocks five seconds after the jump?`,
+            options: ['at most 20 ms', '20 to 400 ms', 'more than 400 ms'],
+          },
+        ];
+        return { atUs: round.finished.trueUs, steps };
       },
     },
-    { ask: () => ({ text: 'What is the spread five seconds after the jump?', options: ['at most 20 ms', '20 to 400 ms', 'more than 400 ms'] }) },
     {
-      preview: () => 'Five seconds pass.',
-      findResult: (context) =>
-        resultAt(
-          findState(context, (_, atUs) => atUs >= faultTimeOf(context) + 5e6),
-          ({ state: { spreadUs } }) => ({
-            text: `The spread is ${formatTimeSpan(spreadUs)}. ${describeCorrection(context)}`,
-            answer: Number(spreadUs) <= maxSpreadUs ? 'at most 20 ms' : Number(spreadUs) <= 400_000 ? '20 to 400 ms' : 'more than 400 ms',
-          }),
-        ),
-    },
-    {
-      preview: () => 'The clocks are synchronised again.',
-      findResult: (context) =>
-        resultAt(
-          findState(context, (state) => Number(state.spreadUs) <= maxSpreadUs && clockOf(context, state)?.status === 'synchronized'),
-          ({ state, atUs }) =>
-            `The spread has fallen to ${formatTimeSpan(state.spreadUs)}, ${formatTimeSpan(atUs - faultTimeOf(context))} after the jump.`,
-        ),
+      preview: ({ lowest }) => `The clock of ${lowest.name} returns to the others.`,
+      stepCount: 1,
+      explain(context) {
+        const { lowest } = context;
+        // The first snapshot that is sure to show the jump.
+        const jumpUs = (findEvent(context, 'clock.fault', lowest)?.trueUs ?? Number.POSITIVE_INFINITY) + 100_000;
+        const spreadUs = findState(context, (_, atUs) => atUs >= jumpUs + 5e6)?.state.spreadUs;
+        const inSync = findState(context, (state, atUs) => atUs >= jumpUs + 9e6 && Number(state.spreadUs) <= maxSpreadUs / 20);
+        if (spreadUs == null || inSync === undefined) return undefined;
+        // On a live cluster, the node may have restarted just before the lesson.
+        const hasStepped = findEvent(context, 'berkeley.adjusted', lowest, (e) => e.how === 'step') !== undefined;
+        const step = {
+          rule: 'A clock must not go backwards. A clock that is ahead runs slower until it is correct: it slews.',
+          text: `After five seconds, the clocks are ${formatWait(spreadUs)} apart. ${hasStepped ? `${lowest.name} has only just started, so it was allowed to set its clock back.` : `In the end, ${lowest.name} is in sync again.`}`,
+          picture: returnPicture(context, [...[0, 3, 5, 7].map((s) => jumpUs + s * 1e6), inSync.atUs]),
+          answer: spreadUs <= maxSpreadUs ? 'at most 20 ms' : spreadUs <= 400_000 ? '20 to 400 ms' : 'more than 400 ms',
+        };
+        return { atUs: inSync.atUs, steps: [step] };
+      },
     },
   ],
 };
@@ -100,46 +230,59 @@ export const frozenClockLesson: Lesson = {
   ...berkeleyLesson,
   name: 'frozen',
   title: 'A clock freezes',
-  experiment: clockCluster(28),
-  steps: [
-    synchronisedStep,
-    {
-      ask: ({ lowest }) => ({
-        text: `Suppose that the clock of ${lowest.label} stops, but the node keeps answering. What do the other clocks do?`,
+  minutes: 3,
+  parts: [
+    roundPart(2, ({ lowest }, round) => [
+      {
+        rule: 'In Berkeley’s algorithm, the master measures the offset of every clock from its own, and moves all clocks to the mean.',
+        text: 'The master repeats this round at regular intervals. A positive offset means “ahead”.',
+        picture: meanPicture(round),
+        working: [workingOf(round)],
+      },
+      {
+        text: `Suppose that the clock of ${lowest.name} stops, but the node keeps answering. What do the other clocks do?`,
         options: ['they slow down', 'they keep their pace'],
-      }),
-    },
+      },
+    ]),
     {
-      preview: ({ lowest }) => `The clock of ${lowest.label} freezes.`,
+      preview: ({ lowest }) => `The clock of ${lowest.name} freezes, and the master starts another round.`,
       commands: ({ lowest }) => [freezeCommand(lowest.name)],
-      findResult: (context) =>
-        resultAt(
-          findState(context, (_, atUs) => atUs >= faultTimeOf(context) + 500_000),
-          () => `The clock of ${context.lowest.label} is frozen. Its error grows by one second every second.`,
-        ),
-    },
-    {
-      preview: ({ leader }) => `${leader.label} reads all clocks.`,
-      findResult(context) {
-        const hasMoved = findEvent(context, 'berkeley.round-finished', undefined, (e) => Number(e.average) < -maxSpreadUs) !== undefined;
-        return resultAt(
-          findEvent(context, 'berkeley.excluded', undefined, (e) => e.of === context.lowest.id),
-          (e) => ({
-            text: `${context.node(e.node).label} excludes ${context.lowest.label} from the average. One faulty clock must not move the others.`,
-            answer: hasMoved ? 'they slow down' : 'they keep their pace',
-          }),
-        );
+      stepCount: 2,
+      explain(context) {
+        const { lowest } = context;
+        const excluded = findEvent(context, 'berkeley.excluded', undefined, (e) => e.of === lowest.id);
+        const round = roundsOf(context).find((one) => offsetIn(one, lowest) < -maxSpreadUs);
+        if (excluded === undefined || round === undefined) return undefined;
+        const steps = [
+          { ...outlierStep(round, lowest), answer: hasMoved(round) ? 'they slow down' : 'they keep their pace' },
+          {
+            rule: 'The master remembers a faulty clock, and excludes it from the later rounds too.',
+            text: `A frozen clock loses one second every second. The master excludes ${lowest.name} at an offset of ${formatOffset(Number(excluded.offset))}, but still sends it adjustments.`,
+          },
+        ];
+        return { atUs: excluded.trueUs, steps };
       },
     },
     {
-      preview: ({ lowest }) => `The clock of ${lowest.label} runs again, and must agree with the others for five rounds.`,
+      preview: ({ lowest }) => `The clock of ${lowest.name} runs again. This takes several rounds.`,
       commands: ({ lowest: { name } }) => [{ verb: 'thaw', args: [name], summary: `The raw clock of ${name} runs again` }],
-      findResult: (context) =>
-        resultAt(
-          findEvent(context, 'berkeley.readmitted', undefined, (e) => e.of === context.lowest.id),
-          (e) =>
-            `The clock of ${context.lowest.label} runs again. It is still catching up, but the average uses the time that it is moving to. So ${context.node(e.node).label} includes it again.`,
-        ),
+      stepCount: 1,
+      explain(context) {
+        const { lowest } = context;
+        const readmitted = findEvent(context, 'berkeley.readmitted', undefined, (e) => e.of === lowest.id);
+        if (readmitted === undefined) return undefined;
+        const rounds = roundsOf(context).filter(({ finished }) => finished.seq < readmitted.seq);
+        const rows = rounds.slice(-7).map((round) => ({
+          ...rowOf({ ...lowest, us: offsetIn(round, lowest), isLeftOut: false }),
+          label: `${lowest.name} in round ${round.finished.round}`,
+        }));
+        const step = {
+          rule: 'An excluded clock counts again after it has agreed with the others for five rounds.',
+          text: `The clock of ${lowest.name} runs again. It reports the time that it is moving to, so it soon agrees. It counts after round ${rounds.at(-1)?.finished.round}.`,
+          picture: offsetsOf(rows),
+        };
+        return { atUs: readmitted.trueUs, steps: [step] };
+      },
     },
   ],
 };

@@ -1,16 +1,36 @@
-/** The clusters that lessons simulate in a browser tab. Nothing happens in them until a step sends a command. */
+/** The clusters that lessons simulate in a browser tab. Nothing happens in them until the lesson sends a command. */
 import type { Experiment } from '../simulation/experiment/experiment.ts';
 
-/** The time between a step and the commands of the next one. */
+/** The time between the end of a part and the commands of the next one. */
 export const commandDelayUs = 300_000;
 
 const members = (names: readonly string[]) => names.map((name) => [name, 'member', 0, 0] as const);
 const five = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 
-/** Five members with drifting clocks. */
-export const clockCluster = (spanS: number): Experiment => ({
-  scenario: { nodes: five.map((name, i) => [name, 'member', 4 * i - 8, 40 * i - 80]), spanS },
-  instead: { mutex: null },
+/** As in a textbook, each correction comes from one reading, and all messages take equally long. So a student can check the numbers by hand. */
+export const berkeleyCluster: Experiment = {
+  scenario: {
+    file: `lockstep: 2
+name: berkeley-lesson
+nodes: { kmc: { offset: 8ms }, mit: { offset: -4ms }, tapmi: { offset: 14ms }, sols: { offset: -3ms }, master: {} }
+tuning: { berkeley: { discipline: offset, probes: 1 } }
+delay: 5ms
+span: 26s`,
+  },
+  edits: [],
+};
+
+/** A time server and a client whose clock starts behind. Each clock is assumed to drift by at most `rhoPpm`. */
+export const cristianCluster = (driftPpm: number, rhoPpm: number, spanS: number): Experiment => ({
+  scenario: {
+    file: `lockstep: 2
+name: cristian-lesson
+nodes: { master: {}, mobile: { role: device, offset: -320ms, drift: ${driftPpm}ppm } }
+clock: cristian
+tuning: { cristian: { discipline: offset, samples: 1, rho: ${rhoPpm}, period: 5s, voidAfter: 50s } }
+delay: 10ms
+span: ${spanS}s`,
+  },
   edits: [],
 });
 

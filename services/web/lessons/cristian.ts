@@ -1,106 +1,226 @@
-/** Lessons on Cristian's algorithm: a device without its server, and a path that is slower in one direction. */
-import type { ClockView, StateView } from '../../console/protocol/live-frames.ts';
-import { formatErrorBound, formatRoughDuration, formatSigned } from '../text/format.ts';
-import { findEvent, findState, introduction, type Lesson, resultAt, type StepContext } from './lesson.ts';
+/** Lessons on Cristian's algorithm: a path that is slower in one direction, and a client without its server. */
+import { linkFaultCommand, partitionCommand } from '../control/commands.ts';
+import type { Message } from '../history/messages.ts';
+import { cristianCluster } from './clusters.ts';
+import { type Context, findEvent, findState, formatMs, formatOffset, inMs, type Lesson, type Part, type Roles, type Step } from './lesson.ts';
+import { arrivalOf, arrowsOf, diagramOf, type Layer, markAt, messageName, type OffsetRow, type Picture } from './pictures.ts';
 
-const deviceClock = ({ nodes }: StateView): ClockView | undefined => nodes.find(({ name }) => name === 'mobile')?.clock;
-const describeClock = (state: StateView): string =>
-  `Its error is ${formatSigned(deviceClock(state)?.errorUs)}, and its bound is ${formatErrorBound(deviceClock(state)?.boundUs)}`;
-const findStatus = (context: StepContext, status: string) => findState(context, (state) => deviceClock(state)?.status === status);
-const findAfterCut = (context: StepContext, us: number) =>
-  findState(context, (_, atUs) => atUs >= (findEvent(context, 'link.shaped')?.trueUs ?? 0) + us);
+const cristianLesson = { minutes: 3, topic: 'clock', assignment: 'cristian', startUs: 0 } as const;
 
-export const holdoverLesson: Lesson = {
-  name: 'holdover',
-  title: 'A clock without corrections',
-  minutes: 3,
-  topic: 'clock',
-  selects: 'mobile',
-  assignment: 'cristian',
-  experiment: { scenario: 'holdover', edits: [] },
-  startUs: 3_000_000,
-  needs: () => 'a device that withdraws its bound after about a minute',
-  steps: [
-    introduction(
-      ({ node, leader }, state) => `The device ${node('mobile').label} reads the clock of its server, ${leader.label}. ${describeClock(state)}.`,
-    ),
+/** One request and its reply. `t0` and `t1` are readings of the client's clock, and `t` is the server's. All values are in microseconds. */
+interface Exchange {
+  readonly request: Message;
+  readonly reply: Message;
+  readonly t0: number;
+  readonly t: number;
+  readonly t1: number;
+  readonly roundTrip: number;
+  /** The client's correction and its error bound. */
+  readonly by: number;
+  readonly bound: number;
+}
+
+/** Tenths of a millisecond are enough to show the drift. */
+const rounded = (us: unknown): number => Math.round(Number(us) / 100) * 100;
+
+function findExchange(context: Context): Exchange | undefined {
+  const [request, reply] = ['cristian.request', 'cristian.reply'].map((wanted) => context.messages.find(({ kind }) => kind === wanted));
+  const [sampled, read] = [findEvent(context, 'cristian.sampled'), findEvent(context, 'cristian.read')];
+  if (request === undefined || reply === undefined || sampled === undefined || read === undefined) return undefined;
+  const [t1, roundTrip] = [rounded(sampled.clockUs), rounded(sampled.roundTrip)];
+  return { request, reply, t0: t1 - roundTrip, t: rounded(sampled.server), t1, roundTrip, by: rounded(read.by), bound: rounded(read.error) };
+}
+
+const lanesOf = ({ leader, node }: Roles) => [
+  { ...leader, label: 'server' },
+  { ...node('mobile'), label: 'client' },
+];
+
+/** The request, the reply, and the reply's arrival. */
+const layersOf = ({ request, reply, t0, t, t1 }: Exchange): readonly [Layer, Layer, Layer] => [
+  { arrows: arrowsOf([request]), marks: [markAt(request.from, request.sentUs, `T0 = ${formatMs(t0)}`)] },
+  { arrows: arrowsOf([reply], () => `REPLY (T = ${formatMs(t)})`) },
+  { marks: [markAt(reply.to, arrivalOf(reply), `T1 = ${formatMs(t1)}`)] },
+];
+
+const mergeLayers = (layers: readonly Layer[]): Layer => ({
+  arrows: layers.flatMap(({ arrows = [] }) => arrows),
+  marks: layers.flatMap(({ marks = [] }) => marks),
+});
+
+const offsetsOf = (...rows: readonly OffsetRow[]): Picture => ({ kind: 'offsets', reference: 'the server’s clock', rows });
+
+/** The server's clock has advanced by the reply's true delay when the reply arrives. */
+const errorOf = ({ reply, t, t1, by }: Exchange): number => t1 + by - (t + reply.delayUs);
+
+const formula = ({ t, roundTrip, t1, by }: Exchange): string => `T + RTT / 2 = ${inMs(t)} + ${inMs(roundTrip)} / 2 = ${formatMs(t1 + by)}`;
+
+function boundStep(context: Context, exchange: Exchange): Step {
+  const { roundTrip, bound } = exchange;
+  return {
+    rule: 'The client’s error is at most RTT / 2. This is its error bound.',
+    text: `The REPLY took between 0 and ${formatMs(roundTrip)}, and the client assumed the middle. So the server’s clock lies within the band.`,
+    picture: offsetsOf({
+      label: 'client',
+      hue: context.node('mobile').hue,
+      us: errorOf(exchange),
+      boundUs: bound,
+      text: `bound ±${formatMs(bound)}`,
+    }),
+    working: [`RTT / 2 = ${inMs(roundTrip)} / 2 = ${formatMs(bound)}`],
+  };
+}
+
+/** Creates a part about the next exchange. */
+const exchangePart = (stepCount: number, describe: (context: Context, exchange: Exchange) => readonly Step[]): Part => ({
+  preview: () => 'The client asks its server for the time.',
+  stepCount,
+  explain(context) {
+    const exchange = findExchange(context);
+    return exchange && { atUs: arrivalOf(exchange.reply), steps: describe(context, exchange) };
+  },
+});
+
+const extraDelayMs = 20;
+
+export const asymmetryLesson: Lesson = {
+  ...cristianLesson,
+  name: 'asymmetry',
+  title: 'The path that is slower one way',
+  experiment: cristianCluster(0, 0, 7),
+  needs: () => 'a device with a slow path back from its server',
+  parts: [
+    exchangePart(6, (context, exchange) => {
+      const { t0, t, t1, roundTrip, by, reply } = exchange;
+      const lanes = lanesOf(context);
+      const [asks, replies, arrives] = layersOf(exchange);
+      return [
+        {
+          rule: 'In Cristian’s algorithm, a client sends a REQUEST to a time server, and notes the time T0 on its own clock.',
+          text: `The client’s clock is wrong, and shows ${formatMs(t0)}. Time runs from left to right.`,
+          picture: diagramOf(lanes, asks),
+        },
+        {
+          rule: 'The server sends a REPLY with the time T on its clock.',
+          text: `The server’s clock shows ${formatMs(t)}. That time is already old when the REPLY arrives.`,
+          picture: diagramOf(lanes, asks, replies),
+        },
+        {
+          rule: 'The client notes the time T1 when the REPLY arrives. The round-trip time is RTT = T1 − T0.',
+          text: 'T0 and T1 come from the same clock, so it does not matter that this clock is wrong.',
+          picture: diagramOf(lanes, mergeLayers([{ arrows: asks.arrows ?? [] }, replies]), mergeLayers([{ marks: asks.marks ?? [] }, arrives])),
+          working: [`RTT = T1 − T0 = ${inMs(t1)} − ${inMs(t0)} = ${formatMs(roundTrip)}`],
+        },
+        {
+          rule: 'The client sets its clock to T + RTT / 2. It assumes that the REPLY took half of the round trip.',
+          text: `The client’s clock moves from ${formatMs(t1)} to ${formatMs(t1 + by)}. The server’s clock now shows ${formatMs(t + reply.delayUs)}.`,
+          picture: diagramOf(lanes, asks, { ...replies, marks: [markAt(reply.to, arrivalOf(reply), `clock = ${formatMs(t1 + by)}`)] }),
+          working: [formula(exchange)],
+        },
+        boundStep(context, exchange),
+        {
+          text: `Suppose that each REPLY takes ${extraDelayMs} ms longer than the REQUEST. How much of that becomes clock error?`,
+          options: ['none of it', 'about half of it', 'all of it'],
+          picture: diagramOf(lanes, { arrows: arrowsOf([exchange.request, reply]) }),
+        },
+      ];
+    }),
     {
-      ask: ({ node }) => ({
-        text: `Suppose that ${node('mobile').label} is cut off from its server. What error bound does it report 70 seconds later?`,
-        options: ['the same bound', 'a wider bound', 'no bound'],
+      ...exchangePart(2, (context, exchange) => {
+        const { request, reply, t, t1, by, roundTrip, bound } = exchange;
+        const error = errorOf(exchange);
+        const share = -error / (reply.delayUs - request.delayUs);
+        const arrows = arrowsOf([request, reply], (message) => `${messageName(message)} takes ${formatMs(message.delayUs)}`);
+        return [
+          {
+            rule: 'The client can measure only the whole round trip, not each direction.',
+            text: `It measures RTT = ${formatMs(roundTrip)} and adds ${formatMs(roundTrip / 2)} for the REPLY. The REPLY really took ${formatMs(reply.delayUs)}.`,
+            picture: diagramOf(lanesOf(context), {
+              arrows,
+              marks: [
+                markAt(reply.from, reply.sentUs, `T = ${formatMs(t)}`),
+                markAt(reply.to, request.sentUs + roundTrip / 2, 'half of RTT', 'wait'),
+              ],
+            }),
+            working: [formula(exchange)],
+          },
+          {
+            rule: 'If one direction is slower, the clock is wrong by half of the difference.',
+            text: `The client shows ${formatMs(t1 + by)} when the server shows ${formatMs(t + reply.delayUs)}. More requests do not help, but the error is within the bound.`,
+            picture: offsetsOf({
+              label: 'client',
+              hue: context.node('mobile').hue,
+              us: error,
+              boundUs: bound,
+              text: `error ${formatOffset(error)}, bound ±${formatMs(bound)}`,
+            }),
+            working: [`(${inMs(request.delayUs)} − ${inMs(reply.delayUs)}) / 2 = ${formatOffset(error)}`],
+            answer: share < 0.25 ? 'none of it' : share < 0.75 ? 'about half of it' : 'all of it',
+          },
+        ];
       }),
-    },
-    {
-      preview: () => 'The network is cut.',
-      findResult: (context) =>
-        resultAt(
-          findEvent(context, 'link.shaped', context.node('mobile')),
-          () => `The network is cut. The clock of ${context.node('mobile').label} keeps running, but its drift makes it run slightly too fast.`,
-        ),
-    },
-    {
-      preview: () => 'The device tries to read its server.',
-      findResult: (context) =>
-        resultAt(
-          findStatus(context, 'free-running'),
-          ({ state }) => `${context.node('mobile').label} has not been corrected for three periods, so it is free-running. ${describeClock(state)}.`,
-        ),
-    },
-    {
-      preview: () => 'A minute passes.',
-      findResult: (context) =>
-        resultAt(
-          findAfterCut(context, 60e6),
-          ({ state }) =>
-            `${context.node('mobile').label} cannot know how far it has drifted, so it assumes the worst. Its bound has grown to ${formatErrorBound(deviceClock(state)?.boundUs)}, far more than its true error.`,
-        ),
-    },
-    {
-      preview: () => 'Ten more seconds pass.',
-      findResult: (context) =>
-        resultAt(findAfterCut(context, 70e6), ({ state }) => ({
-          text: `After 70 seconds the last reading is too old to be useful, so ${context.node('mobile').label} has withdrawn its bound.`,
-          answer: deviceClock(state)?.status === 'unknown' ? 'no bound' : 'a wider bound',
-        })),
+      // The cluster's messages take 10 ms.
+      commands: ({ leader }) => [linkFaultCommand('delay', `${leader.name}:mobile`, 10 + extraDelayMs, '10min')],
     },
   ],
 };
 
-export const asymmetryLesson: Lesson = {
-  name: 'asymmetry',
-  title: 'The path that is slower one way',
-  minutes: 3,
-  topic: 'clock',
-  selects: 'mobile',
-  assignment: 'cristian',
-  experiment: { scenario: 'asymmetry', edits: [] },
-  startUs: 0,
-  needs: () => 'a device with a slow path back from its server',
-  steps: [
+const rhoPpm = 50;
+
+export const holdoverLesson: Lesson = {
+  ...cristianLesson,
+  name: 'holdover',
+  title: 'A clock without corrections',
+  experiment: cristianCluster(45, rhoPpm, 72),
+  needs: () => 'a device that withdraws its bound after about a minute',
+  parts: [
+    exchangePart(3, (context, exchange) => [
+      {
+        rule: 'In Cristian’s algorithm, a client asks a server for its time T, and sets its own clock to T\u00a0+\u00a0RTT\u00a0/\u00a02.',
+        text: `RTT is the round-trip time, which the client measures on its own clock: T1 − T0 = ${formatMs(exchange.roundTrip)}.`,
+        picture: diagramOf(lanesOf(context), mergeLayers(layersOf(exchange))),
+        working: [formula(exchange)],
+      },
+      boundStep(context, exchange),
+      {
+        text: 'Suppose that the client is cut off from its server. What error bound does it report 70 seconds later?',
+        options: ['the same bound', 'a wider bound', 'no bound'],
+      },
+    ]),
     {
-      ask: ({ node, leader }) => ({
-        text: `${node('mobile').label} asks ${leader.label} for the time. Replies take 20 ms longer than requests. How much of that becomes clock error?`,
-        options: ['none of it', 'about half of it', 'all of it'],
-      }),
-    },
-    {
-      preview: () => 'The device reads its server.',
-      findResult: (context) =>
-        resultAt(
-          findState(context, (_, atUs) => atUs >= (findStatus(context, 'synchronized')?.atUs ?? 0) + 800_000),
-          ({ state }) =>
-            `${context.node('mobile').label} has read the clock of ${context.leader.label}. It assumed that both directions took equally long. ${describeClock(state)}.`,
-        ),
-    },
-    {
-      preview: () => 'The device reads its server again and again.',
-      findResult(context) {
-        const errors = context.states.map(({ state }) => deviceClock(state)?.errorUs ?? 0);
-        const meanUs = errors.reduce((sum, error) => sum + error, 0) / errors.length;
-        return resultAt(context.states.at(-1), ({ atUs, state }) => ({
-          text: `After ${formatRoughDuration(atUs)} the error is still ${formatSigned(deviceClock(state)?.errorUs)}. More readings do not remove it: a round-trip time does not show how long each direction took. The bound still holds.`,
-          answer: -meanUs < 5_000 ? 'none of it' : -meanUs < 15_000 ? 'about half of it' : 'all of it',
-        }));
+      preview: () => 'The network is cut.',
+      commands: ({ leader }) => [partitionCommand([[leader.name], ['mobile']], '10min', false)],
+      stepCount: 3,
+      explain(context) {
+        const { id, hue } = context.node('mobile');
+        const rows = [0, 20, 40, 60, 70].flatMap((s) => {
+          const clock = findState(context, (_, atUs) => atUs >= context.sinceUs + s * 1e6)?.state.nodes.find((node) => node.id === id)?.clock;
+          const boundUs = clock?.boundUs == null ? undefined : rounded(clock.boundUs);
+          return clock === undefined ? [] : [{ label: `after ${s} s`, hue, us: rounded(clock.errorUs), boundUs }];
+        });
+        const [first, , , minute, last] = rows;
+        if (first === undefined || minute === undefined || last === undefined) return undefined;
+        const bounds = rows.map((row) => ({ ...row, text: row.boundUs === undefined ? 'no bound' : `bound ±${formatMs(row.boundUs)}` }));
+        const steps = [
+          {
+            rule: 'Every clock drifts: it runs a little too fast or too slow. Without corrections, its error grows.',
+            text: `After a minute without its server, the client’s error is ${formatOffset(minute.us)}. The client cannot see this error.`,
+            picture: offsetsOf(...rows.slice(0, -1).map(({ boundUs, ...row }) => ({ ...row, text: `error ${formatOffset(row.us)}` }))),
+          },
+          {
+            rule: 'The client assumes the worst drift, ρ, for both clocks. So its bound grows by 2 × ρ × time.',
+            text: `Here ρ is ${rhoPpm} ppm, which is ${formatMs(rhoPpm)} in each second. The server’s clock stays within the band.`,
+            picture: offsetsOf(...bounds.slice(0, -1)),
+            working: [`${inMs(Number(first.boundUs))} + 2 × ${inMs(rhoPpm)} × 60 = ${formatMs(Number(minute.boundUs))}`],
+          },
+          {
+            rule: 'If its last correction is too old, the client withdraws its bound.',
+            text: 'In this lesson the limit is about a minute. The clock still runs, but it promises nothing.',
+            picture: offsetsOf(...bounds),
+            answer: last.boundUs === undefined ? 'no bound' : 'a wider bound',
+          },
+        ];
+        return { atUs: context.sinceUs + 70e6, steps };
       },
     },
   ],

@@ -1,233 +1,304 @@
-/** Lessons on leaders: a crashed leader, a paused leader, split brain, and the majority votes that prevent it. */
+/** Lessons on any election algorithm: a paused leader, the worst case, split brain, and the majority votes that prevent it. */
+import type { Bar } from '../../../shared/diagram/types.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { killCommand, partitionCommand, pauseCommand, restartCommand, switchCommand } from '../control/commands.ts';
-import type { Bracket } from '../playback/focus.ts';
-import { findAlgorithm } from '../text/algorithms.ts';
-import { formatTermNumber, formatTimeSpan } from '../text/format.ts';
+import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../control/commands.ts';
+import type { Message } from '../history/messages.ts';
+import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { formatRoughDuration, formatTermNumber } from '../text/format.ts';
 import { electionCluster } from './clusters.ts';
 import {
-  type EventStep,
+  type Context,
   findEvent,
   findState,
-  findWin,
-  introduction,
+  formatWait,
+  immediately,
+  isDelivered,
   type Lesson,
-  type LessonNode,
   labelsOf,
-  type QuestionStep,
+  messagesOf,
+  type Part,
   type Roles,
-  resultAt,
-  type StepContext,
-  termNumber,
+  type Step,
 } from './lesson.ts';
+import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, type LessonNode, markAt, messageName, type Picture, withoutNames } from './pictures.ts';
 
 export const electionLesson = { minutes: 4, topic: 'election', experiment: electionCluster, startUs: 2_000_000 } as const;
 
-/** Whether an elected node stays the leader even if a node with a higher id is up. In all other algorithms the highest node takes over. */
-export const allowsAnyLeader = ({ setup }: Roles): boolean => findAlgorithm(setup.election)?.anyLeads === true;
+const isWin = ({ kind, leader, node }: ConsoleEvent): boolean => kind === 'election.elected' && leader === node;
 
-/** With the default delays, the announcement of a winner arrives within this time. */
-const announcementUs = 15_000;
+/** Returns the first event in which a node other than `except` becomes the leader. */
+export const findWin = ({ events }: Context, except?: LessonNode): ConsoleEvent | undefined => events.find((e) => isWin(e) && e.node !== except?.id);
 
-/** In this time, messages that were just sent move far enough to be seen. */
-const sendingUs = 6_000;
+const termNumber = (event: ConsoleEvent): number => (event.term as { readonly number: number }).number;
+
+/** `10 ELECTION + 4 OK = 14 messages` */
+export function countMessages(messages: readonly Message[]): string {
+  const names = messages.map(messageName);
+  const counts = [...new Set(names)].map((name) => `${names.filter((other) => other === name).length} ${name}`);
+  return `${counts.length === 0 ? '' : `${counts.join(' + ')} = `}${names.length} ${names.length === 1 ? 'message' : 'messages'}`;
+}
+
+export const successorQuestion = ({ leader, members }: Roles, fault: string): Step => ({
+  text: `Suppose that the leader, ${leader.label}, ${fault}. Which node leads next?`,
+  options: members.map(({ label }) => label),
+});
+
+/** Describes how a member comes to suspect the leader. The default is the first member that does. */
+export function suspicionOf(context: Context, member?: LessonNode): { readonly text: string; readonly layer: Layer } | undefined {
+  const suspected = findEvent(
+    context,
+    'heartbeat.suspected',
+    member,
+    (e) => e.peer === context.leader.id && context.members.some(({ id }) => id === e.node),
+  );
+  if (suspected === undefined) return undefined;
+  const { node, trueUs, why, silent } = suspected;
+  const reason = why === 'missed' ? `no heartbeat for ${formatWait(Number(silent))}` : 'no connection';
+  return {
+    text: `${context.node(node).label} suspects it, because there is ${reason}.`,
+    layer: { marks: [markAt(node, trueUs, reason, 'wait'), markAt(node, trueUs, `suspects ${context.leader.name}`)] },
+  };
+}
+
+/** The periods in which a node led, from the lesson's last commands until `untilUs`. */
+function leadersUntil({ before, events }: Context, untilUs: number): readonly (Bar & { readonly term: number })[] {
+  const earlier = (before?.nodes ?? []).filter(({ name, leader, up }) => up && name === leader);
+  const past = events.filter(({ trueUs }) => trueUs <= untilUs);
+  return [
+    ...earlier.map(({ id, term }) => ({ node: id, trueUs: 0, seq: 0, term: Number(formatTermNumber(term)) })),
+    ...past.filter(isWin).map((e) => ({ ...e, term: termNumber(e) })),
+  ].map(({ node, trueUs, seq, term }) => {
+    const end = past.find((e) => e.node === node && e.seq > seq && (e.kind === 'election.stepped-down' || isWin(e)));
+    return { ...barOf('leads', node, `leader, term ${term}`, trueUs, end?.trueUs), term };
+  });
+}
+
+/** The messages with which the winner of an election announces itself arrive within this time. */
+const announcementUs = 200_000;
+
+const announcementsOf = (context: Context, { trueUs }: ConsoleEvent): readonly Message[] =>
+  messagesOf(context, context.setup.election, 'announcement').filter(({ sentUs }) => Math.abs(sentUs - trueUs) < announcementUs);
+
+const termStep = (context: Context): Step => ({
+  rule: 'Each leader has a term: a number that grows with every election.',
+  text: `All ${context.members.length} nodes follow ${context.leader.label}. Each line is one node, and time runs from left to right.`,
+  picture: diagramOf(context.members, { bars: leadersUntil(context, 0) }),
+});
 
 const runningMembers = ({ nodes }: StateView) => nodes.filter(({ role, up }) => role === 'member' && up);
-const leadersIn = (state: StateView) => runningMembers(state).filter(({ name, leader }) => name === leader);
 const allFollowOneLeader = (state: StateView, { members }: Roles): boolean =>
   state.leader !== null &&
   runningMembers(state).filter(({ leader, term }) => leader === state.leader && term === state.term).length >= members.length;
 
-const isSettled = (state: StateView, roles: Roles): boolean =>
-  allFollowOneLeader(state, roles) && (allowsAnyLeader(roles) || state.leader === roles.leader.name);
-
-const findLeaderDown = (context: StepContext) => findState(context, (state) => runningMembers(state).every(({ id }) => id !== context.leader.id));
-
-const leaderStep = introduction(
-  ({ leader, members }) =>
-    `${leader.label} is the leader. The ${members.length - 1} other members know that it is alive only from its heartbeats, which the diagram leaves out.`,
-);
-
-const successorQuestion = (fault: string): QuestionStep => ({
-  ask: ({ leader, members }) => ({
-    text: `Suppose that the leader, ${leader.label}, ${fault}. Which node leads next?`,
-    options: members.map(({ label }) => label),
-  }),
-});
-
-/** Marks the time before an event in which the leader was silent, on the lane of the event's node. */
-const silenceOf = (leader: LessonNode, { node, trueUs }: ConsoleEvent, lengthUs: number): Bracket => ({
-  node,
-  fromUs: trueUs - lengthUs,
-  toUs: trueUs,
-  text: `${leader.name} silent for ${formatTimeSpan(lengthUs)}`,
-});
-
-const successorStep: EventStep = {
-  preview: () => 'The other members react.',
-  findResult(context) {
-    const { leader, node } = context;
-    const silentUs = findEvent(context, 'node.silent', leader)?.trueUs;
-    return resultAt(
-      findWin(context, leader),
-      (e) => ({
-        text: `${node(e.node).label} leads in term ${termNumber(e)}${silentUs === undefined ? '' : `. It won ${formatTimeSpan(e.trueUs - silentUs)} after ${leader.label} went silent`}. ${allowsAnyLeader(context) ? 'It was the first candidate' : 'It has the highest id of the nodes that answer'}.`,
-        fromUs: findEvent(context, 'election.started')?.trueUs,
-        answer: node(e.node).label,
-        highlights: { brackets: silentUs === undefined ? [] : [silenceOf(leader, e, e.trueUs - silentUs)] },
-      }),
-      announcementUs,
-    );
-  },
-};
-
-/** A node that missed an election can choose the term number that the winner already has. */
-function explainSharedTerm(context: StepContext, { term }: StateView): string {
-  const win = findWin(context, context.leader);
-  return win === undefined || `${termNumber(win)}` !== formatTermNumber(term)
-    ? ''
-    : ` It chose the term number ${termNumber(win)}, as ${context.node(win.node).label} did. If the numbers are equal, the higher id wins.`;
+/** Waits until all members follow one leader again after `afterUs`, and compares its term with that of the leader before it. */
+function findReunion(context: Context, afterUs: number, cause: string): { readonly atUs: number; readonly step: Step } | undefined {
+  const { leader, members, node, setup } = context;
+  // In most algorithms, the highest node takes over again.
+  const isFinal = (state: StateView): boolean => findAlgorithm(setup.election)?.anyLeads === true || state.leader === leader.name;
+  const settled = findState(context, (state, atUs) => atUs > afterUs && allFollowOneLeader(state, context) && isFinal(state));
+  if (settled === undefined) return undefined;
+  const bars = leadersUntil(context, settled.atUs);
+  const winner = bars.findLast((bar) => bar.node === node(settled.state.leader).id);
+  const loser = bars.findLast((bar) => bar.node !== winner?.node);
+  if (winner === undefined || loser === undefined) return undefined;
+  const win = context.events.find((e) => isWin(e) && e.trueUs === winner.fromUs && e.trueUs >= afterUs);
+  const announcements = win === undefined ? [] : announcementsOf(context, win).filter(({ to, sentUs }) => to === loser.node && sentUs >= win.trueUs);
+  const [winnerLabel, loserLabel] = [node(winner.node).label, node(loser.node).label];
+  const step = {
+    rule: 'If two nodes claim to lead, the higher term wins. If the terms are equal, the higher id wins.',
+    text: `${cause} ${win === undefined ? '' : `${winnerLabel} holds a new election, in term ${winner.term}. `}${loserLabel} steps down, and all follow ${winnerLabel}.`,
+    picture: diagramOf(members, {
+      bars: [{ ...loser, text: '' }, winner],
+      marks: loser.untilUs === undefined ? [] : [markAt(loser.node, loser.untilUs, `term ${loser.term} ends`)],
+      arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${winner.term})`),
+    }),
+    working: [
+      winner.term === loser.term
+        ? `term ${winner.term} = term ${loser.term}, and id ${winner.node} > id ${loser.node}`
+        : `term ${winner.term} > term ${loser.term}`,
+    ],
+  };
+  return { atUs: settled.atUs, step };
 }
-
-const leaderReturnsStep: EventStep = {
-  preview: () => 'All members agree on one leader.',
-  findResult: (context) =>
-    resultAt(
-      findState(context, (state) => isSettled(state, context)),
-      ({ state }) =>
-        state.leader === context.leader.name
-          ? `${context.leader.label} has the highest id, so it takes over again, and all members follow it.${explainSharedTerm(context, state)}`
-          : `${context.leader.label} follows ${context.node(state.leader).label}, which stays the leader regardless of ids.`,
-    ),
-};
-
-export const leaderCrashLesson: Lesson = {
-  ...electionLesson,
-  name: 'leader',
-  title: 'The leader crashes',
-  assignment: 'bully',
-  steps: [
-    leaderStep,
-    successorQuestion('crashes'),
-    {
-      preview: ({ leader }) => `${leader.label} is killed.`,
-      commands: ({ leader }) => [killCommand(leader.name)],
-      findResult: (context) =>
-        resultAt(findLeaderDown(context), () => `${context.leader.label} has crashed. It sends no warning: its messages just stop.`),
-    },
-    {
-      preview: () => 'A node detects the failure.',
-      findResult(context) {
-        const { leader, node } = context;
-        const suspected = findEvent(context, 'heartbeat.suspected', undefined, (e) => e.peer === leader.id);
-        if (suspected === undefined) return undefined;
-        const brackets = suspected.why === 'unreachable' ? [] : [silenceOf(leader, suspected, Number(suspected.silent))];
-        const why = suspected.why === 'unreachable' ? 'it cannot be reached' : `no message arrived for ${formatTimeSpan(Number(suspected.silent))}`;
-        return resultAt(
-          findEvent(context, 'election.started'),
-          (e) => ({
-            text: `${node(suspected.node).label} is the first to suspect ${leader.label}: ${why}. ${node(e.node).label} starts an election.`,
-            fromUs: e.trueUs,
-            highlights: { brackets },
-          }),
-          sendingUs,
-        );
-      },
-    },
-    successorStep,
-    {
-      preview: ({ leader }) => `${leader.label} is restarted.`,
-      commands: ({ leader }) => [restartCommand(leader.name)],
-      findResult: (context) =>
-        resultAt(
-          findEvent(context, 'node.started', context.leader),
-          () => `${context.leader.label} is back. It remembers only the terms in which it was the leader.`,
-        ),
-    },
-    leaderReturnsStep,
-  ],
-};
 
 export const leaderPauseLesson: Lesson = {
   ...electionLesson,
   name: 'pause',
   title: 'A pause is not a crash',
   assignment: 'election',
-  steps: [
-    successorQuestion('is paused for five seconds'),
+  parts: [
+    immediately(2, (context) => [termStep(context), successorQuestion(context, 'is paused for five seconds')]),
     {
       preview: ({ leader }) => `${leader.label} is paused for five seconds.`,
       commands: ({ leader }) => [pauseCommand(leader.name, '5s', true)],
-      findResult: (context) =>
-        resultAt(findLeaderDown(context), () => `${context.leader.label} is paused but alive. To the other nodes, this looks like a crash.`),
+      stepCount: 2,
+      explain(context) {
+        const { leader, members, node } = context;
+        const [suspicion, win] = [suspicionOf(context), findWin(context, leader)];
+        if (suspicion === undefined || win === undefined) return undefined;
+        const paused = { bars: [barOf('down', leader.id, 'paused', 0)] };
+        const announcements = announcementsOf(context, win).filter(({ to }) => to !== leader.id);
+        const steps = [
+          {
+            rule: 'A node suspects the leader if its heartbeats stop. A timeout cannot tell a pause from a crash.',
+            text: `${leader.label} is alive, but sends nothing. ${suspicion.text}`,
+            picture: diagramOf(members, paused, suspicion.layer),
+          },
+          {
+            rule: 'The other nodes elect a new leader, with a higher term.',
+            text: `${node(win.node).label} wins. ${leader.label} is still paused, and knows nothing of this.`,
+            picture: diagramOf(members, paused, {
+              bars: leadersUntil(context, win.trueUs).slice(-1),
+              arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${termNumber(win)})`),
+            }),
+            answer: node(win.node).label,
+          },
+        ];
+        return { atUs: win.trueUs, steps };
+      },
     },
-    successorStep,
     {
       preview: ({ leader }) => `${leader.label} resumes.`,
-      findResult: (context) =>
-        resultAt(
-          findEvent(context, 'heartbeat.stalled', context.leader),
-          (e) => ({ text: `${context.leader.label} resumes. Only now can it learn of the election that it has missed.`, fromUs: e.trueUs }),
-          sendingUs,
-        ),
+      stepCount: 2,
+      explain(context) {
+        const { leader, members } = context;
+        const resumed = findEvent(context, 'heartbeat.stalled', leader);
+        const reunion = resumed && findReunion(context, resumed.trueUs, 'The pause is over.');
+        if (resumed === undefined || reunion === undefined) return undefined;
+        const step = {
+          rule: 'A leader that finds that it was paused steps down, because it may have been replaced.',
+          text: `${leader.label} resumes. Its own timer is late, which shows that it has missed ${formatRoughDuration(Number(resumed.gap))}.`,
+          picture: diagramOf(members, {
+            bars: [
+              barOf('down', leader.id, 'paused', 0, resumed.trueUs),
+              ...leadersUntil(context, resumed.trueUs - 1e6).filter(({ node }) => node !== leader.id),
+            ],
+            marks: [markAt(leader.id, resumed.trueUs, 'steps down')],
+          }),
+        };
+        return { atUs: reunion.atUs, steps: [step, reunion.step] };
+      },
     },
-    leaderReturnsStep,
+  ],
+};
+
+/** The worst cases assume a ring in ascending order of id. */
+function initiatorsOf({ setup, second, members }: Roles): readonly LessonNode[] {
+  const calls = findAlgorithm(setup.election)?.worst?.calls;
+  return calls === 'all' ? members : calls === 'second' ? [second] : members.slice(0, 1);
+}
+const describeStart = (roles: Roles): string =>
+  `${initiatorsOf(roles).length === 1 ? `${labelsOf(initiatorsOf(roles))} starts` : 'every node starts'} an election`;
+
+const messageRanges = [
+  [6, 'up to 6'],
+  [12, '7 to 12'],
+  [24, '13 to 24'],
+  [Number.POSITIVE_INFINITY, 'more than 24'],
+] as const;
+
+/** Every election has ended after this time. */
+const electionUs = 2_000_000;
+
+export const worstCaseLesson: Lesson = {
+  ...electionLesson,
+  name: 'worst',
+  title: 'The worst case of an election',
+  minutes: 2,
+  assignment: 'election',
+  keeps: 'election',
+  needs: ({ setup }) => (findAlgorithm(setup?.election)?.worst === undefined ? 'a built-in election algorithm' : undefined),
+  parts: [
+    immediately(1, (context) => [
+      {
+        text: `Suppose that ${describeStart(context)}: the worst case of ${context.setup.election} with ${context.members.length} nodes. How many messages are delivered?`,
+        options: messageRanges.map(([, label]) => label),
+        picture: diagramOf(context.members, { bars: [barOf('leads', context.leader.id, 'leader', 0)] }),
+      },
+    ]),
+    {
+      preview: (roles) => `Now ${describeStart(roles)}.`,
+      commands: (roles) => initiatorsOf(roles).map(({ name }) => electCommand(name)),
+      stepCount: 3,
+      explain(context) {
+        const { setup, members } = context;
+        const [started, algorithm] = [findEvent(context, 'election.started'), findAlgorithm(setup.election)];
+        if (started === undefined || algorithm?.worst === undefined) return undefined;
+        const { calls, form, messages: worstCounts } = algorithm.worst;
+        const all = messagesOf(context, setup.election).filter((message) => isDelivered(message) && message.sentUs < started.trueUs + electionUs);
+        const requests = all.filter(({ kind }) => purposeOf(kind) === 'request');
+        const rest = all.filter((message) => !requests.includes(message));
+        const counts = members.map(({ id }) => requests.filter(({ from }) => from === id).length);
+        const starters = { all: 'all nodes start', lowest: 'the lowest node starts', second: 'the second highest node starts' }[calls];
+        const steps = [
+          {
+            rule: `The cost of an election is its number of messages. ${algorithm.title} costs most if ${starters}.`,
+            text: `Here ${describeStart(context)}. The sum counts the messages with which each node asks others, from the lowest id to the highest.`,
+            picture: diagramOf(members, { arrows: arrowsOf(requests) }),
+            working: [`${counts.join(' + ')} = ${requests.length} messages`],
+          },
+          {
+            text: 'The answers and the announcement of the winner count too.',
+            picture: diagramOf(members, withoutNames({ arrows: arrowsOf(requests) }), { arrows: arrowsOf(rest) }),
+            working: [countMessages(rest)],
+          },
+          {
+            rule: `With n nodes, ${algorithm.title} needs at most ${form} messages.`,
+            text: `For n = ${members.length}, that is ${worstCounts[members.length - 1]}. This run took ${all.length}. The number depends on the order in which the messages arrive.`,
+            picture: diagramOf(members, { arrows: arrowsOf(all) }),
+            working: [countMessages(all)],
+            answer: messageRanges.find(([max]) => all.length <= max)?.[1] ?? '',
+          },
+        ];
+        return { atUs: started.trueUs + electionUs, steps };
+      },
+    },
   ],
 };
 
 /** The smaller side of the partition: the leader, and one more member if there are more than four. */
 const minorityOf = ({ leader, second, members }: Roles): readonly LessonNode[] => (members.length > 4 ? [second, leader] : [leader]);
+const isInMinority = (roles: Roles, node: number): boolean => minorityOf(roles).some(({ id }) => id === node);
 
-const isPartitioned = ({ faults }: StateView): boolean => faults.some(({ verb }) => verb === 'partition');
+/** Draws the two sides of the partition, and a broken line between them. */
+function sidesDiagram(roles: Roles, ...layers: readonly Layer[]): Picture {
+  const cut = { id: -1, name: '', label: '', hue: 0 };
+  const lanes = [...roles.members.filter(({ id }) => !isInMinority(roles, id)), cut, ...minorityOf(roles)];
+  return diagramOf(lanes, { bars: [barOf('down', cut.id, 'partition', 0)] }, ...layers);
+}
 
 const leaderCounts = ['none', 'one', 'two'];
-const partitionQuestion: QuestionStep = {
-  ask: (roles) => ({
-    text: `Suppose that a partition cuts ${labelsOf(minorityOf(roles))} off from the other nodes. How many leaders are there a few seconds later?`,
-    options: leaderCounts,
-  }),
-};
+const partitionQuestion = (roles: Roles): Step => ({
+  text: `Suppose that a partition cuts ${labelsOf(minorityOf(roles))} off from the other nodes. How many leaders are there a few seconds later?`,
+  options: leaderCounts,
+});
 
-const partitionStep: EventStep = {
+/** Creates the part that cuts the network and waits for the leader of the larger side. `answer` is the number of leaders then. */
+const partitionPart = (stepCount: number, describe: (context: Context, win: ConsoleEvent, answer: string) => readonly Step[] | undefined): Part => ({
   preview: () => 'The network is partitioned.',
   commands(roles) {
     const minority = minorityOf(roles).map(({ name }) => name);
     const majority = [...roles.members, ...roles.others].map(({ name }) => name).filter((name) => !minority.includes(name));
     return [partitionCommand([majority, minority], '10min', false)];
   },
-  findResult: (context) =>
-    resultAt(
-      findState(context, isPartitioned),
-      () => `${labelsOf(minorityOf(context))} cannot reach the other nodes. No node has crashed, but neither side can know that.`,
-    ),
-};
-
-/** Waits for the leader of the larger side. `explain` adds what has become of the old leader. */
-const largerSideStep = (explain: (roles: Roles, state: StateView) => string): EventStep => ({
-  preview: () => 'The larger side reacts.',
-  findResult(context) {
-    const isOnLargerSide = ({ id }: { readonly id: number }): boolean => minorityOf(context).every((node) => node.id !== id);
-    return resultAt(
-      findState(context, (state) => leadersIn(state).some(isOnLargerSide)),
-      ({ state }) => ({
-        text: `The larger side suspects ${context.leader.label} and elects ${context.node(leadersIn(state).find(isOnLargerSide)?.id).label}. ${explain(context, state)}`,
-        fromUs: findEvent(context, 'election.started')?.trueUs,
-        answer: leaderCounts[leadersIn(state).length] ?? 'more',
-      }),
-      announcementUs,
-    );
+  stepCount,
+  explain(context) {
+    const win = context.events.find((e) => isWin(e) && !isInMinority(context, e.node));
+    if (win === undefined) return undefined;
+    const leaders = leadersUntil(context, win.trueUs).filter(({ untilUs }) => untilUs === undefined);
+    const steps = describe(context, win, leaderCounts[leaders.length] ?? 'more');
+    return steps && { atUs: win.trueUs, steps };
   },
 });
 
-const healStep: EventStep = {
+const healPart: Part = {
   preview: () => 'The partition heals.',
   commands: () => [{ verb: 'heal', args: [], summary: 'The partition was healed' }],
-  findResult: (context) =>
-    resultAt(
-      findState(context, (state) => isSettled(state, context) && !isPartitioned(state)),
-      ({ state }) =>
-        `The partition has healed, and all members follow ${context.node(state.leader).label} in term ${formatTermNumber(state.term)}. A leader steps down as soon as it sees a higher term.`,
-    ),
+  stepCount: 1,
+  explain(context) {
+    const reunion = findReunion(context, context.sinceUs, 'The partition heals.');
+    return reunion && { atUs: reunion.atUs, steps: [reunion.step] };
+  },
 };
 
 export const splitBrainLesson: Lesson = {
@@ -236,13 +307,53 @@ export const splitBrainLesson: Lesson = {
   title: 'Split brain',
   assignment: 'bully',
   needs: ({ setup }) => (setup?.mode === 'safe' ? 'classic mode' : undefined),
-  steps: [
-    partitionQuestion,
-    partitionStep,
-    largerSideStep(({ leader }) => `${leader.label} still leads the smaller side. Both act correctly, given the messages that they receive.`),
-    healStep,
+  parts: [
+    immediately(2, (context) => [termStep(context), partitionQuestion(context)]),
+    partitionPart(2, (context, win, answer) => {
+      const { leader, node, setup } = context;
+      const suspicion = suspicionOf(context);
+      const winner = node(win.node);
+      const requests = messagesOf(context, setup.election, 'request').filter(({ from, sentUs }) => from === winner.id && sentUs < win.trueUs);
+      return (
+        suspicion && [
+          {
+            rule: 'A node suspects the leader if its heartbeats stop. A timeout cannot tell a partition from a crash.',
+            text: `No message crosses the partition. ${leader.label} is still running. ${suspicion.text}`,
+            picture: sidesDiagram(context, { ...suspicion.layer, bars: leadersUntil(context, 0) }),
+          },
+          {
+            rule: 'An election without a majority vote counts only the nodes that answer. So each side has its own leader: a split brain.',
+            text: `${winner.label} hears nothing from the other side, and wins. ${leader.label} still leads its own side.`,
+            picture: sidesDiagram(context, {
+              bars: leadersUntil(context, win.trueUs),
+              arrows: arrowsOf([...requests, ...announcementsOf(context, win)]),
+            }),
+            answer,
+          },
+        ]
+      );
+    }),
+    healPart,
   ],
 };
+
+const majorityOf = ({ before, members }: Context): number =>
+  Math.floor((before?.nodes.filter(({ role }) => role === 'member') ?? members).length / 2) + 1;
+
+/** The winner's last request to each node, which is its proposal, and the votes for it. */
+function votesFor(context: Context, win: ConsoleEvent | undefined): readonly Message[] {
+  const { election } = context.setup;
+  const requests = messagesOf(context, election, 'request').filter(({ from, sentUs }) => from === win?.node && sentUs < win.trueUs);
+  const proposals = requests.filter((request) => requests.findLast(({ to }) => to === request.to) === request);
+  const replies = messagesOf(context, election, 'reply').filter(({ to }) => to === win?.node);
+  return [...proposals, ...proposals.flatMap(({ to, sentUs }) => replies.find((reply) => reply.from === to && reply.sentUs > sentUs) ?? [])];
+}
+
+/** Counts the votes that the winner had when it won. */
+function countVotes(context: Context, win: ConsoleEvent | undefined): readonly string[] {
+  const accepts = votesFor(context, win).filter((m) => m.to === win?.node && isDelivered(m) && arrivalOf(m) <= win.trueUs).length;
+  return win === undefined ? [] : [`1 own vote + ${accepts} ACCEPT ≥ ${majorityOf(context)} votes`];
+}
 
 export const majorityLesson: Lesson = {
   ...electionLesson,
@@ -251,45 +362,59 @@ export const majorityLesson: Lesson = {
   minutes: 5,
   assignment: 'election',
   needs: ({ setup }) => (findAlgorithm(setup?.election)?.safe ? undefined : 'an election algorithm with a safe mode'),
-  steps: [
+  parts: [
     {
       preview: () => 'The cluster switches to safe mode.',
       commands: (roles) => [switchCommand({ mode: 'safe' }, roles)],
-      findResult: (context) =>
-        resultAt(
-          findState(context, (state) => state.setup?.mode === 'safe' && allFollowOneLeader(state, context)),
-          () =>
-            `In safe mode, ${context.leader.label} needs the votes of ${Math.floor(context.members.length / 2) + 1} of the ${context.members.length} members. The votes are a lease: they expire unless they are renewed.`,
-        ),
+      stepCount: 2,
+      explain(context) {
+        const { leader, members, setup } = context;
+        // A cluster that is in safe mode already holds no election.
+        const win = findWin(context);
+        const isReady = (state: StateView, atUs: number): boolean =>
+          state.setup?.mode === 'safe' && allFollowOneLeader(state, context) && (setup.mode === 'safe' || atUs > Number(win?.trueUs));
+        const ready = findState(context, isReady);
+        if (ready === undefined) return undefined;
+        const step = {
+          rule: 'In safe mode, a candidate sends PROPOSE to all nodes. It leads only if a majority votes for it with ACCEPT.',
+          text: `A majority is more than half of the nodes: here ${majorityOf(context)}. ${leader.label} also votes for itself.`,
+          picture: diagramOf(members, { arrows: arrowsOf(votesFor(context, win)), bars: leadersUntil(context, ready.atUs).slice(-1) }),
+          working: countVotes(context, win),
+        };
+        return { atUs: ready.atUs, steps: [step, partitionQuestion(context)] };
+      },
     },
-    partitionQuestion,
-    partitionStep,
-    {
-      preview: () => 'The smaller side reacts.',
-      findResult: (context) =>
-        resultAt(
-          findEvent(context, 'election.stepped-down', context.leader),
-          (e) => ({
-            text: `${context.leader.label} cannot renew its votes, so it steps down by itself. For a moment there is no leader.`,
-            fromUs: e.trueUs - 4 * sendingUs,
-          }),
-          sendingUs,
-        ),
-    },
-    largerSideStep(({ leader, second }, state) => {
-      // The label of a node that uses a lock may show that instead of its leader.
-      const isUninformed = state.mutex === null && runningMembers(state).some((node) => node.id === second.id && node.leader === leader.name);
-      return `The smaller side has no majority, so it has no leader.${isUninformed ? ` ${second.label} has not noticed that yet.` : ''}`;
+    partitionPart(2, (context, win, answer) => {
+      const { leader, node } = context;
+      const deposed = findEvent(context, 'election.stepped-down', leader);
+      if (deposed === undefined) return undefined;
+      const [votes, majority] = [votesFor(context, win), majorityOf(context)];
+      const stepsDown = { marks: [markAt(leader.id, deposed.trueUs, 'lease ends')], bars: leadersUntil(context, deposed.trueUs).slice(0, 1) };
+      return [
+        {
+          rule: 'The votes are a lease: they expire. A leader steps down unless a majority keeps renewing them.',
+          text: `No message crosses the partition. ${leader.label} can get votes only from its own side, so it steps down.`,
+          picture: sidesDiagram(context, stepsDown),
+          working: [`${minorityOf(context).length} < ${majority} votes`],
+        },
+        {
+          rule: 'Only one side of a partition can have a majority. So there are never two leaders.',
+          text: `${node(win.node).label} gets enough votes on the larger side. The smaller side has no leader.`,
+          picture: sidesDiagram(context, stepsDown, { arrows: arrowsOf(votes), bars: leadersUntil(context, win.trueUs).slice(-1) }),
+          working: countVotes(context, win),
+          answer,
+        },
+      ];
     }),
-    healStep,
+    healPart,
     {
       preview: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
       commands: (roles) => [switchCommand({ mode: roles.setup.mode }, roles)],
-      findResult: (context) =>
-        resultAt(
-          findState(context, (state) => state.setup?.mode === context.setup.mode && allFollowOneLeader(state, context)),
-          () => `The cluster is back in ${context.setup.mode} mode. With majority votes there are never two leaders, but sometimes there is none.`,
-        ),
+      stepCount: 0,
+      explain(context) {
+        const restored = findState(context, (state) => state.setup?.mode === context.setup.mode && allFollowOneLeader(state, context));
+        return restored && { atUs: restored.atUs, steps: [] };
+      },
     },
   ],
 };

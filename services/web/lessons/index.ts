@@ -1,14 +1,16 @@
 /** All lessons, in the order of a course. */
 import { frozenClockLesson, jumpLesson } from './berkeley.ts';
+import { bullyLesson, leaderCrashLesson } from './bully.ts';
 import { asymmetryLesson, holdoverLesson } from './cristian.ts';
-import { bullyLesson, ringLesson, worstCaseLesson } from './election-cost.ts';
-import { leaderCrashLesson, leaderPauseLesson, majorityLesson, splitBrainLesson } from './elections.ts';
+import { leaderPauseLesson, majorityLesson, splitBrainLesson, worstCaseLesson } from './elections.ts';
 import type { Lesson } from './lesson.ts';
-import { contentionLesson, leaseLesson, permissionLesson } from './locks.ts';
+import { contentionLesson, leaseLesson } from './locks.ts';
+import { permissionLesson } from './ricart-agrawala.ts';
+import { ringLesson } from './ring.ts';
 
 export const lessons: readonly Lesson[] = [
-  holdoverLesson,
   asymmetryLesson,
+  holdoverLesson,
   jumpLesson,
   frozenClockLesson,
   leaderCrashLesson,

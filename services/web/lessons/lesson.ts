@@ -1,6 +1,6 @@
 /**
- * Types and helpers for lessons. A lesson is a list of steps. A step either asks for a prediction, or describes something that happens in the
- * cluster. Results are not scripted: names, times, numbers and answers come from the history.
+ * Types and helpers for lessons. A lesson is a list of parts. A part lets something happen in the cluster, such as an election, and then explains it
+ * in steps of one rule each. Only the rules are scripted: names, numbers, pictures and answers come from the history.
  */
 import type { AssignmentName } from '../../../shared/assignments/types.ts';
 import type { Purpose } from '../../../shared/model/descriptor.ts';
@@ -8,23 +8,17 @@ import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/
 import type { OperatorCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
 import type { TimedState } from '../history/snapshots.ts';
-import type { Highlights } from '../playback/focus.ts';
 import type { Experiment } from '../simulation/experiment/experiment.ts';
 import type { Store } from '../state/store.ts';
+import { assignHues, ledgerHue } from '../styles/hues.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../text/algorithms.ts';
 import { nameWithId } from '../text/nodes.ts';
-
-export interface LessonNode {
-  readonly id: number;
-  readonly name: string;
-  /** The name for sentences. That of a member includes its id. */
-  readonly label: string;
-}
+import type { LessonNode, Picture } from './pictures.ts';
 
 /** The nodes that a lesson refers to. They are chosen at its start and do not change. */
 export interface Roles {
   readonly leader: LessonNode;
-  /** `second` is the running member with the highest id apart from the leader. `lowest` is the running member with the lowest id. */
+  /** The running members with the highest and the lowest id, apart from the leader. */
   readonly second: LessonNode;
   readonly lowest: LessonNode;
   readonly members: readonly LessonNode[];
@@ -35,36 +29,47 @@ export interface Roles {
   readonly node: (idOrName: unknown) => LessonNode;
 }
 
-export interface StepContext extends Roles {
-  /** The events and the messages since the lesson last sent commands, in order of true time. */
+/** The history since `sinceUs`, when the lesson last sent commands. All times are microseconds of true time. */
+export interface Context extends Roles {
+  readonly sinceUs: number;
+  /** The state before those commands. */
+  readonly before: StateView | undefined;
   readonly events: readonly ConsoleEvent[];
   readonly messages: readonly Message[];
-  /** The snapshots since the previous step. */
   readonly states: readonly TimedState[];
 }
 
-export interface StepResult {
-  /** Playback pauses at this true time, in microseconds. */
-  readonly atUs: number;
-  /** The start of what the step is about. Default: the previous step, or this step's commands. */
-  readonly fromUs?: number | undefined;
+/** One screen of a lesson. */
+export interface Step {
+  /** The rule of the algorithm that this step teaches. It holds in every run. */
+  readonly rule?: string;
+  /** What happened in this run, or a question. */
   readonly text: string;
+  /** A step without a picture keeps the previous one. */
+  readonly picture?: Picture;
+  /** The comparison or calculation that the rule makes. */
+  readonly working?: readonly string[];
+  /** Makes the step a question. */
+  readonly options?: readonly string[];
   /** The correct option of the last question, if this step reveals it. */
   readonly answer?: string;
-  readonly highlights?: Highlights;
 }
 
-export interface QuestionStep {
-  readonly ask: (roles: Roles) => { readonly text: string; readonly options: readonly string[] };
+/** The steps about something that has happened, and the time at which it ended. */
+export interface Explanation {
+  readonly atUs: number;
+  readonly steps: readonly Step[];
 }
 
-export interface EventStep {
-  /** Describes the expected event. It is shown while the lesson waits, so it must not give an answer away. */
+export interface Part {
+  /** Describes what the lesson waits for. It must not give an answer away. */
   readonly preview: (roles: Roles) => string;
-  /** Omitted if the step follows from earlier commands. */
+  /** Omitted if the part follows from earlier commands. */
   readonly commands?: (roles: Roles) => readonly OperatorCommand[];
-  /** Returns `undefined` until the expected event has happened. */
-  readonly findResult: (context: StepContext) => StepResult | undefined;
+  /** The number of steps that `explain` returns. A part that only tidies up has none. */
+  readonly stepCount: number;
+  /** Returns `undefined` until the expected events have happened. */
+  readonly explain: (context: Context) => Explanation | undefined;
 }
 
 export interface Lesson {
@@ -73,8 +78,6 @@ export interface Lesson {
   readonly title: string;
   readonly minutes: number;
   readonly topic: 'clock' | 'election' | 'lock';
-  /** The node whose error bound the Clocks view charts. Default: the lowest member. */
-  readonly selects?: string;
   /** The assignment in which the student writes the lesson's algorithm. */
   readonly assignment: AssignmentName;
   /** The cluster that is simulated in a browser tab, and the true time at which the lesson starts there. */
@@ -84,27 +87,36 @@ export interface Lesson {
   readonly keeps?: 'election' | 'mutex';
   /** Returns what the lesson needs and this live cluster lacks, or `undefined` if the cluster is suitable. */
   readonly needs?: (state: StateView) => string | undefined;
-  readonly steps: readonly (QuestionStep | EventStep)[];
+  readonly parts: readonly Part[];
 }
 
-/** The cluster on which a lesson runs. All times are microseconds of true time. */
+/** The cluster on which a lesson runs. */
 export interface LessonCluster {
   startUs(): number;
   /** The history is complete up to this time. It is `undefined` while a simulation is being computed. */
   knownUs(): number | undefined;
-  /** Sends commands, and returns a time before their effect. `afterUs` is the time of the previous step. */
+  /** Sends commands, and returns a time before their effect. `afterUs` is the end of the previous part. */
   send(commands: readonly OperatorCommand[], afterUs: number): number;
   close(): void;
 }
 
 /** Returns `undefined` if there is no leader. */
 export function assignRoles({ nodes, leader, setup }: StateView): Roles | undefined {
-  const all = nodes.map((view) => ({ ...view, label: view.role === 'member' ? nameWithId(view) : view.name }));
-  const node = (key: unknown): LessonNode => all.find(({ id, name }) => id === key || name === key) ?? { id: -1, name: `${key}`, label: `${key}` };
+  const hues = new Map(assignHues(nodes).map(({ id, hue }) => [id, hue]));
+  const all = nodes.map(({ id, name, role, up }) => ({
+    id,
+    name,
+    role,
+    up,
+    label: role === 'member' ? nameWithId({ id, name }) : name,
+    hue: hues.get(id) ?? ledgerHue,
+  }));
+  const node = (key: unknown): LessonNode =>
+    all.find(({ id, name }) => id === key || name === key) ?? { id: -1, name: `${key}`, label: `${key}`, hue: ledgerHue };
   const members = all.filter(({ role, up }) => role === 'member' && up);
-  const [lowest] = members;
-  if (leader === null || setup === null || lowest === undefined) return undefined;
-  const second = members.findLast(({ name }) => name !== leader) ?? lowest;
+  if (leader === null || setup === null) return undefined;
+  const followers = members.filter(({ name }) => name !== leader);
+  const [lowest, second] = [followers[0] ?? node(leader), followers.at(-1) ?? node(leader)];
   return { leader: node(leader), second, lowest, members, others: all.filter(({ role }) => role !== 'member'), setup, node };
 }
 
@@ -114,62 +126,53 @@ export function obstacleOf({ needs }: Lesson, state: StateView): string | undefi
   return needs?.(state) ?? (running < 3 ? 'three running members' : state.leader === null ? 'a leader' : undefined);
 }
 
-/** `sinceUs` is the time of the last commands, `afterUs` that of the previous step. The history is complete up to `untilUs`. */
-export function contextOf(store: Store, roles: Roles, sinceUs: number, afterUs: number, untilUs: number): StepContext {
-  const fromUs = Math.max(sinceUs, afterUs);
-  return {
+/** A live console reports a message and its outcome up to this much later than the event that sent it. */
+const reportDelayUs = 500_000;
+
+/** Explains a part from the history between two times. Returns `undefined` while the history may still lack some of it. */
+export function explainPart(part: Part, store: Store, roles: Roles, sinceUs: number, untilUs: number): Explanation | undefined {
+  const explanation = part.explain({
     ...roles,
+    sinceUs,
+    before: store.snapshots.at(Math.max(0, sinceUs - 1))?.state,
     events: store.events.between(sinceUs, untilUs),
     messages: store.messages.between(sinceUs, untilUs).filter(({ sentUs }) => sentUs >= sinceUs),
-    states: store.snapshots.between(fromUs, untilUs).filter(({ atUs }) => atUs >= fromUs && atUs <= untilUs),
-  };
+    states: store.snapshots.between(sinceUs, untilUs).filter(({ atUs }) => atUs >= sinceUs && atUs <= untilUs),
+  });
+  return explanation !== undefined && (explanation.atUs <= sinceUs || explanation.atUs + reportDelayUs <= untilUs) ? explanation : undefined;
 }
+
+/** Creates a part that waits for nothing. */
+export const immediately = (stepCount: number, describe: (context: Context) => readonly Step[]): Part => ({
+  preview: () => 'The lesson is starting.',
+  stepCount,
+  explain: (context) => ({ atUs: context.sinceUs, steps: describe(context) }),
+});
 
 /** Returns the first event of a kind that satisfies `matches`, optionally only on one node. */
 export const findEvent = (
-  { events }: StepContext,
+  { events }: Context,
   kind: string,
   on?: LessonNode,
   matches: (event: ConsoleEvent) => boolean = () => true,
 ): ConsoleEvent | undefined => events.find((event) => event.kind === kind && (on === undefined || event.node === on.id) && matches(event));
 
-/** Returns the first event in which a node other than `except` becomes the leader. */
-export const findWin = (context: StepContext, except?: LessonNode): ConsoleEvent | undefined =>
-  findEvent(context, 'election.elected', undefined, (e) => e.leader === e.node && e.node !== except?.id);
-
-export const findState = ({ states }: StepContext, matches: (state: StateView, atUs: number) => boolean): TimedState | undefined =>
+export const findState = ({ states }: Context, matches: (state: StateView, atUs: number) => boolean): TimedState | undefined =>
   states.find(({ state, atUs }) => matches(state, atUs));
 
-/** Returns the delivered messages of an algorithm, optionally only those with one purpose. */
-export const deliveredOf = ({ messages }: StepContext, algorithm: string, purpose?: Purpose): readonly Message[] =>
+/** Returns the messages of an algorithm, optionally only those with one purpose. */
+export const messagesOf = ({ messages }: Context, algorithm: string | null, purpose?: Purpose): readonly Message[] =>
   messages.filter(
-    ({ kind, outcome }) =>
-      outcome === 'received' && senderOf(kind) === findAlgorithm(algorithm) && (purpose === undefined || purposeOf(kind) === purpose),
+    ({ kind }) => senderOf(kind) !== undefined && senderOf(kind) === findAlgorithm(algorithm) && (purpose ?? purposeOf(kind)) === purposeOf(kind),
   );
 
-type Description = string | Omit<StepResult, 'atUs'>;
-
-/**
- * The result of an event or a snapshot, or `undefined` if it was not found. Playback pauses `lingerUs` later, so that the diagram shows the event's
- * mark whole.
- */
-export function resultAt<Found extends ConsoleEvent | TimedState>(
-  found: Found | undefined,
-  describe: (found: Found) => Description,
-  lingerUs = 2_000,
-): StepResult | undefined {
-  if (found === undefined) return undefined;
-  const description = describe(found);
-  const atUs = ('trueUs' in found ? found.trueUs : found.atUs) + lingerUs;
-  return typeof description === 'string' ? { atUs, text: description } : { atUs, ...description };
-}
-
-/** Creates a step that describes the current state and waits for nothing. */
-export const introduction = (describe: (roles: Roles, state: StateView) => string): EventStep => ({
-  preview: () => 'The lesson is starting.',
-  findResult: (context) => resultAt(context.states[0], ({ state }) => describe(context, state), 0),
-});
+export const isDelivered = ({ outcome }: Message): boolean => outcome === 'received';
 
 export const labelsOf = (nodes: readonly LessonNode[]): string => new Intl.ListFormat('en-GB').format(nodes.map(({ label }) => label));
 
-export const termNumber = (event: ConsoleEvent): number => (event.term as { readonly number: number }).number;
+/** A time in milliseconds as a term of a calculation: `8`, `−0.25`. */
+export const inMs = (us: number): string => `${Math.round(us / 10) / 100}`.replace('-', '−');
+export const formatMs = (us: number): string => `${inMs(us)}\u00a0ms`;
+export const formatOffset = (us: number): string => `${us >= 5 ? '+' : ''}${formatMs(us)}`;
+/** Rounds to whole milliseconds, for a timeout. */
+export const formatWait = (us: number): string => formatMs(Math.round(us / 1_000) * 1_000);

@@ -1,11 +1,15 @@
-/** Lessons on mutual exclusion: all nodes request the lock at once, a lock without a coordinator, and a holder that outlasts its lease. */
+/** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
+import type { Bar } from '../../../shared/diagram/types.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
-import { formatShortToken } from '../text/format.ts';
+import { enterCommand } from '../control/commands.ts';
+import type { Message } from '../history/messages.ts';
+import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { formatRoughDuration } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';
-import { deliveredOf, findEvent, findState, type Lesson, labelsOf, resultAt, type StepContext, type StepResult } from './lesson.ts';
+import { type Context, findEvent, immediately, isDelivered, type Lesson, labelsOf, messagesOf, type Roles } from './lesson.ts';
+import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, markAt, messageName, withoutIds } from './pictures.ts';
 
-const lockLesson = {
+export const lockLesson = {
   minutes: 4,
   topic: 'lock',
   assignment: 'mutex',
@@ -15,22 +19,49 @@ const lockLesson = {
   needs: ({ mutex }: StateView) => (mutex === null ? 'a lock' : undefined),
 } as const;
 
-/** The default critical section lasts longer than this. */
-const insideUs = 20_000;
-
-const entriesIn = ({ events }: StepContext): readonly ConsoleEvent[] => events.filter(({ kind }) => kind === 'mutex.entered');
-
-/** Returns the entries from the first one for which `count` other nodes wait. The members of a live cluster also enter by themselves before that. */
-function contendedEntries(context: StepContext, count: number): readonly ConsoleEvent[] {
-  const isWaiting = (id: number, atUs: number): boolean =>
-    context.events.findLast(({ kind, node, trueUs }) => node === id && trueUs <= atUs && ['mutex.requested', 'mutex.entered'].includes(kind))
-      ?.kind === 'mutex.requested';
-  const entries = entriesIn(context);
-  const first = entries.findIndex(({ trueUs }) => context.members.filter(({ id }) => isWaiting(id, trueUs + insideUs)).length >= count);
-  return first === -1 ? [] : entries.slice(first);
+/** One finished use of the lock. `timestamp` is the Lamport time of its request. */
+export interface Entry {
+  readonly node: number;
+  readonly timestamp: number;
+  readonly requestedUs: number;
+  readonly enteredUs: number;
+  readonly exitedUs: number;
 }
 
-const lockStateOf = ({ nodes }: StateView, name: string) => nodes.find((node) => node.name === name)?.mutex;
+/** Returns the entries in the order in which they began. The members of a live cluster also request the lock by themselves. */
+export function entriesOf(context: Context): readonly Entry[] {
+  const entries = context.events.flatMap(({ kind, node, seq, trueUs, request, timestamp }): readonly Entry[] => {
+    const next = (wanted: string) => findEvent(context, wanted, context.node(node), (e) => e.seq > seq && e.request === request);
+    const [entered, exited] = kind === 'mutex.requested' ? [next('mutex.entered'), next('mutex.exited')] : [];
+    if (entered === undefined || exited === undefined) return [];
+    return [{ node, timestamp: Number(timestamp), requestedUs: trueUs, enteredUs: entered.trueUs, exitedUs: exited.trueUs }];
+  });
+  return entries.toSorted((a, b) => a.enteredUs - b.enteredUs);
+}
+
+export const insideBar = ({ node, enteredUs }: Entry, untilUs?: number): Bar => barOf('inside', node, 'in the critical section', enteredUs, untilUs);
+
+/** How a lock is requested, granted and passed on. */
+function rulesOf({ setup }: Roles): readonly [request: string, grant: string, release: string] {
+  const purposes = Object.values(findAlgorithm(setup.mutex)?.purposes ?? {});
+  if (setup.mutex?.startsWith('central'))
+    return [
+      'A node that wants the lock sends REQUEST to the coordinator, which is the leader.',
+      'The coordinator gives the lock to the first request. It puts the others in a queue, in order of arrival.',
+      'A node that leaves sends RELEASE. The coordinator then sends GRANT to the next node in the queue.',
+    ];
+  if (purposes.includes('token'))
+    return [
+      'There is one TOKEN. A node that wants the lock must wait for it.',
+      'Only the node that holds the TOKEN may enter.',
+      'A node that leaves passes the TOKEN on.',
+    ];
+  return [
+    'A node that wants the lock asks for permission.',
+    'A node enters when it has all the permissions that it needs. The others wait.',
+    'A node that leaves lets a waiting node have its permission.',
+  ];
+}
 
 export const contentionLesson: Lesson = {
   ...lockLesson,
@@ -38,175 +69,73 @@ export const contentionLesson: Lesson = {
   title: 'One at a time',
   minutes: 2,
   keeps: 'mutex',
-  steps: [
+  parts: [
+    immediately(2, ({ members, setup, leader }) => [
+      {
+        rule: 'At most one node may be in the critical section at a time. A node must get the lock before it enters.',
+        text: `The lock is ${setup.mutex}, and ${leader.label} is the leader. Each line is one node, and time runs from left to right.`,
+        picture: diagramOf(members, { marks: members.map(({ id }) => markAt(id, 0, 'wants the lock')) }),
+      },
+      { text: 'Suppose that all nodes request the lock at once. Which one enters first?', options: members.map(({ label }) => label) },
+    ]),
     {
-      ask: ({ members, setup }) => ({
-        text: `All members request the lock (${setup.mutex}) at once. Which one enters the critical section first?`,
-        options: members.map(({ label }) => label),
-      }),
-    },
-    {
-      preview: () => 'All members request the lock at once.',
+      preview: () => 'All nodes request the lock at once.',
       commands: ({ members }) => members.map(({ name }) => enterCommand(name)),
-      findResult: (context) =>
-        resultAt(
-          contendedEntries(context, 2)[0],
-          (e) => ({
-            text: `${context.node(e.node).label} enters the critical section first. The others wait.`,
-            answer: context.node(e.node).label,
-          }),
-          insideUs,
-        ),
-    },
-    {
-      preview: () => 'The next node enters.',
-      findResult(context) {
-        const [first, next] = contendedEntries(context, 2);
-        return resultAt(next, (e) => `${context.node(first?.node).label} has left, and ${context.node(e.node).label} enters.`, insideUs);
-      },
-    },
-    {
-      preview: () => 'Every request is served.',
-      findResult(context) {
-        const order = [...new Set(contendedEntries(context, 2).map(({ node }) => node))];
-        if (new Set(entriesIn(context).map(({ node }) => node)).size < context.members.length) return undefined;
-        const exitUs = findEvent(context, 'mutex.exited', context.node(order.at(-1)))?.trueUs ?? Number.POSITIVE_INFINITY;
-        return resultAt(
-          findState(context, (_, atUs) => atUs > exitUs),
-          () => ({
-            text: `The order was ${labelsOf(order.map(context.node))}. The solid bars never overlap: no two nodes held the lock at once.`,
-            fromUs: findEvent(context, 'mutex.requested')?.trueUs,
-          }),
-        );
-      },
-    },
-  ],
-};
-
-export const permissionLesson: Lesson = {
-  ...lockLesson,
-  name: 'permission',
-  title: 'Permission from every node',
-  assignment: 'ricart-agrawala',
-  steps: [
-    {
-      preview: () => 'The lock switches to the algorithm of Ricart and Agrawala.',
-      commands: (roles) => [switchCommand({ mutex: 'ricart-agrawala' }, roles)],
-      findResult: (context) =>
-        resultAt(
-          findState(context, ({ setup }) => setup?.mutex === 'ricart-agrawala'),
-          () =>
-            'The lock is ricart-agrawala. The leader has no special role in it: to enter the critical section, a node needs the permission of all other members.',
-        ),
-    },
-    {
-      ask: ({ lowest, members: { length: n } }) => ({
-        text: `There are ${n} members. How many messages does one entry of ${lowest.label} take?`,
-        options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
-      }),
-    },
-    {
-      preview: ({ lowest }) => `${lowest.label} requests the lock.`,
-      commands: ({ lowest }) => [enterCommand(lowest.name)],
-      findResult(context) {
-        const { lowest } = context;
-        const fromUs = findEvent(context, 'mutex.requested', lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
-        // A live console may report the messages a little later than the entry.
-        const reportedUs = (context.states.at(-1)?.atUs ?? 0) - 500_000;
-        return resultAt(
-          findEvent(context, 'mutex.entered', lowest, ({ trueUs }) => trueUs >= fromUs && trueUs < reportedUs),
-          ({ trueUs }) => {
-            const during = (purpose: 'request' | 'reply') =>
-              deliveredOf(context, 'ricart-agrawala', purpose).filter(({ sentUs }) => sentUs >= fromUs && sentUs < trueUs);
-            const requests = during('request').filter(({ from }) => from === lowest.id).length;
-            const replies = during('reply').filter(({ to }) => to === lowest.id).length;
-            const text = `${lowest.label} sends ${requests} requests, gets ${replies} replies and enters: ${requests + replies} messages.`;
-            return { text, fromUs, answer: `${requests + replies}` };
+      stepCount: 4,
+      explain(context) {
+        const { members, node, setup, leader } = context;
+        const entries = entriesOf(context);
+        const start = entries.findIndex((entry, i) => entries.slice(i + 1).filter(({ requestedUs }) => requestedUs < entry.exitedUs).length >= 2);
+        const served = start === -1 ? [] : entries.slice(start).filter((entry, i, all) => all.findIndex((other) => other.node === entry.node) === i);
+        const [first, second, third] = served;
+        const last = served.at(-1);
+        if (!first || !second || !third || !last || new Set(entries.map((entry) => entry.node)).size < members.length) return undefined;
+        // The leader needs no message to release a central lock, so the step about leaving follows another node.
+        const [leaver, next] = first.node === leader.id ? [second, third] : [first, second];
+        const fromUs = Math.min(...served.map(({ requestedUs }) => requestedUs));
+        const sentIn = (sinceUs: number, untilUs: number): readonly Message[] =>
+          messagesOf(context, setup.mutex).filter((m) => isDelivered(m) && m.sentUs >= sinceUs && m.sentUs <= untilUs);
+        const isRequest = ({ kind }: Message): boolean => purposeOf(kind) === 'request';
+        const requests = { arrows: arrowsOf(sentIn(fromUs, first.exitedUs - 1).filter(isRequest)) };
+        const grants = arrowsOf(sentIn(fromUs, first.enteredUs).filter((message) => !isRequest(message)));
+        const [requestRule, grantRule, releaseRule] = rulesOf(context);
+        const steps = [
+          {
+            rule: requestRule,
+            text: `${served.length} nodes want the lock. A node sends no message to itself.`,
+            picture: diagramOf(members, requests),
           },
-        );
+          {
+            rule: grantRule,
+            text: `${node(first.node).label} enters first. ${labelsOf(served.slice(1).map((entry) => node(entry.node)))} wait.`,
+            picture: diagramOf(members, requests, { arrows: grants, bars: [insideBar(first)] }),
+            answer: node(first.node).label,
+          },
+          {
+            rule: releaseRule,
+            text: `${node(leaver.node).label} leaves, and ${node(next.node).label} enters.`,
+            picture: diagramOf(members, {
+              arrows: arrowsOf(sentIn(leaver.exitedUs, next.enteredUs)),
+              bars: [insideBar(leaver, leaver.exitedUs), insideBar(next)],
+            }),
+          },
+          {
+            rule: 'Every request is served in the end.',
+            text: 'The bars do not overlap: no two nodes were in the critical section at once.',
+            picture: diagramOf(members, {
+              marks: served.map((entry, i) => markAt(entry.node, entry.enteredUs, `entry ${i + 1}`)),
+              bars: served.map((entry) => ({ ...insideBar(entry, entry.exitedUs), text: '' })),
+            }),
+          },
+        ];
+        return { atUs: last.exitedUs, steps };
       },
-    },
-    {
-      preview: ({ lowest, second }) => `${labelsOf([lowest, second])} request the lock at once.`,
-      commands: ({ lowest, second }) => [enterCommand(lowest.name), enterCommand(second.name)],
-      findResult: (context) =>
-        resultAt(contendedEntries(context, 1)[0], (e) => ({
-          text: `More than one node wants the lock. ${context.node(e.node).label} has the request with the smallest Lamport time, so it gets all replies and enters. It defers its own replies.`,
-          fromUs: e.trueUs - Number(e.waited),
-        })),
-    },
-    {
-      preview: () => 'The next node enters.',
-      findResult(context) {
-        const [first, next] = contendedEntries(context, 1);
-        const holder = context.node(first?.node);
-        return resultAt(next, (e) => ({
-          text: `${holder.label} leaves and sends every reply that it has deferred. ${context.node(e.node).label} enters.`,
-          fromUs: findEvent(context, 'mutex.exited', holder, ({ trueUs }) => trueUs > Number(first?.trueUs))?.trueUs,
-        }));
-      },
-    },
-    {
-      preview: ({ lowest, second }) => `${lowest.label} is killed, and ${second.label} requests the lock.`,
-      commands: ({ lowest, second }) => [killCommand(lowest.name), enterCommand(second.name)],
-      findResult: (context) =>
-        resultAt(
-          findEvent(context, 'mutex.blocked', undefined, (e) => Array.isArray(e.on) && e.on.includes(context.lowest.id)),
-          (e) =>
-            `${context.lowest.label} has crashed. ${context.node(e.node).label} cannot enter without its permission, and no other node can give it. One crash blocks all nodes.`,
-        ),
-    },
-    {
-      preview: ({ lowest }) => `${lowest.label} is restarted.`,
-      commands: ({ lowest }) => [restartCommand(lowest.name)],
-      findResult(context) {
-        const fromUs = findEvent(context, 'node.started', context.lowest)?.trueUs ?? Number.POSITIVE_INFINITY;
-        return resultAt(
-          entriesIn(context).find(({ trueUs }) => trueUs > fromUs),
-          (e) => ({ text: `${context.lowest.label} is back and replies. ${context.node(e.node).label} enters.`, fromUs }),
-        );
-      },
-    },
-    {
-      preview: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
-      commands: (roles) => [switchCommand({ mutex: roles.setup.mutex ?? 'off' }, roles)],
-      findResult: (context) =>
-        resultAt(
-          findState(context, ({ setup }) => setup?.mutex === context.setup.mutex),
-          () => `The lock is ${context.setup.mutex} again. Ricart and Agrawala need no coordinator and no token, but every member must be up.`,
-        ),
     },
   ],
 };
 
-/** The lease in the scenario `holder-paused`. */
-const leaseUs = 2_000_000;
-
-/** Widens a result to the start of kmc's lease, and marks the lease. */
-function withLease(context: StepContext, result: StepResult | undefined): StepResult | undefined {
-  const kmc = context.node('kmc');
-  const enteredUs = findEvent(context, 'mutex.entered', kmc)?.trueUs;
-  if (result === undefined || enteredUs === undefined) return undefined;
-  // The coordinator's clock decides when the lease ends.
-  const toUs = findEvent(context, 'mutex.reclaimed')?.trueUs ?? enteredUs + leaseUs;
-  const text = toUs < result.atUs ? 'the lease of kmc ends' : 'lease of kmc';
-  return {
-    ...result,
-    fromUs: findEvent(context, 'mutex.requested', kmc)?.trueUs,
-    highlights: { brackets: [{ node: kmc.id, fromUs: enteredUs, toUs, text }] },
-  };
-}
-
-/** Finds the first snapshot in which the node is inside, and describes it with the node's fencing token. */
-const resultInside = (context: StepContext, name: string, describe: (label: string, token: string) => string, lingerUs = insideUs) =>
-  withLease(
-    context,
-    resultAt(
-      findState(context, (state) => lockStateOf(state, name)?.state === 'held'),
-      ({ state }) => describe(context.node(name).label, formatShortToken(lockStateOf(state, name)?.token ?? null)),
-      lingerUs,
-    ),
-  );
+/** All grants in this lesson come from one coordinator, so the count identifies a fencing token. */
+const countOf = (token: unknown): number => (token as { readonly count: number }).count;
 
 export const leaseLesson: Lesson = {
   ...lockLesson,
@@ -215,50 +144,73 @@ export const leaseLesson: Lesson = {
   experiment: { scenario: 'holder-paused', edits: [] },
   startUs: 2_900_000,
   needs: () => 'a pause in the middle of a critical section',
-  steps: [
+  parts: [
     {
       preview: () => 'A node requests the lock.',
-      findResult: (context) =>
-        resultInside(
-          context,
-          'kmc',
-          (kmc, token) => `${kmc} enters the critical section, with a lease of two seconds and the fencing token ${token}.`,
-        ),
-    },
-    {
-      ask: ({ node }) => ({
-        text: `Suppose that ${node('kmc').label} is paused for five seconds. Then it resumes and writes to the ledger. What happens to the write?`,
-        options: ['it is accepted', 'it is rejected'],
-      }),
-    },
-    {
-      preview: () => 'The holder is paused.',
-      findResult: (context) =>
-        withLease(
-          context,
-          resultAt(
-            findEvent(context, 'heartbeat.suspected'),
-            () =>
-              `${context.node('kmc').label} is paused, which looks like a crash. Its lease is still valid, so ${context.node('mit').label} must wait for the lock.`,
+      stepCount: 6,
+      explain(context) {
+        const { node, leader, messages } = context;
+        const [kmc, mit] = [node('kmc'), node('mit')];
+        const [entered, entersNext] = [kmc, mit].map((holder) => findEvent(context, 'mutex.entered', holder));
+        const [paused, resumed] = ['node.silent', 'heartbeat.stalled'].map((kind) => findEvent(context, kind, kmc));
+        const [reclaimed, refused] = ['mutex.reclaimed', 'ledger.refused'].map((kind) => findEvent(context, kind));
+        if (!entered || !entersNext || !paused || !resumed || !reclaimed || !refused) return undefined;
+        const lanes = [...withoutIds([kmc, mit]), { ...leader, label: 'coordinator' }, node('ledger')];
+        const [oldToken, newToken] = [countOf(entered.token), countOf(entersNext.token)];
+        const [grant] = messagesOf(context, 'central-lease', 'grant');
+        const acquires = ({ node: holder, trueUs, token }: ConsoleEvent): Layer => ({
+          arrows: arrowsOf(
+            messagesOf(context, 'central-lease').filter(({ from, to, sentUs }) => [from, to].includes(holder) && sentUs < trueUs),
+            (m) => (m.to === holder ? `${messageName(m)} (token ${countOf(token)})` : messageName(m)),
           ),
-        ),
-    },
-    {
-      preview: () => 'The lease expires.',
-      findResult: (context) =>
-        resultInside(context, 'mit', (mit, token) => `The lease expires, and ${mit} enters with the higher token ${token}.`, 15 * insideUs),
-    },
-    {
-      preview: () => 'The holder resumes and writes.',
-      findResult: (context) =>
-        resultAt(
-          findState(context, ({ ledger }) => ledger !== null && ledger.refused + ledger.stale > 0),
-          ({ state }) => ({
-            text: `${context.node('kmc').label} resumes, believes that it holds the lock, and writes. The ledger has seen a higher token, so it rejects the write. Without that check, an update would be lost.`,
-            fromUs: findEvent(context, 'heartbeat.stalled')?.trueUs,
-            answer: state.ledger?.stale === 0 ? 'it is rejected' : 'it is accepted',
-          }),
-        ),
+        });
+        const writes = ({ node: holder, trueUs }: ConsoleEvent, token: number, outcome: string): Layer => {
+          const write = messages.filter(({ kind, from, sentUs }) => kind === 'ledger.write' && from === holder && sentUs >= trueUs).slice(0, 1);
+          return { arrows: arrowsOf(write, () => `WRITE (token ${token})`), marks: write.map((m) => markAt(m.to, arrivalOf(m), outcome)) };
+        };
+        const [firstWrite, nextWrite] = [writes(entered, oldToken, `highest: ${oldToken}`), writes(entersNext, newToken, `highest: ${newToken}`)];
+        const pause = (untilUs?: number): Layer => ({ bars: [barOf('down', kmc.id, 'paused', paused.trueUs, untilUs)] });
+        const heldUs = reclaimed.trueUs - (grant?.sentUs ?? entered.trueUs);
+        const expiry = {
+          ...acquires(entersNext),
+          marks: [markAt(leader.id, reclaimed.trueUs, `no renewal for ${formatRoughDuration(heldUs)}`, 'wait')],
+        };
+        const steps = [
+          {
+            rule: 'The coordinator grants the lock as a lease, for a limited time. Each GRANT has a higher fencing token than the last.',
+            text: `kmc gets the lock with token ${oldToken}. Each line is one node, and time runs from left to right.`,
+            picture: diagramOf(lanes, acquires(entered)),
+          },
+          {
+            rule: 'Every WRITE carries the writer’s fencing token. The ledger remembers the highest that it has seen.',
+            text: 'The ledger is the shared resource that the lock protects.',
+            picture: diagramOf(lanes, acquires(entered), firstWrite),
+          },
+          {
+            text: 'Suppose that kmc is paused for five seconds. Then it resumes and writes to the ledger again. What happens to that write?',
+            options: ['it is accepted', 'it is rejected'],
+          },
+          {
+            rule: 'If a lease is not renewed in time, the coordinator grants the lock to the next node.',
+            text: `kmc is paused, so it cannot renew. mit gets the lock with token ${newToken}, while kmc still believes that it holds it.`,
+            picture: diagramOf(lanes, pause(), firstWrite, expiry),
+          },
+          {
+            rule: 'The ledger accepts a WRITE if its fencing token is at least the highest so far.',
+            text: 'The write of mit is accepted.',
+            picture: diagramOf(lanes, pause(), firstWrite, expiry, nextWrite),
+            working: [`token ${newToken} ≥ highest ${oldToken}`],
+          },
+          {
+            rule: 'The ledger rejects a WRITE with a lower fencing token.',
+            text: 'kmc resumes and writes, although its lease has ended. Without this check, it would overwrite the update of mit.',
+            picture: diagramOf(lanes, pause(resumed.trueUs), firstWrite, nextWrite, writes(resumed, countOf(refused.token), 'rejected')),
+            working: [`token ${countOf(refused.token)} < highest ${countOf(refused.highest)}`],
+            answer: 'it is rejected',
+          },
+        ];
+        return { atUs: refused.trueUs, steps };
+      },
     },
   ],
 };

@@ -1,22 +1,22 @@
 /** The progress of the running lesson. This file is separate from the lessons and their player, which are loaded after the first render. */
 import { signal } from '@preact/signals';
-import type { Lesson, Roles, StepResult } from './lesson.ts';
-
-/** What a finished step showed. For a question, `text` is the question, and `prediction` is the user's choice unless it was skipped. */
-export interface StepRecord extends StepResult {
-  readonly fromUs: number;
-  readonly prediction?: string | undefined;
-}
+import type { Lesson, Roles, Step } from './lesson.ts';
 
 export interface LessonProgress {
   readonly lesson: Lesson;
   readonly roles: Roles;
-  readonly records: readonly StepRecord[];
-  /** The displayed step. It is still open if it has no record. The index after the last step shows the assignment. */
+  /** The steps of the finished parts. */
+  readonly steps: readonly Step[];
+  /** The user's choices, by the index of their question. */
+  readonly predictions: Readonly<Record<number, string>>;
+  /** The displayed step. The index after the last step waits for the next part, or ends the lesson if there is none. */
   readonly index: number;
-  /** The true time of the last commands, or of the start, and the step that sent them. */
+  /** The index of the next part, and whether its commands have been sent. */
+  readonly partIndex: number;
+  readonly hasSent: boolean;
+  /** The true time of the last commands, or of the start, and the end of the last part. */
   readonly sinceUs: number;
-  readonly commandsIndex?: number;
+  readonly endUs: number;
 }
 
 export const lessonProgress = signal<LessonProgress | undefined>(undefined);

@@ -1,18 +1,36 @@
 /** Runs a lesson's cluster in the browser tab. The player loads this file only there, because it starts the simulation worker. */
 import { effect } from '@preact/signals';
 import { recording } from '../playback/run-progress.ts';
+import { labErrors } from '../simulation/errors.ts';
+import type { Experiment } from '../simulation/experiment/experiment.ts';
+import { withParsedFile } from '../simulation/scenario-file.ts';
 import { addEdit, experiment, openRun, runResult } from '../simulation/source.ts';
 import { lessonName, store } from '../state/model.ts';
 import { commandDelayUs } from './clusters.ts';
 import { lessons } from './index.ts';
 import type { Lesson, LessonCluster } from './lesson.ts';
 
-export function simulateLesson({ experiment: wanted, keeps, startUs }: Lesson): LessonCluster {
+/** Reads the lesson's scenario. The returned function opens its run. */
+export async function prepareSimulation(lesson: Lesson): Promise<() => LessonCluster> {
+  const read = await withParsedFile({ ok: true, shared: lesson.experiment });
+  if (!read.ok) {
+    labErrors.value = [read.error];
+    lessonName.value = undefined;
+  }
+  return () => simulate(lesson, read.ok ? read.shared : lesson.experiment);
+}
+
+function simulate({ keeps, startUs }: Lesson, wanted: Experiment): LessonCluster {
   const { scenario, instead } = experiment.peek();
   const isUsersRun = lessons.every((lesson) => lesson.experiment.scenario !== scenario);
   const chosen = keeps !== undefined && isUsersRun && instead?.[keeps];
   openRun({ ...wanted, instead: { ...wanted.instead, ...(chosen && { [keeps]: chosen }) } });
   store.playback.seek(startUs);
+  const isOpen = (): boolean => experiment.value.scenario === wanted.scenario && recording.value === undefined;
+  // The steps do not apply to another run, so opening one ends the lesson.
+  const stopWatching = effect(() => {
+    if (!isOpen()) lessonName.value = undefined;
+  });
   return {
     startUs: () => startUs,
     knownUs: () => runResult.peek()?.spanUs,
@@ -21,9 +39,10 @@ export function simulateLesson({ experiment: wanted, keeps, startUs }: Lesson): 
       for (const { verb, args } of commands) addEdit([verb, ...args].join(' '), atUs);
       return atUs;
     },
-    // The steps do not apply to another run, so opening one ends the lesson.
-    close: effect(() => {
-      if (experiment.value.scenario !== wanted.scenario || recording.value !== undefined) lessonName.value = undefined;
-    }),
+    close() {
+      stopWatching();
+      // The views then play the lesson's run.
+      if (isOpen()) store.playback.play(startUs, 1, performance.now());
+    },
   };
 }

@@ -2,20 +2,24 @@
 import { expect } from 'vitest';
 import { eventsForViewers } from '../../../services/console/monitor/viewer-data.ts';
 import { commandDelayUs } from '../../../services/web/lessons/clusters.ts';
-import { assignRoles, contextOf } from '../../../services/web/lessons/lesson.ts';
+import { assignRoles, explainPart } from '../../../services/web/lessons/lesson.ts';
 import { parseEdit, prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
+import { readScenarioRun } from '../../../services/web/simulation/experiment/scenario-file-reader.ts';
 import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
 import { createStore } from '../../../services/web/state/store.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { createSimulatedConsole } from '../../browser/simulated-console.ts';
 
-/** The cluster of a browser tab. As there, commands become edits, and each step sees the whole run. */
+/** The cluster of a browser tab. As there, commands become edits, and each part sees the whole run. */
 export function inTab(lesson, instead = {}) {
-  const experiment = prepareExperiment({ ...lesson.experiment, instead: { ...lesson.experiment.instead, ...instead } }, scenarios);
+  const { file } = lesson.experiment.scenario;
+  const { scenario } = file === undefined ? lesson.experiment : readScenarioRun(new TextEncoder().encode(file), lesson.name).shared;
+  const experiment = prepareExperiment({ ...lesson.experiment, scenario, instead: { ...lesson.experiment.instead, ...instead } }, scenarios);
   const edits = [];
   const store = createStore();
+  let cluster: SimulatedCluster;
   const run = () => {
-    const cluster = new SimulatedCluster({ ...experiment, edits });
+    cluster = new SimulatedCluster({ ...experiment, edits });
     store.apply(cluster.hello(edits.length, 0), 0);
     while (!cluster.isOver) for (const frame of cluster.tick()) store.apply(frame, 0);
   };
@@ -30,12 +34,13 @@ export function inTab(lesson, instead = {}) {
       return atUs;
     },
     wait: () => false,
+    history: () => cluster.history,
   };
 }
 
 /** The console of the default cluster, whose members also request the lock by themselves. */
-export function live() {
-  const { monitor, router, advance, hello } = createSimulatedConsole();
+export function live(overrides = {}) {
+  const { monitor, router, advance, hello } = createSimulatedConsole(overrides);
   const store = createStore();
   store.apply({ type: 'hello', ...hello }, 0);
   let [seq, messagesUs, count] = [0, 0, 0];
@@ -64,36 +69,34 @@ export function live() {
   };
 }
 
-/** Plays all steps, and returns their texts and the answers. */
+/** Plays all parts, and returns their steps. */
 export async function play(lesson, { store, startUs, send, wait }) {
   const roles = assignRoles(store.snapshots.at(startUs).state) ?? expect.fail('there is no leader');
-  const [texts, answers] = [[], []];
-  let [sinceUs, afterUs] = [startUs, startUs];
+  const steps = [];
+  let [sinceUs, endUs] = [startUs, startUs];
+  for (const part of lesson.parts) {
+    if (part.commands !== undefined) sinceUs = await send(part.commands(roles), endUs);
+    const explain = () => explainPart(part, store, roles, sinceUs, store.snapshots.last.atUs);
+    while (explain() === undefined && wait());
+    const explanation = explain() ?? expect.fail(`“${part.preview(roles)}” did not happen`);
+    expect(explanation.steps, part.preview(roles)).toHaveLength(part.stepCount);
+    endUs = Math.max(endUs, explanation.atUs);
+    steps.push(...explanation.steps);
+  }
+  checkSteps(steps);
+  return steps;
+}
+
+function checkSteps(steps): void {
+  expect(steps[0].picture, 'the first step has a picture').toBeDefined();
   let open: readonly string[] | undefined;
-  for (const step of lesson.steps) {
-    if ('ask' in step) {
-      expect(open, 'the previous question has no answer').toBeUndefined();
-      open = step.ask(roles).options;
-      texts.push(step.ask(roles).text);
-      continue;
-    }
-    if (step.commands !== undefined) sinceUs = await send(step.commands(roles), afterUs);
-    const find = () => step.findResult(contextOf(store, roles, sinceUs, afterUs, store.snapshots.last.atUs));
-    while (find() === undefined && wait());
-    const result = find() ?? expect.fail(`“${step.preview(roles)}” did not happen after: ${texts.join(' ')}`);
-    afterUs = result.atUs;
-    texts.push(step.preview(roles), result.text);
-    if (result.answer === undefined) continue;
-    expect(open).toContain(result.answer);
-    answers.push(result.answer.replaceAll('\u00a0', ' '));
-    open = undefined;
+  for (const { options, answer, ...shown } of steps) {
+    expect(JSON.stringify(shown)).not.toMatch(/undefined|NaN|Infinity|–|"(?:us|\w+Us)":null/);
+    if (options !== undefined) expect(open, 'the previous question has no answer').toBeUndefined();
+    if (answer !== undefined) expect(open).toContain(answer);
+    open = answer === undefined ? (options ?? open) : undefined;
   }
   expect(open, 'the last question has no answer').toBeUndefined();
-  for (const text of texts) {
-    expect(text).not.toMatch(/undefined|NaN|Infinity|–/);
-    // Every member is named with its id. The page shows no id for a device, so the text has none either.
-    expect(text).not.toMatch(/\b(kmc|mit|tapmi|sols|master)\b(?!\s\(id\s\d+\))/);
-    expect(text).not.toMatch(/\bmobile\s\(id/);
-  }
-  return answers;
 }
+
+export const answersOf = (steps) => steps.flatMap(({ answer }) => answer?.replaceAll('\u00a0', ' ') ?? []);

@@ -1,24 +1,30 @@
-/** The panel of the running lesson. It shows a question, an event to wait for, a result or the assignment. The Back and Next buttons never move. */
+/** The screen of the running lesson: one rule, one picture that shows it acting, and buttons that never move. */
 import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { isOperating, operatorCapabilities, setOperating } from '../../control/operator.ts';
 import { useFocus } from '../../input/focus.ts';
-import { type EventStep, type Lesson, obstacleOf, type QuestionStep } from '../../lessons/lesson.ts';
+import { type Lesson, obstacleOf, type Part, type Step } from '../../lessons/lesson.ts';
 import { endLesson, nextStep, predict, previousStep, repeatCommands, requestedLesson } from '../../lessons/player.ts';
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
+import { everyInterval } from '../../state/animation.ts';
 import { lessonName, store } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
+import { Notices } from '../operate/notices.tsx';
 import { statusIcons } from '../widgets/icons.tsx';
-import { Explained } from '../widgets/term.tsx';
 import { SimulationLink } from './lesson-list.tsx';
+import { LessonPicture } from './lesson-picture.tsx';
 
 export function LessonScreen() {
+  // Nothing here is animated, but the lessons' requirements are tested against the displayed state.
+  useEffect(() => everyInterval(500, () => store.updateDisplay(performance.now())), []);
   const progress = lessonProgress.value;
-  if (progress !== undefined) return <Step {...progress} />;
-  if (lessonName.value === undefined) return null;
+  if (progress !== undefined) return <Progress {...progress} />;
   const lesson = requestedLesson.value;
   return (
     <Frame title={lesson?.title ?? 'Lessons'} nextLabel="Choose a lesson">
-      {lesson === undefined ? <p class="sentence">There is no lesson with the name “{lessonName.value}”.</p> : <Obstacle lesson={lesson} />}
+      <div class="said" role="status">
+        {lesson === undefined ? <p class="main">There is no lesson with the name “{lessonName.value}”.</p> : <Obstacle lesson={lesson} />}
+      </div>
     </Frame>
   );
 }
@@ -36,9 +42,8 @@ const Frame = ({ title, position, canGoBack = false, nextLabel, children }: Fram
     <h2 id="lesson-title">
       {title} <span class="soft">{position}</span>
     </h2>
-    <div class="said" role="status">
-      {children}
-    </div>
+    {children}
+    {!isSimulated && <Notices />}
     <div class="ways">
       <button type="button" onClick={previousStep} disabled={!canGoBack} aria-keyshortcuts="PageUp" title="Page up">
         Back
@@ -57,88 +62,93 @@ const Frame = ({ title, position, canGoBack = false, nextLabel, children }: Fram
 function Obstacle({ lesson }: { readonly lesson: Lesson }) {
   const state = store.shown.value;
   const obstacle = isSimulated || state === undefined ? undefined : obstacleOf(lesson, state);
+  if (store.connection.value.is === 'refused') return <p class="main">Access denied. Open the URL that the console printed at start-up.</p>;
   return obstacle === undefined ? (
     <p class="soft">Loading…</p>
   ) : (
-    <p class="sentence">
+    <p class="main">
       This lesson needs {obstacle}. <SimulationLink lesson={lesson}>Play it on a simulated cluster in a new tab</SimulationLink>.
     </p>
   );
 }
 
-function Step(progress: LessonProgress) {
-  const { lesson, records, index } = progress;
-  const [step, record] = [lesson.steps[index], records[index]];
-  const nextLabel = step === undefined ? 'Done' : record !== undefined ? 'Next' : 'ask' in step ? 'Skip the question' : 'Do not wait';
+const rulesIn = (steps: readonly Step[]): readonly string[] => steps.flatMap(({ rule }) => rule ?? []);
+
+function Progress(progress: LessonProgress) {
+  const { lesson, steps, index, partIndex } = progress;
+  const [step, part] = [steps[index], lesson.parts[partIndex]];
+  const seen = steps.slice(0, index + 1);
+  const isEnd = step === undefined && part === undefined;
+  const total = lesson.parts.slice(partIndex).reduce((sum, { stepCount }) => sum + stepCount, steps.length + 1);
+  const pictured = isEnd ? undefined : seen.findLast(({ picture }) => picture !== undefined);
+  const nextLabel = isEnd ? 'Done' : step === undefined ? 'Do not wait' : step.options === undefined ? 'Next' : 'Skip the question';
   return (
-    <Frame title={lesson.title} position={`${index + 1} of ${lesson.steps.length + 1}`} canGoBack={index > 0} nextLabel={nextLabel}>
-      {step === undefined ? (
-        <Assignment name={lesson.assignment} />
-      ) : record !== undefined ? (
-        <>
-          <p class="sentence">
-            <Explained text={record.text} />
-          </p>
-          <Prediction {...progress} />
-        </>
-      ) : 'ask' in step ? (
-        <Question {...step.ask(progress.roles)} />
-      ) : (
-        <AwaitedEvent step={step} progress={progress} />
+    <Frame title={lesson.title} position={`${index + 1} of ${total}`} canGoBack={index > 0} nextLabel={nextLabel}>
+      <div class="said" role="status">
+        {step !== undefined && <StepText step={step} ruleNumber={rulesIn(seen).length} />}
+        {step === undefined && (part === undefined ? <Summary {...progress} /> : <AwaitedPart part={part} progress={progress} />)}
+      </div>
+      {pictured?.picture && <LessonPicture picture={pictured.picture} label={`Diagram: ${pictured.text}`} />}
+      {!isEnd && (
+        <div class="result" role="status">
+          <ul class="working">
+            {step?.working?.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+          {step?.answer !== undefined && (
+            <Answer answer={step.answer} prediction={progress.predictions[seen.findLastIndex(({ options }) => options)]} />
+          )}
+        </div>
       )}
     </Frame>
   );
 }
 
-const Question = ({ text, options }: ReturnType<QuestionStep['ask']>) => (
+const StepText = ({ step: { rule, text, options }, ruleNumber }: { readonly step: Step; readonly ruleNumber: number }) => (
   <>
-    <p class="sentence">{text}</p>
-    <div class="options">
-      {options.map((option) => (
-        <button key={option} type="button" onClick={() => predict(option)}>
-          {option}
-        </button>
-      ))}
-    </div>
+    {rule !== undefined && (
+      <p class="main">
+        <strong>Rule {ruleNumber}.</strong> {rule}
+      </p>
+    )}
+    <p class={rule === undefined ? 'main' : ''}>{text}</p>
+    {options !== undefined && (
+      <div class="options">
+        {options.map((option) => (
+          <button key={option} type="button" onClick={() => predict(option)}>
+            {option}
+          </button>
+        ))}
+      </div>
+    )}
   </>
 );
 
-/** Shows the user's prediction for the last question. When a step of the lesson answers that question, shows the answer. */
-function Prediction({ lesson, records, index }: LessonProgress) {
-  const questionIndex = lesson.steps.findLastIndex((step, i) => i <= index && 'ask' in step);
-  const prediction = records[questionIndex]?.prediction;
-  const answer = records[index]?.answer;
-  if (answer === undefined) {
-    const isAnswered = records.slice(questionIndex, index).some((record) => record.answer !== undefined);
-    return prediction === undefined || isAnswered ? null : <p class="verdict soft">You predicted: {prediction}.</p>;
-  }
+function Answer({ answer, prediction }: { readonly answer: string; readonly prediction: string | undefined }) {
   const tone = prediction === undefined ? 'plain' : prediction === answer ? 'good' : 'warn';
   const Icon = statusIcons[tone];
   return (
     <p class={`verdict ${tone}`}>
-      <Icon />
-      <span>
-        Answer: <strong>{answer}</strong>. {{ plain: '', good: 'You were right.', warn: `You predicted: ${prediction}.` }[tone]}
-      </span>
+      <Icon /> Answer: <strong>{answer}</strong>. {{ plain: '', good: 'You were right.', warn: `You predicted: ${prediction}.` }[tone]}
     </p>
   );
 }
 
-/** Shows the event that the lesson waits for. If the step needs commands and the Operate switch is off, explains how to run the commands. */
-function AwaitedEvent({ step, progress: { lesson, roles } }: { readonly step: EventStep; readonly progress: LessonProgress }) {
-  const needsOperator = step.commands !== undefined && !isSimulated && !isOperating.value;
+/** Shows what the lesson waits for. If that needs commands and the Operate switch is off, explains how to run the commands. */
+function AwaitedPart({ part, progress: { lesson, roles } }: { readonly part: Part; readonly progress: LessonProgress }) {
+  const needsOperator = part.commands !== undefined && !isSimulated && !isOperating.value;
   const operate = (): void => {
     setOperating(true);
     repeatCommands();
   };
   return (
     <>
-      <p class="sentence plain">
-        <statusIcons.plain />
-        {step.preview(roles)}
+      <p class="main plain">
+        <statusIcons.plain /> {part.preview(roles)}
       </p>
       {needsOperator && operatorCapabilities.value === null && (
-        <p class="soft">
+        <p>
           Wait for the cluster’s operator to do this, or <SimulationLink lesson={lesson}>play the lesson on a simulated cluster</SimulationLink>.
         </p>
       )}
@@ -153,15 +163,19 @@ function AwaitedEvent({ step, progress: { lesson, roles } }: { readonly step: Ev
   );
 }
 
-const Assignment = ({ name }: { readonly name: string }) => (
+const Summary = ({ lesson: { assignment }, steps }: LessonProgress) => (
   <>
-    <p class="sentence">
-      Write the algorithm yourself: <a href={`#view=code&assignment=${name}`}>open the assignment “{name}” in the editor</a>.
+    <p class="main">The rules of this lesson:</p>
+    <ol>
+      {rulesIn(steps).map((rule) => (
+        <li key={rule}>{rule}</li>
+      ))}
+    </ol>
+    <p class="main">
+      Write the algorithm yourself: <a href={`#view=code&assignment=${assignment}`}>open the assignment “{assignment}” in the editor</a>.
     </p>
-    <p class="verdict">
-      <span>
-        Or start it in a terminal: <code>npx lockstep new {name}</code>
-      </span>
+    <p>
+      Or start it in a terminal: <code>npx lockstep new {assignment}</code>
     </p>
   </>
 );

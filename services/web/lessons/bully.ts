@@ -1,0 +1,203 @@
+/** Lessons on the Bully algorithm: in a cluster with heartbeats, and as in the lab sheet, where only one node notices the crash. */
+import { electCommand, killCommand, restartCommand } from '../control/commands.ts';
+import type { Message } from '../history/messages.ts';
+import { textbookCluster } from './clusters.ts';
+import { countMessages, electionLesson, findWin, successorQuestion, suspicionOf } from './elections.ts';
+import {
+  type Context,
+  type Explanation,
+  findEvent,
+  formatWait,
+  immediately,
+  isDelivered,
+  type Lesson,
+  labelsOf,
+  messagesOf,
+  type Part,
+  type Roles,
+  type Step,
+} from './lesson.ts';
+import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, type LessonNode, markAt, withoutNames } from './pictures.ts';
+
+const leaderStep = ({ leader, members }: Roles): Step => ({
+  rule: 'In the Bully algorithm, the running node with the highest id is the leader.',
+  text: `${leader.label} has the highest id. Each line is one node, and time runs from left to right.`,
+  picture: diagramOf(members, { bars: [barOf('leads', leader.id, 'leader', 0)] }),
+});
+
+const crashOf = ({ leader }: Roles): Layer => ({ bars: [barOf('down', leader.id, 'crashed', 0)] });
+
+interface Election extends Explanation {
+  /** The lowest node that sent ELECTION. The steps follow this node. */
+  readonly starter: LessonNode;
+  readonly layers: readonly Layer[];
+}
+
+/** Explains the election after the leader's crash, in six steps. */
+function findElection(context: Context): Election | undefined {
+  const { leader, members, node } = context;
+  const win = findWin(context, leader);
+  if (win === undefined) return undefined;
+  const during = (purpose: 'request' | 'reply') => messagesOf(context, 'bully', purpose).filter(({ sentUs }) => sentUs < win.trueUs);
+  const [elections, oks] = [during('request'), during('reply')];
+  const coordinators = messagesOf(context, 'bully', 'announcement').filter(({ from }) => from === win.node);
+  const nodesOf = (ids: readonly number[]): readonly LessonNode[] => members.filter(({ id }) => ids.includes(id));
+  const [starter = node(win.node), ...followers] = nodesOf(elections.map(({ from }) => from));
+  const winner = node(win.node);
+  const [asked, answers] = [elections.filter(({ from }) => from === starter.id), oks.filter(({ to }) => to === starter.id)];
+  const losers = nodesOf(oks.map(({ to }) => to));
+  const firstOkUs = (id: number): number => Math.min(...oks.filter(({ to }) => to === id).map(arrivalOf));
+  const wasAsked = ({ id }: LessonNode): boolean =>
+    elections.some((asking) => asking.to === id && elections.every(({ from, sentUs }) => from !== id || sentUs >= arrivalOf(asking)));
+  const early = followers.filter((follower) => !wasAsked(follower));
+  const earlyNote =
+    early.length === 0 ? '' : ` ${early.length === followers.length ? 'They' : labelsOf(early)} had noticed the crash too, and started earlier.`;
+  const waitedUs = win.trueUs - (findEvent(context, 'election.started', winner)?.trueUs ?? win.trueUs);
+  const without = (all: readonly Message[], some: readonly Message[]) => arrowsOf(all.filter((message) => !some.includes(message)));
+  const layers: readonly Layer[] = [
+    { ...crashOf(context), arrows: arrowsOf(asked) },
+    { arrows: arrowsOf(answers) },
+    { arrows: without(elections, asked) },
+    { arrows: without(oks, answers), marks: losers.map(({ id }) => markAt(id, firstOkUs(id), 'gives up')) },
+    { marks: [markAt(winner.id, win.trueUs, `no OK in ${formatWait(waitedUs)}`, 'wait')], bars: [barOf('leads', winner.id, 'leader', win.trueUs)] },
+    { arrows: arrowsOf(coordinators) },
+  ];
+  const higherIds = (messages: readonly Message[], end: 'from' | 'to'): readonly string[] => {
+    const ids = nodesOf(messages.map((message) => message[end])).map(({ id }) => id);
+    return ids.length === 0 ? [] : [`${ids.length === 1 ? 'id' : 'ids'} ${ids.join(', ')} > id ${starter.id}`];
+  };
+  const steps: readonly Step[] = [
+    {
+      rule: 'A node that notices that the leader is down sends ELECTION to every node with a higher id.',
+      text: `${starter.label} starts an election. ${leader.label} has crashed, so the message to it is lost.`,
+      working: higherIds(asked, 'to'),
+    },
+    {
+      rule: 'A node that receives ELECTION from a lower id answers OK.',
+      text:
+        answers.length === 0
+          ? `No higher node is running, so ${starter.label} gets no OK.`
+          : `${starter.label} gets OK from ${labelsOf(nodesOf(answers.map(({ from }) => from)))}. OK means “I am running, and I take over”.`,
+      working: higherIds(answers, 'from'),
+    },
+    {
+      rule: 'A node that answers OK holds its own election, unless it has already started one.',
+      text:
+        followers.length === 0
+          ? 'In this run, no other node had to.'
+          : `ELECTION also goes from ${labelsOf(followers)} to the higher ids.${earlyNote}`,
+    },
+    {
+      rule: 'A node that receives OK gives up. It waits for the winner’s COORDINATOR message.',
+      text: losers.length === 0 ? 'In this run, no node received OK.' : `A higher node has answered ${labelsOf(losers)}.`,
+    },
+    {
+      rule: 'A node that receives no OK before its timeout wins the election.',
+      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. So it is the highest running node.`,
+      answer: winner.label,
+    },
+    {
+      rule: 'The winner sends COORDINATOR to all other nodes. They accept it as their leader.',
+      text: `${coordinators.filter(isDelivered).length} nodes receive the message, and follow ${winner.label}.`,
+    },
+  ];
+  const pictureOf = (step: number) => diagramOf(members, ...layers.slice(0, step).map(withoutNames), layers[step] ?? {});
+  return { atUs: win.trueUs, starter, layers, steps: steps.map((step, i) => ({ ...step, picture: pictureOf(i) })) };
+}
+
+const returnPart: Part = {
+  preview: ({ leader }) => `${leader.label} is restarted.`,
+  commands: ({ leader }) => [restartCommand(leader.name)],
+  stepCount: 1,
+  explain(context) {
+    const { leader, members, node, before } = context;
+    const started = findEvent(context, 'node.started', leader);
+    const win = findEvent(context, 'election.elected', leader, (e) => e.leader === leader.id);
+    if (started === undefined || win === undefined) return undefined;
+    const successor = node(before?.leader);
+    const coordinators = messagesOf(context, 'bully', 'announcement').filter(({ from }) => from === leader.id);
+    const deposedUs = findEvent(context, 'election.stepped-down', successor)?.trueUs;
+    const step = {
+      rule: 'A node that comes back holds an election. If it has the highest id, it wins at once.',
+      text: `${leader.label} has no higher node to ask. It sends COORDINATOR, and takes over from ${successor.label}.`,
+      picture: diagramOf(members, {
+        arrows: arrowsOf(coordinators),
+        // With `elect`, the restart and the win have the same time.
+        marks: [markAt(leader.id, started.trueUs - 1, 'restarts')],
+        bars: [
+          barOf('down', leader.id, '', 0, started.trueUs - 1),
+          barOf('leads', successor.id, '', 0, deposedUs),
+          barOf('leads', leader.id, 'leader', win.trueUs),
+        ],
+      }),
+      working: [`id ${leader.id} > id ${successor.id}`],
+    };
+    return { atUs: win.trueUs, steps: [step] };
+  },
+};
+
+export const leaderCrashLesson: Lesson = {
+  ...electionLesson,
+  name: 'leader',
+  title: 'The leader crashes',
+  assignment: 'bully',
+  needs: ({ setup }) => (setup?.election === 'bully' && setup.mode === 'classic' ? undefined : 'the Bully algorithm in classic mode'),
+  parts: [
+    immediately(2, (roles) => [leaderStep(roles), successorQuestion(roles, 'crashes')]),
+    {
+      preview: ({ leader }) => `${leader.label} is killed.`,
+      commands: ({ leader }) => [killCommand(leader.name)],
+      stepCount: 7,
+      explain(context) {
+        const election = findElection(context);
+        const suspicion = suspicionOf(context, election?.starter) ?? suspicionOf(context);
+        if (suspicion === undefined || election === undefined) return undefined;
+        const step = {
+          rule: 'The leader sends heartbeats. If they stop, a node suspects that the leader is down.',
+          text: `${context.leader.label} crashes without a warning. ${suspicion.text}`,
+          picture: diagramOf(context.members, crashOf(context), suspicion.layer),
+        };
+        return { atUs: election.atUs, steps: [step, ...election.steps] };
+      },
+    },
+    returnPart,
+  ],
+};
+
+export const bullyLesson: Lesson = {
+  ...electionLesson,
+  name: 'bully',
+  title: 'Bully: the highest node crashes',
+  assignment: 'bully',
+  experiment: textbookCluster(10, 'bully'),
+  startUs: 500_000,
+  needs: () => 'ten nodes, of which only one notices a crash',
+  parts: [
+    immediately(2, (roles) => [
+      leaderStep(roles),
+      {
+        text: `Suppose that ${roles.leader.label} crashes, and only p5 notices. How many messages are delivered until all know the new leader?`,
+        options: ['9', '14', '28', '45'],
+      },
+    ]),
+    {
+      preview: ({ leader }) => `${leader.label} is killed, and p5 starts an election.`,
+      commands: ({ leader }) => [killCommand(leader.name), electCommand('p5')],
+      stepCount: 7,
+      explain(context) {
+        const election = findElection(context);
+        if (election === undefined) return undefined;
+        const delivered = messagesOf(context, 'bully').filter(isDelivered);
+        const count = {
+          text: 'The election is over. These messages were delivered. The lower the node that starts, the more messages are needed.',
+          picture: diagramOf(context.members, { bars: election.layers.flatMap(({ bars = [] }) => bars), arrows: arrowsOf(delivered) }),
+          working: [countMessages(delivered)],
+          answer: `${delivered.length}`,
+        };
+        // This lesson's question is about the count, not about the winner.
+        return { atUs: election.atUs, steps: [...election.steps.map(({ answer, ...step }) => step), count] };
+      },
+    },
+    { ...returnPart, commands: ({ leader }) => [restartCommand(leader.name), electCommand(leader.name)] },
+  ],
+};

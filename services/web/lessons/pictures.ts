@@ -1,0 +1,92 @@
+/** The pictures of a lesson as data, and functions that build a step diagram from a history. */
+import type { Arrow, Bar, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
+import type { Message } from '../history/messages.ts';
+
+export interface LessonNode {
+  readonly id: number;
+  readonly name: string;
+  /** The name with the id, for algorithms that compare ids. Only members have an id in it. */
+  readonly label: string;
+  readonly hue: number;
+}
+
+export type Picture = ({ readonly kind: 'diagram' } & StepDiagram) | RingPicture | OffsetPicture;
+
+/** Nodes on a circle, clockwise from the top. */
+export interface RingPicture {
+  readonly kind: 'ring';
+  readonly nodes: readonly (LessonNode & { readonly state?: 'down' | 'leader' | undefined })[];
+  readonly arrows: readonly Pick<Arrow, 'from' | 'to' | 'label' | 'outcome' | 'isFaint'>[];
+}
+
+/** Clocks on a number line, one in each row. A value is the distance from a reference clock, in microseconds. */
+export interface OffsetPicture {
+  readonly kind: 'offsets';
+  /** The name of the reference clock. */
+  readonly reference: string;
+  readonly rows: readonly OffsetRow[];
+  readonly mean?: { readonly us: number; readonly text: string };
+}
+
+export interface OffsetRow {
+  readonly label: string;
+  readonly hue: number;
+  readonly us: number;
+  readonly text: string;
+  /** An arrow leads to this value. */
+  readonly toUs?: number;
+  readonly boundUs?: number | undefined;
+  readonly isLeftOut?: boolean;
+}
+
+/** What one step adds to a diagram. */
+export type Layer = Partial<Omit<StepDiagram, 'lanes'>>;
+
+/** Draws layers on the lanes of some nodes. The last layer is the subject of the step, and the others are faint. */
+export function diagramOf(nodes: readonly LessonNode[], ...layers: readonly Layer[]): Picture {
+  const hasLane = (node: number): boolean => nodes.some(({ id }) => id === node);
+  const collect = <T>(partsOf: (layer: Layer) => readonly T[] | undefined): T[] =>
+    layers.flatMap((layer, i) => (partsOf(layer) ?? []).map((part) => ({ ...part, isFaint: i < layers.length - 1 })));
+  return {
+    kind: 'diagram',
+    lanes: nodes.map(({ id, label, hue }) => ({ id, label, hue })),
+    arrows: collect(({ arrows }) => arrows).filter(({ from, to }) => hasLane(from) && hasLane(to)),
+    marks: collect(({ marks }) => marks).filter(({ node }) => hasLane(node)),
+    bars: layers.flatMap(({ bars }) => bars ?? []).filter(({ node }) => hasLane(node)),
+  };
+}
+
+/** Removes the names of a layer's messages and steps. In a busy diagram, they would hide those of a later layer. */
+export const withoutNames = ({ arrows = [], marks = [], bars = [] }: Layer): Layer => ({
+  arrows: arrows.map((arrow) => ({ ...arrow, label: '' })),
+  marks: marks.filter(({ kind }) => kind === 'wait'),
+  bars,
+});
+
+/** Leaves the ids out of the labels, for an algorithm that does not compare them. */
+export const withoutIds = (nodes: readonly LessonNode[]): readonly LessonNode[] => nodes.map((node) => ({ ...node, label: node.name }));
+
+/** The textbook's name of a message: `bully.ok` is OK. */
+export const messageName = ({ kind }: Pick<Message, 'kind'>): string => kind.slice(kind.indexOf('.') + 1).toUpperCase();
+
+export const arrivalOf = ({ sentUs, delayUs }: Message): number => sentUs + delayUs;
+
+export const arrowsOf = (messages: readonly Message[], labelOf: (message: Message, index: number) => string = messageName): readonly Arrow[] =>
+  messages.map((message, i) => ({
+    from: message.from,
+    to: message.to,
+    sentUs: message.sentUs,
+    endUs: arrivalOf(message),
+    label: labelOf(message, i),
+    outcome: message.outcome === 'received' ? 'received' : message.outcome === 'flying' ? 'late' : 'lost',
+  }));
+
+export const markAt = (node: number, atUs: number, text: string, kind: Mark['kind'] = 'step'): Mark => ({ node, atUs, text, kind });
+
+export const barOf = (kind: Bar['kind'], node: number, text: string, fromUs: number, untilUs?: number): Bar => ({
+  kind,
+  node,
+  text,
+  fromUs,
+  untilUs,
+});

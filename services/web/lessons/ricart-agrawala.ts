@@ -1,0 +1,205 @@
+/** The lesson on Ricart and Agrawala's lock: one request, two requests at once, and a crash. */
+import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
+import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
+import type { Message } from '../history/messages.ts';
+import { type Context, findEvent, findState, isDelivered, type Lesson, labelsOf, messagesOf, type Step } from './lesson.ts';
+import { type Entry, entriesOf, insideBar, lockLesson } from './locks.ts';
+import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, markAt } from './pictures.ts';
+
+const algorithm = 'ricart-agrawala';
+
+type Request = Pick<Entry, 'node' | 'timestamp' | 'requestedUs'>;
+
+const stampOf = ({ timestamp, node }: Request): string => `(${timestamp},\u00a0${node})`;
+
+/** The first REQUEST of an entry to each other member, and their replies. */
+function exchangeOf(
+  context: Context,
+  { node, requestedUs }: Request,
+): { readonly requests: readonly Message[]; readonly replies: readonly Message[] } {
+  const requests = context.members.flatMap(
+    ({ id }) => messagesOf(context, algorithm, 'request').find((m) => m.from === node && m.to === id && m.sentUs >= requestedUs) ?? [],
+  );
+  const delivered = messagesOf(context, algorithm, 'reply').filter(isDelivered);
+  const replies = requests.flatMap(({ to, sentUs }) => delivered.find((m) => m.from === to && m.to === node && m.sentUs > sentUs) ?? []);
+  return { requests, replies };
+}
+
+const requestArrows = (context: Context, request: Request) => arrowsOf(exchangeOf(context, request).requests, () => `REQUEST ${stampOf(request)}`);
+
+function describeEntry(context: Context, entry: Entry): readonly Step[] {
+  const { members, node } = context;
+  const { requests, replies } = exchangeOf(context, entry);
+  const { label } = node(entry.node);
+  // On a live cluster, another node may want the lock at the same time.
+  const hasWaited = ({ from, sentUs }: Message): boolean =>
+    findEvent(context, 'mutex.exited', node(from), ({ trueUs }) => trueUs > entry.requestedUs && trueUs <= sentUs) !== undefined;
+  const prompt = replies.filter((reply) => !hasWaited(reply));
+  const [asks, answers] = [{ arrows: requestArrows(context, entry) }, { arrows: arrowsOf(replies) }];
+  return [
+    {
+      rule: 'A node that wants to enter sends REQUEST (timestamp, id) to every other node.',
+      text: `The timestamp is the node’s Lamport clock, a counter that grows with every event. For ${label} it is ${entry.timestamp}.`,
+      picture: diagramOf(members, asks),
+    },
+    {
+      rule: 'A node that does not want to enter sends REPLY at once.',
+      text: `REPLY means “you have my permission”. ${prompt.length} of the ${requests.length} other nodes give it at once.`,
+      picture: diagramOf(members, asks, { arrows: arrowsOf(prompt) }),
+    },
+    {
+      rule: 'A node enters the critical section when it has a REPLY from every other node.',
+      text: `${label} has ${replies.length} of ${requests.length} replies, and enters. With n nodes, an entry takes 2 × (n − 1) messages.`,
+      picture: diagramOf(members, asks, { ...answers, bars: [insideBar(entry)] }),
+      working: [`${requests.length} REQUEST + ${replies.length} REPLY = ${requests.length + replies.length} messages`],
+      answer: `${requests.length + replies.length}`,
+    },
+  ];
+}
+
+/** Returns `undefined` unless `first` had to defer its reply to `next`. */
+function describeConflict(context: Context, first: Entry, next: Entry): readonly Step[] | undefined {
+  const [winner, loser] = [context.node(first.node), context.node(next.node)];
+  const between = (entry: Entry, other: Entry): readonly (Message | undefined)[] => {
+    const { requests, replies } = exchangeOf(context, entry);
+    return [requests.find(({ to }) => to === other.node), replies.find(({ from }) => from === other.node)];
+  };
+  const [[winning, prompt], [losing, deferred]] = [between(first, next), between(next, first)];
+  if (!winning || !prompt || !losing || !deferred || arrivalOf(losing) < first.requestedUs || arrivalOf(losing) > first.exitedUs) return undefined;
+  const lanes = context.members.filter(({ id }) => id === winner.id || id === loser.id);
+  // The two arrows cross, so their names are at the senders.
+  const asks = {
+    arrows: arrowsOf([winning, losing], () => ''),
+    marks: [markAt(winner.id, winning.sentUs, `REQUEST ${stampOf(first)}`), markAt(loser.id, losing.sentUs, `REQUEST ${stampOf(next)}`)],
+  };
+  const yields: Layer = { arrows: arrowsOf([prompt]) };
+  const defers = { marks: [markAt(winner.id, arrivalOf(losing), 'defers')] };
+  const working = [`${stampOf(first)} < ${stampOf(next)}`];
+  return [
+    {
+      text: `${labelsOf(lanes)} both want to enter. The other nodes reply at once, and are not drawn. Which of the two enters first?`,
+      options: lanes.map(({ label }) => label),
+      picture: diagramOf(lanes, asks),
+    },
+    {
+      rule: 'A node that also wants to enter sends REPLY at once if the other request is earlier: it has the smaller timestamp or, on a tie, the smaller id.',
+      text:
+        arrivalOf(winning) < next.requestedUs
+          ? `The request ${stampOf(first)} arrives before ${loser.label} makes its own, so it replies.`
+          : `${loser.label} compares the request ${stampOf(first)} with its own, ${stampOf(next)}. Its own is later, so it replies.`,
+      picture: diagramOf(lanes, asks, yields),
+      working,
+      answer: winner.label,
+    },
+    {
+      rule: 'A node defers its REPLY if its own request is earlier, or if it is in the critical section.',
+      text: `${winner.label} keeps the request ${stampOf(next)} in a queue, and enters. ${loser.label} lacks one REPLY, so it waits.`,
+      picture: diagramOf(lanes, asks, yields, { ...defers, bars: [insideBar(first)] }),
+      working,
+    },
+    {
+      rule: 'A node that leaves the critical section sends every REPLY that it has deferred.',
+      text: `${winner.label} leaves. ${loser.label} gets the missing REPLY, and can enter.`,
+      picture: diagramOf(lanes, asks, yields, defers, {
+        arrows: arrowsOf([deferred], () => 'deferred REPLY'),
+        bars: [insideBar(first, first.exitedUs), insideBar(next)],
+      }),
+    },
+  ];
+}
+
+export const permissionLesson: Lesson = {
+  ...lockLesson,
+  name: 'permission',
+  title: 'Permission from every node',
+  assignment: 'ricart-agrawala',
+  parts: [
+    {
+      preview: () => 'The lock switches to the algorithm of Ricart and Agrawala.',
+      commands: (roles) => [switchCommand({ mutex: algorithm }, roles)],
+      stepCount: 2,
+      explain(context) {
+        const { members, lowest } = context;
+        const n = members.length;
+        const switched = findState(context, ({ setup }) => setup?.mutex === algorithm);
+        const steps = [
+          {
+            rule: 'In Ricart and Agrawala’s algorithm, a node needs the permission of all other nodes to enter the critical section.',
+            text: 'There is no coordinator and no token. Each line is one node, and time runs from left to right.',
+            picture: diagramOf(members, {
+              marks: members.map(({ id }) => (id === lowest.id ? markAt(id, 0, 'wants to enter') : markAt(id, 0, 'must agree'))),
+            }),
+          },
+          {
+            text: `There are ${n} nodes. How many messages does one entry of ${lowest.label} take?`,
+            options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
+          },
+        ];
+        return switched && { atUs: switched.atUs, steps };
+      },
+    },
+    {
+      preview: ({ lowest }) => `${lowest.label} requests the lock.`,
+      commands: ({ lowest }) => [enterCommand(lowest.name)],
+      stepCount: 3,
+      explain(context) {
+        const entry = entriesOf(context).find(({ node }) => node === context.lowest.id);
+        return entry && { atUs: entry.exitedUs, steps: describeEntry(context, entry) };
+      },
+    },
+    {
+      preview: ({ lowest, second }) => `${labelsOf([lowest, second])} request the lock at once.`,
+      commands: ({ lowest, second }) => [enterCommand(lowest.name), enterCommand(second.name)],
+      stepCount: 4,
+      explain: (context) =>
+        entriesOf(context).flatMap((first, i, entries) => {
+          const next = entries[i + 1];
+          const steps = next && describeConflict(context, first, next);
+          return next && steps ? [{ atUs: next.exitedUs, steps }] : [];
+        })[0],
+    },
+    {
+      preview: ({ lowest, second }) => `${lowest.label} is killed, and ${second.label} requests the lock.`,
+      commands: ({ lowest, second }) => [killCommand(lowest.name), enterCommand(second.name)],
+      stepCount: 1,
+      explain(context) {
+        const { lowest, members, node } = context;
+        const blockOf = ({ node: id, request }: ConsoleEvent) =>
+          findEvent(context, 'mutex.blocked', node(id), (e) => e.request === request && (e.on as readonly number[]).includes(lowest.id));
+        const requested = findEvent(context, 'mutex.requested', undefined, (e) => blockOf(e) !== undefined);
+        const blocked = requested && blockOf(requested);
+        if (requested === undefined || blocked === undefined) return undefined;
+        const request = { node: requested.node, timestamp: Number(requested.timestamp), requestedUs: requested.trueUs };
+        const { replies } = exchangeOf(context, request);
+        const step = {
+          rule: 'A node that has crashed sends no REPLY. So one crash blocks all other nodes.',
+          text: `${node(request.node).label} has ${replies.length} of ${members.length - 1} replies. It cannot enter until ${lowest.label} is back.`,
+          picture: diagramOf(members, {
+            arrows: [...requestArrows(context, request), ...arrowsOf(replies)],
+            marks: [markAt(request.node, Math.max(blocked.trueUs, ...replies.map(arrivalOf)) + 1, `waits for ${lowest.name}`, 'wait')],
+            bars: [barOf('down', lowest.id, 'crashed', 0)],
+          }),
+        };
+        return { atUs: blocked.trueUs, steps: [step] };
+      },
+    },
+    {
+      preview: ({ lowest }) => `${lowest.label} is restarted.`,
+      commands: ({ lowest }) => [restartCommand(lowest.name)],
+      stepCount: 0,
+      explain(context) {
+        const entered = findEvent(context, 'mutex.entered');
+        return entered && { atUs: entered.trueUs, steps: [] };
+      },
+    },
+    {
+      preview: ({ setup }) => `The lock switches back to ${setup.mutex}.`,
+      commands: (roles) => [switchCommand({ mutex: roles.setup.mutex ?? 'off' }, roles)],
+      stepCount: 0,
+      explain(context) {
+        const restored = findState(context, ({ setup }) => setup?.mutex === context.setup.mutex);
+        return restored && { atUs: restored.atUs, steps: [] };
+      },
+    },
+  ],
+};

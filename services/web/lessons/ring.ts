@@ -1,0 +1,104 @@
+/** The lesson on the ring election with a list, as in the lab sheet. */
+import { electCommand, killCommand } from '../control/commands.ts';
+import type { Message } from '../history/messages.ts';
+import { textbookCluster } from './clusters.ts';
+import { countMessages, electionLesson, findWin } from './elections.ts';
+import { immediately, isDelivered, type Lesson, labelsOf, messagesOf, type Roles } from './lesson.ts';
+import { arrivalOf, arrowsOf, type LessonNode, type RingPicture } from './pictures.ts';
+
+const crashed = ['p6', 'p7', 'p8'];
+
+const ringOf = ({ members }: Roles, down: readonly string[], leader: LessonNode | undefined, arrows: RingPicture['arrows']): RingPicture => ({
+  kind: 'ring',
+  nodes: members.map((node) => ({ ...node, state: down.includes(node.name) ? 'down' : node.id === leader?.id ? 'leader' : undefined })),
+  arrows,
+});
+
+export const ringLesson: Lesson = {
+  ...electionLesson,
+  name: 'ring',
+  title: 'Ring: three nodes crash',
+  assignment: 'ring',
+  experiment: textbookCluster(8, 'ring'),
+  startUs: 500_000,
+  needs: () => 'a ring of eight nodes, of which only one notices a crash',
+  parts: [
+    immediately(2, (roles) => {
+      const { members, leader, lowest, node } = roles;
+      const links = members.map(({ id }, i) => ({ from: id, to: (members[i + 1] ?? lowest).id, label: '', outcome: 'received' }) as const);
+      return [
+        {
+          rule: 'In the Ring algorithm, the nodes form a ring. Each node sends only to the next one, its successor.',
+          text: `The nodes p1 to p${members.length} have the ids 1 to ${members.length}. ${leader.label} is the leader.`,
+          picture: ringOf(roles, [], leader, links),
+        },
+        {
+          text: `Suppose that ${labelsOf(crashed.map(node))} crash, and only p5 notices. Which node becomes the leader?`,
+          options: ['p1', 'p4', 'p5', 'p8'],
+          picture: ringOf(roles, crashed, undefined, []),
+        },
+      ];
+    }),
+    {
+      preview: () => 'Three nodes are killed, and p5 starts an election.',
+      commands: () => [...crashed.map(killCommand), electCommand('p5')],
+      stepCount: 7,
+      explain(context) {
+        const { node } = context;
+        const elections = messagesOf(context, 'ring', 'request');
+        const [lap, announcements] = [elections.filter(isDelivered), messagesOf(context, 'ring', 'announcement').filter(isDelivered)];
+        const [win, first, last] = [findWin(context), lap[0], announcements.at(-1)];
+        if (win === undefined || first === undefined || last === undefined) return undefined;
+        const [starter, winner] = [node(first.from), node(win.node)];
+        /** Each node that has passed the message on has added its id. */
+        const listIn = (message: Message): string =>
+          [...new Set(elections.filter(({ sentUs }) => sentUs <= message.sentUs).map(({ from }) => from))].join(', ');
+        const lists = (messages: readonly Message[]) => arrowsOf(messages, (message) => `ELECTION [${listIn(message)}]`);
+        const faint = (arrows: RingPicture['arrows']) => arrows.map((arrow) => ({ ...arrow, isFaint: true }));
+        const lost = elections.filter((message) => !isDelivered(message));
+        const list = listIn(lap.at(-1) ?? first);
+        const steps = [
+          {
+            rule: 'A node that notices that the leader is down sends ELECTION to its successor. The message holds a list with its own id.',
+            text: `${starter.label} starts the election with the list [${listIn(first)}].`,
+            picture: ringOf(context, crashed, undefined, lists(elections.slice(0, 1))),
+          },
+          {
+            rule: 'If the successor is down, the sender skips it and tries the next node.',
+            text: `${labelsOf(lost.map(({ to }) => node(to)))} do not answer, so the message goes to ${node(first.to).label}.`,
+            picture: ringOf(context, crashed, undefined, [...arrowsOf(lost, () => ''), ...lists([first])]),
+          },
+          {
+            rule: 'Each node adds its own id to the list, and passes ELECTION on.',
+            text: `The list grows by one id at each node, until it is [${list}].`,
+            picture: ringOf(context, crashed, undefined, [...faint(lists([first])), ...lists(lap.slice(1))]),
+          },
+          {
+            rule: 'When ELECTION returns to the node that started it, the highest id in the list wins.',
+            text: `${starter.label} finds its own id in the list, so the list has every running node. The winner need not be the node that started.`,
+            picture: ringOf(context, crashed, winner, [...faint(lists(lap.slice(0, -1))), ...lists(lap.slice(-1))]),
+            working: [`max(${list}) = ${winner.id}`],
+            answer: winner.label,
+          },
+          { text: 'The other nodes do not know the winner yet. How many messages are delivered in all?', options: ['5', '9', '10', '16'] },
+          {
+            rule: 'The node that started sends COORDINATOR, with the winner’s id, once round the ring.',
+            text: `Each node notes that ${winner.label} is the leader, and passes the message on. It stops when it is back at ${node(last.to).label}.`,
+            picture: ringOf(
+              context,
+              crashed,
+              winner,
+              arrowsOf(announcements, () => `COORDINATOR ${winner.id}`),
+            ),
+          },
+          {
+            text: `The election is over. It took two laps: two messages for each of the ${lap.length} running nodes.`,
+            working: [countMessages([...lap, ...announcements])],
+            answer: `${lap.length + announcements.length}`,
+          },
+        ];
+        return { atUs: arrivalOf(last), steps };
+      },
+    },
+  ],
+};
