@@ -77,7 +77,7 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
 
   it.each([
     ['clocks', ['.errors', '.clocks', '.claim']],
-    ['elections', ['.strip', '.messages']],
+    ['elections', ['.picture-election', '.messages']],
     ['lock', ['.strip', '.mutex', '.messages']],
   ] as const)('the view %s shows its diagram and its numbers above the fold', async (view, panels) => {
     const { page } = visit;
@@ -85,7 +85,7 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
     const fold = (await page.locator('footer').boundingBox())?.y ?? 0;
     for (const panel of panels) {
       const boxes = await page.locator(`${panel}, ${panel} table`).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
-      expect(boxes[0].height, panel).toBeGreaterThan(panel === '.strip' ? 250 : 100);
+      expect(boxes[0].height, panel).toBeGreaterThan(panel === panels[0] ? 250 : 100);
       expect(boxes[0].bottom, panel).toBeLessThanOrEqual(fold);
       for (const side of ['bottom', 'right']) expect(boxes.at(-1)[side], `the table of ${panel}`).toBeLessThanOrEqual(boxes[0][side]);
     }

@@ -264,7 +264,10 @@ describe('the site', () => {
     const [, kind, from, to] = /^(\S+) (\S+) → (\S+),/.exec(arrived) ?? [];
     await page.mouse.click(place, y + 60);
     await page.getByRole('button', { name: 'Drop it' }).press('Enter');
-    await page.getByRole('region', { name: 'Your changes' }).getByText(`drop ${kind} ${from}:${to}`).waitFor();
+    await page
+      .getByRole('region', { name: 'Your changes' })
+      .getByText(new RegExp(`drop [\\w-]+\\.${kind?.toLowerCase()} ${from}:${to}`))
+      .waitFor();
     // The focus moves to the next useful button.
     await expect.poll(() => page.evaluate(`document.activeElement.textContent`), { timeout: 30_000 }).toBe('Undo');
     await expect.poll(() => tooltipAt(place), { timeout: 30_000 }).toBe(`${kind} ${from} → ${to}, lost`);

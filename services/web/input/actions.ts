@@ -72,4 +72,5 @@ const releaseUs = 20_000;
 export function replaySlowly(atUs: number): void {
   const { fromUs, untilUs, speed } = replayOf(atUs, store.events.between(atUs - 3e6, atUs));
   playback.play(fromUs, speed, now(), untilUs);
+  document.querySelector('main .strip')?.scrollIntoView({ block: 'nearest' });
 }

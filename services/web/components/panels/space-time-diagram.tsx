@@ -95,7 +95,7 @@ export function SpaceTimeDiagram() {
       </div>
       <ol class="lanes">
         {nodes.map(({ id, name, role, hue }) => (
-          <li key={name} class={`hue-${hue} ${role}`}>
+          <li key={name} class={`hue-${hue}`}>
             {role === 'member' && <NodeId id={id} />}
             <span>{name}</span>
           </li>
@@ -241,7 +241,7 @@ function attachDiagram(diagram: HTMLElement, hover: Signal<Hover | undefined>, i
   });
   listen('wheel', (event) => {
     // In a view that scrolls, the wheel moves the page.
-    if (!event.ctrlKey && event.deltaX === 0 && diagram.closest('.first-screen') !== null) return;
+    if (!event.ctrlKey && event.deltaX === 0 && diagram.closest('main') !== null) return;
     event.preventDefault();
     hover.value = undefined;
     releaseScale();

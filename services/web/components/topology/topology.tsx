@@ -78,7 +78,7 @@ function TopologyNode({ node: { id, name, role }, layout: { positions, radius } 
   const hue = allNodes.value.find((n) => n.id === id)?.hue ?? 0;
   return (
     <li
-      class={`node ${role} hue-${hue} ${activity}${isLeader ? ' leads' : ''}`}
+      class={`node hue-${hue} ${activity}${role === 'ledger' ? ' ledger' : ''}${isLeader ? ' leads' : ''}`}
       style={{ left: `${position.x}px`, top: `${position.y}px`, '--radius': `${radius}px`, '--x': position.outward.x, '--y': position.outward.y }}
     >
       <button

@@ -1,11 +1,12 @@
-/** The Elections view: the leaders over time, the last ten elections, and the messages of the last election compared with theory. */
+/** The Elections view: the last election step by step, its messages compared with theory, the last ten elections, and the leaders over time. */
 import type { ElectionView } from '../../../console/protocol/live-frames.ts';
 import { replaySlowly } from '../../input/actions.ts';
+import { LastElection } from '../../overview/last-election.tsx';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { useInstant } from '../../state/use-playhead.ts';
 import { withMessageNames } from '../../text/algorithms.ts';
 import { electCommandFor } from '../../text/commands.ts';
-import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
 import { EventLog } from '../panels/event-log.tsx';
 import { SpaceTimeDiagram } from '../panels/space-time-diagram.tsx';
 import { BarTimeline } from '../widgets/bar-timeline.tsx';
@@ -24,10 +25,11 @@ function howToElect(): string {
 export const Elections = () => (
   <>
     <div class="first-screen">
-      <SpaceTimeDiagram />
+      <LastElection />
       <ElectionMessages />
       <RecentElections />
     </div>
+    <SpaceTimeDiagram />
     <div class="two-columns">
       <BarTimeline title="Leaders" note="red if two nodes led at once" kinds={['leads', 'election']} exclusive="leads" />
       <EventLog part="election" />
@@ -101,15 +103,15 @@ function ElectionMessages() {
       ),
     ),
   ];
+  const attempted = Object.values(last.messages).reduce((sum, counts) => sum + counts.attempted, 0);
   // The first part of the verdict's detail is the total, which the summary already has.
   const reason = last.verdict.detail.split('; ').slice(1).join('; ');
   return (
     <MessageCounts families={['election']} columns={columns}>
       <p class="sum">
-        Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {formatTermNumber(last.term)} in{' '}
-        {formatTimeSpan(last.durationUs)}.{' '}
+        Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term {formatTermNumber(last.term)}.{' '}
         <strong>
-          {formatCount(last.delivered)} messages delivered
+          {formatCount(last.delivered)} of {formatCount(attempted)} messages delivered
           {hasTheory && `, in theory ${formatLimits(last.expected)}: ${verdictStyles[last.verdict.verdict].text}`}
         </strong>{' '}
         {last.verdict.verdict !== 'holds' && <span class="soft">{withMessageNames(reason)}</span>}
