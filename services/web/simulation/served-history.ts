@@ -3,7 +3,7 @@
  * `election`.
  */
 import { fitDiagram } from '../state/diagram-span.ts';
-import { store } from '../state/model.ts';
+import { store, view } from '../state/model.ts';
 import { families } from '../styles/message-style.ts';
 import { labErrors } from './errors.ts';
 import { openFile } from './source.ts';
@@ -20,5 +20,8 @@ export async function openServedHistory(query: URLSearchParams): Promise<void> {
     store.playback.seek(toUs);
     fitDiagram({ fromUs, toUs }, family && [family]);
   };
-  await openFile(new File([await response.blob()], query.get('history') || 'history.jsonl'), fromUs < toUs ? showSpan : undefined);
+  const hasSpan = fromUs < toUs;
+  // The span is shown in the space-time diagram, which not every view has.
+  if (hasSpan) view.value = 'room';
+  await openFile(new File([await response.blob()], query.get('history') || 'history.jsonl'), hasSpan ? showSpan : undefined);
 }
