@@ -1,7 +1,7 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { syncStatusWords } from './sync-status.ts';
+import { absenceOf, syncStatusWords } from './sync-status.ts';
 
 /** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
 export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {
@@ -23,7 +23,7 @@ function nodeChanges(before: StateView | undefined, after: StateView): readonly 
   return after.nodes.flatMap(({ name, role, up, clock }) => {
     const previous = before?.nodes.find((node) => node.name === name);
     if (previous === undefined) return [];
-    if (previous.up !== up) return [`${name} is ${up ? 'up' : 'down'}`];
+    if (previous.up !== up) return [`${name} is ${up ? 'up' : absenceOf(after, name)}`];
     return up && role !== 'ledger' && previous.clock.status !== clock.status ? [`${name} is ${syncStatusWords[clock.status]}`] : [];
   });
 }

@@ -8,7 +8,7 @@ import { formatBound, formatOffset } from '../../../shared/time.ts';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictName, VerdictView } from '../../console/protocol/live-frames.ts';
-import { syncStatusWords } from './sync-status.ts';
+import { absenceOf, syncStatusWords } from './sync-status.ts';
 
 type Style = Parameters<typeof styleText>[0];
 /** Applies a style to text, or returns it unchanged if colours are off. */
@@ -19,7 +19,7 @@ export const coloured: Paint = (style, text) => styleText(style, text, { stream:
 
 interface Column {
   readonly title: string;
-  readonly cell: (node: NodeView) => string;
+  readonly cell: (node: NodeView, state: StateView) => string;
 }
 
 const formatOptional = (us: number | null, formatter: (d: Duration) => string): string => (us === null ? '-' : formatter(us as Duration));
@@ -29,8 +29,8 @@ const columns: readonly Column[] = [
   // The ledger's clock is never synchronised.
   {
     title: 'status',
-    cell: ({ up, role, clock, failure }) =>
-      failure !== undefined ? 'program failed' : !up ? 'down' : role === 'ledger' ? 'ledger' : syncStatusWords[clock.status],
+    cell: ({ name, up, role, clock, failure }, state) =>
+      failure !== undefined ? 'program failed' : !up ? absenceOf(state, name) : role === 'ledger' ? 'ledger' : syncStatusWords[clock.status],
   },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, formatOffset) },
@@ -54,7 +54,7 @@ export function formatStatusTable(state: StateView, paint: Paint, rows: number =
   const footer = [...electionLine(state, paint), ...criticalSectionLine(state)];
   const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
   const leader = `  ${formatLeaders(state, paint)}   spread ${spread}`;
-  const fullTable = [leader, ...caveats, ...failing, '', ...nodeLines(state.nodes, paint), '', ...footer, ...holding];
+  const fullTable = [leader, ...caveats, ...failing, '', ...nodeLines(state, state.nodes, paint), '', ...footer, ...holding];
   if (fullTable.length <= rows) return fullTable;
 
   const summary = holding.length === 0 ? [] : [`  ${holding.length} invariants hold`];
@@ -67,7 +67,7 @@ export function formatStatusTable(state: StateView, paint: Paint, rows: number =
     ...caveats,
     ...truncateList(failing, freeRows - shownNodes, 'findings'),
     '',
-    ...truncateList(nodeLines(nodes, paint), shownNodes + 1, 'nodes'),
+    ...truncateList(nodeLines(state, nodes, paint), shownNodes + 1, 'nodes'),
     '',
     ...footer,
     ...summary,
@@ -96,8 +96,8 @@ function sortByImportance({ nodes }: StateView): readonly NodeView[] {
 }
 
 /** Returns the column titles and one line per node. */
-function nodeLines(nodes: readonly NodeView[], paint: Paint): readonly string[] {
-  const rows = [columns.map(({ title }) => title), ...nodes.map((node) => columns.map((column) => column.cell(node)))];
+function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): readonly string[] {
+  const rows = [columns.map(({ title }) => title), ...nodes.map((node) => columns.map((column) => column.cell(node, state)))];
   const style = (cell: string, row: number, column: number): string => {
     const node = nodes[row - 1];
     if (node === undefined) return paint('dim', cell);

@@ -70,6 +70,13 @@ it('the table has a line per node, marks the leader, and shows a dash for unknow
   ]);
 });
 
+it('calls a paused node paused, as the web UI does', () => {
+  const pause = { id: 1, verb: 'pause', args: ['kmc'], sinceUs: 0, untilUs: null, undo: { verb: 'resume', args: ['kmc'] } };
+  const paused = state({ nodes: [node('kmc', down), node('master')], faults: [pause] });
+  expect(formatStatusTable(paused, plain).join('\n')).toMatch(/kmc +paused/);
+  expect(changesOf(state(), paused)).toEqual(['kmc is paused']);
+});
+
 describe('in a split brain', () => {
   const newer = { leader: 'mit', term: '2.2.7' };
   const split = state({ ...newer, nodes: [node('kmc', newer), node('mit', newer), node('sols'), node('master')] });
