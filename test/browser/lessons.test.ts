@@ -88,13 +88,15 @@ it('ends if another run is opened', async () => {
   await page.locator('.lesson').waitFor({ state: 'detached' });
 });
 
-it('shows nothing but the lesson, and ends if a view is chosen', async () => {
+it('shows nothing but the lesson, and returns to the earlier run if a view is chosen', async () => {
+  const nodes = page.locator('.members > *');
+  await expect.poll(() => nodes.count()).toBe(2);
   await goTo('lesson=ring');
   await said('Rule 1.');
   expect(await page.locator('main > *').count()).toBe(1);
   expect(await page.locator('main button').allTextContents()).toEqual(['Back', 'Next', 'Close']);
   await button('Overview').click();
-  await page.locator('.lesson').waitFor({ state: 'detached' });
+  await expect.poll(() => nodes.count()).toBe(2);
 });
 
 it('logs no errors', () => expect(errors).toEqual([]));

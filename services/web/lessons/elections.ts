@@ -56,7 +56,7 @@ export function suspicionOf(context: Context, member?: LessonNode): { readonly t
   const reason = why === 'missed' ? `no heartbeat for ${formatWait(Number(silent))}` : 'no connection';
   return {
     text: `${context.node(node).label} suspects it, because there is ${reason}.`,
-    layer: { marks: [markAt(node, trueUs, reason, 'wait'), markAt(node, trueUs, `suspects ${context.leader.name}`)] },
+    layer: { marks: [markAt(node, trueUs, reason, 'wait'), markAt(node, trueUs, 'suspects')] },
   };
 }
 

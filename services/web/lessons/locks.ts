@@ -39,7 +39,7 @@ export function entriesOf(context: Context): readonly Entry[] {
   return entries.toSorted((a, b) => a.enteredUs - b.enteredUs);
 }
 
-export const insideBar = ({ node, enteredUs }: Entry, untilUs?: number): Bar => barOf('inside', node, 'in the critical section', enteredUs, untilUs);
+export const insideBar = ({ node, enteredUs }: Entry, untilUs?: number): Bar => barOf('inside', node, 'enters', enteredUs, untilUs);
 
 /** How a lock is requested, granted and passed on. */
 function rulesOf({ setup }: Roles): readonly [request: string, grant: string, release: string] {
@@ -116,7 +116,7 @@ export const contentionLesson: Lesson = {
             text: `${node(leaver.node).label} leaves, and ${node(next.node).label} enters.`,
             picture: diagramOf(members, {
               arrows: arrowsOf(sentIn(leaver.exitedUs, next.enteredUs)),
-              bars: [insideBar(leaver, leaver.exitedUs), insideBar(next)],
+              bars: [{ ...insideBar(leaver, leaver.exitedUs), text: 'leaves' }, insideBar(next)],
             }),
           },
           {

@@ -102,7 +102,7 @@ function describeConflict(context: Context, first: Entry, next: Entry): readonly
       text: `${winner.label} leaves. ${loser.label} gets the missing REPLY, and can enter.`,
       picture: diagramOf(lanes, asks, yields, defers, {
         arrows: arrowsOf([deferred], () => 'deferred REPLY'),
-        bars: [insideBar(first, first.exitedUs), insideBar(next)],
+        bars: [{ ...insideBar(first, first.exitedUs), text: 'leaves' }, insideBar(next)],
       }),
     },
   ];

@@ -7,7 +7,6 @@ import { withParsedFile } from '../simulation/scenario-file.ts';
 import { addEdit, experiment, openRun, runResult } from '../simulation/source.ts';
 import { lessonName, store } from '../state/model.ts';
 import { commandDelayUs } from './clusters.ts';
-import { lessons } from './index.ts';
 import type { Lesson, LessonCluster } from './lesson.ts';
 
 /** Reads the lesson's scenario. The returned function opens its run. */
@@ -20,10 +19,12 @@ export async function prepareSimulation(lesson: Lesson): Promise<() => LessonClu
   return () => simulate(lesson, read.ok ? read.shared : lesson.experiment);
 }
 
+/** The run that was open before the lessons. It returns when the user leaves them. */
+let usersRun: Experiment | undefined;
+
 function simulate({ keeps, startUs }: Lesson, wanted: Experiment): LessonCluster {
-  const { scenario, instead } = experiment.peek();
-  const isUsersRun = lessons.every((lesson) => lesson.experiment.scenario !== scenario);
-  const chosen = keeps !== undefined && isUsersRun && instead?.[keeps];
+  usersRun ??= experiment.peek();
+  const chosen = keeps !== undefined && usersRun.instead?.[keeps];
   openRun({ ...wanted, instead: { ...wanted.instead, ...(chosen && { [keeps]: chosen }) } });
   store.playback.seek(startUs);
   const isOpen = (): boolean => experiment.value.scenario === wanted.scenario && recording.value === undefined;
@@ -41,8 +42,9 @@ function simulate({ keeps, startUs }: Lesson, wanted: Experiment): LessonCluster
     },
     close() {
       stopWatching();
-      // The views then play the lesson's run.
-      if (isOpen()) store.playback.play(startUs, 1, performance.now());
+      if (lessonName.peek() !== undefined) return;
+      if (isOpen() && usersRun !== undefined) openRun(usersRun);
+      usersRun = undefined;
     },
   };
 }

@@ -60,7 +60,7 @@ function Ring({ nodes, arrows, label }: RingPicture & { readonly label: string }
 function Offsets({ reference, rows, mean }: OffsetPicture) {
   const values = [0, ...rows.flatMap(({ us, boundUs = 0 }) => [us - boundUs, us + boundUs])];
   const [min, max] = [Math.min(...values), Math.max(...values)];
-  const percentOf = (us: number): number => (max === min ? 50 : 14 + (72 * (us - min)) / (max - min));
+  const percentOf = (us: number): number => (max === min ? 50 : 18 + (64 * (us - min)) / (max - min));
   const at = (us: number) => ({ left: `${percentOf(us)}%` });
   const between = (a: number, b: number) => ({ ...at(Math.min(a, b)), width: `${Math.abs(percentOf(a) - percentOf(b))}%` });
   return (
