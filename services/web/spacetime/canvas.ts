@@ -8,8 +8,7 @@
 
 import type { Cone } from '../analysis/cone.ts';
 import type { Message } from '../history/messages.ts';
-import type { Focus } from '../playback/focus.ts';
-import { instantAt, snapToPixel, type Viewport, xOf } from '../playback/viewport.ts';
+import { instantAt, snapToPixel, type TimeSpan, type Viewport, xOf } from '../playback/viewport.ts';
 import { colour } from '../styles/colours.ts';
 import type { Line } from '../styles/message-style.ts';
 import { arrowAt, hitRadiusPx } from './hit.ts';
@@ -47,8 +46,8 @@ export class DiagramCanvas {
   /** Whether the playhead follows incoming events. */
   isLive = false;
   /** Set while the diagram is fitted to a span. */
-  focus: Focus | undefined;
-  #paintedFocus: Focus | undefined;
+  focus: TimeSpan | undefined;
+  #paintedFocus: TimeSpan | undefined;
 
   constructor(layers: Layers, source: () => Source) {
     this.#layers = layers;

@@ -4,8 +4,7 @@
  */
 
 import type { BarKind } from '../history/lanes.ts';
-import type { Focus } from '../playback/focus.ts';
-import { type Viewport, xOf } from '../playback/viewport.ts';
+import { type TimeSpan, type Viewport, xOf } from '../playback/viewport.ts';
 import { messageNameOf } from '../text/algorithms.ts';
 import { Placement, type Position } from './placement.ts';
 import type { Arrow, Row, Scene, Span } from './scene.ts';
@@ -14,8 +13,6 @@ export interface Label extends Position {
   readonly text: string;
   /** The name of the colour. */
   readonly colour: string;
-  /** The number of an arrow, which is drawn in a disc. */
-  readonly isNumber?: true;
 }
 
 export interface LabelArea {
@@ -27,50 +24,37 @@ export interface LabelArea {
   readonly measure: (text: string) => number;
 }
 
-type AddLabel = (label: Omit<Label, keyof Position>, candidates: readonly Position[], maxCovered?: number, own?: Arrow) => boolean;
+type AddLabel = (label: Omit<Label, keyof Position>, candidates: readonly Position[], maxCovered?: number) => boolean;
 
 /** With more arrows than this, no label could be matched with its arrow. */
 const maxLabelledArrows = 120;
 /** With more arrows than this, there is no free space between them. */
 const maxAvoidedArrows = 300;
-export const numberRadius = 9;
-/** The distance of a bracket below its lane, in pixels. */
-export const bracketPx = 9;
 const gapPx = 6;
 /** The distance from a lane down to the middle of an arrow's label. The bars of the next lane are further down. */
 const belowLanePx = 9;
 /** This much of each end of a bar stays visible beside its label. */
 const endPx = 6;
 
-/** The positions along an arrow that are tried, as fractions of its length, starting in the middle. */
-const fractions = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
-
-/** `texts` returns the alternatives, longest first. The picture of the nodes also shows who waits, so a `minor` label gives way to arrows. */
-const barLabels: Readonly<
-  Partial<Record<BarKind, { readonly texts: (label: string) => readonly string[]; readonly colour: string; readonly minor?: true }>>
-> = {
+/** `texts` returns the alternatives, longest first. */
+const barLabels: Readonly<Partial<Record<BarKind, { readonly texts: (label: string) => readonly string[]; readonly colour: string }>>> = {
   leads: { texts: (term) => [`leader in ${term}`, term], colour: 'text' },
   lapsed: { texts: (label) => [label], colour: 'bad' },
   held: { texts: (token) => [...(token === '' ? [] : [`holds the lock, token ${token}`]), 'holds the lock'], colour: 'text' },
-  wanted: { texts: () => ['wants the lock'], colour: 'text', minor: true },
-  election: { texts: () => ['in an election'], colour: 'text', minor: true },
-  stalled: { texts: () => ['paused'], colour: 'soft', minor: true },
+  wanted: { texts: () => ['wants the lock'], colour: 'text' },
+  election: { texts: () => ['in an election'], colour: 'text' },
+  stalled: { texts: () => ['paused'], colour: 'soft' },
 };
 
-/** Returns the arrows that the focus numbers, in its order. */
-export const numberedArrows = ({ arrows }: Scene, { numbered = [] }: Focus): readonly Arrow[] =>
-  numbered.flatMap(({ id }) => arrows.find(({ message }) => message.id === id) ?? []);
-
-export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly Label[] {
+export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readonly Label[] {
   const { view, rows, height, measure } = area;
   const width = Math.min(view.width, xOf(view, focus.toUs));
-  const numbered = numberedArrows(scene, focus);
-  const shown = numbered.length > 0 ? numbered : scene.arrows.filter(({ from }) => from[0] < width);
+  const shown = scene.arrows.filter(({ from }) => from[0] < width);
   const arrows = shown.length <= maxLabelledArrows ? shown : [];
   const placement = new Placement(width, height, shown);
   const labels: Label[] = [];
-  const add: AddLabel = (label, candidates, maxCovered, own) => {
-    const position = placement.place(candidates, label.isNumber ? 2 * numberRadius + 4 : measure(label.text) + gapPx, maxCovered, own);
+  const add: AddLabel = (label, candidates, maxCovered) => {
+    const position = placement.place(candidates, measure(label.text) + gapPx, maxCovered);
     if (position !== undefined) labels.push({ ...label, ...position });
     return position !== undefined;
   };
@@ -82,17 +66,6 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   const after = (text: string, x: number, y: number): Position => ({ x: x + measure(text) / 2 + gapPx, y });
   const before = (text: string, x: number, y: number): Position => ({ x: Math.min(width, x) - measure(text) / 2 - gapPx, y });
 
-  for (const [i, arrow] of numbered.entries())
-    add(
-      { text: `${i + 1}`, colour: 'text', isNumber: true },
-      fractions.map((t) => pointOn(arrow, t)),
-      undefined,
-      arrow,
-    );
-  for (const { node, fromUs, toUs, text } of focus.brackets ?? []) {
-    const [from, to, y] = [xOf(view, fromUs), xOf(view, toUs), (rows.find(({ id }) => id === node)?.y ?? 0) + bracketPx + 2];
-    add({ text, colour: 'text' }, [...within(text, from, to, y).toReversed(), before(text, from, y)]);
-  }
   for (const { label: text, from, to, isPartition } of scene.faults)
     if (from < width && (isPartition ? to : from) > 0)
       add({ text, colour: 'bad' }, [after(text, Math.max(0, from), 7), before(text, from, 7), ...within(text, from, width, 7)]);
@@ -104,7 +77,7 @@ export function labelsOf(scene: Scene, focus: Focus, area: LabelArea): readonly 
   const hasRoomAboveBars = height / rows.length >= 36;
   const labelBar = ({ bar, row, from, to }: Span): void => {
     const style = barLabels[bar.kind];
-    if (style === undefined || (style.minor && numbered.length > 0)) return;
+    if (style === undefined) return;
     const y = row.y - (hasRoomAboveBars ? 19 : bar.kind === 'leads' ? 12 : 8);
     style.texts(bar.label).some((text) => add({ text, colour: style.colour }, within(text, from + endPx, to - endPx, y), 0));
   };
@@ -134,7 +107,6 @@ function labelEachKind(arrows: readonly Arrow[], labelArrow: (arrow: Arrow) => b
 }
 
 const nameOf = ({ message: { kind } }: Arrow): Omit<Label, keyof Position> => ({ text: messageNameOf(kind), colour: 'text' });
-const pointOn = ({ from, to }: Arrow, t: number): Position => ({ x: from[0] + (to[0] - from[0]) * t, y: from[1] + (to[1] - from[1]) * t });
 /** The other arrows are drawn shorter than the way to their receiver. */
 const isComplete = ({ message: { outcome } }: Arrow): boolean => outcome === 'received' || outcome === 'unanswered';
 

@@ -3,11 +3,10 @@
  * fitted while the playhead (the displayed instant) is inside that span.
  */
 import { signal } from '@preact/signals';
-import type { Focus } from '../playback/focus.ts';
-import { defaultUsPerPx, fitViewport, type Viewport, withMargins, xOf, zoomViewport } from '../playback/viewport.ts';
+import { defaultUsPerPx, fitViewport, type TimeSpan, type Viewport, withMargins, xOf, zoomViewport } from '../playback/viewport.ts';
 import type { Family } from '../styles/message-style.ts';
 
-export const fittedSpan = signal<Focus | undefined>(undefined);
+export const fittedSpan = signal<TimeSpan | undefined>(undefined);
 /** The message filter that belongs to the span, if any. */
 export const fittedFamilies = signal<readonly Family[] | undefined>(undefined);
 /** Whether the playhead has been inside the span. */
@@ -18,7 +17,7 @@ let scale: 'paced' | 'fitted' | 'adjusted' = 'paced';
 let pace = 1;
 
 /** Fits the diagram to `span`, and does not move the playhead. With `undefined`, the scale follows the playback speed again. */
-export function fitDiagram(span: Focus | undefined, families?: readonly Family[]): void {
+export function fitDiagram(span: TimeSpan | undefined, families?: readonly Family[]): void {
   hasEntered = false;
   if (scale === 'adjusted') scale = 'fitted';
   fittedSpan.value = span;
@@ -33,7 +32,7 @@ export function releaseScale(): void {
 export const isDiagramFitted = (): boolean => scale === 'fitted';
 
 /** Returns the fitted span while the playhead is inside it. */
-export const currentFocus = (): Focus | undefined => (scale === 'paced' ? undefined : fittedSpan.peek());
+export const currentFocus = (): TimeSpan | undefined => (scale === 'paced' ? undefined : fittedSpan.peek());
 
 /** Returns the viewport for this frame. If the playhead has left the span, the span is dropped and the usual scale returns. */
 export function rescaleViewport(view: Viewport, atUs: number, speed: number): Viewport {

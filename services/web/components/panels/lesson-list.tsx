@@ -1,4 +1,4 @@
-/** The list of lessons, on the landing page and in a dialog. Each lesson is a link. */
+/** The list of lessons, in a dialog. Each lesson is a link. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { lessons } from '../../lessons/index.ts';
@@ -20,7 +20,7 @@ export const SimulationLink = ({ lesson, children }: { readonly lesson: Lesson; 
   </a>
 );
 
-export const LessonList = () => (
+const LessonList = () => (
   <div class="lesson-list">
     {Object.entries(topics).map(([topic, title]) => (
       <section key={topic}>

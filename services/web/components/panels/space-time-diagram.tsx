@@ -12,8 +12,7 @@ import type { Message } from '../../history/messages.ts';
 import { zoomToLastElection, zoomToLastEntry } from '../../input/actions.ts';
 import { useFocus } from '../../input/focus.ts';
 import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
-import type { Focus } from '../../playback/focus.ts';
-import { defaultUsPerPx, followPlayhead, instantAt, zoomViewport } from '../../playback/viewport.ts';
+import { defaultUsPerPx, followPlayhead, instantAt, type TimeSpan, zoomViewport } from '../../playback/viewport.ts';
 import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
 import { everyFrame, requestRepaint } from '../../state/animation.ts';
 import { currentFocus, fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../state/diagram-span.ts';
@@ -36,7 +35,7 @@ const laneNodes = computed(() =>
   allNodes.value.filter(({ role }) => role === 'member' || shownFamilies.value.includes(role === 'device' ? 'clock' : 'ledger')),
 );
 /** While playback is paused or slow, the whole diagram gets labels. */
-const everything: Focus = { fromUs: 0, toUs: Number.POSITIVE_INFINITY };
+const everything: TimeSpan = { fromUs: 0, toUs: Number.POSITIVE_INFINITY };
 
 /** The pointer's position in the diagram, and the message under it. */
 interface Hover {

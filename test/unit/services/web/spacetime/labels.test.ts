@@ -18,19 +18,8 @@ function sourceOf(...events) {
   for (const [node, trueUs, kind, fields] of events) lanes.addEvent({ node, incarnation: 1, seq: 1, kind, trueUs, ...fields });
   return { lanes, messages: new Messages(), snapshots: new SnapshotHistory(), wallUs: 0, families };
 }
-const labels = (source, highlights = {}) =>
-  labelsOf(sceneOf(view, rows, source), { fromUs: 1_000, toUs: 1_900, ...highlights }, { view, rows, height: 140, measure });
+const labels = (source) => labelsOf(sceneOf(view, rows, source), { fromUs: 1_000, toUs: 1_900 }, { view, rows, height: 140, measure });
 const texts = (source) => labels(source).map(({ text }) => text);
-
-it('numbers every highlighted arrow, and no number covers another', () => {
-  const source = sourceOf();
-  const pairs = rows.flatMap((from) => rows.flatMap((to) => (from === to ? [] : [[from.id, to.id]])));
-  const sent = pairs.map(([from, to], id) => [id, 0, from, to, 1_400, 480, 0]);
-  source.messages.addFrame({ uptoUs: 2_000, kinds: ['bully.ok'], rows: sent.flat(), more: [] });
-  const numbers = labels(source, { numbered: source.messages.between(1_000, 2_000) }).filter(({ isNumber }) => isNumber);
-  expect(numbers.map(({ text }) => text)).toEqual(pairs.map((_, i) => `${i + 1}`));
-  for (const a of numbers) for (const b of numbers) if (a !== b) expect(Math.hypot(a.x - b.x, a.y - b.y)).toBeGreaterThanOrEqual(14);
-});
 
 it('labels a steep arrow, and keeps the label before the end of the span', () => {
   const source = sourceOf();
