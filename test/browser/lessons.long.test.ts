@@ -24,7 +24,7 @@ async function findMisfits() {
   for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame);
   const scrolls = (element) => element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1;
   const scrolling = [document.documentElement, ...document.querySelectorAll('.step-diagram > div')].filter(scrolls);
-  const labels = [...document.querySelectorAll('.picture text, .picture span')].filter(({ textContent }) => textContent !== '');
+  const labels = [...document.querySelectorAll('.lesson-picture text, .lesson-picture span')].filter(({ textContent }) => textContent !== '');
   const { left, right } = document.querySelector('.lesson').getBoundingClientRect();
   const outside = labels.filter((label) => label.getBoundingClientRect().left < left || label.getBoundingClientRect().right > right);
   return [...scrolling.map(({ tagName }) => `${tagName} scrolls`), ...outside.map(({ textContent }) => `“${textContent}” is outside`)];
@@ -41,7 +41,7 @@ async function checkLesson(page: Page, lesson, place: string): Promise<void> {
     if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${step}.png`) });
     if (text.startsWith('Rule ')) ruleCount += 1;
     const isLast = text.startsWith('The rules of this lesson');
-    expect.soft(await page.locator('.lesson .picture').count(), `${step}: pictures`).toBe(isLast ? 0 : 1);
+    expect.soft(await page.locator('.lesson-picture').count(), `${step}: pictures`).toBe(isLast ? 0 : 1);
     if (isLast) expect(await page.locator('.said li').count()).toBe(ruleCount);
   });
   expect(count).toBe(lesson.parts.reduce((sum, { stepCount }) => sum + stepCount, 1));

@@ -89,7 +89,8 @@ it('ends if another run is opened', async () => {
 });
 
 it('shows nothing but the lesson, and returns to the earlier run if a view is chosen', async () => {
-  const nodes = page.locator('.members > *');
+  const nodes = page.getByRole('list', { name: 'Members' }).getByRole('listitem');
+  await button('Overview').click();
   await expect.poll(() => nodes.count()).toBe(2);
   await goTo('lesson=ring');
   await said('Rule 1.');

@@ -8,7 +8,7 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
   // The fewer lanes a diagram has, the larger its text can be.
   const fontSize = (lanes: number): number => Math.round(Math.max(12, Math.min(22, width / 48, height / (5 * lanes) + 6)));
   return (
-    <div class="picture" ref={box}>
+    <div class="lesson-picture" ref={box}>
       {picture.kind === 'diagram' && <StepDiagram diagram={picture} label={label} fontSize={fontSize(picture.lanes.length)} />}
       {picture.kind === 'ring' && <Ring {...picture} label={label} />}
       {picture.kind === 'offsets' && <Offsets {...picture} />}
@@ -47,7 +47,7 @@ function Ring({ nodes, arrows, label }: RingPicture & { readonly label: string }
         );
       })}
       {nodes.map(({ id, name, hue, state }) => (
-        <g key={id} class={`member hue-${hue} ${state ?? ''}`} transform={`translate(${centreOf(id).join(' ')})`}>
+        <g key={id} class={`ring-node hue-${hue} ${state ?? ''}`} transform={`translate(${centreOf(id).join(' ')})`}>
           <circle r={nodeRadius} />
           <text class="name">{name}</text>
           <text y={(centreOf(id)[1] > 1 ? 1 : -1) * (nodeRadius + 16)}>{state}</text>
