@@ -6,20 +6,21 @@
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { recordAnimation } from './animation.ts';
 import { startChromium } from './chromium.ts';
 import { type Lab, startLab } from './lab.ts';
+import { showView } from './navigation.ts';
 import { serveSite } from './site.ts';
 
 const folder = process.argv[2];
-const inDocs = ['overview', 'election', 'lab'];
-const projector = { width: 1280, height: 720 };
-const screens = [{ width: 1920, height: 1080 }, projector];
+const inDocs = ['overview', 'cluster', 'lab'];
+const laptop = { width: 1366, height: 768 };
+const screens = [{ width: 1920, height: 1080 }, laptop];
 const phones = [{ width: 390, height: 844 }];
 
 const browser = await startChromium();
-const page = await browser.newPage({ viewport: projector, colorScheme: 'dark' });
+const page = await browser.newPage({ viewport: laptop, colorScheme: 'light' });
 page.setDefaultTimeout(60_000);
-await page.addInitScript(`if (location.protocol === 'http:') localStorage.setItem('lockstep.hint', 'seen')`);
 
 const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const node = (name: string) => page.locator('.node', { has: page.getByText(name, { exact: true }) });
@@ -30,8 +31,8 @@ async function press(...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-async function showView(name: string): Promise<void> {
-  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name, exact: true }).click();
+async function show(name: string): Promise<void> {
+  await showView(page, name);
   await page.locator('p.waiting').waitFor({ state: 'detached' });
   await page.evaluate('document.activeElement.blur()');
 }
@@ -62,11 +63,24 @@ async function screenshot(name: string, sizes = screens, around = (take: () => P
       }
     });
   }
-  await page.setViewportSize(projector);
+  await page.setViewportSize(laptop);
 }
 
 async function waitForEntries(lab: Lab, min: number): Promise<void> {
   while (((await lab.state()).mutex?.entries ?? 0) < min) await page.waitForTimeout(500);
+}
+
+const heading = (name: string | RegExp) => page.getByRole('heading', { name }).waitFor();
+
+async function overview(lab: Lab): Promise<void> {
+  await heading(/^The clocks agree/);
+  await waitForEntries(lab, 20);
+  await button('Kill the leader').click();
+  await heading(/ 3.s ago: sols won/);
+  await screenshot('overview', [...phones, ...screens]);
+  await button('Restart master').click();
+  await heading('master is the leader');
+  await show('Cluster');
 }
 
 async function calm(lab: Lab): Promise<void> {
@@ -75,15 +89,15 @@ async function calm(lab: Lab): Promise<void> {
   await press('.');
   await screenshot('own-seconds');
   await press('End');
-  await showView('Clocks');
+  await show('Clocks');
   await page.locator('.spread.calm').waitFor();
   await screenshot('clocks');
-  await showView('Overview');
+  await show('Cluster');
   // Wait until the start-up has scrolled out of the space-time diagram.
   await waitForEntries(lab, 40);
   await page.locator('.now .sentence.good').waitFor();
   await waitForMessage(/WRITE from/);
-  await screenshot('overview', [...phones, ...screens]);
+  await screenshot('cluster', [...phones, ...screens]);
   for (const [name, key] of Object.entries({ lecturer: 'l' })) {
     await press(key);
     await screenshot(name);
@@ -117,9 +131,9 @@ async function election(lab: Lab): Promise<void> {
   await press('.');
   await screenshot('election');
   await press('End');
-  await showView('Elections');
+  await show('Elections');
   await screenshot('elections');
-  await showView('Overview');
+  await show('Cluster');
   await lab.command('restart', 'master');
   await node('master').locator('.crown').waitFor();
 }
@@ -140,10 +154,10 @@ async function split(lab: Lab): Promise<void> {
   await waitForMessage(/: cut$/);
   await screenshot('split');
   for (const name of ['Verdicts', 'History']) {
-    await showView(name);
+    await show(name);
     await screenshot(name.toLowerCase(), [...phones, ...screens]);
   }
-  await showView('Overview');
+  await show('Cluster');
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
   await screenshot('lost-line');
@@ -153,10 +167,11 @@ async function split(lab: Lab): Promise<void> {
 const crowded = { MUTEX: 'ricart-agrawala', MUTEX_THINK_MS: '1', MUTEX_HOLD_MS: '1:2', MUTEX_YIELDS: 'off' };
 async function crowd(lab: Lab): Promise<void> {
   await waitForEntries(lab, 900);
+  await show('Cluster');
   await press('-', '-');
   await screenshot('zoomed-out');
   await lab.command('switch', 'mutex=maekawa');
-  await showView('Lock');
+  await show('Lock');
   await page.getByRole('heading', { name: /wait in a cycle/ }).waitFor();
   await screenshot('wait-circle');
 }
@@ -171,12 +186,20 @@ async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Pr
   }
 }
 
+/** The clocks come together, the leader is killed, and another is elected. */
+async function story(): Promise<void> {
+  await heading(/^The last election, 6.s ago/);
+  await button('Kill the leader').click();
+  await heading(/ 4.s ago: sols won/);
+}
+
 async function inSite(): Promise<void> {
   const site = await serveSite();
   try {
     await page.goto(site.url);
-    await button('Partition the network').waitFor();
-    await screenshot('landing', [...phones, ...screens]);
+    await heading(/^The clocks disagree/);
+    if (folder === undefined) await recordAnimation(page, 'docs/pictures/story.gif', story);
+    else await screenshot('home', [...phones, ...screens]);
     await page.goto('about:blank');
     await page.goto(`${site.url}#view=lab`);
     await page.getByText('Compare a broken algorithm with a correct one').click();
@@ -192,7 +215,7 @@ async function inSite(): Promise<void> {
 
 try {
   mkdirSync(folder ?? 'docs/pictures', { recursive: true });
-  await inCluster(calm, cone, election, split);
+  await inCluster(overview, calm, cone, election, split);
   await inSite();
   Object.assign(process.env, crowded);
   if (folder !== undefined) await inCluster(crowd);

@@ -47,11 +47,11 @@ const missingAssignments = (recorded) =>
     return missingFrom(foundStages, Object.entries(stages).map(describeStage), `${name}: `);
   });
 
-/** A parameter is read if it changes the state. The Overview is the default view, and every browser test of a live cluster uses `token`. */
+/** A parameter is read if it changes the state. Every browser test of a live cluster uses `token`. */
 const missingUrlParameters = (recorded) =>
   Object.entries(recorded)
     .flatMap(([name, values]) => (name === 'token' ? [] : (values ?? ['2']).map((value) => `#${name}=${value}`)))
-    .filter((fragment) => isDeepStrictEqual(parseUrlState(fragment), parseUrlState('')) !== /^#view=(?:overview|room)$/.test(fragment));
+    .filter((fragment) => isDeepStrictEqual(parseUrlState(fragment), parseUrlState('')));
 
 /** For each section of a record, a function that lists what this version lacks. */
 const checks = {

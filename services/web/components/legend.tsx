@@ -42,6 +42,10 @@ export const Legend = () => (
       Each node has its own clock, and each clock drifts. The nodes exchange messages to synchronise their clocks. This page knows the true time; the
       nodes do not.
     </p>
+    <p>
+      The Overview draws one line for each clock: the further a line is from 0, the more that clock is wrong. The leader is the large node with the
+      crown, and a line joins it to each node that follows it. The other views, and <em>More</em>, have the details and all faults.
+    </p>
     <dl>
       {(['error', 'offset', 'true offset', 'error bound', 'spread', 'drift'] as const).map((name) => (
         <Fragment key={name}>

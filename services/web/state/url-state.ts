@@ -21,11 +21,11 @@ export interface UrlState {
 }
 
 /**
- * Releases up to 0.2.0 called the Cluster view `overview` or `room`, and made it the default. A URL without a current view name is from that time if it
- * has a run, a node, an instant or a speed, and it still opens the view that shows those.
+ * Releases up to 0.2.0 called the Cluster view `overview` or `room`, and made it the default. So those names open it, and so does a URL that names no
+ * view but has `details` that it shows.
  */
-function viewOf(params: URLSearchParams, details: readonly unknown[]): View {
-  const name = params.get('view') === 'cluster' ? 'room' : params.get('view');
+function viewOf(name: string | null, details: readonly unknown[]): View {
+  if (name === 'cluster' || name === 'overview') return 'room';
   return views.find((view) => view === name) ?? (details.some((detail) => detail !== undefined) ? 'room' : 'home');
 }
 
@@ -43,7 +43,7 @@ export function parseUrlState(fragment: string): UrlState {
     run: params.get('run') ?? (/^#?ru?$/.test(fragment) ? '' : undefined),
   };
   return {
-    view: viewOf(params, Object.values(details)),
+    view: viewOf(params.get('view'), Object.values(details)),
     ...details,
     // `story` is the old name of this parameter.
     lesson: params.get('lesson') ?? params.get('story') ?? undefined,
