@@ -36,7 +36,7 @@ function itemsOf({ arrows, marks }: StepDiagram): readonly Item[] {
 }
 
 /** Unless `mayCross` is set, the arrows of a step lie side by side, or form one fan. */
-export function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly Step[] {
+function groupSteps(diagram: StepDiagram, mayCross: boolean): readonly Step[] {
   const rows = new Map(diagram.lanes.map(({ id }, row) => [id, row]));
   const rowsOf = ({ from, to }: Arrow): readonly number[] => [rows.get(from) ?? 0, rows.get(to) ?? 0];
   const areApart = (a: Arrow, b: Arrow): boolean =>
