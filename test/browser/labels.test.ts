@@ -91,9 +91,17 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
     }
   });
 
+  it('would notice labels that point inwards', async () => {
+    await open('room', '.node', laptop);
+    await visit.page.evaluate(`for (const { style } of document.querySelectorAll('.node .caption')) style.setProperty('--y', 1)`);
+    const { overlaps } = await visit.page.evaluate<{ overlaps: readonly string[] }>(findOverlaps('.node .caption', '.node .body', '.links line'));
+    expect(overlaps).not.toEqual([]);
+  });
+
   it('zooms to the last entry of the critical section', async () => {
     await open('lock', '.strip', laptop);
     await visit.page.getByRole('button', { name: 'Zoom to the last entry' }).click();
     await visit.page.locator('.line.paused').waitFor();
+    await visit.page.locator('.diagram .layers > canvas:not([hidden])').waitFor();
   });
 });

@@ -30,7 +30,7 @@ afterPaint.port1.onmessage = () => {
 };
 /** A requested frame comes with the next display refresh. This is the average wait: half a refresh interval. */
 const displayMs = 8;
-/** The needles of the clocks' error gauges keep moving for this long after the last change. */
+/** The range of a chart keeps moving for this long after the last change. */
 const glideMs = 700;
 /** The frame interval while paused. Frames are still needed, because the time behind live mode grows and later events keep arriving. */
 const pausedMs = 250;
