@@ -68,7 +68,7 @@ export class ElectionRecorder {
     this.#members = new Set(members);
   }
 
-  /** `isGone` tells a process that has ended from one that is only silent. */
+  /** `isGone` tells a process that has closed its connection from one that is only silent. */
   addEvent(event: ConsoleEvent, isGone = false): void {
     const { kind, node, trueUs: atUs } = event;
     const isUp = presenceKinds[kind];
@@ -97,7 +97,9 @@ export class ElectionRecorder {
     const span = findLastElection(events);
     if (span !== undefined && span.toUs >= (this.view?.fromUs ?? 0)) {
       const view = this.#describe(span, events, snapshot);
-      if (JSON.stringify(view) !== JSON.stringify(this.view)) this.view = view;
+      // A leader that was stalled confirms its term without an election.
+      const isElection = view.starts.length > 0 || view.messageCount > 0;
+      if (isElection && JSON.stringify(view) !== JSON.stringify(this.view)) this.view = view;
     }
     // An election is dropped whole, so that its rest is not taken for another election.
     const isOver = span === undefined || atUs - span.toUs > causeUs;

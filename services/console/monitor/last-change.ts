@@ -1,23 +1,34 @@
 /** Finds the last change of the cluster: a node that went down or came up, or a partition that began or ended. */
 import type { ChangeView } from '../protocol/highlights.ts';
+import type { ConsoleEvent } from '../protocol/live-frames.ts';
 import type { NodeRecord } from './node-record.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Changes of one kind within this time count as one, such as two nodes that one command killed. */
 const sameChangeUs = 2_000_000;
+/** A busy machine stalls nodes while they start. A stall that ends this soon after the start counts as part of it. */
+const startUs = 10_000_000;
 
 export class ChangeRecorder {
   /** A new object after each change. */
   view: ChangeView | null = null;
   /** The incarnation in which each node was last up. */
   readonly #incarnations = new Map<number, number | undefined>();
+  /** The nodes that have announced a graceful stop. */
+  readonly #left = new Set<number>();
+  #start: ChangeView | undefined;
+
+  addEvent({ kind, how, node }: ConsoleEvent): void {
+    if (kind === 'node.stopped' && how === 'left') this.#left.add(node);
+  }
 
   addSnapshot(nodes: readonly NodeRecord[], before: Snapshot, { atUs, up, state }: Snapshot): void {
-    for (const { id, incarnation, gone, watermark } of nodes) {
+    for (const { id, incarnation, connected, watermark } of nodes) {
       const isKnown = this.#incarnations.has(id);
       const isSame = this.#incarnations.get(id) === incarnation;
       if (up.has(id) && !(isSame && before.up.has(id))) this.#add(!isKnown ? 'started' : isSame ? 'resumed' : 'restarted', atUs, id);
-      else if (!up.has(id) && before.up.has(id)) this.#add(gone ? 'crashed' : 'silent', watermark ?? atUs, id);
+      else if (!up.has(id) && before.up.has(id))
+        this.#add(connected ? 'silent' : this.#left.delete(id) ? 'stopped' : 'crashed', watermark ?? atUs, id);
       if (up.has(id)) this.#incarnations.set(id, incarnation);
     }
     const [partition, partitionBefore] = [state, before.state].map(({ faults }) => faults.findLast(({ verb }) => verb === 'partition')?.id);
@@ -26,7 +37,11 @@ export class ChangeRecorder {
 
   #add(kind: ChangeView['kind'], atUs: number, node: number): void {
     const { view } = this;
-    const others = view?.kind === kind && (kind === 'started' || atUs - view.fromUs < sameChangeUs) ? view.nodes.filter((id) => id !== node) : [];
-    this.view = { kind, fromUs: Math.max(atUs, view?.fromUs ?? 0), nodes: [...others, node] };
+    const start = this.#start;
+    const isStarting = start !== undefined && atUs - start.fromUs < startUs && (view?.kind === 'started' || view?.kind === 'silent');
+    const isPartOfStart = isStarting && (kind === 'started' || kind === 'resumed');
+    const others = isPartOfStart ? start.nodes : view?.kind === kind && atUs - view.fromUs < sameChangeUs ? view.nodes : [];
+    this.view = { kind: isPartOfStart ? 'started' : kind, fromUs: Math.max(atUs, view?.fromUs ?? 0), nodes: [...new Set([...others, node])] };
+    if (this.view.kind === 'started') this.#start = this.view;
   }
 }

@@ -141,6 +141,7 @@ export class Monitor {
           this.#trackEvent(node, event);
           this.history.append(event);
           this.#convergence.addEvent(event);
+          this.#changes.addEvent(event);
           this.#elections.addEvent(event);
           this.messages.addEvent(event, this.history.newest);
         }
@@ -181,7 +182,7 @@ export class Monitor {
       kind,
     };
     this.history.append(note);
-    this.#elections.addEvent(note, node.gone);
+    this.#elections.addEvent(note, !node.connected);
   }
 
   /** Records that the console itself stalled for `gapUs` microseconds. */

@@ -70,7 +70,7 @@ export interface ElectionSteps {
 export interface ChangeView {
   readonly fromUs: number;
   /** A `silent` node keeps its connections but reports nothing, as a paused process does. */
-  readonly kind: 'crashed' | 'silent' | 'started' | 'restarted' | 'resumed' | 'partitioned' | 'healed';
+  readonly kind: 'crashed' | 'stopped' | 'silent' | 'started' | 'restarted' | 'resumed' | 'partitioned' | 'healed';
   readonly nodes: readonly number[];
 }
 

@@ -78,9 +78,7 @@ function Chart({ convergence, curves: { samples, positionOf, gap, togetherUs }, 
     const points = samples.map(({ position, errorsUs }) => ({ position, us: errorsUs[column] ?? null }));
     const first = points.find(({ us }) => us !== null);
     if (first?.us == null) return [];
-    return [
-      { ...node, points, position: first.position, firstUs: first.us, label: isNarrow ? node.name : `${node.name} ${formatShortOffset(first.us)}` },
-    ];
+    return [{ ...node, points, firstUs: first.us, label: isNarrow ? node.name : `${node.name} ${formatShortOffset(first.us)}` }];
   });
   const values = samples.flatMap(({ errorsUs }) => errorsUs.filter((us) => us !== null));
   const [lowest, highest] = [Math.min(...values), Math.max(...values)];
@@ -110,6 +108,14 @@ function Chart({ convergence, curves: { samples, positionOf, gap, togetherUs }, 
   );
   const pathOf = (points: (typeof lines)[number]['points']): string =>
     points.map(({ position, us }, i) => (us === null ? '' : `${points[i - 1]?.us == null ? 'M' : 'L'}${xOf(position)} ${yOf(us)}`)).join('');
+  /** Leads across the times at which a clock was unknown. */
+  const bridgesOf = (points: (typeof lines)[number]['points']): string =>
+    points
+      .map(({ position, us }, i) => {
+        const [isAfterGap, isBeforeGap] = [points[i - 1]?.us == null, points[i + 1]?.us === null];
+        return us === null || !(isAfterGap || isBeforeGap) ? '' : `${isAfterGap ? 'L' : 'M'}${xOf(position)} ${yOf(us)}`;
+      })
+      .join('');
 
   const origin = convergence.cause === 'jump' && convergence.nodes.length > 1 ? 'scramble' : originTexts[convergence.cause];
   const together = togetherUs === undefined ? undefined : positionOf(togetherUs);
@@ -128,7 +134,7 @@ function Chart({ convergence, curves: { samples, positionOf, gap, togetherUs }, 
   // Of two labels that would touch, the earlier one in this list stays.
   const times = [
     { x: nowX, text: 'now' },
-    { x: left, text: origin },
+    { x: left + textWidth(origin, 12) / 2, text: origin },
     ...(together === undefined || togetherUs === undefined
       ? []
       : [{ x: xOf(together), text: `${isNarrow ? '' : 'together after '}${formatRoughDuration(togetherUs - convergence.fromUs)}` }]),
@@ -175,12 +181,12 @@ function Chart({ convergence, curves: { samples, positionOf, gap, togetherUs }, 
         </text>
       )}
       {gap !== undefined && <path class="gap" d={`M${xOf(gap.position)} 18V${bottom + 4}`} />}
-      {labelled.map(({ id, hue, label, position, firstUs }, i) => (
+      {labelled.map(({ id, hue, label, points, firstUs }, i) => (
         <g key={id} class={`name hue-${hue}`}>
           <text x={left - 14} y={(labelYs[i] ?? 0) + 4}>
             {label}
           </text>
-          <path d={`M${left - 11} ${labelYs[i]}L${left} ${yOf(firstUs)}H${xOf(position)}`} />
+          <path d={`M${left - 11} ${labelYs[i]}L${left} ${yOf(firstUs)}${bridgesOf(points)}`} />
         </g>
       ))}
     </svg>

@@ -79,7 +79,7 @@ export function electionDiagramOf(election: ElectionSteps, lanes: readonly Lane[
     .map((start): Mark => ({ node: start.node, atUs: start.suspicion?.atUs ?? start.atUs, kind: 'step', text: causeOf(start) }));
   const presence = absences.flatMap(({ node, fromUs, toUs, isCrash }): readonly Mark[] => [
     ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: isCrash ? 'crash' : 'silent' } as const]),
-    ...(toUs === null ? [] : [{ node, atUs: toUs, kind: 'step', text: 'starts' } as const]),
+    ...(toUs === null ? [] : [{ node, atUs: toUs, kind: 'step', text: fromUs === null || isCrash ? 'starts' : 'resumes' } as const]),
   ]);
   const arrows = messages.map(({ kind, from, to, sentUs, delayUs, outcome }): Arrow => {
     return { from, to, sentUs, endUs: sentUs + delayUs, label: messageNameOf(kind), outcome: outcome === 'received' ? 'received' : 'lost' };
@@ -99,6 +99,7 @@ const markPhrases: Readonly<Record<string, readonly [one: string, several: strin
   crash: ['crashes', 'crash'],
   silent: ['stops answering', 'stop answering'],
   starts: ['starts', 'start'],
+  resumes: ['answers again', 'answer again'],
   'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
   'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
   'no leader': ['knows no leader', 'know no leader'],

@@ -29,7 +29,7 @@ export function sidesOf({ nodes, faults }: Pick<StateView, 'nodes' | 'faults'>):
 
 const minSlotWidth = 34;
 /** The height of the crown and the name above a leader, and of the texts and the button below a follower. */
-const [aboveLeader, belowFollower] = [52, 52];
+const [aboveLeader, belowFollower] = [52, 54];
 
 /** The leaders stand above the other members of their side. */
 export function layOutMembers(sides: readonly (readonly NodeView[])[], width: number, height: number): LeaderLayout {

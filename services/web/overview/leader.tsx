@@ -105,7 +105,7 @@ function Members({ state, width, height }: { readonly state: StateView; readonly
           );
         })}
       </ul>
-      {timeouts.some((left) => left >= 0) && <p class="waits">No heartbeat: the time-outs run down.</p>}
+      {timeouts.some((left) => left >= 0) && <p class="timeouts-note">No heartbeat: the time-outs run down.</p>}
       {down.length > 0 && !hasOwnButtons && (
         <p class="restart-all">
           <CommandButton commands={down.map((node) => revive(state, node))}>Restart all</CommandButton>

@@ -147,14 +147,16 @@ describe('the leader', () => {
   it.each([
     [[], 'The cluster started'],
     [['6s kill master', '6.5s kill sols'], 'master and sols crashed'],
-    [['6s pause master 10s'], 'master stopped answering'],
-    [['4s pause master 2s'], 'master resumed'],
+    [['6s pause master 20s'], 'master stopped answering'],
+    [['14s pause master 2s'], 'master resumed'],
+    [['1s pause master 2s'], 'The cluster started'],
+    [['6s stop mit'], 'mit stopped'],
     [['4s kill master 2s'], 'master restarted'],
     [['6s partition kmc/mit'], 'The network was split'],
     [['4s partition kmc/mit 2s'], 'The network was healed'],
   ])('after %j has the sentence %s', (edits, sentence) => {
-    const { store, nameOf } = storeAfter(8, edits);
-    expect(describeChange(store.highlights.changes.at(8e6), nameOf)).toBe(sentence);
+    const { store, nameOf } = storeAfter(17, edits);
+    expect(describeChange(store.highlights.changes.at(17e6), nameOf)).toBe(sentence);
   });
 
   it('has a side of its own in a partition', () => {
