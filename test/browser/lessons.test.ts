@@ -57,6 +57,7 @@ it('runs on the live cluster with the keys of a presentation remote, and shows t
   expect(await verdict().count()).toBe(0);
   await page.keyboard.press('PageDown');
   await said(/tapmi.*wins/);
+  expect((await page.locator('.lesson .step-diagram').boundingBox()).height).toBeGreaterThan(250);
   expect(await verdict().textContent()).toContain('Answer: two. You predicted: one.');
   await page.keyboard.press('PageUp');
   await said('No message crosses the partition');

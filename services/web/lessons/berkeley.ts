@@ -17,7 +17,7 @@ const berkeleyLesson = {
     setup?.clock !== 'berkeley' ? 'Berkeley’s algorithm' : spreadUs === null || spreadUs > maxSpreadUs ? 'clocks that are in sync' : undefined,
 } as const;
 
-/** A finished round. Times are rounded as they are displayed, so that the displayed sums are correct. */
+/** A finished round. */
 interface Round {
   readonly finished: ConsoleEvent;
   readonly master: LessonNode;
@@ -25,8 +25,6 @@ interface Round {
   readonly clocks: readonly (LessonNode & { readonly us: number; readonly isLeftOut: boolean })[];
   readonly meanUs: number;
 }
-
-const rounded = (us: unknown): number => Math.round(Number(us) / 10) * 10;
 
 function roundsOf({ events, members, node }: Context): readonly Round[] {
   return events.flatMap((finished) => {
@@ -37,9 +35,9 @@ function roundsOf({ events, members, node }: Context): readonly Round[] {
     const readings = own.filter(({ kind }) => kind === 'berkeley.sampled').slice(1 - Number(finished.heard));
     const offsets = members.flatMap((member) => {
       const offset = member.id === master.id ? 0 : readings.find(({ of }) => of === member.id)?.offset;
-      return offset === undefined ? [] : [{ ...member, us: rounded(offset) }];
+      return offset === undefined ? [] : [{ ...member, us: Number(offset) }];
     });
-    const meanUs = rounded(finished.average);
+    const meanUs = Number(finished.average);
     // The event lists the candidates. Those that agree are the ones nearest to the result.
     const agreeing = offsets
       .filter(({ id }) => (finished.averaged as readonly number[]).includes(id))

@@ -171,8 +171,8 @@ export const isDelivered = ({ outcome }: Message): boolean => outcome === 'recei
 export const labelsOf = (nodes: readonly LessonNode[]): string => new Intl.ListFormat('en-GB').format(nodes.map(({ label }) => label));
 
 /** A time in milliseconds as a term of a calculation: `8`, `−0.25`. */
-export const inMs = (us: number): string => `${Math.round(us / 10) / 100}`.replace('-', '−');
+export const inMs = (us: number): string => `${Math.round(us) / 1_000}`.replace('-', '−');
 export const formatMs = (us: number): string => `${inMs(us)}\u00a0ms`;
-export const formatOffset = (us: number): string => `${us >= 5 ? '+' : ''}${formatMs(us)}`;
+export const formatOffset = (us: number): string => `${us >= 0.5 ? '+' : ''}${formatMs(us)}`;
 /** Rounds to whole milliseconds, for a timeout. */
 export const formatWait = (us: number): string => formatMs(Math.round(us / 1_000) * 1_000);
