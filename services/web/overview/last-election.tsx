@@ -15,6 +15,8 @@ import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 /** Long enough to read the sentence of a step. */
 const stepMs = 2_200;
+/** On a narrower screen the diagram scrolls. In pixels. */
+const minWidth = 760;
 /** An election without a winner counts as still running for this long after its last step. */
 const undecidedUs = 2_500_000;
 
@@ -50,10 +52,10 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   const { diagram, steps } = useMemo(() => {
     const lanes = members.map(({ id, name, hue }) => ({ id, label: `${id} ${name}`, hue }));
     const whole = electionDiagramOf(electionUpTo(election, atUs), lanes, nameOf);
-    return { diagram: whole, steps: stepsFor(whole, width - namesWidthOf(lanes, fontSize), fontSize) };
+    return { diagram: whole, steps: stepsFor(whole, Math.max(minWidth, width - namesWidthOf(lanes, fontSize)), fontSize) };
   }, [election, Math.min(atUs, election.toUs), width, clocks.value]);
   const count = played.value;
-  const layOut = useMemo(() => (plotWidth: number) => layOutInGroups(diagram, steps, plotWidth, fontSize, count), [steps, count]);
+  const layOut = useMemo(() => (plotWidth: number) => layOutInGroups(diagram, steps, Math.max(minWidth, plotWidth), fontSize, count), [steps, count]);
   useEffect(() => {
     if (count === undefined) return;
     const timer = setTimeout(() => (played.value = count < steps.length ? count + 1 : undefined), stepMs);
@@ -90,7 +92,10 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
           label={steps.map((one) => describeStep(one, nameOf)).join(' ') || 'The election needed no message.'}
         />
       </div>
-      <p class="key">Time runs to the right in even steps, not to scale. An arrow has its sender’s colour. A dashed arrow did not arrive.</p>
+      <p class="key">
+        Time runs to the right in even steps, not to scale. An arrow has its sender’s colour. A dashed arrow did not arrive.
+        {width < minWidth && ' Scroll to the right for the later steps.'}
+      </p>
     </Picture>
   );
 }

@@ -27,7 +27,7 @@ export function sidesOf({ nodes, faults }: Pick<StateView, 'nodes' | 'faults'>):
   return [...Map.groupBy(members, sideOf).values()];
 }
 
-const minSlotWidth = 34;
+const minSlotWidth = 40;
 /** The height of the crown and the name above a leader, and of the texts and the button below a follower. */
 const [aboveLeader, belowFollower] = [52, 54];
 
