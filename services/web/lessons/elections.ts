@@ -102,7 +102,8 @@ function findReunion(context: Context, afterUs: number, cause: string): { readon
   const loser = bars.findLast((bar) => bar.node !== winner?.node);
   if (winner === undefined || loser === undefined) return undefined;
   const win = context.events.find((e) => isWin(e) && e.trueUs === winner.fromUs && e.trueUs >= afterUs);
-  const announcements = win === undefined ? [] : announcementsOf(context, win).filter(({ to, sentUs }) => to === loser.node && sentUs >= win.trueUs);
+  const announcements =
+    win === undefined ? [] : announcementsOf(context, win).filter((m) => m.to === loser.node && m.sentUs >= win.trueUs && isDelivered(m));
   const [winnerLabel, loserLabel] = [node(winner.node).label, node(loser.node).label];
   const step = {
     rule: 'If two nodes claim to lead, the higher term wins. If the terms are equal, the higher id wins.',
@@ -165,15 +166,16 @@ export const leaderPauseLesson: Lesson = {
         const resumed = findEvent(context, 'heartbeat.stalled', leader);
         const reunion = resumed && findReunion(context, resumed.trueUs, 'The pause is over.');
         if (resumed === undefined || reunion === undefined) return undefined;
+        const pause = formatRoughDuration(Number(resumed.gap));
         const step = {
           rule: 'A leader that finds that it was paused steps down, because it may have been replaced.',
-          text: `${leader.label} resumes. Its own timer is late, which shows that it has missed ${formatRoughDuration(Number(resumed.gap))}.`,
+          text: `${leader.label} resumes. Its own timer is late, which shows that it has missed ${pause}.`,
           picture: diagramOf(members, {
             bars: [
-              barOf('down', leader.id, 'paused', 0, resumed.trueUs),
+              barOf('down', leader.id, '', 0, resumed.trueUs),
               ...leadersUntil(context, resumed.trueUs - 1e6).filter(({ node }) => node !== leader.id),
             ],
-            marks: [markAt(leader.id, resumed.trueUs, 'steps down')],
+            marks: [markAt(leader.id, resumed.trueUs, `paused for ${pause}`, 'wait'), markAt(leader.id, resumed.trueUs, 'steps down')],
           }),
         };
         return { atUs: reunion.atUs, steps: [step, reunion.step] };

@@ -78,7 +78,7 @@ export const arrowsOf = (messages: readonly Message[], labelOf: (message: Messag
     sentUs: message.sentUs,
     endUs: arrivalOf(message),
     label: labelOf(message, i),
-    outcome: message.outcome === 'received' ? 'received' : message.outcome === 'flying' ? 'late' : 'lost',
+    outcome: message.outcome === 'received' ? 'received' : 'lost',
   }));
 
 export const markAt = (node: number, atUs: number, text: string, kind: Mark['kind'] = 'step'): Mark => ({ node, atUs, text, kind });

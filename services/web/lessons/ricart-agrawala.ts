@@ -4,7 +4,7 @@ import { enterCommand, killCommand, restartCommand, switchCommand } from '../con
 import type { Message } from '../history/messages.ts';
 import { type Context, findEvent, findState, isDelivered, type Lesson, labelsOf, messagesOf, type Step } from './lesson.ts';
 import { type Entry, entriesOf, insideBar, lockLesson } from './locks.ts';
-import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, markAt } from './pictures.ts';
+import { arrivalOf, arrowsOf, barOf, diagramOf, type Layer, markAt, withoutNames } from './pictures.ts';
 
 const algorithm = 'ricart-agrawala';
 
@@ -45,12 +45,12 @@ function describeEntry(context: Context, entry: Entry): readonly Step[] {
     {
       rule: 'A node that does not want to enter sends REPLY at once.',
       text: `REPLY means “you have my permission”. ${prompt.length} of the ${requests.length} other nodes give it at once.`,
-      picture: diagramOf(members, asks, { arrows: arrowsOf(prompt) }),
+      picture: diagramOf(members, withoutNames(asks), { arrows: arrowsOf(prompt) }),
     },
     {
       rule: 'A node enters the critical section when it has a REPLY from every other node.',
       text: `${label} has ${replies.length} of ${requests.length} replies, and enters. With n nodes, an entry takes 2 × (n − 1) messages.`,
-      picture: diagramOf(members, asks, { ...answers, bars: [insideBar(entry)] }),
+      picture: diagramOf(members, withoutNames(asks), { ...answers, bars: [insideBar(entry)] }),
       working: [`${requests.length} REQUEST + ${replies.length} REPLY = ${requests.length + replies.length} messages`],
       answer: `${requests.length + replies.length}`,
     },
@@ -113,6 +113,8 @@ export const permissionLesson: Lesson = {
   name: 'permission',
   title: 'Permission from every node',
   assignment: 'ricart-agrawala',
+  // With this start, the node with the higher id gets the smaller timestamp. That shows that the timestamp decides.
+  startUs: 4_500_000,
   parts: [
     {
       preview: () => 'The lock switches to the algorithm of Ricart and Agrawala.',
@@ -151,12 +153,15 @@ export const permissionLesson: Lesson = {
       preview: ({ lowest, second }) => `${labelsOf([lowest, second])} request the lock at once.`,
       commands: ({ lowest, second }) => [enterCommand(lowest.name), enterCommand(second.name)],
       stepCount: 4,
-      explain: (context) =>
-        entriesOf(context).flatMap((first, i, entries) => {
+      explain(context) {
+        const conflicts = entriesOf(context).flatMap((first, i, entries) => {
           const next = entries[i + 1];
           const steps = next && describeConflict(context, first, next);
-          return next && steps ? [{ atUs: next.exitedUs, steps }] : [];
-        })[0],
+          return next && steps ? [{ atUs: next.exitedUs, steps, apartUs: Math.abs(next.requestedUs - first.requestedUs) }] : [];
+        });
+        // A live cluster has other conflicts too. Requests that are close together are the most likely to cross.
+        return conflicts.toSorted((a, b) => a.apartUs - b.apartUs)[0];
+      },
     },
     {
       preview: ({ lowest, second }) => `${lowest.label} is killed, and ${second.label} requests the lock.`,
