@@ -27,7 +27,7 @@ export const lightPalette: Readonly<Record<string, string>> = {
 
 /** The line of each family of messages. Hues belong to nodes and dashes to undelivered messages, so families differ by shade and width. */
 export const familyLines = {
-  clock: { colour: 'soft', width: 0.75 },
+  clock: { colour: 'faint', width: 1 },
   election: { colour: 'text', width: 1.5 },
   lock: { colour: 'soft', width: 1.25 },
   ledger: { colour: 'faint', width: 0.75 },
