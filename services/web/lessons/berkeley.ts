@@ -107,7 +107,7 @@ function describeRound(context: Context, round: Round): readonly Step[] {
       text: 'The master allows for the travel time of the REPORT, which it takes as half of the round trip. A positive offset means “ahead”.',
       picture: diagramOf(
         lanes,
-        { arrows: arrowsOf(polls, () => '') },
+
         {
           arrows: arrowsOf(reports, () => ''),
           marks: reports.map(({ from, sentUs }) => markAt(from, sentUs, `REPORT: ${formatOffset(offsetOf(from))}`)),

@@ -89,7 +89,10 @@ function findElection(context: Context): Election | undefined {
     },
     {
       rule: 'A node that receives OK gives up. It waits for the winner’s COORDINATOR message.',
-      text: losers.length === 0 ? 'In this run, no node received OK.' : `A higher node has answered ${labelsOf(losers)}.`,
+      text:
+        losers.length === 0
+          ? 'In this run, no node received OK.'
+          : `A higher node has answered ${labelsOf(losers)}. If no COORDINATOR came, they would start again.`,
     },
     {
       rule: 'A node that receives no OK before its timeout wins the election.',
