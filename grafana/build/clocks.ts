@@ -193,8 +193,8 @@ const status = timeline({
     { expr: stateOf('lockstep_clock_state', 'state', ['unknown', 'synchronized', 'free_running', 'disrupted'], 'node', node), legend: '{{node}}' },
   ],
   states: [
-    { text: 'unknown', color: 'gray' },
-    { text: 'synchronized', color: 'green' },
+    { text: 'not in sync', color: 'gray' },
+    { text: 'in sync', color: 'green' },
     { text: 'free-running', color: 'orange' },
     { text: 'disrupted', color: 'red' },
   ],

@@ -77,8 +77,8 @@ const holders = timeline({
   queries: [{ expr: stateOf('lockstep_mutex_state', 'state', ['idle', 'wanted', 'held'], 'node', member), legend: '{{node}}' }],
   states: [
     { text: 'idle', color: 'gray' },
-    { text: 'waiting', color: 'yellow' },
-    { text: 'in critical section', color: 'purple' },
+    { text: 'wants the lock', color: 'yellow' },
+    { text: 'holds the lock', color: 'purple' },
   ],
 });
 

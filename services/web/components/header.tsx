@@ -156,7 +156,7 @@ function ViewTabs() {
         Lessons
       </button>
       {tabOf('code')}
-      <Menu label={further === undefined ? 'More' : `More: ${viewDefinitions[further].title}`} isCurrent={further !== undefined}>
+      <Menu label={<>More{further && <span>: {viewDefinitions[further].title}</span>}</>} isCurrent={further !== undefined}>
         {furtherViews.map(tabOf)}
       </Menu>
     </nav>

@@ -13,6 +13,7 @@ import type { RunResult } from '../../simulation/experiment/result.ts';
 import { encodeSharedRun } from '../../simulation/experiment/shared-run.ts';
 import { comparedExperiment, experiment, runResult } from '../../simulation/source.ts';
 import { store } from '../../state/model.ts';
+import { verdictStyles } from '../views/verdicts.tsx';
 import { RunPane } from './run-pane.tsx';
 
 /** The settings that the second run can override, by menu label. */
@@ -111,6 +112,9 @@ export function SideBySide() {
   );
 }
 
+/** A verdict has the same words as in the Verdicts view. */
+const inWords = (cell = ''): string => (Object.hasOwn(verdictStyles, cell) ? verdictStyles[cell as keyof typeof verdictStyles].text : cell);
+
 export function ComparisonTable() {
   const [one, two] = [runResult.value, other.value];
   const rows =
@@ -152,8 +156,8 @@ export function ComparisonTable() {
             .map(([rowTitle = '', a, b]) => (
               <tr key={rowTitle} class={a === b ? 'soft' : ''}>
                 <th scope="row">{rowTitle}</th>
-                <td>{a}</td>
-                <td>{b}</td>
+                <td>{inWords(a)}</td>
+                <td>{inWords(b)}</td>
               </tr>
             ))}
         </tbody>

@@ -5,7 +5,7 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { placePopover } from './popover.ts';
 
 interface Props {
-  readonly label: string;
+  readonly label: ComponentChildren;
   /** Whether the panel has the entry of the current page. */
   readonly isCurrent?: boolean;
   readonly children: ComponentChildren;
