@@ -117,6 +117,8 @@ async function cone(): Promise<void> {
     if ((await page.locator('.tip').count()) === 0) continue;
     await page.mouse.down();
     await page.mouse.up();
+    // The button is off while the cone crosses a restart.
+    if (await button('Drawn messages only').isDisabled()) continue;
     const drawnOnly = await toggled();
     if ((await toggled()) !== drawnOnly) break;
   }
@@ -215,7 +217,7 @@ async function inSite(): Promise<void> {
 
 try {
   mkdirSync(folder ?? 'docs/pictures', { recursive: true });
-  await inCluster(overview, calm, cone, election, split);
+  await inCluster(overview, calm, ...(folder === undefined ? [] : [cone, election, split]));
   await inSite();
   Object.assign(process.env, crowded);
   if (folder !== undefined) await inCluster(crowd);

@@ -11,8 +11,8 @@ import { describeChange, describeLeaders, layOutMembers, type Place, sidesOf } f
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 import { timeLeft } from './timeouts.ts';
 
-/** If more members are down, they share one button. */
-const maxRestartButtons = 2;
+/** If more members are down, they share one button. The names of many members leave space for only one. */
+const maxRestartButtons = { few: 2, many: 1 };
 
 const revive = (state: StateView, { name }: NodeView): OperatorCommand => (isPaused(state, name) ? resumeCommand(name) : restartCommand(name));
 
@@ -58,7 +58,8 @@ function Members({ state, width, height }: { readonly state: StateView; readonly
     .split(',')
     .map(Number);
   const down = places.filter(({ node }) => !node.up).map(({ node }) => node);
-  const hasOwnButtons = isOneRow && down.length <= maxRestartButtons;
+  const size = places.length > 7 ? 'many' : 'few';
+  const hasOwnButtons = isOneRow && down.length <= maxRestartButtons[size];
   return (
     <>
       <svg width={width} height={height} aria-hidden="true">
@@ -72,7 +73,7 @@ function Members({ state, width, height }: { readonly state: StateView; readonly
             return isHeard && <path key={place.node.id} class="follows" d={`M${place.x} ${place.y}L${leader.x} ${leader.y}`} />;
           })}
       </svg>
-      <ul aria-label="Members" class={places.length > 7 ? 'many' : undefined}>
+      <ul aria-label="Members" class={size}>
         {places.map(({ node, x, y, radius }, i) => {
           const left = timeouts[i] ?? -1;
           const role = !node.up ? (isPaused(state, node.name) ? 'paused' : 'down') : isLeading(node) ? 'leader' : 'follower';
