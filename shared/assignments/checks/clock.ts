@@ -6,6 +6,7 @@ import { milliseconds, seconds, type TrueTime } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { Check, Observed } from './check.ts';
 import { type QuietPeriod, quietPeriodsOf } from './periods.ts';
+import { explainRunningTimer } from './timers.ts';
 
 /** The time that clocks have to converge, after the start and after each fault. */
 export const convergenceTime = seconds(15);
@@ -70,8 +71,10 @@ export const checkPrecision: Check = (observed) => {
 
 function explainGap({ run, steps }: Observed, { at, period }: Sample, nodes: readonly number[], gap: number): string {
   const adjustments = steps.filter((step) => step.at <= at && step.actions.some(({ type }) => type === 'adjust'));
-  if (adjustments.length === 0) return 'No node has adjusted its clock. Send a message to read another clock, and call adjust with the difference.';
   const recent = adjustments.filter((step) => step.at >= Math.max(period.from, at - convergenceTime) && nodes.includes(step.node));
+  const timer = explainRunningTimer({ run, steps }, { at, since: period.from, nodes: [...period.running.keys()] }, 'the next synchronisation');
+  if (recent.length === 0 && timer !== undefined) return timer;
+  if (adjustments.length === 0) return 'No node has adjusted its clock. Send a message to read another clock, and call adjust with the difference.';
   if (recent.length === 0)
     return `Neither node has adjusted its clock in the last ${formatLength(convergenceTime)}. Repeat the synchronisation with a timer, also if a reply does not come or the leader changes.`;
   const { delay } = run.scenario;

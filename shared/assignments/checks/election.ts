@@ -7,6 +7,7 @@ import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type Check, type Observed, sendsOf, type Violation } from './check.ts';
 import { type QuietPeriod, quietPeriodsOf } from './periods.ts';
+import { explainRunningTimer } from './timers.ts';
 
 /** The time that an election may take, including the detection of a crash. */
 export const electionTime = seconds(10);
@@ -91,7 +92,8 @@ export const checkAgreement =
         const found = findDisagreement(period, leaderOf) ?? (winner === 'highest' ? findWrongWinner(period, leaderOf) : undefined);
         if (found === undefined) continue;
         const { text, ...rest } = found;
-        return { ...rest, message: `${describeTime(at, period)}, ${text}.`, at, since: period.from };
+        const violation = { ...rest, message: `${describeTime(at, period)}, ${text}.`, at, since: period.from };
+        return { ...violation, hint: (at === first ? explainRunningTimer(observed, violation, 'the election') : undefined) ?? violation.hint };
       }
     }
     return undefined;

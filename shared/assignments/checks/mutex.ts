@@ -5,6 +5,7 @@ import { seconds } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import { type Check, sendsOf } from './check.ts';
 import { endOf } from './periods.ts';
+import { explainRunningTimer } from './timers.ts';
 
 /** The longest wait for the critical section. */
 export const waitLimit = seconds(5);
@@ -64,7 +65,7 @@ export const checkExclusion: Check = ({ run, steps }) => {
   return undefined;
 };
 
-export const checkProgress: Check = ({ run }) => {
+export const checkProgress: Check = ({ run, steps }) => {
   const { timeline, span, nodes } = run.scenario;
   const faults = timeline.filter(({ verb }) => verb !== 'enter');
   const deadlineOf = (requested: number): number =>
@@ -76,14 +77,16 @@ export const checkProgress: Check = ({ run }) => {
     const entries = requests.filter((other) => other.entered <= at);
     const isStarved = entries.some((other) => other.entered > at - seconds(1));
     const others = pluralise(entries.filter((other) => other.entered > requested).length, 'time');
+    const timer = explainRunningTimer({ run, steps }, { at, since: requested, nodes: nodes.map(({ id }) => id) }, 'the request');
     return {
       invariant: 'mutex.progress',
       message: `${nameOf(node)} wanted to enter the critical section, but it was still waiting ${formatLength(at - requested)} later.`,
       hint: isStarved
         ? `Other nodes entered ${others} meanwhile. Every request must get its turn.`
-        : entries.length === 0
-          ? 'No node has entered. After want, ask the other nodes for permission, and call enter when you have it.'
-          : `Find the message that ${nameOf(node)} is waiting for, and the node that should have sent it.`,
+        : (timer ??
+          (entries.length === 0
+            ? 'No node has entered. After want, ask the other nodes for permission, and call enter when you have it.'
+            : `Find the message that ${nameOf(node)} is waiting for, and the node that should have sent it.`)),
       at,
       since: requested,
       nodes: nodes.map(({ id }) => id),
