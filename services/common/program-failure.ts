@@ -1,6 +1,6 @@
 /** The failure of a user's program in a live cluster, as the node reports it and as terminals print it. */
 import type { ProgramError } from '../../shared/program/process.ts';
-import { printable } from '../../shared/report/transcript.ts';
+import { printable, printableLines } from '../../shared/report/transcript.ts';
 
 export interface ProgramFailure {
   readonly summary: string;
@@ -13,8 +13,7 @@ export const maxFailureLength = 4_000;
 /** The returned text is safe to print. If the output is too long, its start is removed, because Python names the error in the last line. */
 export function toProgramFailure({ reason, output, position }: ProgramError): ProgramFailure {
   const summary = position === undefined ? reason : `step ${position.step} (${position.input}): ${reason}`;
-  const lines = output.trimEnd().replaceAll('\t', '    ').split(/\r?\n/);
-  return { summary: printable(summary).slice(0, maxFailureLength), output: lines.map(printable).join('\n').slice(-maxFailureLength) };
+  return { summary: printable(summary).slice(0, maxFailureLength), output: printableLines(output.trimEnd()).join('\n').slice(-maxFailureLength) };
 }
 
 /** Returns one line for each failed node, followed by its output. An output that repeats an earlier one is left out. */

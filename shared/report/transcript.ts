@@ -44,6 +44,9 @@ const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\u
 export const printable = (text: string): string =>
   text.replaceAll(unprintable, (character) => (character === '\n' ? '\\n' : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`));
 
+/** Splits a program's output into printable lines. A tab becomes spaces, because stack traces are indented with tabs. */
+export const printableLines = (text: string): readonly string[] => text.replaceAll('\t', '    ').split(/\r?\n/).map(printable);
+
 const formatElapsed = (from: TrueTime, at: TrueTime): string => (elapsed(from, at) / 1e6).toFixed(6).padStart(11);
 
 /** Describes an event without its time and node. */

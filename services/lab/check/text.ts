@@ -10,7 +10,7 @@ import { countPassed, type StageResult } from './stages.ts';
 export const printable = (text: string): string =>
   stripVTControlCharacters(text)
     .toWellFormed()
-    .replaceAll(/[^\P{Cc}\n\t]|[\uFFFE\uFFFF]/gu, '\uFFFD');
+    .replaceAll(/[^\P{Cc}\n\t]|[\u2028-\u202E\u2066-\u2069\uFFFE\uFFFF]/gu, '\uFFFD');
 
 const indent = (lines: readonly string[]): readonly string[] => lines.flatMap((text) => text.split('\n')).map((line) => `  ${line}`.trimEnd());
 

@@ -1,5 +1,6 @@
 /** Runs a scenario in the simulator, with a user's program as child processes. */
 import { ProgramError } from '../../../shared/program/process.ts';
+import { printable, printableLines } from '../../../shared/report/transcript.ts';
 import { namesOf, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { createProgramMembers, type ProgramStep } from '../../../shared/sim/run-program.ts';
 import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
@@ -27,8 +28,8 @@ export function* simulateWithProgram(
   refuseLargeRun(scenario);
   const names: ReadonlyMap<number, string> = namesOf(scenario);
   function onStep({ at, node, actions }: ProgramStep): void {
-    for (const text of actions.flatMap((action) => (action.type === 'log' ? action.text.split('\n') : [])))
-      onPrinted(`${(at / 1e6).toFixed(6).padStart(12)}  ${names.get(node)}  ${text}`);
+    for (const text of actions.flatMap((action) => (action.type === 'log' ? printableLines(action.text) : [])))
+      onPrinted(`${(at / 1e6).toFixed(6).padStart(12)}  ${printable(names.get(node) ?? '')}  ${text}`);
   }
   let now = (): TrueTime => 0 as TrueTime;
   const launcher = createProgramLauncher(command);
@@ -39,8 +40,8 @@ export function* simulateWithProgram(
     yield* runWholeInstants(sim, scenario.span, () => true);
   } catch (error) {
     if (!(error instanceof ProgramError)) throw error;
-    if (isStartFailure(error.reason)) throw usageFailure(error.reason);
-    onError(`${error.message}\n${error.output}`.trimEnd());
+    if (isStartFailure(error.reason)) throw usageFailure(printableLines(error.reason).join('\n'));
+    onError([printable(error.message), ...printableLines(error.output)].join('\n').trimEnd());
   } finally {
     end();
     launcher.close();

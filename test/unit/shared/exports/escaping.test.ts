@@ -16,7 +16,7 @@ const plainNames = run.scenario.nodes.map(({ name }) => name);
 const reported = ['=1+1', '<b>x</b>', 'a"b', 'a\nb', 'R&D'];
 const special = [
   ...reported,
-  ..."\r\t ;,#%:@+-'\\{}`$\u001b\u0000\u2028\u202e\uffff",
+  ..."\r\t ;,#%:@+-'\\{}`$\u001b\u009b\u0000\u2028\u202e\uffff",
   '\ud800',
   'end',
   'constructor',
@@ -45,7 +45,7 @@ function renamed(names) {
 const write = (format, names) => exportFormats[format].write(renamed(names)).text;
 const hasControlCharacter = (line) => /[\p{Cc}\p{Cs}\u2028\u2029\uffff]/u.test(line);
 
-it('CSV preserves each name, and no field is a formula', () =>
+it('CSV preserves each name apart from its control characters, and no field is a formula', () =>
   forAllNames((names) => {
     const rows = [[]];
     for (const [, quoted, bare, end] of `${write('csv', names)}\n`.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))([,\n])/gy)) {
@@ -57,7 +57,9 @@ it('CSV preserves each name, and no field is a formula', () =>
     for (const [i, event] of events.entries()) {
       const [, , , field, kind, , details] = rows[i + 1];
       const { name } = nodes.find(({ id }) => id === event.node);
-      expect([name, `'${name}`]).toContain(field);
+      const escaped = [...name].map((character) => ('\n\t'.includes(character) ? character : printable(character))).join('');
+      expect([escaped, `'${escaped}`]).toContain(field);
+      expect(`${field}${details}`.split(/[\n\t]/).some(hasControlCharacter)).toBe(false);
       expect(field).not.toMatch(/^\s*[=+\-@]/);
       expect([kind, JSON.parse(details).name]).toEqual([event.kind, event.name]);
     }
