@@ -39,9 +39,30 @@ function reject(reason: string): never {
   throw new ProgramError(`the program ${reason}`);
 }
 
+/** The answer, its list of actions and one action surround each message and stored value. */
+const levelsAroundValue = 3;
+
+/** Returns the reason for a `ProgramError` if the answer is nested too deeply. It does not recurse, so it works at any depth. */
+export function explainDeepNesting(answer: unknown): string | undefined {
+  const isContainer = (value: unknown): value is object => typeof value === 'object' && value !== null;
+  let level = [answer].filter(isContainer);
+  for (let depth = 1; level.length > 0; depth++) {
+    if (depth > programLimits.depth + levelsAroundValue)
+      return `the program gave a value with more than ${programLimits.depth} levels of lists or objects inside each other`;
+    level = level.flatMap((container) => Object.values(container).filter(isContainer));
+  }
+  return undefined;
+}
+
 /** Returns the actions of an answer, or throws a `ProgramError`. */
 export function parseAnswer(answer: unknown, expected: Expected): readonly ProgramAction[] {
+  const tooDeep = explainDeepNesting(answer);
+  if (tooDeep !== undefined) throw new ProgramError(tooDeep);
   if (!isObject(answer)) reject(`answered ${show(answer)}, but an answer is a JSON object with "step" and "do"`);
+  if (typeof answer.step !== 'number')
+    reject(
+      `gave an answer whose "step" is ${show(answer.step)}, but it must be the number ${expected.step}${typeof answer.step === 'string' ? ', without quotes' : ''}`,
+    );
   if (answer.step !== expected.step)
     reject(`answered step ${show(answer.step)} instead of step ${expected.step}; each line needs exactly one answer`);
   rejectUnknownFields(answer, ['step', 'do'], 'an answer');

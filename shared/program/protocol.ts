@@ -62,6 +62,8 @@ export const programLimits = {
   /** Characters of a message as JSON, without its `type`. */
   messageLength: maxBodyLength,
   storedLength: 65_536,
+  /** Levels of lists and objects in a message or a stored value. Much deeper values cannot be copied between threads. */
+  depth: 1_000,
   /** The limit on the steps of all nodes in the first 40 s of a simulated run. A longer run has a higher limit. */
   stepsPerRun: 20_000,
 } as const;

@@ -61,10 +61,38 @@ test.each([
 test.each([
   ['sleep 600', 'endless loop'],
   ['trap answer EXIT', 'missing flush'],
-  [`printf '{"step":1,"do":[]}'`, 'does not end with a newline'],
   [':', 'must answer each line'],
 ])('`%s` times out, and the message says why', (line, cause) => {
   expect(failureOf(line, 400).reason).toMatch(new RegExp(`^the program gave no answer within 0.4 s\\. .*${cause}`));
+});
+
+const withComma = `echo '{"step":1,"do":[1,]}'`;
+const cannotRead = 'the program gave an answer that Lockstep cannot read: ';
+
+test.each([
+  [withComma, 'it has a comma before ]'],
+  [`printf '{"step":1,"do":[]}'`, 'it does not end with a newline'],
+  ['answer >&2', 'it is on standard error'],
+])('`%s` is explained in a later step, and in the first step without a time-out', (line, mistake) => {
+  expect(failureOf(line, 400).reason).toContain(`${cannotRead}${mistake}`);
+  const program = launcher.launch(1);
+  expect(() => program.ask(line, 3_600_000)).toThrow(`${cannotRead}${mistake}`);
+  program.end();
+});
+
+test('a program may print a line that is nearly an answer, and answer later', () => {
+  const program = launcher.launch(1);
+  // The first process answers only after the second one has ended.
+  const line = `${withComma}; if mkdir first 2>/dev/null; then read -r pid < second; while kill -0 $pid 2>/dev/null; do :; done; else echo $$ > second; fi; answer`;
+  spawnSync('mkfifo', [join(folder, 'second')]);
+  expect(program.ask(line, patienceMs)).toEqual({ answer: { step: 1, do: [] }, printed: ['{"step":1,"do":[1,]}'] });
+  expect(program.ask('answer', patienceMs).printed).toEqual([]);
+  program.end();
+});
+
+test('an answer that is too deep for another thread fails', () => {
+  writeFileSync(join(folder, 'deep'), `{"step":1,"do":${'['.repeat(100_000)}${']'.repeat(100_000)}}\n`);
+  expect(failureOf('cat deep').reason).toContain('more than 1000 levels');
 });
 
 /** Only Linux has `setsid`, and only there can Lockstep find a descendant that has left the process group. */

@@ -4,6 +4,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
+import { explainDeepNesting } from '../../../shared/program/answer.ts';
 import type { Reply } from '../../../shared/program/process.ts';
 import { programLimits } from '../../../shared/program/protocol.ts';
 import type { SpawnPlan } from './command.ts';
@@ -21,16 +22,23 @@ export type Outcome = Reply | ChildFailure;
 
 /** How long a program may take to end and to close its pipes. */
 const graceMs = 500;
+/** How often the output is searched for a malformed answer while the first answer is awaited. */
+const inspectEveryMs = 200;
+
+const describeMistake = (mistake: string): string => `the program gave an answer that Lockstep cannot read: ${mistake}`;
 
 export class Child {
   /** Resolves when the process has ended. */
   readonly exited: Promise<void>;
   readonly #plan: SpawnPlan;
+  readonly #guard: Guard;
   readonly #output = new ProgramOutput();
   readonly #exit = Promise.withResolvers<void>();
   /** Resolves when the process has ended and its output has been read. */
   readonly #close = Promise.withResolvers<void>();
   #process: ChildProcess | undefined;
+  /** The second process of `#inspectFirstAnswer`. */
+  #copy: Child | undefined;
   #isRunning = false;
   #hasAnswered = false;
   #failure: ChildFailure | undefined;
@@ -38,7 +46,8 @@ export class Child {
 
   constructor(plan: SpawnPlan, guard: Guard) {
     this.#plan = plan;
-    this.exited = this.#exit.promise;
+    this.#guard = guard;
+    this.exited = this.#exit.promise.then(() => this.#copy?.exited);
     try {
       this.#process = spawn(plan.file, plan.args, { ...ownGroup, shell: plan.shell, cwd: plan.cwd, env: { ...plan.env, ...guard.variables } });
       this.#watch(this.#process, guard);
@@ -48,6 +57,7 @@ export class Child {
   }
 
   ask(line: string): Promise<Outcome> {
+    if (!this.#hasAnswered) void this.#inspectFirstAnswer(line);
     return new Promise((resolve) => {
       this.#resolve = resolve;
       if (this.#isRunning) this.#process?.stdin?.write(`${line}\n`);
@@ -58,8 +68,8 @@ export class Child {
   /** Makes the pending call of `ask` fail, if there is one. */
   timeOut(timeoutMs: number): void {
     this.#reply(async () => {
-      const failure = await this.#explainSilence();
-      this.#failure = { ...failure, reason: `the program gave no answer within ${timeoutMs / 1_000} s. ${failure.reason}` };
+      const reason = await this.#explainSilence(`the program gave no answer within ${timeoutMs / 1_000} s`);
+      this.#failure = { reason, output: this.#output.excerpt('end') };
       this.end();
       return this.#failure;
     });
@@ -70,6 +80,7 @@ export class Child {
     this.#failure ??= { reason: 'the program has been ended', output: '' };
     if (this.#isRunning && child?.pid !== undefined) killTree(child.pid);
     this.#isRunning = false;
+    this.#copy?.end();
     for (const pipe of [child?.stdin, child?.stdout, child?.stderr]) pipe?.destroy();
   }
 
@@ -116,12 +127,16 @@ export class Child {
       this.end();
     } else if (answer !== undefined) {
       this.#hasAnswered = true;
+      this.#copy?.end();
       this.#reply(async () => {
         // Text that the program wrote to standard error before its answer may still be in the pipe. After two turns of the event loop, Node has
         // polled all pipes once and has read that text.
         await nextTurn();
         await nextTurn();
-        return this.#output.takeReply(answer);
+        const reply = this.#output.takeReply(answer);
+        // A deeply nested answer cannot be sent to another thread.
+        const reason = explainDeepNesting(answer);
+        return reason === undefined ? reply : { reason, output: '' };
       });
     }
     const failure = this.#failure;
@@ -147,20 +162,43 @@ export class Child {
   }
 
   /**
+   * Reports a malformed first answer without waiting for the long time-out of `init`. The line may also be debug text of a slow program, and only
+   * closing the input tells the two apart. That would end a correct program, so it is done to a second process.
+   */
+  async #inspectFirstAnswer(line: string): Promise<void> {
+    const isWaiting = (): boolean => this.#isRunning && !this.#hasAnswered && this.#resolve !== undefined;
+    do await wait(inspectEveryMs, undefined, { ref: false });
+    while (isWaiting() && this.#output.findMistake() === undefined);
+    if (!isWaiting()) return;
+    const copy = new Child(this.#plan, this.#guard);
+    this.#copy = copy;
+    copy.#process?.stdin?.end(`${line}\n`);
+    await copy.#close.promise;
+    const mistake = this.#output.findMistake();
+    if (!isWaiting() || mistake === undefined || copy.#output.readAnswer() !== undefined || copy.#output.findMistake() !== mistake) return;
+    this.#failure ??= { reason: describeMistake(mistake), output: this.#output.excerpt('end') };
+    this.end();
+    this.#settle();
+  }
+
+  /**
    * Finds out why the program gave no answer, by closing its input. A program that waits for input then ends and flushes its output. A program that
    * is stuck does not end.
    */
-  async #explainSilence(): Promise<ChildFailure> {
-    const explain = (reason: string): ChildFailure => ({ reason, output: this.#output.excerpt('end') });
-    if (this.#output.hasUnterminatedAnswer) return explain('Its answer does not end with a newline');
+  async #explainSilence(timedOut: string): Promise<string> {
+    const earlyMistake = this.#output.findMistake();
+    if (earlyMistake !== undefined && this.#output.hasUnterminatedAnswer) return describeMistake(earlyMistake);
     this.#process?.stdin?.end();
     const hasEnded = await this.#closesInTime();
     if (this.#output.readAnswer() !== undefined || this.#output.hasUnterminatedAnswer)
-      return explain('The answer came after its input was closed, so the likely cause is a missing flush of standard output after each answer');
-    if (hasEnded) return explain('It was waiting for more input. It must answer each line with one line of JSON, such as {"step":1,"do":[]}');
+      return `${timedOut}. The answer came after its input was closed, so the likely cause is a missing flush of standard output after each answer`;
+    const mistake = earlyMistake ?? this.#output.findMistake();
+    if (hasEnded && mistake !== undefined) return describeMistake(mistake);
+    if (hasEnded) return `${timedOut}. It was waiting for more input. It must answer each line with one line of JSON, such as {"step":1,"do":[]}`;
     // Python prints a stack trace when it is interrupted, which shows where the program is stuck.
     if (this.#isRunning && this.#process?.pid !== undefined) sendSignal(-this.#process.pid, 'SIGINT');
     await this.#closesInTime();
-    return explain('Look for an endless loop, a sleep, or a missing flush of standard output');
+    const stuck = `${timedOut}. Look for an endless loop, a sleep, or a missing flush of standard output`;
+    return mistake === undefined ? stuck : `${stuck}. If its last output is the answer, Lockstep cannot read it: ${mistake}`;
   }
 }

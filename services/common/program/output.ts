@@ -1,18 +1,14 @@
 /** Separates a program's answers from the other text that it prints. */
 import type { Reply } from '../../../shared/program/process.ts';
+import { explainMalformedAnswer, parseJson } from './malformed-answer.ts';
 
 /** The maximum number of characters of output in an error message. */
 const excerptLength = 2_000;
 /** The maximum number of positions in one line at which an answer is searched for. It limits the time spent on a long line of nested JSON. */
 const maxAnswerCandidates = 16;
 
-function parseObject(text: string): Readonly<Record<string, unknown>> | undefined {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
+/** `text` starts with a brace. */
+const parseObject = (text: string) => parseJson(text) as Readonly<Record<string, unknown>> | undefined;
 
 /** Finds the answer in a line. Debug text without a newline of its own may precede it. */
 function findAnswer(line: string): { readonly answer: unknown; readonly start: number } | undefined {
@@ -56,6 +52,14 @@ export class ProgramOutput {
 
   get hasUnterminatedAnswer(): boolean {
     return findAnswer(this.#unread) !== undefined;
+  }
+
+  /** Says what is wrong with the output of this step, if it is nearly an answer. Call it after `readAnswer` has found none. */
+  findMistake(): string | undefined {
+    if (this.hasUnterminatedAnswer) return 'it does not end with a newline';
+    const isOnErrors = (): boolean => splitLines(this.#errors).some((line) => line.startsWith('{') && findAnswer(line) !== undefined);
+    const cause = explainMalformedAnswer([...this.#printed, ...splitLines(this.#unread)]);
+    return cause ?? (isOnErrors() ? 'it is on standard error. Print it on standard output' : undefined);
   }
 
   /** Reads complete lines up to the next answer, and returns that answer. */

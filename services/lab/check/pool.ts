@@ -3,6 +3,7 @@ import type { Worker } from 'node:worker_threads';
 import type { Failure, Trial } from '../../../shared/assignments/types.ts';
 import { usageFailure } from '../failure.ts';
 import { startWorker } from '../parallel/threads.ts';
+import { printable } from './text.ts';
 import type { ProgramSettings, Task, TaskReply, ThreadData } from './trial-thread.ts';
 
 export interface TrialPlayer {
@@ -35,12 +36,16 @@ export function createPool(program: ProgramSettings, size: number): Pool {
     const thread = startWorker('trial-thread', import.meta.url, { workerData, resourceLimits: { maxYoungGenerationSizeMb: 12 } });
     const state = { job: undefined as Job | undefined, exited: new Promise((resolve) => thread.once('exit', resolve)) };
     threads.set(thread, state);
-    thread.on('message', (reply: TaskReply) => {
-      if ('cannotStart' in reply) state.job?.reject(usageFailure(reply.cannotStart));
-      else state.job?.resolve(reply.failure);
+    const finish = (settle: (job: Job) => void): void => {
+      if (state.job !== undefined) settle(state.job);
       state.job = undefined;
       dispatch();
-    });
+    };
+    thread.on('message', (reply: TaskReply) =>
+      finish((job) => ('cannotStart' in reply ? job.reject(usageFailure(printable(reply.cannotStart))) : job.resolve(reply.failure))),
+    );
+    // Node drops a reply that it cannot copy to this thread.
+    thread.on('messageerror', (cause) => finish((job) => job.reject(new Error('the result of a run was lost between two threads', { cause }))));
     thread.once('error', (error) => {
       state.job?.reject(error);
       threads.delete(thread);
@@ -54,8 +59,13 @@ export function createPool(program: ProgramSettings, size: number): Pool {
       const thread = threads.keys().find((each) => threads.get(each)?.job === undefined) ?? (threads.size < size ? startThread() : undefined);
       const state = thread && threads.get(thread);
       if (state === undefined) return;
-      state.job = queue.shift();
-      thread?.postMessage(state.job?.task);
+      const job = queue.shift();
+      try {
+        thread?.postMessage(job?.task);
+        state.job = job;
+      } catch (error) {
+        job?.reject(error);
+      }
     }
   }
 

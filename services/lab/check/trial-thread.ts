@@ -75,3 +75,9 @@ parentPort?.on('message', (task: Task | 'close') => {
     else if (!(error instanceof Cancelled)) throw error;
   }
 });
+
+// Node drops a task that it cannot copy to this thread. The error ends the thread, and the pool then rejects the task.
+parentPort?.on('messageerror', (error) => {
+  launcher.close();
+  throw error;
+});

@@ -86,6 +86,7 @@ export async function runJob<Input, Result>(
       workers.push(
         startWorker('job-thread', import.meta.url, { workerData })
           .on('message', handleMessage)
+          .on('messageerror', fail)
           .on('error', handleThreadError),
       );
     } catch (error) {

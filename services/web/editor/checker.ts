@@ -37,7 +37,7 @@ export interface Checker {
  */
 const tickMs = 250;
 
-export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>): Checker {
+export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onmessageerror' | 'onerror'>): Checker {
   const check = signal<Check | undefined>(undefined);
   let worker: ReturnType<typeof startWorker> | undefined;
   let step: Extract<FromProgramWorker, { is: 'step' }> | undefined;
@@ -51,7 +51,7 @@ export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 't
   };
 
   function endWorker(): void {
-    if (worker !== undefined) worker.onmessage = worker.onerror = null;
+    if (worker !== undefined) worker.onmessage = worker.onmessageerror = worker.onerror = null;
     worker?.terminate();
     worker = undefined;
     step = undefined;
@@ -59,7 +59,10 @@ export function createChecker(startWorker: () => Pick<Worker, 'postMessage' | 't
 
   function send(request: CheckRequest): void {
     worker ??= startWorker();
-    worker.onmessage = ({ data }: MessageEvent<FromProgramWorker>) => handleMessage(data);
+    const handleLoss = (): void => abort({ is: 'error', message: 'The browser could not pass the result of the check to this page.' });
+    // For a message that it cannot copy, a browser reports an error or delivers `null`.
+    worker.onmessage = ({ data }: MessageEvent<FromProgramWorker | null>) => (data === null ? handleLoss() : handleMessage(data));
+    worker.onmessageerror = handleLoss;
     worker.onerror = ({ message }) =>
       abort({ is: 'error', message: message ?? 'The checker could not be loaded. Check your connection, and reload the page.' });
     worker.postMessage(request);

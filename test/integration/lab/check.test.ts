@@ -1,5 +1,6 @@
 /** `lockstep check` from end to end, with a shell script as the program. test/endurance/check.test.ts has the longer cases. */
 import { expect, test } from 'vitest';
+import { createPool } from '../../../services/lab/check/pool.ts';
 import { assignments } from '../../../shared/assignments/index.ts';
 import { createWorkspace } from '../../programs/workspace.ts';
 
@@ -19,4 +20,26 @@ test('a lock that asks nobody passes the first stage, and its failure is printed
   expect(out).toContain(`check mutex --stage ${second} --seed 1 --seeds 1 -- sh lock.sh\n`);
   expect(read(`failures/mutex-${second}/input-n1.jsonl`)).toMatch(/^\{"step":1,.*"type":"init"/);
   for (const name of ['scenario.yaml', 'history.jsonl']) expect(read(`failures/mutex-${second}/${name}`)).not.toContain('lock.sh');
+});
+
+test('a task that cannot be copied to a thread fails, and the pool goes on', async () => {
+  const pool = createPool({ command: `read -r line; echo '{"step":0,"do":[]}'`, cwd: '.' }, 1);
+  const trial = { assignment: 'mutex', stage: assignments.mutex.stages[0].name, seed: 1 };
+  const nest = (depth) => ({ ...trial, extra: JSON.parse('['.repeat(depth) + ']'.repeat(depth)) });
+  try {
+    await expect(pool.play(nest(100_000))).rejects.toThrow();
+    expect((await pool.play(trial)).invariant).toBe('program.protocol');
+  } finally {
+    await pool.close();
+  }
+});
+
+test.each([
+  ['in the transcript', String.raw`printf '{"step":%d,"do":[{"type":"log","text":"\\u001b[2J\\u009b\\u202e"}]}\n' $((step += 1))`],
+  ['after a crash', String.raw`printf '\033[2J\302\233\342\200\256\n' >&2; exit 1`],
+])('`run --program` escapes the control characters of a program %s', async (_, command) => {
+  const { lockstep } = createWorkspace({ 'codes.sh': `step=0; while read -r line; do ${command}; done` });
+  const { out, err } = await lockstep('run', 'lab-sheet-average', '--clock', 'program', '--program', 'sh codes.sh', '--transcript');
+  expect(out + err).toContain(String.raw`\u001b[2J\u009b\u202e`);
+  expect((out + err).replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202e]/u);
 });

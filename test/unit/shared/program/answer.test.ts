@@ -7,6 +7,7 @@ const message = { type: 'ok' };
 test.each([
   [[], 'an answer is a JSON object'],
   [{ step: 6, do: [] }, 'answered step 6 instead of step 7'],
+  [{ step: '7', do: [] }, 'must be the number 7, without quotes'],
   [{ step: 7 }, '"do" is missing'],
   [{ step: 7, do: [], actions: [] }, 'unknown field "actions"'],
   [{ step: 7, do: Array(1_001).fill({ type: 'cancel_timer', name: 'a' }) }, '1001 actions in one step'],
@@ -39,4 +40,10 @@ test('valid actions are returned unchanged, and log lines do not count towards t
   const actions = [{ type: 'adjust', by: -5, bound: null }, { type: 'store', value: null }, ...Array(2_000).fill({ type: 'log', text: 'a' })];
   expect(parse({ step: 7, do: actions })).toEqual(actions);
   expect(parse({ step: 7, do: [{ type: 'leader', id: null }] }, 'election')).toHaveLength(1);
+});
+
+test('a value may have 1,000 levels, and no more', () => {
+  const store = (depth) => ({ step: 7, do: [{ type: 'store', value: JSON.parse('['.repeat(depth) + ']'.repeat(depth)) }] });
+  expect(parse(store(1_000))).toHaveLength(1);
+  for (const depth of [1_001, 100_000]) expect(() => parse(store(depth))).toThrow('more than 1000 levels');
 });

@@ -34,3 +34,42 @@ test.each([
 test('an answer without `do` is passed on, so that the conversation can name the mistake', () => {
   expect(readReplies('{"step":1,"actions":[]}\n', 100)).toEqual([{ answer: { step: 1, actions: [] }, printed: [] }]);
 });
+
+function mistakeIn(text) {
+  const output = new ProgramOutput();
+  output.addOutput(`${text}\n`);
+  expect(output.readAnswer()).toBeUndefined();
+  return output.findMistake();
+}
+
+test.each([
+  ['{"step":1,"do":[{"type":"enter"},]}', 'a comma before ]'],
+  ['{"step":1,"do":[],}', 'a comma before }'],
+  ['{"step":1,"do":[,{"type":"enter"}]}', 'a comma with no item'],
+  ['{"step":1,"do":[{"type":"log","text":"it\'s ,]"}{"type":"enter"}]}', 'a comma is missing'],
+  ["{'step': 1, 'do': []}", 'single quotes'],
+  ['{ step: 1, do: [] }', 'a name has no quotes'],
+  ['{step=1, do=[]}', 'a name has no quotes'],
+  ['{"step":1,"do":[{"type":enter}]}', 'has no quotes'],
+  ['{"step":1,"do":[{"type":"leader","id":None}]}', 'Write true, false and null'],
+  ['{"step":1,"do":[{"type":"adjust","by":1,5}]}', 'a number has a comma'],
+  ['{"step":1,"do":[{"type":"enter"}}', 'brackets [ and ]'],
+  ['{"step":1,"do":[]', 'brackets { and }'],
+  ['{"step":1,"do":[]};', 'text after the last }'],
+  ['{"Step":1,"Do":[]}', '"Step" and "Do"'],
+  ['{"do":[]}', 'no field "step"'],
+  ['{}', 'no field "step"'],
+  ['[{"step":1,"do":[]}]', 'it is a list'],
+  [JSON.stringify(first), 'only once'],
+  [JSON.stringify({ step: 1, do: [{ type: 'enter' }] }, null, 2), 'several lines'],
+  [`${input}\n{'step': 1, 'do': []}\nsent`, 'single quotes'],
+])('%j is explained', (text, mistake) => {
+  expect(mistakeIn(text)).toContain(mistake);
+});
+
+test.each([input, JSON.stringify(JSON.parse(input), null, 2), 'step: 1', 'to do: elect', '{"type":"ok"}'])(
+  '%j is no attempt at an answer',
+  (text) => {
+    expect(mistakeIn(text)).toBeUndefined();
+  },
+);

@@ -79,3 +79,12 @@ it.each([
   checker.start(request);
   expect(workers).toHaveLength(count);
 });
+
+it.each([
+  ['an error', (worker) => worker.onmessageerror()],
+  ['null', (worker) => worker.onmessage({ data: null })],
+])('ends the check if the browser reports a lost message as %s', (_, lose) => {
+  const { workers, status } = startCheck();
+  lose(workers[0]);
+  expect([status().is, vi.getTimerCount()]).toEqual(['error', 0]);
+});
