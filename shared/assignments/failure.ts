@@ -1,11 +1,12 @@
 /** Finds the violation in a run, and turns it into a failure that a student can read. */
 import type { ProgramError } from '../program/process.ts';
+import type { ProgramAction } from '../program/protocol.ts';
 import type { ProgramRun } from '../sim/run-program.ts';
 import type { TrueTime } from '../time.ts';
 import { findStage } from './catalogue.ts';
 import type { Violation } from './checks/check.ts';
 import { nameOf } from './text.ts';
-import { formatTrace } from './trace.ts';
+import { formatTrace, shorten } from './trace.ts';
 import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
 
 /** If an error of the program ended the run early, that error is the violation. Nothing else is checked, because the history is incomplete. */
@@ -30,7 +31,7 @@ export function createFailure(trial: Trial, { run, steps, error, endedAt }: Prog
     trial,
     invariant,
     message,
-    hint,
+    hint: [...warningsOf(steps), ...(hint === undefined ? [] : [hint])].join(' ') || undefined,
     output: invariant === 'program.protocol' ? (error?.output ?? '') : '',
     at: at as TrueTime,
     nodes,
@@ -38,10 +39,26 @@ export function createFailure(trial: Trial, { run, steps, error, endedAt }: Prog
     original: { nodes: scenario.nodes.length, timeline: scenario.timeline.length },
     run,
     steps,
-    trace: formatTrace(scenario, steps, violation, unanswered),
+    trace: formatTrace(run, steps.map(withoutWarnings), violation, unanswered),
     inputs: inputsOf(unanswered === undefined ? steps : [...steps, unanswered]),
   };
 }
+
+/** In the step `init`, a library logs what looks like a mistake but need not be one, such as a method that nothing calls. */
+const warningPrefix = 'Lockstep warning: ';
+const [maxWarnings, maxWarningLength] = [3, 200];
+
+const isWarning = (action: ProgramAction): action is Extract<ProgramAction, { type: 'log' }> =>
+  action.type === 'log' && action.text.startsWith(warningPrefix);
+
+/** Every node gives the same warnings, and the trace may leave out `init`. So they move from the trace to the start of the hint. */
+function warningsOf(steps: readonly TimedExchange[]): readonly string[] {
+  const warnings = steps.flatMap(({ input, actions }) => (input.type === 'init' ? actions.filter(isWarning) : []));
+  return [...new Set(warnings.map(({ text }) => shorten(text.slice(warningPrefix.length), maxWarningLength)))].slice(0, maxWarnings);
+}
+
+const withoutWarnings = (step: TimedExchange): TimedExchange =>
+  step.input.type === 'init' ? { ...step, actions: step.actions.filter((action) => !isWarning(action)) } : step;
 
 function inputsOf(steps: readonly TimedExchange[]): readonly ProcessInput[] {
   const processes: (ProcessInput & { readonly lines: string[] })[] = [];

@@ -3,18 +3,15 @@ import { pluralise } from '../checkers/plural.ts';
 import { describeLinkFault, describeNodeFault } from '../faults/descriptions.ts';
 import { isLinkFault } from '../faults/types.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../program/protocol.ts';
-import { isClusterRequest, type Scenario } from '../scenario/scenario.ts';
+import { isClusterRequest, type Run, type Scenario } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
-import { seconds } from '../time.ts';
 import type { Violation } from './checks/check.ts';
 import { endOf } from './checks/periods.ts';
 import { nameOf } from './text.ts';
+import { findLosses, isSentBeforeFault, type Loss } from './trace-messages.ts';
+import { selectSteps } from './trace-steps.ts';
 import type { TimedExchange } from './types.ts';
 
-/** A long trace keeps its first steps, which show the cause, and its last ones, which show the result. */
-const [firstSteps, lastSteps] = [12, 12];
-/** If no step happens for this long, the steps before that gap belong to an earlier election. */
-const idleTime = seconds(10);
 const maxLinesPerStep = 8;
 const [maxInputLength, maxActionLength] = [64, 100];
 
@@ -70,20 +67,29 @@ export function describeAction(action: ProgramAction): string {
   }
 }
 
-/** One line for each printed line, then one for each action. A message to several nodes takes one line. */
-function describeActions(actions: readonly ProgramAction[]): readonly string[] {
-  const printed = actions.flatMap((action) => (action.type === 'log' ? action.text.split(/\r?\n/).map((line) => `print: ${line}`) : []));
+function describeLoss(loss: Loss | undefined, receivers: readonly string[]): string {
+  if (loss === undefined) return '';
+  return loss === 'lost' ? ' [lost]' : ` [lost: ${receivers.join(', ')} ${receivers.length === 1 ? 'is' : 'are'} down]`;
+}
+
+/** One line for each printed line, then one for each action. A message to several nodes takes one line, and another for those that it did not reach. */
+function describeActions(actions: readonly ProgramAction[], losses: ReadonlyMap<ProgramAction, Loss>): readonly string[] {
+  const printed = actions
+    .flatMap((action) => (action.type === 'log' ? action.text.split(/\r?\n/) : []))
+    .map((line) => shorten(`print: ${line}`, maxActionLength));
   const done = actions.filter(({ type }) => type !== 'log');
-  const keyOf = (action: ProgramAction, i: number): string | number => (action.type === 'send' ? JSON.stringify(action.message) : i);
+  const keyOf = (action: ProgramAction, i: number): string | number =>
+    action.type === 'send' ? JSON.stringify([action.message, losses.get(action)]) : i;
   const lines = [...Map.groupBy(done, keyOf).values()].flatMap((group) => {
     const receivers = group.flatMap((action) => (action.type === 'send' ? [nameOf(action.to)] : []));
-    return group
-      .slice(0, 1)
-      .map((action) => (action.type === 'send' ? `to ${receivers.join(', ')}: ${describeMessage(action.message)}` : describeAction(action)));
+    return group.slice(0, 1).map((action) => {
+      const text = action.type === 'send' ? `to ${receivers.join(', ')}: ${describeMessage(action.message)}` : describeAction(action);
+      return shorten(text, maxActionLength) + describeLoss(losses.get(action), receivers);
+    });
   });
   const limit = (texts: readonly string[]): readonly string[] =>
     texts.length <= maxLinesPerStep ? texts : [...texts.slice(0, maxLinesPerStep - 1), `... ${texts.length - maxLinesPerStep + 1} more lines`];
-  return [...limit(printed), ...limit(lines)].map((line) => shorten(line, maxActionLength));
+  return [...limit(printed), ...limit(lines)];
 }
 
 /** A line that is not a step, and so has no columns. */
@@ -96,52 +102,49 @@ function faultNotesOf({ timeline }: Scenario): readonly Note[] {
   return timeline.flatMap((entry): readonly Note[] => {
     if (isClusterRequest(entry)) return [];
     const { at } = entry;
-    if (isLinkFault(entry)) return [{ at, text: describeLinkFault(entry) }];
+    const withEnd = (start: string, end: string): readonly Note[] => [
+      { at, text: start },
+      ...(endOf(entry) > at ? [{ at: endOf(entry), text: end }] : []),
+    ];
+    if (isLinkFault(entry)) return withEnd(describeLinkFault(entry), `the fault that began at ${formatSeconds(at)} ends`);
     if (entry.verb !== 'kill') return [{ at, text: `${entry.node} ${describeNodeFault(entry)}` }];
-    return [{ at, text: `${entry.node} crashes` }, ...(endOf(entry) > at ? [{ at: endOf(entry), text: `${entry.node} restarts` }] : [])];
+    return withEnd(`${entry.node} crashes`, `${entry.node} restarts`);
   });
 }
 
-/**
- * Selects the steps up to the violation. If there are too many, only those since the cause are kept. If there are still too many, only those of the
- * nodes involved are kept.
- */
-function selectSteps(steps: readonly TimedExchange[], { at, since, nodes }: Violation): readonly (TimedExchange | Note)[] {
-  const isRoutine = ({ input, actions }: TimedExchange): boolean => input.type === 'trust' && actions.length === 0;
-  const all = steps.filter((step) => step.at <= at && !isRoutine(step));
-  const resumed = all.findLastIndex((step, i) => step.at - (all[i - 1]?.at ?? step.at) >= idleTime && (all[i - 1]?.at ?? 0) < since);
-  const active = all.slice(Math.max(0, resumed));
-  const recent = active.filter((step) => step.at >= since);
-  const involved = recent.filter((step) => nodes.includes(step.node));
-  const fitting = [active, recent].find(({ length }) => length <= firstSteps + lastSteps) ?? involved;
-  const selected = fitting.length > 0 ? fitting : all.slice(-lastSteps);
-  const note = (step: TimedExchange | undefined, text: string): readonly Note[] => (step === undefined ? [] : [{ at: step.at, text: `... ${text}` }]);
-  const earlier = all.filter((step) => step.at < (selected[0]?.at ?? 0));
-  const middle = selected.slice(firstSteps, -lastSteps);
-  return [
-    ...note(earlier[0], `${pluralise(earlier.length, 'step')} not shown`),
-    ...(fitting === involved && involved.length < recent.length
-      ? note(selected[0], `only the steps of ${nodes.map(nameOf).join(', ')} are shown`)
-      : []),
-    ...selected.slice(0, firstSteps),
-    ...note(middle[0], `${pluralise(middle.length, 'step')} not shown`),
-    ...selected.slice(firstSteps + middle.length),
-  ];
+type Entry = TimedExchange | Note;
+
+/** Replaces each run of steps that are not shown with a note. A fault ends such a run, so that the trace shows on which side of it steps are missing. */
+function markGaps(entries: readonly Entry[], shown: ReadonlySet<TimedExchange>): readonly Entry[] {
+  const marked: Entry[] = [];
+  let gap: TimedExchange[] = [];
+  for (const entry of entries) {
+    if (!('text' in entry) && !shown.has(entry)) {
+      gap.push(entry);
+      continue;
+    }
+    if (gap[0] !== undefined) marked.push({ at: gap[0].at, text: `... ${pluralise(gap.length, 'step')} not shown` });
+    gap = [];
+    marked.push(entry);
+  }
+  return marked;
 }
 
 /** `unanswered` is the step in which the program failed, if it did. */
-export function formatTrace(
-  scenario: Scenario,
-  steps: readonly TimedExchange[],
-  violation: Violation,
-  unanswered?: TimedExchange,
-): readonly string[] {
-  const entries = [
+export function formatTrace(run: Run, allSteps: readonly TimedExchange[], violation: Violation, unanswered?: TimedExchange): readonly string[] {
+  const { scenario } = run;
+  const isRoutine = ({ input, actions }: TimedExchange): boolean => input.type === 'trust' && actions.length === 0;
+  const steps = allSteps.filter((step) => step.at <= violation.at && !isRoutine(step));
+  const last = unanswered === undefined ? [] : [unanswered];
+  const losses = findLosses(run, allSteps);
+  // The nodes start before a fault at time zero begins. At any other time, a fault comes before the steps of that instant.
+  const inOrder = [
+    ...[...steps, ...last].filter(({ at }) => at === 0),
     ...faultNotesOf(scenario).flatMap(({ at, text }) => (at <= violation.at ? [{ at, text: `-- ${text}` }] : [])),
-    ...selectSteps(steps, violation),
-    ...(unanswered === undefined ? [] : [unanswered]),
+    ...[...steps, ...last].filter(({ at }) => at > 0),
     { at: violation.at, text: `!! ${violation.invariant} is violated` },
   ].toSorted((a, b) => a.at - b.at);
+  const entries = markGaps(inOrder, new Set([...selectSteps(scenario, steps, violation), ...last]));
   const formatTime = (us: number): string => (us / 1e6).toFixed(6);
   const timeOf = ({ at }: { readonly at: number }): string => formatTime(at).padStart(Math.max(8, formatTime(violation.at).length));
   const row = (time: string, node: string, clock: string, input: string, action: string): readonly string[] =>
@@ -149,8 +152,9 @@ export function formatTrace(
 
   function rowsOf(step: TimedExchange): readonly (readonly string[])[] {
     const { node, input, actions } = step;
-    const [first = step === unanswered ? '(no valid answer)' : '(nothing)', ...rest] = describeActions(actions);
-    const head = row(timeOf(step), nameOf(node), formatTime(input.clock), shorten(describeInput(input), maxInputLength), first);
+    const [first = step === unanswered ? '(no valid answer)' : '(nothing)', ...rest] = describeActions(actions, losses);
+    const cause = shorten(describeInput(input), maxInputLength) + (isSentBeforeFault(run, step) ? ' [sent before the fault]' : '');
+    const head = row(timeOf(step), nameOf(node), formatTime(input.clock), cause, first);
     return [head, ...rest.map((line) => row('', '', '', '', line))];
   }
 

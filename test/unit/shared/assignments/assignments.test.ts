@@ -205,7 +205,7 @@ describe('shrinking', () => {
   it('keeps the request for an election, without which no program could notice the crash', () => {
     const { scenario, trace } = shrunk('ring', 'one-notices', ignoring(changRoberts, 'undelivered'), 1);
     expect(scenario.timeline.map(({ verb }) => verb)).toEqual(['kill', 'elect']);
-    expect(trace[1]).toMatch(/\.\.\. \d+ steps not shown$/);
+    expect(trace.join('\n')).toMatch(/ n\d +elect /);
   });
 
   it('keeps a majority running if any algorithm is allowed', () => {
