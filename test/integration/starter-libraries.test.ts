@@ -86,6 +86,22 @@ describe.each([
     misspelt: ['def on_mesage(self, peer, message): pass', 'Did you mean on_message?'],
     otherStyle: ['def onTimeout(self, name): pass', 'Did you mean on_timer?'],
     async: ['async def on_elect(self): pass', 'on_elect must be a plain method'],
+    wrongNames: [
+      ['def on_exit(self): pass', 'Mine.on_exit. Did you mean on_release?'],
+      ['def release(self): pass', 'Mine.release. Did you mean on_release?'],
+      ['def handle_node_crash(self, peer): pass', 'Mine.handle_node_crash. Did you mean on_suspect?'],
+      ['def on_bye(self): pass', 'Mine.on_bye. The class has none of these handlers: on_init, on_message, on_timer,'],
+    ],
+    helpers: [
+      'def on_exit(self): pass\n    def on_want(self): [self.on_exit() for _ in "a"]',
+      'def on_request(self): pass\n    def on_init(self): getattr(self, "on_" + self.kind("request"))\n    def kind(self, name): return name',
+      'def on_leader(self, leader): pass\n    def online(self): pass',
+    ],
+    wrongParameters: [
+      ['def __init__(self, node_id, peers): self.clock = 0', /line 4[\s\S]*Write: def __init__\(self\)\. Lockstep creates the node/],
+      ['def on_message(self, message): pass', /line 4[\s\S]*Write: def on_message\(self, peer, message\)/],
+    ],
+    hidesMethod: 'def on_elect(self): self.store = {}; self.store(1)',
     ownMethods: 'def on_election(self): pass\n    def on_reply(self): pass',
     random: 'def on_elect(self):\n        import random\n        print(random.random())',
     fields: 'def __init__(self): self.ids = self.peers\n    def on_elect(self): self.send(2, "a", ids=self.ids, at=self.now); self.ids.append(9)',
@@ -101,6 +117,19 @@ describe.each([
     misspelt: ['onMesage() {}', 'Did you mean onMessage?'],
     otherStyle: ['on_timeout() {}', 'Did you mean onTimer?'],
     async: ['async onElect() {}', 'onElect must be a plain method'],
+    wrongNames: [
+      ['onExit() {}', 'Mine.onExit. Did you mean onRelease?'],
+      ['release() {}', 'Mine.release. Did you mean onRelease?'],
+      ['handleNodeCrash() {}', 'Mine.handleNodeCrash. Did you mean onSuspect?'],
+      ['onBye() {}', 'Mine.onBye. The class has none of these handlers: onInit, onMessage, onTimer,'],
+    ],
+    helpers: ['onExit() {} onWant() { this.onExit(); }', "onRequest() {} onInit() { this['on' + 'Request'](); }", 'onLeader() {} online() {}'],
+    wrongParameters: [
+      ['constructor(id, peers) { super(); this.peers = peers.slice(); }', /Write: constructor\(\)\. Lockstep creates the node/],
+      ['constructor(id) { super(); this.id = id; }', /Write: constructor\(\)\. Lockstep creates the node/],
+      ['onMessage(message) {}', /Write: onMessage\(peer, message\)/],
+    ],
+    hidesMethod: 'onElect() { this.store = {}; this.store(1); }',
     ownMethods: 'onElection() {} onReply() {} onConstructor() {}',
     random: 'onElect() { console.log(Math.random()); }',
     fields: "ids = this.peers; onElect() { this.send(2, 'a', { ids: this.ids, at: this.now }); this.ids.push(9); }",
@@ -126,8 +155,30 @@ describe.each([
 
   test('accepts other methods that start with "on", ignores unknown inputs, and refuses a message without a handler', () => {
     const { actions, stderr } = run(language.ownMethods, [init, { type: 'reply' }, elect, { type: 'message', peer: 2, message: { type: 'a' } }]);
-    expect(actions).toEqual([[], [], []]);
+    expect(actions.map((step) => step.filter(({ type }) => type !== 'log'))).toEqual([[], [], []]);
     expect(stderr).toContain('A message is due, but Mine has no method');
+  });
+
+  const mutexInit = { ...init, workload: 'mutex' };
+
+  test.each(language.wrongNames)('warns about a method that nothing calls, and goes on: %s', (body, warning) => {
+    expect(run(body, [mutexInit, { type: 'release' }])).toMatchObject({
+      status: 0,
+      actions: [[{ type: 'log', text: expect.stringContaining(`Lockstep warning: Lockstep never calls ${warning}`) }], []],
+    });
+  });
+
+  test.each(language.helpers)('gives no warning about a method of the program: %s', (body) => {
+    expect(run(body, [mutexInit])).toMatchObject({ status: 0, actions: [[]] });
+  });
+
+  test.each(language.wrongParameters)('shows the right parameters: %s', (body, advice) => {
+    const { stderr, answers } = run(body, [init, { type: 'message', peer: 2, message: { type: 'a' } }]);
+    expect(`${answers}${stderr}`).toMatch(advice);
+  });
+
+  test('names a variable that hides a method of the library', () => {
+    expect(run(language.hidesMethod).stderr).toContain("hides Lockstep's method store()");
   });
 
   test('takes random numbers from the seed', () => {
@@ -145,6 +196,14 @@ describe.each([
 describe.runIf(hasPython)('Python only', () => {
   it('refuses a function that was imported by name', () => {
     expect(runPython('def on_elect(self): nap(1)', undefined, 'from time import sleep as nap').stderr).toContain('cannot call time.sleep()');
+  });
+
+  it('leaves a TypeError inside a handler as it is', () => {
+    expect(runPython('def on_elect(self): len(1)').stderr).toMatch(/TypeError: object of type 'int' has no len\(\)\n$/);
+  });
+
+  it('explains a value that contains itself', () => {
+    expect(runPython('def on_elect(self): a = []; a.append(a); self.store(a)').stderr).toMatch(/line 4[\s\S]*it contains itself/);
   });
 
   it('lets `logging` read the real time', () => {
