@@ -499,6 +499,7 @@ export const architecture: Architecture = {
   'services/lab/commands/programs/': { description: 'Commands for a user’s own programs.' },
   'services/lab/completion/': { description: 'Tab completion for bash, zsh and fish.' },
   'services/lab/compose/': { description: 'Generates Compose and stack files.' },
+  'services/lab/grade/': { description: 'Reads the submissions of a class, finds the program in each, and writes the scores.' },
   'services/lab/launcher/': { description: 'Starts a cluster as local processes.' },
   'services/lab/mutants/': { description: 'The mutants of `lockstep mutants`.', imports: [...library, ...algorithms] },
   'services/lab/parallel/': { description: 'Shares simulated runs among worker threads.' },

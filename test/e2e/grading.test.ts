@@ -8,8 +8,8 @@ import { createWorkspace, prototypeSource } from '../programs/workspace.ts';
 /** It exits with 7 if it is confined as the page says. */
 const lookAround = `import os, socket, sys
 has_network = [name for _, name in socket.if_nameindex() if name.startswith("eth")]
-can_write = os.access(".", os.W_OK) or os.access("/app/compiled", os.W_OK)
-sys.exit(7 if not has_network and not can_write and os.listdir("..") == ["looks around"] and os.getuid() != 0 else 8)`;
+can_write = os.access("/submissions/looks around", os.W_OK) or os.access("/app/compiled", os.W_OK)
+sys.exit(7 if not has_network and not can_write and os.listdir("/submissions") == ["looks around"] and os.getuid() != 0 else 8)`;
 
 test('the documented script grades in containers', () => {
   const image = `lockstep/python:grading-${process.pid}`;

@@ -48,6 +48,19 @@ describe('a failure', () => {
     expect(out).toMatch(cause);
   });
 
+  test.each([
+    ['a syntax error', '\nif True\n', /because of a syntax error in bad\.py, line 2: SyntaxError/],
+    ['a missing module', 'import no_such_module', /because the module no_such_module is missing/],
+    ['the encoding UTF-16', Buffer.from('\uFEFFpass\n', 'utf16le'), /because the encoding of bad\.py is UTF-16/],
+    ['the encoding Windows-1252', Buffer.from('name = "José"\n', 'latin1'), /because the encoding of bad\.py is not UTF-8/],
+  ])('of a program with %s says so, also if the seeds are secret', async (_, source, cause) => {
+    const { lockstep, read } = createWorkspace({ 'bad.py': source });
+    const options = ['--stage', stages[0], '--seed', '987654321', '--gradescope', 'results.json'];
+    expect(await lockstep('check', 'bully', ...options, '--', 'python3', 'bad.py')).toMatchObject({ code: 1, out: expect.stringMatching(cause) });
+    expect(read('results.json')).toMatch(cause);
+    expect(read('results.json')).not.toMatch(/987654321|more seeds/);
+  });
+
   test('is printed even if its files cannot be written', async () => {
     const result = await createWorkspace({ 'bad.py': '', failures: '' }).lockstep('check', 'bully', '--', 'python3', 'bad.py');
     expect(result).toEqual({ code: 1, out: expect.stringContaining('Replay it'), err: expect.stringContaining('cannot be written') });
@@ -85,7 +98,7 @@ describe('grade', () => {
   test('scores every submission with the same secret seeds, whatever the others do', async () => {
     const { lockstep, read } = createWorkspace({
       ...submission('=crashes', 'syntax error'),
-      'class/misnamed/Bully (1).py': '',
+      'class/misnamed/bully.pdf': '',
       ...submission('silent', silentBully),
       ...submission('works', prototypeSource('bully.py')),
     });

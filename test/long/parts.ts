@@ -20,7 +20,7 @@ const mainContainerTests = ['test/e2e/containers.test.ts'];
 const matrix = 'test/e2e/matrix.test.ts';
 const released = ['histories', 'programs'].map((name) => `test/endurance/released-${name}.test.ts`);
 const installed = 'test/endurance/installed.test.ts';
-const assignments = ['assignment-solutions', 'assignment-bugs', 'skeletons'].map((name) => `test/endurance/${name}.test.ts`);
+const assignments = ['assignment-solutions', 'assignment-bugs', 'skeletons', 'messy-class'].map((name) => `test/endurance/${name}.test.ts`);
 const upgrade = 'test/e2e/upgrade.test.ts';
 
 const testsIn = (folder: string, except: readonly string[]): readonly string[] =>
@@ -47,7 +47,7 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'assignments',
-    description: 'every solution, typical bug and skeleton, against its assignment',
+    description: 'every solution, typical bug and skeleton, against its assignment, and the grading of a messy class',
     commands: [['test:endurance', ...assignments]],
   },
   {

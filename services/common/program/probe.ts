@@ -5,8 +5,8 @@ import { nodeId } from '../../../shared/protocol.ts';
 import type { ProgramCommand } from './command.ts';
 import { createProgramLauncher, type LauncherOptions } from './launcher.ts';
 
-/** Starts the program as node 1 of three and sends it `init`. Returns the error if it gives no answer. */
-export function probeProgram(command: ProgramCommand, workload: Workload, options?: LauncherOptions): ProgramError | undefined {
+/** The `init` of node 1 of three. */
+export function formatProbeLine(workload: Workload): string {
   const init: InputLine = {
     step: 1,
     now: 0,
@@ -19,9 +19,14 @@ export function probeProgram(command: ProgramCommand, workload: Workload, option
     seed: 0,
     stored: null,
   };
+  return JSON.stringify(init);
+}
+
+/** Starts the program and sends it `init`. Returns the error if it gives no answer. */
+export function probeProgram(command: ProgramCommand, workload: Workload, options?: LauncherOptions): ProgramError | undefined {
   const launcher = createProgramLauncher(command, options);
   try {
-    launcher.launch(nodeId(1)).ask(JSON.stringify(init), programLimits.answerMs * programLimits.initFactor);
+    launcher.launch(nodeId(1)).ask(formatProbeLine(workload), programLimits.answerMs * programLimits.initFactor);
     return undefined;
   } catch (error) {
     if (error instanceof ProgramError) return error;

@@ -1,12 +1,15 @@
-/** Distinguishes two failures: a command that cannot be started, which is a usage error, and a program that starts and then fails. */
-import { accessSync, constants, existsSync } from 'node:fs';
+/** Explains two failures: a command that cannot be started, which is a usage error, and a program that fails before its first answer. */
+import { isUtf8 } from 'node:buffer';
+import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { findMissingSource, type SpawnPlan } from './command.ts';
+import { findMissingSource, type ProgramCommand, type SpawnPlan } from './command.ts';
 
 const prefix = 'the program cannot be started: ';
 
 /** Whether the `reason` of a `ProgramError` says that the command is wrong. */
 export const isStartFailure = (reason: string): boolean => reason.startsWith(prefix);
+
+export const formatStartFailure = (cause: string): string => prefix + cause;
 
 function canEnter(folder: string): boolean {
   try {
@@ -35,4 +38,65 @@ export function explainEarlyExit(plan: SpawnPlan, code: number | null, output: s
   if (missing !== undefined) return `${prefix}there is no file ${missing}`;
   const isShellError = code === 126 || code === 127 || (plan.shell && code === 2 && /sh: .*(?:syntax error|unexpected EOF)/i.test(output));
   return isShellError ? `${prefix}${output.split('\n').at(-1) || `the command exited with code ${code}`}` : undefined;
+}
+
+export const isSourceName = (name: string): boolean => /.\.(?:py|[cm]?[jt]s|rb|pl|php|lua|sh|go|rs|java|kt|jar|exs|cs|[ch](?:pp)?|cc)$/.test(name);
+
+/** Splits a line for the shell roughly, which is enough to find the names of files. */
+export function listWords(command: ProgramCommand): readonly string[] {
+  if (typeof command === 'string')
+    return (command.match(/'[^']*'|"[^"]*"|[^\s'";&|<>()]+/g) ?? []).map((word) => word.replace(/^(['"])(.*)\1$/s, '$2'));
+  return command.flatMap((word, index) => (command[index - 1] === '-c' ? listWords(word) : [word]));
+}
+
+/** Source code without a byte order mark starts with ASCII, in which every second byte of UTF-16 is zero. */
+export function findUtf16([first, second, third, fourth]: Uint8Array): 'utf-16le' | 'utf-16be' | undefined {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0 && fourth === 0)) return 'utf-16le';
+  return (first === 0xfe && second === 0xff) || (first === 0 && second !== 0 && third === 0) ? 'utf-16be' : undefined;
+}
+
+export interface StartError {
+  /** A clause that follows "because", if the error is of a known kind. */
+  readonly cause?: string;
+  /** The line of the output that names the error. */
+  readonly line?: string;
+  readonly hint?: string;
+  readonly output: string;
+}
+
+/** Reads the `output` of a program that failed before its first answer. It knows the errors of Python, Node and Java. */
+export function explainStartError(plan: SpawnPlan, output: string): StartError {
+  const line = output
+    .match(/^(?:Exception in thread "main" )?[\w.]*(?:Error|Exception)\b(?: \[\w+\])?:.*|^\S+:\d+: error: .*/gm)
+    ?.at(-1)
+    ?.slice(0, 300);
+  if (line === undefined) return { output };
+  const python = [...output.matchAll(/^ *File "(.+)", line (\d+)/gm)].at(-1);
+  const [, file, number] = python ?? /^(\S.*\.[cm]?[jt]s):(\d+)$/m.exec(output) ?? [];
+  const isSyntaxError = /^(?:Syntax|Indentation|Tab)Error(?!.*JSON)|: error: /.test(line);
+  const names = [file ?? [], listWords(plan.shell ? plan.file : plan.args)].flat();
+  const misencoded = isSyntaxError || line.includes('null bytes') ? describeEncoding(names, plan.cwd, line) : undefined;
+  if (misencoded !== undefined) return { cause: misencoded, hint: 'Save the file with the encoding UTF-8.', output };
+  if (isSyntaxError) return { cause: `of a syntax error${file === undefined ? '' : ` in ${file}, line ${number}`}: ${line}`, output };
+  const [, module] = /(?:No module named|Cannot find (?:module|package)) '(.+?)'/.exec(line) ?? [];
+  if (module === undefined) return { line, output };
+  const hint = /\blockstep\b[.\w]*$/.test(module)
+    ? 'Put the library into the folder of your program. `lockstep new` writes it.'
+    : 'A module must be part of the language, or one of your own files. A package that you have installed may be missing on another computer.';
+  return { cause: `the module ${module} is missing.`, hint, output };
+}
+
+/** Describes the first of the files whose encoding explains the error in `line`. */
+function describeEncoding(names: readonly string[], cwd: string, line: string): string | undefined {
+  for (const name of names.filter((each) => isSourceName(each) && !each.endsWith('.jar'))) {
+    let bytes: Buffer;
+    try {
+      bytes = readFileSync(resolve(cwd, name));
+    } catch {
+      continue;
+    }
+    if (findUtf16(bytes) !== undefined) return `the encoding of ${name} is UTF-16, and not UTF-8.`;
+    if (!isUtf8(bytes) && /utf-?8/i.test(line)) return `the encoding of ${name} is not UTF-8.`;
+  }
+  return /Non-UTF-8|null bytes|'utf-8' codec/.test(line) ? `the encoding of a file is not UTF-8: ${line}` : undefined;
 }

@@ -3,17 +3,17 @@ import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
 import type { Failure } from '../../../shared/assignments/types.ts';
 import { formatCommand, quoteArgument } from '../../common/program/command.ts';
 import type { FailureFiles } from './failure-files.ts';
+import type { Program } from './options.ts';
 import { formatStep } from './text.ts';
-import type { ProgramSettings } from './trial-thread.ts';
 
 /** The command runs only the failing seed. It then shrinks the failure (searches for a smaller run that fails too) again, and finds the same run. */
-export function formatReplayCommand(lockstep: readonly string[], { trial }: Failure, { command, answerMs }: ProgramSettings): string {
+export function formatReplayCommand(lockstep: readonly string[], { trial }: Failure, { command, answerMs, build }: Program): string {
   const timeout = answerMs === undefined ? [] : ['--timeout', `${answerMs}ms`];
-  const options = ['--stage', trial.stage, '--seed', `${trial.seed}`, '--seeds', '1', ...timeout];
+  const options = ['--stage', trial.stage, '--seed', `${trial.seed}`, '--seeds', '1', ...timeout, ...(build === undefined ? [] : ['--build', build])];
   return formatCommand([...lockstep, 'check', trial.assignment, ...options, '--', ...[command].flat()]);
 }
 
-export function formatFileSteps(lockstep: readonly string[], failure: Failure, { command }: ProgramSettings, files: FailureFiles): readonly string[] {
+export function formatFileSteps(lockstep: readonly string[], failure: Failure, { command }: Program, files: FailureFiles): readonly string[] {
   const { folder, history, diagram, suspectInput } = files;
   const { fromUs, untilUs } = diagramSpan(failure);
   const span = ['--from', `${Math.floor(fromUs / 1_000) / 1_000}s`, '--until', `${Math.ceil(untilUs / 1_000) / 1_000}s`];

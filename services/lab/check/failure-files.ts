@@ -7,7 +7,7 @@ import { writeHistory } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { writeScenario } from '../../../shared/scenario/file/writer.ts';
 import { version } from '../../common/package.ts';
-import { createFolder } from './folders.ts';
+import { createRealFolder, locateReportFolder } from './report-file.ts';
 
 /** Paths, relative to the current folder unless the user gave an absolute one. */
 export interface FailureFiles {
@@ -23,14 +23,19 @@ export interface FailureFiles {
 const inputFileName = ({ node, start }: ProcessInput): string => `input-n${node}${start === 1 ? '' : `-start${start}`}.jsonl`;
 const inputFilePattern = /^input-n\d+(?:-start\d+)?\.jsonl$/;
 
-/** Replaces the files of an earlier failure in the same stage of the assignment, and leaves all other files alone. */
-export function writeFailureFiles(failure: Failure, parent: string): FailureFiles {
+/**
+ * Replaces the files of an earlier failure in the same stage of the assignment, and leaves all other files alone. `realParent` is the real path that
+ * `parent` had before the program ran: no link of the program is followed.
+ */
+export function writeFailureFiles(failure: Failure, parent: string, realParent = locateReportFolder(parent, process.cwd())): FailureFiles {
   const { trial, scenario, run, inputs, nodes } = failure;
-  const folder = join(parent, `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`);
-  createFolder(folder);
-  for (const name of readdirSync(folder)) if (inputFilePattern.test(name)) rmSync(join(folder, name));
+  const stageName = `${trial.assignment}-${trial.stage.replaceAll(/\W+/g, '-')}`;
+  const [folder, realFolder] = [join(parent, stageName), join(realParent, stageName)];
+  createRealFolder(realFolder);
+  for (const name of readdirSync(realFolder)) if (inputFilePattern.test(name)) rmSync(join(realFolder, name));
   const write = (name: string, text: string): string => {
-    writeFileSync(join(folder, name), text.endsWith('\n') ? text : `${text}\n`);
+    rmSync(join(realFolder, name), { force: true });
+    writeFileSync(join(realFolder, name), text.endsWith('\n') ? text : `${text}\n`, { flag: 'wx' });
     return join(folder, name);
   };
   const suspect = inputs.findLast(({ node }) => node === nodes[0]) ?? inputs[0];

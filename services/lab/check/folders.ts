@@ -1,6 +1,9 @@
-/** Creates the folders of output files. */
+/** The folders of output files and submissions. */
 import { existsSync, mkdirSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, sep } from 'node:path';
+
+/** Both paths must be real paths. A folder is inside itself. */
+export const isInside = (folder: string, path: string): boolean => path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 
 /**
  * Also creates missing parents. Node's own `recursive` option is not used: it loops for ever in a place such as /proc, where creating a folder fails

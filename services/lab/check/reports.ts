@@ -11,6 +11,9 @@ export interface Report {
   readonly results: readonly StageResult[];
   /** Why the remaining stages have not been run. */
   readonly stopReason: string;
+  /** What was done to the submission before the check, as clauses without a full stop. */
+  readonly remarks?: readonly string[];
+  readonly buildOutput?: string;
   /**
    * Returns the command that replays a failure. If this function is `undefined`, the seeds are secret, and a report shows no seed, trace or output of
    * the program.
@@ -18,18 +21,34 @@ export interface Report {
   readonly replayCommandOf: ((failure: Failure) => string) | undefined;
 }
 
-function describeStage({ stage, seeds, status, failure }: StageResult, { stopReason, replayCommandOf }: Report): string {
+export const formatOutput = (heading: string, output = ''): readonly string[] =>
+  output === '' ? [] : [heading, ...output.split('\n').map((line) => printable(`  ${line}`).trimEnd())];
+
+/** The paragraphs about the whole submission. None of them depends on a seed. */
+function describeSubmission({ remarks = [], buildOutput, results, replayCommandOf }: Report): readonly string[] {
+  // With public seeds, each stage shows the output of the program.
+  const startOutput = replayCommandOf === undefined ? results.find((result) => result.startOutput !== undefined)?.startOutput : undefined;
+  return [
+    formatOutput('About the submission:', remarks.join('\n')),
+    formatOutput('The output of the build:', buildOutput),
+    formatOutput('The output of the program at its start:', startOutput),
+  ].flatMap((lines) => (lines.length === 0 ? [] : [lines.join('\n')]));
+}
+
+const formatOpening = (report: Report): string => [formatSummary(report.assignment, report.results), ...describeSubmission(report)].join('\n\n');
+
+function describeStage({ stage, seeds, status, failure, startOutput }: StageResult, { stopReason, replayCommandOf }: Report): string {
   if (failure === undefined) return `${stage.description}\n${status === 'passed' ? `Seeds passed: ${seeds}.` : `Not run: ${printable(stopReason)}`}`;
+  const advice = 'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.';
+  const secretDetails = startOutput === undefined ? ['', advice] : [];
   const details =
-    replayCommandOf === undefined
-      ? ['', 'The seeds are secret, so the run is not shown. To find a similar run, check your program with more seeds, as in --seeds 200.']
-      : [...formatDetails(failure), '', ...formatStep('Replay it', replayCommandOf(failure))];
+    replayCommandOf === undefined ? secretDetails : [...formatDetails(failure), '', ...formatStep('Replay it', replayCommandOf(failure))];
   return [stage.description, '', ...formatFinding(failure), ...details].join('\n');
 }
 
 export function formatTextReport(report: Report): string {
   const stages = report.results.map((result) => `\n== ${result.stage.name}: ${result.status.replace('-', ' ')}\n${describeStage(result, report)}\n`);
-  return `${formatSummary(report.assignment, report.results)}\n${stages.join('')}`;
+  return `${formatOpening(report)}\n${stages.join('')}`;
 }
 
 /** Gradescope adds up the scores of the tests. The check's standard output shows the seeds, so Gradescope is told to hide it from students. */
@@ -40,7 +59,7 @@ export function formatGradescope(report: Report): string {
     max_score: 1,
     output: describeStage(result, report),
   }));
-  return `${JSON.stringify({ output: formatSummary(report.assignment, report.results), stdout_visibility: 'hidden', tests }, undefined, 2)}\n`;
+  return `${JSON.stringify({ output: formatOpening(report), stdout_visibility: 'hidden', tests }, undefined, 2)}\n`;
 }
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', '\n': '&#10;' };
@@ -56,6 +75,7 @@ export function formatJunit(report: Report): string {
   const { assignment, results, stopReason } = report;
   const failures = results.filter(({ status }) => status === 'failed').length;
   const counts = { tests: results.length, failures, errors: results.length - failures - countPassed(results) };
+  const output = describeSubmission(report).join('\n\n');
   const cases = results.flatMap((result) => {
     const { stage, status, failure } = result;
     const start = `    <testcase ${xmlAttributes({ classname: assignment, name: stage.name })}`;
@@ -69,6 +89,7 @@ export function formatJunit(report: Report): string {
     `<testsuites ${xmlAttributes({ name: 'lockstep', ...counts })}>`,
     `  <testsuite ${xmlAttributes({ name: assignment, ...counts })}>`,
     ...cases,
+    ...(output === '' ? [] : [`    <system-out>${xmlText(output)}</system-out>`]),
     '  </testsuite>',
     '</testsuites>\n',
   ].join('\n');

@@ -23,6 +23,8 @@ export interface StageResult {
   readonly status: 'passed' | 'failed' | 'not-run';
   /** The failure with the lowest seed. */
   readonly failure?: Failure;
+  /** What the program printed at a start without any seed, if that start failed too. */
+  readonly startOutput?: string;
 }
 
 export interface CheckObserver {

@@ -4,18 +4,29 @@ import { assignments } from '../../../../shared/assignments/index.ts';
 import { type Assignment, type AssignmentName, assignmentNames, type Failure, type Stage } from '../../../../shared/assignments/types.ts';
 import { didYouMean, matchName } from '../../../../shared/names.ts';
 import { formatCommand } from '../../../common/program/command.ts';
+import type { BuildResult } from '../../check/build.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
 import { findInvocation } from '../../check/invocation.ts';
 import { stageToJson } from '../../check/json.ts';
-import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
-import { writeReportFile } from '../../check/report-file.ts';
-import { formatGradescope, formatJunit } from '../../check/reports.ts';
+import { addSharedOptions, chooseSeed, describeTimeLimit, programSettingsOf, type SharedFlags } from '../../check/options.ts';
+import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
+import { formatGradescope, formatJunit, formatOutput } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult } from '../../check/stages.ts';
-import { formatAssignments, formatDetails, formatFinding, formatStageLine, formatStages, formatStep, formatSummary } from '../../check/text.ts';
-import { exitCodes, isSystemError, reasonOf, usageFailure } from '../../failure.ts';
+import {
+  formatAssignments,
+  formatDetails,
+  formatFinding,
+  formatStageLine,
+  formatStages,
+  formatStep,
+  formatSummary,
+  printable,
+} from '../../check/text.ts';
+import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
+import { parseTimeoutOption } from '../../options.ts';
 import { jobsOf } from '../../parallel/threads.ts';
 import { createProgressLine } from '../../terminal/progress.ts';
 
@@ -31,6 +42,7 @@ Examples:
   npx lockstep check                      list the assignments
   npx lockstep check bully -- python3 bully.py
   npx lockstep check mutex --seeds 200 -- node lock.mjs
+  npx lockstep check bully --build "javac Bully.java" -- java Bully
   npx lockstep check ring --seed random --junit junit.xml -- python3 ring.py
 
 Lockstep is not a sandbox: the program runs with your rights.
@@ -47,7 +59,8 @@ export function registerCheck(program: Command): void {
     .option('--stage <name>', 'check only this stage')
     .option('--failures <folder>', 'write the files of a failure to this folder', 'failures')
     .option('--junit <file>', 'check all stages, and write JUnit XML after each')
-    .option('--gradescope <file>', "check all stages, and write Gradescope's results.json after each");
+    .option('--gradescope <file>', "check all stages, and write Gradescope's results.json after each")
+    .option('--time-limit <duration>', 'real time for the whole check; unfinished stages get no point (default: none)', parseTimeoutOption);
   addSharedOptions(command, '1').action(async (name: AssignmentName | undefined, words: readonly string[], flags: Flags) => {
     if (name === undefined) return listAssignments(flags);
     const assignment = assignments[name];
@@ -81,38 +94,50 @@ function selectStages({ name, stages }: Assignment, typed: string | undefined): 
 }
 
 /** A failure is still printed if its files cannot be written, as in a read-only container. */
-function tryToWriteFiles(failure: Failure, folder: string): FailureFiles | undefined {
+function createFailureWriter(folder: string): (failure: Failure) => FailureFiles | undefined {
+  const refuse = (reason: string) => (): undefined => void console.error(`${reason}. Choose another folder with --failures.`);
+  let realFolder: string;
   try {
-    return writeFailureFiles(failure, folder);
+    realFolder = locateReportFolder(folder, process.cwd());
   } catch (error) {
-    if (!isSystemError(error)) throw error;
-    console.error(`The files of the failure cannot be written to ${folder}: ${reasonOf(error)}. Choose another folder with --failures.`);
-    return undefined;
+    return refuse(reasonOf(error));
   }
+  return (failure) => {
+    try {
+      return writeFailureFiles(failure, folder, realFolder);
+    } catch (error) {
+      return refuse(`The files of the failure cannot be written to ${folder}: ${reasonOf(error)}`)();
+    }
+  };
 }
 
 async function check(assignment: Assignment, words: readonly string[], flags: Flags): Promise<void> {
-  const { junit, gradescope, json = false } = flags;
+  const { json = false, timeLimit } = flags;
+  const [junit, gradescope] = [flags.junit, flags.gradescope].map((path) => (path === undefined ? undefined : locateReportFile(path, process.cwd())));
+  const writeFiles = createFailureWriter(flags.failures);
+  // A report shows the run of a failure only if the seed is public: the default seed, or any seed with --reveal.
+  const isPublic = flags.seed === undefined || flags.reveal === true;
+  const keepsGoing = junit !== undefined || gradescope !== undefined;
   const plan: CheckPlan = {
     assignment,
     stages: selectStages(assignment, flags.stage),
     firstSeed: chooseSeed(flags.seed ?? 1),
     seeds: flags.seeds,
-    keepsGoing: junit !== undefined || gradescope !== undefined,
-    shrinks: true,
+    keepsGoing,
+    // A smaller run that no report shows must not use up the time of the later stages.
+    shrinks: isPublic || !keepsGoing || timeLimit === undefined,
   };
   const program = programSettingsOf(words, flags, process.cwd());
   const lockstep = findInvocation();
   const showProgress = createProgressLine(json);
   const filesByStage = new Map<Stage, FailureFiles | undefined>();
   let results = initialResults(plan);
+  let build: BuildResult | undefined;
 
   function writeReports(stopReason = 'the check was stopped before the end of this stage'): void {
-    // A report shows the command that replays a failure only if the seed is public: the default seed, or any seed with --reveal. That command has no
-    // path, because the student has installed Lockstep in a different place than the grader.
-    const isPublic = flags.seed === undefined || flags.reveal === true;
+    // The command has no path, because the student has installed Lockstep in a different place than the grader.
     const replayCommandOf = isPublic ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program) : undefined;
-    const report = { assignment: assignment.name, results, stopReason, replayCommandOf };
+    const report = { assignment: assignment.name, results, stopReason, buildOutput: build?.output ?? '', replayCommandOf };
     if (junit !== undefined) writeReportFile(junit, formatJunit(report));
     if (gradescope !== undefined) writeReportFile(gradescope, formatGradescope(report));
   }
@@ -127,12 +152,19 @@ async function check(assignment: Assignment, words: readonly string[], flags: Fl
     ];
   }
 
+  function onBuild(result: BuildResult): void {
+    build = result;
+    writeReports();
+    showProgress('');
+    if (!json && result.output !== '') console.log([...formatOutput('The output of the build:', result.output), ''].join('\n'));
+  }
+
   function onStage(result: StageResult, all: readonly StageResult[]): void {
     const { stage, failure } = result;
     results = all;
     writeReports();
     showProgress('');
-    if (failure !== undefined) filesByStage.set(stage, tryToWriteFiles(failure, flags.failures));
+    if (failure !== undefined) filesByStage.set(stage, writeFiles(failure));
     if (!json) console.log([formatStageLine(result, all), ...(failure === undefined ? [] : formatFailure(failure, result))].join('\n'));
   }
 
@@ -143,17 +175,26 @@ async function check(assignment: Assignment, words: readonly string[], flags: Fl
   }
 
   writeReports();
-  const signal = createInterruptSignal();
+  const interrupted = createInterruptSignal();
+  const signal = timeLimit === undefined ? interrupted : AbortSignal.any([interrupted, AbortSignal.timeout(timeLimit)]);
+  let stopReason: string | undefined;
   try {
-    await runCheck(plan, program, { jobs: jobsOf(flags), signal, onProgress: showProgress, onStage });
+    const hasFinished = await runCheck(plan, program, { jobs: jobsOf(flags), signal, onProgress: showProgress, onBuild, onStage });
+    if (!hasFinished && !interrupted.aborted) stopReason = build?.problem ?? describeTimeLimit(timeLimit ?? 0);
   } catch (error) {
     writeReports(reasonOf(error));
     throw error;
   } finally {
     showProgress('');
   }
+  // A program may have changed a report since the last stage. Now all programs have ended.
+  writeReports(stopReason);
   const ok = countPassed(results) === results.length;
-  if (json) console.log(JSON.stringify({ ok, assignment: assignment.name, firstSeed: plan.firstSeed, stages: results.map(toJson) }));
-  else console.log(formatSummary(assignment.name, results) + (flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : ''));
-  process.exitCode = signal.aborted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
+  const more = { stopReason, buildOutput: build?.output };
+  if (json) console.log(JSON.stringify({ ok, assignment: assignment.name, firstSeed: plan.firstSeed, stages: results.map(toJson), ...more }));
+  else {
+    if (stopReason !== undefined) console.log(printable(`Stopped: ${stopReason}`));
+    console.log(formatSummary(assignment.name, results) + (flags.seed === 'random' ? ` The first seed was ${plan.firstSeed}.` : ''));
+  }
+  process.exitCode = interrupted.aborted ? exitCodes.interrupted : ok ? exitCodes.success : exitCodes.failed;
 }

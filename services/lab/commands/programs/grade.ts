@@ -1,37 +1,42 @@
-/** `lockstep grade`: checks every submission in a folder with the same seeds, and writes the scores as CSV. */
-import { join, resolve } from 'node:path';
+/** `lockstep grade`: checks every submission of a class with the same seeds, and writes the scores as CSV. */
+import { isAscii } from 'node:buffer';
+import { existsSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { Argument, type Command } from 'commander';
 import { assignments } from '../../../../shared/assignments/index.ts';
 import { type AssignmentName, assignmentNames, type Failure } from '../../../../shared/assignments/types.ts';
-import { isStartFailure } from '../../../common/program/start-failure.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
-import { writeReportFile } from '../../check/report-file.ts';
+import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
 import { formatTextReport } from '../../check/reports.ts';
-import { runCheck } from '../../check/run-check.ts';
-import { type CheckPlan, countPassed, initialResults } from '../../check/stages.ts';
-import { formatCsvHeader, formatCsvRow, type Grade, listSubmissions, noteOf } from '../../check/submissions.ts';
+import { type CheckPlan, countPassed } from '../../check/stages.ts';
 import { printable } from '../../check/text.ts';
 import { exitCodes, reasonOf } from '../../failure.ts';
+import { gradeSubmission } from '../../grade/grade-submission.ts';
+import { formatCsvHeader, formatCsvRow, type Grade, noteOf } from '../../grade/scores.ts';
+import { openSubmissions } from '../../grade/submissions.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseTimeoutOption } from '../../options.ts';
+import { refuseToOverwrite } from '../../output.ts';
 import { jobsOf } from '../../parallel/threads.ts';
 import { createProgressLine } from '../../terminal/progress.ts';
 
 interface Flags extends SharedFlags {
   readonly csv?: string;
   readonly reports?: string;
-  /** In milliseconds. */
-  readonly timeLimit?: number;
 }
 
 const defaultTimeLimitMs = 300_000;
 
+/** Excel needs a byte order mark to recognise UTF-8, but scripts would read the mark as part of the first column's name. */
+const excelAdvice = 'To see the accents in Excel, open the scores with Data > From Text/CSV, and choose "65001: Unicode (UTF-8)".';
+
 const examples = `
 Examples:
   npx lockstep grade bully submissions -- python3 bully.py > scores.csv
-  npx lockstep grade mutex submissions --csv scores.csv --reports feedback -- node mutex.mjs
+  npx lockstep grade mutex export.zip --csv scores.csv --reports feedback -- node mutex.mjs
+  npx lockstep grade bully export.zip --build "javac Bully.java" -- java Bully
 
 Lockstep is not a sandbox: every submission runs with your rights.
 docs/own-programs/grading.md shows how to grade in containers.
@@ -40,58 +45,36 @@ docs/own-programs/grading.md shows how to grade in containers.
 export function registerGrade(program: Command): void {
   const command = program
     .command('grade')
-    .description('check a folder of submissions, and write their scores as CSV')
+    .description('check a folder or a zip file of submissions, and write their scores as CSV')
     .usage('<assignment> <folder> [options] -- COMMAND...')
     .addHelpText('before', examples)
     .addArgument(new Argument('<assignment>', 'the task that the programs solve').choices(assignmentNames))
-    .argument('<folder>', 'has one subfolder for each submission')
-    .argument('<command...>', "the command that starts one node; it runs in the submission's folder")
+    .argument('<folder>', 'a folder or a zip file, such as an export of Moodle, Canvas or Gradescope')
+    .argument('<command...>', 'the command that starts one node; it runs in a copy of the submission')
     .option('--csv <file>', 'write the scores to this file after each submission (default: standard output)')
     .option('--reports <folder>', 'write a report for each student to this folder')
     .option('--time-limit <duration>', 'real time for one submission; unfinished stages get no point (default: 5min)', parseTimeoutOption);
   addSharedOptions(command, 'random').action(gradeAll);
 }
 
-async function gradeAll(name: AssignmentName, folder: string, words: readonly string[], flags: Flags): Promise<void> {
-  const { csv, reports, json = false, reveal = false, timeLimit = defaultTimeLimitMs } = flags;
+async function gradeAll(name: AssignmentName, path: string, words: readonly string[], flags: Flags): Promise<void> {
+  const { json = false, reveal = false, timeLimit = defaultTimeLimitMs } = flags;
   const assignment = assignments[name];
-  const { submissions, files } = listSubmissions(folder);
-  if (files.length > 0) console.error(printable(`These files are in no subfolder, so they are not graded: ${files.join(', ')}`));
+  const submitted = existsSync(path) ? realpathSync(path) : path;
+  const csv = flags.csv === undefined ? undefined : locateReportFile(flags.csv, submitted);
+  const reports = flags.reports === undefined ? undefined : locateReportFolder(flags.reports, submitted);
+  if (flags.csv !== undefined) refuseToOverwrite(path, flags.csv);
   const firstSeed = chooseSeed(flags.seed ?? 'random');
   const shrinks = reveal && reports !== undefined;
   const plan: CheckPlan = { assignment, stages: assignment.stages, firstSeed, seeds: flags.seeds, keepsGoing: true, shrinks };
-  const programOf = (submission: string) => programSettingsOf(words, flags, resolve(folder, submission));
+  const program = programSettingsOf(words, flags, path);
   const showProgress = createProgressLine(json);
   const interrupted = createInterruptSignal();
 
-  /** An error in one submission ends only the check of that submission. */
-  async function gradeOne(submission: string): Promise<Grade> {
-    let results = initialResults(plan);
-    const timedOut = AbortSignal.timeout(Math.ceil(timeLimit));
-    const stopReason = await runCheck(plan, programOf(submission), {
-      jobs: jobsOf(flags),
-      signal: AbortSignal.any([interrupted, timedOut]),
-      onProgress: (text) => showProgress(printable(`${submission}, ${text}`)),
-      onStage: (_, all) => {
-        results = all;
-      },
-    }).then(
-      (finished) => (finished === undefined && timedOut.aborted ? `the check reached its time limit of ${timeLimit / 1_000} s` : undefined),
-      (error: unknown) => {
-        if (isStartFailure(reasonOf(error))) return reasonOf(error);
-        console.error(printable(`The check of ${submission} broke off, so its score is not valid: ${reasonOf(error)}`));
-        process.exitCode = exitCodes.failed;
-        return `Lockstep failed: ${reasonOf(error)}`;
-      },
-    );
-    showProgress('');
-    return { submission, results, stopReason };
-  }
-
-  function writeReport(reportFolder: string, { submission, results, stopReason = '' }: Grade): void {
-    const replayCommandOf = reveal ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, programOf(submission)) : undefined;
+  function writeReport(reportFolder: string, { submission, stopReason = '', ...rest }: Grade): void {
+    const replayCommandOf = reveal ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program) : undefined;
     try {
-      writeReportFile(join(reportFolder, `${submission}.txt`), formatTextReport({ assignment: name, results, stopReason, replayCommandOf }));
+      writeReportFile(join(reportFolder, `${submission}.txt`), formatTextReport({ assignment: name, stopReason, replayCommandOf, ...rest }));
     } catch (error) {
       console.error(printable(reasonOf(error)));
       process.exitCode = exitCodes.failed;
@@ -107,22 +90,35 @@ async function gradeAll(name: AssignmentName, folder: string, words: readonly st
 
   // Only summaries are retained, to save memory: each failure in a full result holds the whole history of a run.
   const summaries: object[] = [];
-  let startFailures = 0;
-  addToTable(formatCsvHeader(plan.stages));
-  for (const submission of submissions) {
-    const grade = await gradeOne(submission);
-    if (interrupted.aborted) break;
-    const [score, maxScore, note] = [countPassed(grade.results), grade.results.length, noteOf(grade)];
-    addToTable(formatCsvRow(grade, firstSeed));
-    if (reports !== undefined) writeReport(reports, grade);
-    if (csv !== undefined && !json) console.log(printable(`${score}/${maxScore}  ${submission}  ${note}`.trimEnd()));
-    summaries.push({ submission, score, maxScore, note, stages: grade.results.map((result) => stageToJson(result)) });
-    if (isStartFailure(grade.stopReason ?? '')) startFailures += 1;
+  let hasStartedAny = false;
+  const { submissions, close } = await openSubmissions(path, [csv ?? [], reports ?? []].flat());
+  try {
+    addToTable(formatCsvHeader(plan.stages));
+    for (const each of submissions) {
+      const onProgress = (text: string): void => showProgress(printable(`${each.name}, ${text}`));
+      const grade = await gradeSubmission(each, plan, program, { jobs: jobsOf(flags), timeLimitMs: timeLimit, interrupted, onProgress });
+      showProgress('');
+      if (interrupted.aborted) break;
+      const { submission, results, outcome, buildOutput } = grade;
+      const [score, maxScore, note] = [countPassed(results), results.length, noteOf(grade)];
+      if (outcome === 'broke-off') {
+        console.error(printable(`The check of ${submission} broke off, so its score is not valid: ${grade.stopReason}`));
+        process.exitCode = exitCodes.failed;
+      }
+      addToTable(formatCsvRow(grade, firstSeed));
+      if (reports !== undefined) writeReport(reports, grade);
+      if (csv !== undefined && !json) console.log(printable(`${score}/${maxScore}  ${submission}  ${note}`.trimEnd()));
+      summaries.push({ submission, score, maxScore, note, stages: results.map((result) => stageToJson(result)), buildOutput });
+      hasStartedAny ||= outcome !== 'not-started';
+    }
+  } finally {
+    close();
   }
   if (interrupted.aborted) process.exitCode = exitCodes.interrupted;
-  else if (startFailures === submissions.length) {
+  else if (!hasStartedAny) {
     console.error("No submission could be started. Check the command, which runs in each submission's folder.");
     process.exitCode = exitCodes.usage;
   }
   if (json) console.log(JSON.stringify({ ok: !process.exitCode, assignment: name, firstSeed, submissions: summaries }));
+  else if (!isAscii(Buffer.from(table))) (csv === undefined ? console.error : console.log)(excelAdvice);
 }

@@ -1,11 +1,11 @@
 /** Reports for graders: their formats, what they keep secret, and text from a program that could break them. */
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, realpathSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { writeReportFile } from '../../../../../services/lab/check/report-file.ts';
+import { locateReportFile, writeReportFile } from '../../../../../services/lab/check/report-file.ts';
 import { formatGradescope, formatJunit, formatTextReport } from '../../../../../services/lab/check/reports.ts';
-import { formatCsvHeader, formatCsvRow, listSubmissions } from '../../../../../services/lab/check/submissions.ts';
+import { formatCsvHeader, formatCsvRow } from '../../../../../services/lab/grade/scores.ts';
 
 const stages = ['easy', 'hard', 'last'].map((name) => ({ name, description: `The ${name} stage.`, seeds: 5 }));
 const failure = {
@@ -27,7 +27,7 @@ const secret = { assignment: 'bully', results, stopReason: 'time is up', replayC
 const revealed = { ...secret, replayCommandOf: ({ trial }) => `check --seed ${trial.seed}` };
 
 function temporaryFolder() {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-reports-'));
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-reports-')));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }
@@ -67,27 +67,26 @@ test('a spreadsheet reads no cell of the scores as a formula', () => {
   expect(formatCsvRow({ submission: '=1+1', results, stopReason: '@a, "b"' }, 7)).toBe(`'=1+1,1,3,1,0,,7,"'@a, ""b"""\n`);
 });
 
-test('each visible subfolder is a submission', () => {
-  const folder = temporaryFolder();
-  expect(() => listSubmissions(folder)).toThrow('has no subfolders');
-  for (const name of ['zoe', 'Al Baker', '.git', '__MACOSX']) mkdirSync(join(folder, name));
-  writeFileSync(join(folder, 'late.py'), '');
-  symlinkSync('loop', join(folder, 'loop'));
-  expect(listSubmissions(folder)).toEqual({ submissions: ['Al Baker', 'zoe'], files: ['late.py', 'loop'] });
-});
-
 test.runIf(process.platform === 'linux')('a folder that cannot be created is an error', () => {
   expect(() => writeReportFile('/proc/missing/report', '')).toThrow('cannot be written');
 });
 
-test('a report replaces the target of a link, leaves no other file, and replaces no folder', () => {
+test('a report replaces the target of the user’s link, leaves no other file, and replaces no folder', () => {
   const folder = temporaryFolder();
   writeReportFile(join(folder, 'new', 'report'), 'old');
   symlinkSync('new/report', join(folder, 'link'));
-  writeReportFile(join(folder, 'link'), 'new');
+  writeReportFile(locateReportFile(join(folder, 'link'), join(folder, 'class')), 'new');
   expect([readlinkSync(join(folder, 'link')), readFileSync(join(folder, 'link'), 'utf8')]).toEqual(['new/report', 'new']);
   expect(readdirSync(join(folder, 'new'))).toEqual(['report']);
   expect(() => writeReportFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
+});
+
+test('a report is not written into a folder that has become a link', () => {
+  const [folder, other] = [temporaryFolder(), temporaryFolder()];
+  const path = locateReportFile(join(folder, 'feedback', 'new', 'report'), join(folder, 'class'));
+  symlinkSync(other, join(folder, 'feedback'));
+  expect(() => writeReportFile(path, '')).toThrow('feedback is a link');
+  expect(readdirSync(other)).toEqual([]);
 });
 
 test.skipIf(process.platform === 'win32')('a report keeps the mode of the old file, and a new one has the usual mode', () => {

@@ -1,0 +1,92 @@
+/** Checks one submission in a temporary copy, so that neither its build nor its program changes the original. */
+import { mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { formatStartFailure, isStartFailure } from '../../common/program/start-failure.ts';
+import type { BuildResult } from '../check/build.ts';
+import { describeTimeLimit, type Program } from '../check/options.ts';
+import { runCheck } from '../check/run-check.ts';
+import { type CheckPlan, initialResults } from '../check/stages.ts';
+import { printable } from '../check/text.ts';
+import { reasonOf } from '../failure.ts';
+import { copySubmission } from './copy.ts';
+import { findProgram, resolveOuterPaths } from './find-program.ts';
+import type { Grade } from './scores.ts';
+import type { Submission } from './submissions.ts';
+
+interface GradeOptions {
+  readonly jobs: number;
+  readonly timeLimitMs: number;
+  readonly interrupted: AbortSignal;
+  onProgress(text: string): void;
+}
+
+interface Ending {
+  /** `broke-off` is a failure of Lockstep or of the machine, and not of the submission. */
+  readonly outcome: 'checked' | 'not-started' | 'broke-off';
+  readonly stopReason: string | undefined;
+}
+
+/** Never rejects: an error in one submission ends only the check of that submission. */
+export async function gradeSubmission(submission: Submission, plan: CheckPlan, program: Program, options: GradeOptions): Promise<Grade & Ending> {
+  const { jobs, timeLimitMs, interrupted, onProgress } = options;
+  const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeLimitMs)]);
+  const timedOut: Ending = { outcome: 'checked', stopReason: describeTimeLimit(timeLimitMs) };
+  const remarks = [...submission.remarks];
+  let results = initialResults(plan);
+  let build: BuildResult | undefined;
+
+  async function check(root: string): Promise<Ending> {
+    mkdirSync(root);
+    const copy = await copySubmission(submission, root, signal);
+    remarks.push(...copy.remarks);
+    if (signal.aborted) return timedOut;
+    const found = findProgram(root, copy.files, program);
+    remarks.push(...found.remarks);
+    if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
+    const { folder } = submission;
+    const commands = folder !== undefined && {
+      command: resolveOuterPaths(program.command, folder),
+      ...(program.build !== undefined && { build: resolveOuterPaths(program.build, folder) }),
+    };
+    const hasFinished = await runCheck(
+      plan,
+      { ...program, ...commands, cwd: found.cwd },
+      { jobs, signal, onProgress, isCopy: true, onBuild: (result) => (build = result), onStage: (_, all) => (results = all) },
+    );
+    if (hasFinished) return { outcome: 'checked', stopReason: undefined };
+    return build?.problem === undefined ? timedOut : { outcome: 'not-started', stopReason: build.problem };
+  }
+
+  const ending = await inTemporaryFolder((parent) => check(join(parent, submission.name))).catch((error: unknown): Ending => {
+    const reason = reasonOf(error);
+    return isStartFailure(reason)
+      ? { outcome: 'not-started', stopReason: reason }
+      : { outcome: 'broke-off', stopReason: `Lockstep failed: ${reason}` };
+  });
+  return { submission: submission.name, results, remarks, ...(build !== undefined && { buildOutput: build.output }), ...ending };
+}
+
+async function inTemporaryFolder<Result>(use: (folder: string) => Promise<Result>): Promise<Result> {
+  let folder: string;
+  try {
+    folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-grade-')));
+  } catch (error) {
+    throw new Error(`no folder can be created in ${tmpdir()}: ${reasonOf(error)}. Set TMPDIR to a writable folder`);
+  }
+  function remove(): void {
+    try {
+      rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    } catch (error) {
+      console.error(printable(`${folder} cannot be removed: ${reasonOf(error)}`));
+    }
+  }
+  // A second Ctrl-C exits at once.
+  process.on('exit', remove);
+  try {
+    return await use(folder);
+  } finally {
+    process.off('exit', remove);
+    remove();
+  }
+}

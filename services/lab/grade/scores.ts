@@ -1,0 +1,40 @@
+/** The scores of the submissions as CSV. */
+import type { Stage } from '../../../shared/assignments/types.ts';
+import { textField } from '../../../shared/exports/csv.ts';
+import { countPassed, type StageResult } from '../check/stages.ts';
+import { printable } from '../check/text.ts';
+
+export interface Grade {
+  readonly submission: string;
+  readonly results: readonly StageResult[];
+  /** Why the check ended before its last stage. */
+  readonly stopReason: string | undefined;
+  readonly remarks?: readonly string[];
+  readonly buildOutput?: string;
+}
+
+/** The reason why the check stopped, or else the first failure. The remarks on the submission follow in brackets. */
+export function noteOf({ results, stopReason, remarks = [] }: Grade): string {
+  const failure = results.find((result) => result.failure !== undefined)?.failure;
+  const finding = stopReason ?? (failure && `${failure.trial.stage}, seed ${failure.trial.seed}: ${failure.invariant}: ${failure.message}`);
+  const about = remarks.join('; ');
+  return printable(finding === undefined ? about : about === '' ? finding : `${finding} (${about})`);
+}
+
+const stageCells = { passed: '1', failed: '0', 'not-run': '' } as const;
+const formatRow = (cells: readonly (string | number)[]): string => `${cells.map((cell) => textField(`${cell}`)).join()}\n`;
+
+export const formatCsvHeader = (stages: readonly Stage[]): string =>
+  formatRow(['submission', 'score', 'max_score', ...stages.map(({ name }) => name), 'first_seed', 'note']);
+
+export function formatCsvRow(grade: Grade, firstSeed: number): string {
+  const { submission, results } = grade;
+  return formatRow([
+    printable(submission),
+    countPassed(results),
+    results.length,
+    ...results.map(({ status }) => stageCells[status]),
+    firstSeed,
+    noteOf(grade),
+  ]);
+}
