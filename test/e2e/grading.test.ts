@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { assignments } from '../../shared/assignments/index.ts';
 import { createWorkspace, prototypeSource } from '../programs/workspace.ts';
+import { zip } from '../programs/zip.ts';
 
 /** It exits with 7 if it is confined as the page says. */
 const lookAround = `import os, socket, sys
@@ -17,8 +18,7 @@ test('the documented script grades in containers', () => {
   onTestFinished(() => void spawnSync('docker', ['rmi', image]));
   const { folder, read } = createWorkspace({
     'submissions/looks around/bully.py': lookAround,
-    'submissions/works/bully.py': prototypeSource('bully.py'),
-    'submissions/works/lockstep.py': prototypeSource('lockstep.py'),
+    'submissions/works/lab6.zip': zip({ 'src/bully.py': prototypeSource('bully.py') }),
   });
   const [, script] = /```sh\n(seed=.*?)```/s.exec(readFileSync('docs/own-programs/grading.md', 'utf8'));
   const shorter = script.replace('lockstep/python', image).replace('--jobs 2', '--jobs 2 --seeds 1');

@@ -74,7 +74,7 @@ async function readStartOutput(plan: SpawnPlan, workload: Workload, signal: Abor
   child.end();
   await child.exited;
   await guard.close();
-  return outcome !== undefined && 'reason' in outcome && outcome.output !== '' ? outcome.output : undefined;
+  return outcome !== undefined && 'reason' in outcome ? outcome.output : undefined;
 }
 
 /** The error of the first start explains each failure of a node that has never answered. */

@@ -69,6 +69,8 @@ export function findProgram(root: string, files: readonly string[], commands: Co
     remarks.unshift(isPattern ? `the program was found in ${folder}` : `${found} was used as ${wanted}`);
   if (unused.length > 0) remarks.push(`not used: ${formatNames(unused)}`);
   addLibrary(folder);
+  const beside = files.filter((path) => posix.dirname(path) === folder && !isLibrary(path) && (isPattern || path !== found));
+  remarks.push(...removeDownloadNumbers(root, beside));
   if (!isPattern) {
     const program = join(root, folder, posix.basename(wanted));
     if (isFolder(program)) return { problem: `${wanted} is a folder`, remarks };
@@ -102,6 +104,16 @@ function simplifyName(path: string): string {
       .replace(/(?:\(\d+\)|[ -]\d+|[ -]copy|[ -])+$/, '')
       .replaceAll(/[ -]/g, '_') + posix.extname(name)
   );
+}
+
+/** A browser names a second download `Node (1).java`. A compiler or an import needs the original name. Returns a remark for each change. */
+function removeDownloadNumbers(root: string, paths: readonly string[]): readonly string[] {
+  const versions = Map.groupBy(paths.filter(isSourceName), (path) => path.replace(/ ?\(\d+\)(?=\.\w+$)/, ''));
+  return [...versions].flatMap(([original, [path, other]]) => {
+    if (path === undefined || other !== undefined || existsSync(join(root, original))) return [];
+    renameSync(join(root, path), join(root, original));
+    return [`${path} was renamed to ${posix.basename(original)}`];
+  });
 }
 
 const isLibrary = (path: string): boolean => /^lockstep\.(?:py|mjs|d\.mts)$/.test(simplifyName(path));
