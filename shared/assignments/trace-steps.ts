@@ -5,7 +5,9 @@ import type { Violation } from './checks/check.ts';
 import type { TimedExchange } from './types.ts';
 
 const maxSteps = 24;
-/** A fault that comes less than this before the next one may not have been dealt with yet, so it belongs to the cause. */
+/** If fewer steps than this follow a long pause, the program hardly reacts, and the reason lies in the steps before the pause. */
+const minSteps = 6;
+/** The nodes deal with a fault within this time. So two faults that are closer belong together, and steps that are further apart do not. */
 const settlingTime = seconds(10);
 
 /** The violation's `since`. If that is the time of a fault, also the faults that led up to it. The earliest comes first. */
@@ -15,6 +17,15 @@ function causesOf({ timeline }: Scenario, since: number): readonly number[] {
   const earlier = times.filter((at) => at <= since);
   const first = earlier.findIndex((at, i) => at - (earlier[i + 1] ?? Number.NEGATIVE_INFINITY) >= settlingTime);
   return earlier.slice(0, first + 1).toReversed();
+}
+
+/** The steps before `from`, the latest first. An earlier election, which a long pause separates from the rest, is left out. */
+function earlierStepsOf(steps: readonly TimedExchange[], from: number): readonly TimedExchange[] {
+  const resumed = steps.findLastIndex(({ at }, i) => {
+    const previous = steps[i - 1]?.at ?? at;
+    return previous < from && at - previous >= settlingTime && steps.length - i >= minSteps;
+  });
+  return steps.filter(({ at }, i) => i >= resumed && at < from).toReversed();
 }
 
 /**
@@ -39,7 +50,7 @@ export function selectSteps(scenario: Scenario, steps: readonly TimedExchange[],
     [
       ...rank(recent.filter(({ node }) => nodes.includes(node))),
       ...rank(recent.filter(({ node }) => !nodes.includes(node))),
-      ...steps.filter(({ at }) => at < from).toReversed(),
+      ...earlierStepsOf(steps, from),
     ].slice(0, maxSteps),
   );
 }

@@ -22,12 +22,14 @@ test('a lock that asks nobody passes the first stage, and its failure is printed
   for (const name of ['scenario.yaml', 'history.jsonl']) expect(read(`failures/mutex-${second}/${name}`)).not.toContain('lock.sh');
 });
 
-test('a task that cannot be copied to a thread fails, and the pool goes on', async () => {
+test('a task or a result that cannot be copied between threads fails, and the pool goes on', async () => {
   const pool = createPool({ command: `read -r line; echo '{"step":0,"do":[]}'`, cwd: '.' }, 1);
   const trial = { assignment: 'mutex', stage: assignments.mutex.stages[0].name, seed: 1 };
   const nest = (depth) => ({ ...trial, extra: JSON.parse('['.repeat(depth) + ']'.repeat(depth)) });
   try {
     await expect(pool.play(nest(100_000))).rejects.toThrow();
+    // A result contains its trial. At this depth, Node can send the task but cannot read the result.
+    if (process.platform === 'linux' && process.arch === 'x64') await expect(pool.play(nest(2_500))).rejects.toThrow('lost between two threads');
     expect((await pool.play(trial)).invariant).toBe('program.protocol');
   } finally {
     await pool.close();

@@ -41,6 +41,18 @@ it.each([
   for (const [i, line] of trace.entries()) if (line.includes('crashes')) expect(trace[i + 1]).not.toContain('not shown');
 });
 
+it.each([
+  [3, false],
+  [1, true],
+])('if %d rounds of steps follow a long pause, showing the steps before it is %s', (rounds, isShown) => {
+  const wakes =
+    () =>
+    ({ type }) =>
+      type === 'init' ? Array.from({ length: rounds }, (_, i) => timer(`wake ${i}`, 15 + i)) : [];
+  const trace = failureOf([], wakes, { since: seconds(14) }).trace.join('\n');
+  expect([trace.includes(' init '), trace.includes('steps not shown')]).toEqual([isShown, !isShown]);
+});
+
 /** n1 asks n2 and n3 once, and they reply. */
 const asksAt =
   (at) =>
