@@ -12,8 +12,9 @@ import type { Failure, ProcessInput, TimedExchange, Trial } from './types.ts';
 /** If an error of the program ended the run early, that error is the violation. Nothing else is checked, because the history is incomplete. */
 export function findViolation(trial: Trial, played: ProgramRun): Violation | undefined {
   if (played.error !== undefined) return describeError(played.error, played.endedAt);
-  const violations = findStage(trial).checks.flatMap((check) => check(played) ?? []);
-  return violations.toSorted((a, b) => a.at - b.at)[0];
+  const { checks, algorithmChecks } = findStage(trial);
+  const violations = checks.flatMap((check) => check(played) ?? []);
+  return violations.toSorted((a, b) => a.at - b.at)[0] ?? algorithmChecks.flatMap((check) => check(played) ?? [])[0];
 }
 
 function describeError({ reason, position }: ProgramError, at: number): Violation {

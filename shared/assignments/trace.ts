@@ -3,7 +3,7 @@ import { pluralise } from '../checkers/plural.ts';
 import { describeLinkFault, describeNodeFault } from '../faults/descriptions.ts';
 import { isLinkFault } from '../faults/types.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../program/protocol.ts';
-import { isClusterRequest, type Run, type Scenario } from '../scenario/scenario.ts';
+import { isClusterRequest, isLateStart, type Run, type Scenario } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
 import type { Violation } from './checks/check.ts';
 import { endOf } from './checks/periods.ts';
@@ -107,6 +107,7 @@ function faultNotesOf({ timeline }: Scenario): readonly Note[] {
       ...(endOf(entry) > at ? [{ at: endOf(entry), text: end }] : []),
     ];
     if (isLinkFault(entry)) return withEnd(describeLinkFault(entry), `the fault that began at ${formatSeconds(at)} ends`);
+    if (isLateStart(entry)) return [{ at: endOf(entry), text: `${entry.node} starts` }];
     if (entry.verb !== 'kill') return [{ at, text: `${entry.node} ${describeNodeFault(entry)}` }];
     return withEnd(`${entry.node} crashes`, `${entry.node} restarts`);
   });

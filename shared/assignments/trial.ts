@@ -22,12 +22,17 @@ export function runTrial(trial: Trial, launch: Launch, options: TrialOptions = {
     return played;
   }
 
+  const rehearsals = new Map<Setup, ProgramRun>();
   const setup = stage.draw({
     random: stream(seed, 'stage', stage.name),
     cycle: <T>(cases: readonly T[]) => cases.at(seed % cases.length) as T,
-    rehearse: (rehearsed) => play(rehearsed).steps,
+    rehearse(rehearsed) {
+      const rehearsal = play(rehearsed);
+      rehearsals.set(rehearsed, rehearsal);
+      return rehearsal;
+    },
   });
-  let played = runs.find(({ error }) => error !== undefined) ?? play(setup);
+  let played = runs.find(({ error }) => error !== undefined) ?? rehearsals.get(setup) ?? play(setup);
   let violation = findViolation(trial, played);
   if ((violation !== undefined || trial.repeat === true) && played.steps.length > 0) {
     // The second run stops at the violation. So it skips a step that got no answer, and a program that hangs costs one time-out and not two.

@@ -65,6 +65,10 @@ export const withExpiries = (timeline: readonly TimelineEntry[]): readonly (Time
       : [entry],
   );
 
+/** If the members run a user's program, a node that is killed at time zero does not start until that fault ends. */
+export const isLateStart = (entry: TimelineEntry): entry is TimelineEntry & { readonly verb: 'kill'; readonly node: string; readonly at: 0 } =>
+  entry.verb === 'kill' && entry.at === 0 && entry.lasts !== undefined;
+
 export const isClusterRequest = <A extends Action>(action: A): action is Extract<A, ClusterRequest> =>
   ['elect', 'enter', 'commit', 'switch', 'scramble'].includes(action.verb);
 

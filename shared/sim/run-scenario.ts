@@ -2,12 +2,14 @@
 import { isLinkFault, mapFaultNodes, rulesOfFault } from '../faults/types.ts';
 import type { HistoryEvent } from '../history.ts';
 import { type Node, type NodeConfig, node } from '../node.ts';
+import { workloadOf } from '../program/member.ts';
 import type { NodeId, Protocol } from '../protocol.ts';
 import {
   baseLinkRulesOf,
   configOf,
   type Expiry,
   isClusterRequest,
+  isLateStart,
   type Run,
   type Scenario,
   type TimelineEntry,
@@ -36,9 +38,10 @@ type SimulatorOptions = Pick<SimulatorSetup, 'seed' | 'vectors' | 'intervene' | 
 /** Creates the simulator for a scenario, with its timeline scheduled. */
 export function createScenarioSimulator(scenario: Scenario, { mutate = (p) => p, protocolOf = node, ...setup }: SimulatorOptions): Simulator {
   const idOf = createIdLookup(scenario);
+  const late = workloadOf(scenario) === undefined ? [] : scenario.timeline.filter(isLateStart).map((entry) => entry.node);
   const sim = new Simulator({
     ...setup,
-    processes: scenario.nodes.map((n) => ({ ...n, protocol: mutate(protocolOf(configOf(scenario, n.role))) })),
+    processes: scenario.nodes.map((n) => ({ ...n, down: late.includes(n.name), protocol: mutate(protocolOf(configOf(scenario, n.role))) })),
     rules: [...(scenario.links ?? []).flatMap((link) => rulesOfFault(mapFaultNodes(link, idOf))), ...baseLinkRulesOf(scenario)],
   });
   for (const entry of withExpiries(scenario.timeline)) sim.at(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));

@@ -32,7 +32,7 @@ const lockBugs: readonly Row[] = [
     'mutex.exclusion',
     ['self.asked, self.state, self.missing = self.time,', 'self.asked, self.state, self.missing = self.clock,'],
   ],
-  ['enters after the first reply', 'mutex.exclusion', ['if not self.missing:', 'if True:']],
+  ['enters after the first reply', 'mutex.permission', ['if not self.missing:', 'if True:']],
   ['never answers deferred requests', 'mutex.progress', ['for peer in self.deferred:', 'for peer in []:']],
   ['remembers only one deferred request', 'mutex.progress', ['self.deferred.append(peer)', 'self.deferred = [peer]']],
   ['waits for a reply from itself', 'mutex.progress', ['"wanted", set(self.peers)', '"wanted", set(self.nodes)']],
@@ -76,7 +76,7 @@ export const bugs: readonly Bug[] = [
     ['tells nobody that it has won', 'election.agreement', ['self.broadcast("coordinator")', 'pass']],
     [
       'holds no election on recovery',
-      'election.agreement',
+      'election.causality',
       ['None, False\n        self.on_elect()', 'max(self.nodes), False\n        self.follow(self.leader)'],
     ],
     ['ignores OK', 'election.highest', ['self.cancel_timer("no ok")\n                self.set_timer("no coordinator", 0.4)', 'pass']],
@@ -127,7 +127,7 @@ export const bugs: readonly Bug[] = [
     ],
     ['starts again before a round can end', 'program.cost', ['"lost", 1', '"lost", 0.005']],
   ]),
-  ...bugsOf('ring', 'bully.py', [['is a Bully election', 'ring.neighbours']]),
+  ...bugsOf('ring', 'bully.py', [['is a Bully election', 'ring.round']]),
   ...bugsOf('election', 'bully.py', [
     ['tells nobody that it has won', 'election.agreement', ['self.broadcast("coordinator")', 'pass']],
     ['always follows the first node', 'election.agreement', ['self.follow(leader)', 'self.follow(self.nodes[0])']],

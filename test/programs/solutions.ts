@@ -16,7 +16,7 @@ const library = fileURLToPath(new URL('../../services/starter/python', import.me
 export const python = planSpawn(['python3'], cwd, process.env).file;
 
 /** Python prefers a module beside the script, so the prototype's programs use their own library. */
-const toSolution = (name: string): Solution => ({
+export const toSolution = (name: string): Solution => ({
   name,
   command: name.endsWith('.py') ? ['env', `PYTHONPATH=${library}`, python, name] : [process.execPath, name],
   cwd,

@@ -5,12 +5,16 @@
 import { seconds } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
-import { type Check, type Observed, sendsOf, type Violation } from './check.ts';
+import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
+import { type Check, type Observed, type Send, sendsOf, type Violation } from './check.ts';
 import { type QuietPeriod, quietPeriodsOf } from './periods.ts';
 import { explainRunningTimer } from './timers.ts';
 
 /** The time that an election may take, including the detection of a crash. */
 export const electionTime = seconds(10);
+
+/** The elections that a check reads: the one after the start, or those after faults. */
+export type Elections = 'first' | 'later';
 
 interface Choice {
   readonly at: number;
@@ -33,7 +37,7 @@ function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
  * The periods that are long enough for an election. Without a failure detector, nodes cannot react to a crash until a node is asked to start an
  * election.
  */
-function electionPeriodsOf({ run }: Observed): readonly QuietPeriod[] {
+export function electionPeriodsOf({ run }: Observed): readonly QuietPeriod[] {
   const hasDetector = run.scenario.election?.begins !== 'when-told';
   return quietPeriodsOf(run).filter(({ from, until, isStartOrElect }) => from + electionTime < until && (hasDetector || isStartOrElect));
 }
@@ -103,47 +107,92 @@ export const checkAgreement =
  * Checks that no node wins while a higher node is running. A node that has just restarted does not count, because the others may not know yet that it
  * is back.
  */
-export const checkNoEarlyWinner: Check = ({ run, steps }) => {
-  const periods = quietPeriodsOf(run);
-  for (const { at, node, leader } of choicesOf(steps)) {
-    const period = periods.find(({ from, until }) => from <= at && at < until);
-    if (leader !== node || period === undefined) continue;
-    const [higher] = [...period.running].findLast(([id, started]) => id > node && (started === 0 || started + electionTime <= at)) ?? [];
-    if (higher === undefined) continue;
-    return {
-      invariant: 'election.highest',
-      message: `${nameOf(node)} made itself the leader while ${nameOf(higher)}, which has a higher id, was running.`,
-      hint: 'A node may win only when it knows that no higher node is running. A message and its answer take up to 30 ms together.',
-      at,
-      since: period.from,
-      nodes: [node, higher],
-    };
-  }
-  return undefined;
-};
+export const checkNoEarlyWinner =
+  (which: Elections): Check =>
+  ({ run, steps }) => {
+    const periods = quietPeriodsOf(run).filter(({ from }) => (from === 0) === (which === 'first'));
+    for (const { at, node, leader } of choicesOf(steps)) {
+      const period = periods.find(({ from, until }) => from <= at && at < until);
+      if (leader !== node || period === undefined) continue;
+      const [higher] = [...period.running].findLast(([id, started]) => id > node && (started === 0 || started + electionTime <= at)) ?? [];
+      if (higher === undefined) continue;
+      return {
+        invariant: 'election.highest',
+        message: `${nameOf(node)} made itself the leader while ${nameOf(higher)}, which has a higher id, was running.`,
+        hint: 'A node may win only when it knows that no higher node is running. A message and its answer take up to 30 ms together.',
+        at,
+        since: period.from,
+        nodes: [node, higher],
+      };
+    }
+    return undefined;
+  };
+
+interface Message extends Send {
+  readonly departure: CausalStep;
+  readonly arrival: CausalStep;
+}
+
+/** The messages that reached another node, in the order in which they were sent. */
+const messagesOf = (observed: Observed): readonly Message[] =>
+  causalStepsOf(observed)
+    .flatMap((arrival) => {
+      const { node: to, input, trigger: departure } = arrival;
+      if (input.type !== 'message' || input.peer === to || departure === undefined) return [];
+      return [{ at: departure.at, from: input.peer, to, type: input.message.type, departure, arrival }];
+    })
+    .toSorted((a, b) => a.departure.index - b.departure.index);
+
+const namesLeader = ({ actions }: CausalStep): boolean => actions.some(({ type }) => type === 'leader');
+const receiversOf = ({ node, actions }: CausalStep): readonly number[] =>
+  actions.flatMap((action) => (action.type === 'send' && action.to !== node ? [action.to] : []));
 
 /**
- * Checks that the messages stop after an election. Messages to and from the leader are allowed, because a program may have its own way to detect a
- * crash of the leader.
+ * Whether a step receives a ping or its answer. A program may detect crashes with its own pings, which are no part of an election. A ping is sent on a
+ * timer, and its receiver at most answers it.
  */
-export const checkTermination: Check = (observed) => {
-  const sends = sendsOf(observed.steps);
-  for (const period of electionPeriodsOf(observed)) {
-    const leader = highestOf(period);
-    const late = sends.find(
-      ({ at, from, to }) => at >= period.from + electionTime && at < period.until && from !== leader && to < leader && period.running.has(to),
-    );
-    if (late === undefined) continue;
-    return {
+function isPing(arrival: CausalStep): boolean {
+  if (arrival.trigger === undefined || namesLeader(arrival)) return false;
+  const departure = traceBack(arrival.trigger, ({ input }) => input.type === 'undelivered');
+  const receivers = receiversOf(arrival);
+  if (senderOf(departure) === arrival.node) return receivers.length === 0 && isPing(departure);
+  return senderOf(departure) === undefined && departure.input.type === 'timer' && receivers.every((to) => to === senderOf(arrival));
+}
+
+function findEndlessElection(observed: Observed, period: QuietPeriod): Violation | undefined {
+  const leader = highestOf(period);
+  const isLate = ({ at }: { readonly at: number }): boolean => at >= period.from + electionTime && at < period.until;
+  // A repeated Bully election can look like pings, but it makes the leader win again.
+  const winsAgain = causalStepsOf(observed).some((step) => {
+    if (step.node !== leader || !isLate(step) || !namesLeader(step)) return false;
+    return isLate(traceBack(step, (each) => isLate(each) && senderOf(each) === undefined));
+  });
+  const late = messagesOf(observed).find(
+    (message) =>
+      isLate(message) && message.from !== leader && message.to < leader && (winsAgain || namesLeader(message.departure) || !isPing(message.arrival)),
+  );
+  return (
+    late && {
       invariant: 'election.termination',
       message: `The election does not end: ${describeTime(late.at, period)}, ${nameOf(late.from)} still sends ${JSON.stringify(late.type)} to ${nameOf(late.to)}.`,
       hint: 'Look for a message that no node stops, or a timer that stays set after the election.',
       at: late.at,
       since: period.from,
       nodes: [...period.running.keys()],
-    };
-  }
-  return undefined;
+    }
+  );
+}
+
+/** Checks that the messages stop after an election. Pings are allowed, and so are all messages to and from the leader. */
+export const checkTermination: Check = (observed) =>
+  electionPeriodsOf(observed)
+    .map((period) => findEndlessElection(observed, period))
+    .find((violation) => violation !== undefined);
+
+/** If already the first election does not end, the mistake is not about the stage's faults, and other stages report it. */
+export const checkTerminationAfterFaults: Check = (observed) => {
+  const violation = checkTermination(observed);
+  return violation?.since === 0 ? undefined : violation;
 };
 
 export const checkAnnouncement: Check = (observed) => {
@@ -170,12 +219,13 @@ export const checkAnnouncement: Check = (observed) => {
 
 /**
  * Checks that messages go only to neighbours on the ring. Both directions are allowed: the ring may run either way, and a node may acknowledge a
- * message.
+ * message. Any node may ping the leader.
  */
 export const checkNeighbours: Check = (observed) => {
-  const sends = sendsOf(observed.steps);
+  const messages = messagesOf(observed);
   for (const period of electionPeriodsOf(observed)) {
     const ring = [...period.running.keys()];
+    const sends = messages.filter(({ from, to, arrival }) => !(isPing(arrival) && [from, to].includes(highestOf(period))));
     const isShortcut = (from: number, to: number): boolean =>
       ring.includes(to) && ![1, ring.length - 1].includes(Math.abs(ring.indexOf(from) - ring.indexOf(to)));
     const send = sends.find(({ at, from, to }) => at >= period.from && at < period.until && isShortcut(from, to));
@@ -196,7 +246,7 @@ export const checkNeighbours: Check = (observed) => {
 export const checkRingCost: Check = (observed) => {
   const { length } = observed.run.scenario.nodes;
   const limit = 2 * length * (length + 1);
-  const sends = sendsOf(observed.steps);
+  const sends = messagesOf(observed).filter(({ arrival }) => !isPing(arrival));
   for (const period of electionPeriodsOf(observed).filter(({ from }) => from > 0)) {
     const counted = sends.filter(({ at, to }) => at >= period.from && at < period.until && period.running.has(to));
     const surplus = counted[limit];

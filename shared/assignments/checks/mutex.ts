@@ -95,30 +95,6 @@ export const checkProgress: Check = ({ run, steps }) => {
   return undefined;
 };
 
-/**
- * Checks that a node enters only with the permission of the others. A node may reuse a peer's permission until that peer asks for it back, as in the
- * variant of Carvalho and Roucairol.
- */
-export const checkPermission: Check = ({ run, steps }) => {
-  const lastEntries = new Map<number, number>();
-  for (const { node, requested, entered } of entriesOf(run)) {
-    const hasPermission = (peer: number, since: number): boolean =>
-      steps.some(({ at, node: to, input }) => to === node && at > since && at <= entered && input.type === 'message' && input.peer === peer);
-    const [peer] = [...lastEntries].find(([other, since]) => other !== node && !hasPermission(other, since)) ?? [];
-    lastEntries.set(node, entered);
-    if (peer === undefined) continue;
-    return {
-      invariant: 'mutex.permission',
-      message: `${nameOf(node)} entered the critical section without the permission of ${nameOf(peer)}.`,
-      hint: 'In the algorithm of Ricart and Agrawala, a node asks every other node, and waits for all replies.',
-      at: entered,
-      since: requested,
-      nodes: [node, peer],
-    };
-  }
-  return undefined;
-};
-
 export const checkEntryCost: Check = ({ run, steps }) => {
   const { nodes } = run.scenario;
   const perRequest = 2 * (nodes.length - 1);

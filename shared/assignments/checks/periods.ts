@@ -1,6 +1,6 @@
 /** Divides a run into quiet periods, in which no fault starts or ends and the links work. */
 import { isLinkFault } from '../../faults/types.ts';
-import type { Run, TimelineEntry } from '../../scenario/scenario.ts';
+import { isLateStart, type Run, type TimelineEntry } from '../../scenario/scenario.ts';
 
 export interface QuietPeriod {
   readonly from: number;
@@ -29,6 +29,7 @@ export function quietPeriodsOf({ scenario: { timeline, span }, history }: Run): 
 
 function edgesOf(entry: TimelineEntry): readonly (Pick<QuietPeriod, 'cause' | 'isStartOrElect'> & { readonly at: number })[] {
   if (entry.verb === 'elect') return [{ at: entry.at, cause: `${entry.node} was asked to start an election`, isStartOrElect: true }];
+  if (isLateStart(entry)) return [{ at: endOf(entry), cause: `${entry.node} started`, isStartOrElect: true }];
   const [start, end] = entry.verb === 'kill' ? [`${entry.node} crashed`, `${entry.node} restarted`] : ['a fault began', 'the fault ended'];
   const first = { at: entry.at, cause: start, isStartOrElect: false };
   return endOf(entry) > entry.at ? [first, { ...first, at: endOf(entry), cause: end }] : [first];

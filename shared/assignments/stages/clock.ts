@@ -1,20 +1,21 @@
 /** The stages of the clock assignments. */
 
 import { uniformDelay } from '../../faults/delay.ts';
-import { pick, type Random, randomInteger } from '../../random.ts';
-import type { ScenarioNode } from '../../scenario/scenario.ts';
+import { type Random, randomInteger } from '../../random.ts';
+import type { ScenarioNode, TimelineEntry } from '../../scenario/scenario.ts';
 import { microseconds, milliseconds, none, seconds, sum } from '../../time.ts';
 import { type ClockTarget, checkBound, checkPrecision, checkValidity, convergenceTime } from '../checks/clock.ts';
-import { crash, createNode, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
+import { checkRoundTrip } from '../checks/clock-algorithm.ts';
+import { crash, createNode, type DrawContext, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /**
  * The offsets are evenly spaced, so that their mean is also their median and their trimmed mean. The leader has the highest or the lowest offset, so
- * that following the leader differs from averaging. All offsets are far from zero. Otherwise a program could use `now` (the time since its node
- * started) as a perfect clock, because the nodes start together.
+ * that following the leader differs from averaging. Any three consecutive seeds move clocks in both directions. All offsets are far from zero.
+ * Otherwise a program could use `now` (the time since its node started) as a perfect clock.
  */
-function drawClocks(random: Random, count: number, drift = 0): readonly ScenarioNode[] {
+function drawClocks({ random, cycle }: DrawContext, count: number, drift = 0): readonly ScenarioNode[] {
   const leaderOffset = drawTime(random, 10, 60);
-  const gap = (pick(random, [-1, 1]) * drawTime(random, 0.3, 0.4)) / (count - 1);
+  const gap = (cycle([-1, -1, 1, 1]) * drawTime(random, 0.3, 0.4)) / (count - 1);
   const ranks = [
     ...shuffle(
       random,
@@ -22,9 +23,12 @@ function drawClocks(random: Random, count: number, drift = 0): readonly Scenario
     ),
     0,
   ];
-  const leaderDrift = pick(random, [-drift, drift]);
+  const leaderDrift = cycle([-drift, drift]);
   return ranks.map((rank, i) => createNode(i + 1, microseconds(leaderOffset + rank * gap), leaderDrift - (2 * leaderDrift * rank) / (count - 1)));
 }
+
+/** The node starts after the others, so `now` is not a common clock that would give away the delay of a message. */
+const startLate = (random: Random, id: number): TimelineEntry => crash(id, none, drawTime(random, 0.05, 0.2));
 
 const fastLinks = uniformDelay(milliseconds(1), milliseconds(3));
 /** On these links, the error of a clock reading is at most 2 ms if the program allows for the delay, and at least 20 ms if it does not. */
@@ -37,49 +41,62 @@ const checkedTime = seconds(5);
 /** Without an election, the highest node leads for the whole run. */
 const base = { clock: 'program', delay: fastLinks, timeline: [], span: sum(convergenceTime, checkedTime) } as const;
 
-function drawCrashes(random: Random, isLeaderDown: boolean): Setup {
+function drawCrashes(context: DrawContext, isLeaderDown: boolean): Setup {
+  const { random } = context;
   const first = sum(base.span, drawTime(random, 0, 2));
   const second = sum(first, base.span);
   const downTime = drawTime(random, 0.2, 3);
   // A restart loses the node's corrections, so a program that has stopped working is noticed at once.
-  const timeline = [crash(isLeaderDown ? 4 : 3, first), crash(randomInteger(random, 1, 2), second, downTime)];
-  return { ...base, nodes: drawClocks(random, 4), election: {}, timeline, span: sum(second, downTime, base.span) };
+  const timeline = [startLate(random, 4), crash(isLeaderDown ? 4 : 3, first), crash(randomInteger(random, 1, 2), second, downTime)];
+  return { ...base, nodes: drawClocks(context, 4), election: {}, timeline, span: sum(second, downTime, base.span) };
 }
 
 export function clockStages(target: ClockTarget): readonly StagePlan[] {
   const checks = [checkBound, checkPrecision, checkValidity(target)];
   // After a fault, the common time depends on which clocks took part.
   const checksWithFaults = [checkBound, checkPrecision, checkValidity('range')];
+  const algorithmChecks = target === 'range' ? [] : [checkRoundTrip];
   return [
     {
       name: 'offsets',
       description: 'The clocks start up to 0.4 s apart, and a message takes 1 to 3 ms.',
       seeds: 4,
       checks,
-      draw: ({ random, cycle }) => ({ ...base, nodes: drawClocks(random, cycle([4, 3])) }),
+      algorithmChecks,
+      draw: (context) => ({ ...base, nodes: drawClocks(context, context.cycle([4, 3])) }),
     },
     {
       name: 'slow-links',
       description: 'A message takes 20 to 24 ms, so a clock reading is old when it arrives.',
       seeds: 4,
       checks,
-      draw: ({ random, cycle }) => ({ ...base, nodes: drawClocks(random, cycle([5, 3])), delay: slowLinks }),
+      algorithmChecks,
+      draw(context) {
+        const count = context.cycle([5, 3]);
+        // The late node is one that sends the requests, so that no request is lost: a client of Cristian's algorithm, or else the leader.
+        const timeline = [startLate(context.random, target === 'leader' ? 1 : count)];
+        return { ...base, nodes: drawClocks(context, count), delay: slowLinks, timeline };
+      },
     },
     {
       name: 'drift',
       description: 'The clocks run up to 100 ppm fast or slow for 85 s, so one correction is not enough.',
       seeds: 3,
       checks,
-      draw: ({ random }) => ({ ...base, nodes: drawClocks(random, 3, maxDrift), span: sum(convergenceTime, driftTime) }),
+      algorithmChecks,
+      draw: (context) => ({ ...base, nodes: drawClocks(context, 3, maxDrift), span: sum(convergenceTime, driftTime) }),
     },
     {
       name: 'lost-messages',
       description: 'The clocks drift, and all messages are lost for 12 s.',
       seeds: 3,
       checks: checksWithFaults,
-      draw({ random, cycle }) {
+      algorithmChecks,
+      draw(context) {
+        const { random, cycle } = context;
         const outage = { at: cycle([drawTime(random, 2, 6), none]), verb: 'lose', links: {}, probability: 1, lasts: seconds(12) } as const;
-        return { ...base, nodes: drawClocks(random, 3, maxDrift), timeline: [outage], span: sum(outage.at, outage.lasts, driftTime) };
+        const timeline = outage.at > 0 ? [startLate(random, 3), outage] : [outage];
+        return { ...base, nodes: drawClocks(context, 3, maxDrift), timeline, span: sum(outage.at, outage.lasts, driftTime) };
       },
     },
     {
@@ -87,7 +104,8 @@ export function clockStages(target: ClockTarget): readonly StagePlan[] {
       description: 'The leader or another node crashes. Later a node restarts, and has lost its corrections.',
       seeds: 4,
       checks: checksWithFaults,
-      draw: ({ random, cycle }) => drawCrashes(random, cycle([false, true])),
+      algorithmChecks,
+      draw: (context) => drawCrashes(context, context.cycle([false, true])),
     },
   ];
 }

@@ -15,8 +15,11 @@ import {
   checkNoEarlyWinner,
   checkRingCost,
   checkTermination,
+  checkTerminationAfterFaults,
+  type Elections,
   electionTime,
 } from '../checks/election.ts';
+import { checkDecisions, checkRound, checkWinnerIsHeard, checkWinnerTells } from '../checks/election-algorithm.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
 import { crash, type DrawContext, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
@@ -25,11 +28,17 @@ import { crash, type DrawContext, drawNodes, drawTime, idleClock, idsUpTo, type 
 const quietTime = sum(electionTime, seconds(3));
 const afterQuietTime = (random: Random, last: Duration = none): Duration => sum(last, quietTime, drawTime(random, 0, 1));
 
-/** Each sender has its own constant delay. That varies the order of arrivals, and no message overtakes another on a link. */
-function drawCluster(random: Random, count: number, begins: 'by-itself' | 'when-told' = 'by-itself'): Setup {
-  const drawDelay = () => constantDelay(milliseconds(randomInteger(random, 5, 15)));
+/**
+ * Each sender has its own constant delay. That varies the order of arrivals, and no message overtakes another on a link. One message of the node
+ * `slow` takes longer than two messages of the others.
+ */
+function drawCluster(random: Random, count: number, begins: 'by-itself' | 'when-told' = 'by-itself', slow?: number): Setup {
+  const drawDelay = (id?: number) => {
+    const [least, most] = slow === undefined ? [5, 15] : id === slow ? [15, 15] : [5, 7];
+    return constantDelay(milliseconds(randomInteger(random, least, most)));
+  };
   const nodes = drawNodes(random, count);
-  const links = nodes.map(({ name }) => ({ verb: 'delay', links: { from: [name] }, delay: drawDelay() }) as const);
+  const links = nodes.map(({ id, name }) => ({ verb: 'delay', links: { from: [name] }, delay: drawDelay(id) }) as const);
   return { ...idleClock, nodes, election: { algorithm: 'program', begins }, delay: drawDelay(), links, timeline: [], span: quietTime };
 }
 
@@ -46,7 +55,7 @@ const highestNode: FindLeader = (_, { nodes }) => nodes.length;
 const rehearsedLeader: FindLeader = (context, cluster) =>
   context
     .rehearse(cluster)
-    .flatMap(({ actions }) => actions)
+    .steps.flatMap(({ actions }) => actions)
     .findLast((action) => action.type === 'leader')?.id ?? highestNode(context, cluster);
 
 const othersOf = ({ nodes }: Setup, ...ids: readonly number[]): readonly number[] => idsUpTo(nodes.length).filter((id) => !ids.includes(id));
@@ -66,8 +75,8 @@ function drawOneNotices(context: DrawContext, findLeader: FindLeader, second: Ra
   return withFaults(cluster, [...down.map((id) => crash(id, at)), elect]);
 }
 
-function drawLeaderDies(context: DrawContext, findLeader: FindLeader, count: number): Setup {
-  const cluster = drawCluster(context.random, count);
+function drawLeaderDies(context: DrawContext, findLeader: FindLeader, count: number, slow?: number): Setup {
+  const cluster = drawCluster(context.random, count, 'by-itself', slow);
   return withFaults(cluster, [crash(findLeader(context, cluster), afterQuietTime(context.random))]);
 }
 
@@ -91,81 +100,96 @@ function drawRestarts(context: DrawContext, findLeader: FindLeader): Setup {
 
 /**
  * The leader crashes. Its successor then crashes just after sending a message, because a crash at a random time almost never happens during the
- * election.
+ * election. Every second seed aims at the worst moment: the successor has answered the lower nodes, and has not yet announced its victory. Its
+ * messages are slow in those runs, so that the lower nodes notice the first crash and challenge it before it can win.
  */
 function drawSuccessorDies(context: DrawContext): Setup {
   const { random, cycle, rehearse } = context;
-  const first = drawLeaderDies(context, highestNode, cycle([4, 3, 5]));
+  const [successor, isWorstMoment] = [cycle([3, 2, 4]), cycle([false, true])];
+  const first = drawLeaderDies(context, highestNode, successor + 1, isWorstMoment ? successor : undefined);
   const died = minus(first.span, quietTime);
-  const successor = first.nodes.length - 1;
-  const steps = rehearse(first).filter(({ at, node }) => at > died && node === successor);
+  const steps = rehearse(first).steps.filter(({ at, node }) => at > died && node === successor);
   const victory = steps.find(({ actions }) => actions.some((action) => action.type === 'leader' && action.id === successor));
   const sends = steps.filter(({ at, actions }) => at <= (victory?.at ?? at) && actions.some(({ type }) => type === 'send'));
-  const step = cycle([false, true]) ? (sends.findLast((send) => send !== victory) ?? victory) : pick(random, sends);
+  const step = isWorstMoment ? (sends.findLast((send) => send !== victory) ?? victory) : pick(random, sends);
   return step === undefined ? first : withFaults(first, [...first.timeline, crash(successor, microseconds(step.at + 1))]);
 }
 
-function commonStages(findLeader: FindLeader, checks: readonly Check[]): readonly StagePlan[] {
+/** A stage with faults checks only the agreement of the first election. So a mistake at the start costs only the stage `start`. */
+type Rules = (which: Elections) => Pick<StagePlan, 'checks' | 'algorithmChecks'>;
+
+function commonStages(findLeader: FindLeader, rules: Rules): readonly StagePlan[] {
   return [
     {
       name: 'start',
       description: 'All nodes start together, and must agree on a leader.',
       seeds: 3,
-      checks,
+      ...rules('first'),
       draw: ({ random, cycle }) => drawCluster(random, cycle([5, 3, 4])),
     },
     {
       name: 'one-notices',
       description: 'The leader crashes, and sometimes a second node. There is no failure detector: one node is asked to start an election.',
       seeds: 6,
-      checks,
+      ...rules('later'),
       draw: (context) => drawOneNotices(context, findLeader, context.cycle(['middle', 'none', 'highest']), context.cycle(['highest', 'lowest'])),
     },
     {
       name: 'leader-dies',
       description: 'The leader crashes, and the failure detector tells every node.',
       seeds: 3,
-      checks,
+      ...rules('later'),
       draw: (context) => drawLeaderDies(context, findLeader, context.cycle([5, 3, 4])),
     },
     {
       name: 'restarts',
       description: 'The leader and another node crash and restart, one after the other.',
       seeds: 6,
-      checks,
+      ...rules('later'),
       draw: (context) => drawRestarts(context, findLeader),
     },
   ];
 }
 
-const highestWins = [checkAgreement('highest'), checkNoEarlyWinner, checkTermination];
+const highestWins =
+  (checkAlgorithm: (which: Elections) => Check): Rules =>
+  (which) => ({
+    checks: [checkAgreement('highest'), checkNoEarlyWinner(which), which === 'first' ? checkTermination : checkTerminationAfterFaults],
+    algorithmChecks: [checkWinnerIsHeard(which), checkDecisions(which), checkAlgorithm(which)],
+  });
+const bullyRules = highestWins(checkWinnerTells);
+const ringRules = highestWins(checkRound);
 
-const messagesStage = (description: string, checks: readonly Check[]): StagePlan => ({
+const messagesStage = (description: string, rules: Rules, checks: readonly Check[]): StagePlan => ({
   name: 'messages',
   description,
   seeds: 2,
-  checks: [...highestWins, ...checks],
+  ...rules('later'),
+  checks: [checkAgreement('highest'), checkNoEarlyWinner('later'), checkTermination, ...checks],
   draw: (context) => drawOneNotices(context, highestNode, 'none', context.cycle(['middle', 'lowest'])),
 });
 
 export const bullyStages: readonly StagePlan[] = [
-  ...commonStages(highestNode, highestWins),
-  messagesStage('One node starts an election, and the winner itself must tell every node.', [checkAnnouncement]),
+  ...commonStages(highestNode, bullyRules),
+  messagesStage('One node starts an election, and the winner itself must tell every node.', bullyRules, [checkAnnouncement]),
   {
     name: 'successor-dies',
     description: 'The leader crashes, and the next highest node crashes during the election.',
     seeds: 6,
-    checks: highestWins,
+    ...bullyRules('later'),
     draw: drawSuccessorDies,
   },
 ];
 
 export const ringStages: readonly StagePlan[] = [
-  ...commonStages(highestNode, highestWins),
-  messagesStage('One node starts an election. Messages must go round the ring, and there may be at most 2n(n + 1).', [
+  ...commonStages(highestNode, ringRules),
+  messagesStage('One node starts an election. Messages must go round the ring, and there may be at most 2n(n + 1).', ringRules, [
     checkNeighbours,
     checkRingCost,
   ]),
 ];
 
-export const electionStages: readonly StagePlan[] = commonStages(rehearsedLeader, [checkAgreement('any')]);
+export const electionStages: readonly StagePlan[] = commonStages(rehearsedLeader, (which) => ({
+  checks: [checkAgreement('any')],
+  algorithmChecks: [checkWinnerIsHeard(which)],
+}));

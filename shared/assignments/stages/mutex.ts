@@ -6,10 +6,12 @@ import { constantDelay, uniformDelay } from '../../faults/delay.ts';
 import { pick, type Random } from '../../random.ts';
 import type { TimelineEntry } from '../../scenario/scenario.ts';
 import { type Duration, microseconds, milliseconds, seconds, sum } from '../../time.ts';
-import { checkEntryCost, checkExclusion, checkPermission, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
+import type { Check } from '../checks/check.ts';
+import { checkEntryCost, checkExclusion, checkProgress, recoveryTime, waitLimit } from '../checks/mutex.ts';
+import { checkDeferral, checkHandover, checkNoCoordinator, checkPermission, findTimedEntry } from '../checks/mutex-algorithm.ts';
 import { endOf } from '../checks/periods.ts';
 import { nameOf } from '../text.ts';
-import { crash, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
+import { crash, type DrawContext, drawNodes, drawTime, idleClock, idsUpTo, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /** The time that a node stays in the critical section, in milliseconds. A long stay leaves time for a fault. */
 const stays = { short: [50, 100], long: [300, 400] } as const;
@@ -103,14 +105,32 @@ function drawRestarts(random: Random, count: number): Setup {
   return createSetup(random, count, entries, 'long');
 }
 
+/**
+ * A lock that waits for a time, such as a time slot, is safe until a node stays inside for longer. So if an entry may rely on time, the node that was
+ * inside before it pauses there until after that entry.
+ */
+function aimPause({ rehearse }: DrawContext, setup: Setup): Setup {
+  const [previous, timed] = findTimedEntry(rehearse(setup)) ?? [];
+  if (previous === undefined || timed === undefined) return setup;
+  const pause = {
+    at: microseconds(previous.at + 1),
+    verb: 'pause',
+    node: nameOf(previous.node),
+    lasts: microseconds(timed.at - previous.at + seconds(1)),
+  } as const;
+  const span = microseconds(Math.max(setup.span, endOf(pause) + recoveryTime + waitLimit));
+  return { ...setup, timeline: [...setup.timeline, pause].toSorted((a, b) => a.at - b.at), span };
+}
+
 const checks = [checkExclusion, checkProgress];
 
-const basicStages: readonly StagePlan[] = [
+const basicStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] => [
   {
     name: 'alone',
     description: 'One node at a time wants to enter.',
     seeds: 3,
     checks,
+    algorithmChecks,
     draw: ({ random, cycle }) => drawAlone(random, cycle([4, 3, 2])),
   },
   {
@@ -118,45 +138,52 @@ const basicStages: readonly StagePlan[] = [
     description: 'Several nodes want to enter at the same time, or while another is inside.',
     seeds: 8,
     checks,
-    draw: ({ random, cycle }) => drawCrowd(random, cycle([4, 3, 5, 3])),
+    algorithmChecks,
+    draw: (context) => aimPause(context, drawCrowd(context.random, context.cycle([4, 3, 5, 3]))),
   },
 ];
 
-const hardStages: readonly StagePlan[] = [
+const hardStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] => [
   {
     name: 'busy',
     description: 'Every node wants to enter again as soon as it has left, and each must get its turn.',
     seeds: 2,
     checks,
-    draw: ({ random, cycle }) => createSetup(random, cycle([5, 4]), [], 'short', 'saturated'),
+    algorithmChecks,
+    draw: (context) => aimPause(context, createSetup(context.random, context.cycle([5, 4]), [], 'short', 'saturated')),
   },
   {
     name: 'bad-links',
     description: 'Nodes pause and links fail for a while. Every message still arrives in order, but late, and running nodes are suspected.',
     seeds: 4,
     checks,
-    draw: ({ random, cycle }) => drawBadLinks(random, cycle([4, 3])),
+    algorithmChecks,
+    draw: (context) => aimPause(context, drawBadLinks(context.random, context.cycle([4, 3]))),
   },
 ];
 
 /** No node crashes in these stages, because a token or a coordinator would be lost with it. */
-export const mutexStages: readonly StagePlan[] = [...basicStages, ...hardStages];
+export const mutexStages: readonly StagePlan[] = [...basicStages([checkHandover]), ...hardStages([checkHandover])];
+
+const asksEveryNode = [checkPermission, checkNoCoordinator, checkDeferral];
 
 export const ricartAgrawalaStages: readonly StagePlan[] = [
-  ...basicStages,
+  ...basicStages(asksEveryNode),
   {
     name: 'messages',
     description: 'A node needs the permission of every other node, and a request may cost at most 2(n − 1) messages.',
     seeds: 2,
-    checks: [...checks, checkPermission, checkEntryCost],
+    checks: [...checks, checkEntryCost],
+    algorithmChecks: asksEveryNode,
     draw: ({ random, cycle }) => drawCrowd(random, cycle([4, 3])),
   },
-  ...hardStages,
+  ...hardStages(asksEveryNode),
   {
     name: 'restarts',
     description: 'Nodes crash and restart while others wait. The others then get a `reset` input.',
     seeds: 6,
     checks,
+    algorithmChecks: asksEveryNode,
     draw: ({ random, cycle }) => drawRestarts(random, cycle([4, 3])),
   },
 ];

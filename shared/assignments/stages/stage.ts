@@ -7,9 +7,9 @@ import { nodeId } from '../../protocol.ts';
 import { between, type Random, randomInteger } from '../../random.ts';
 import type { Scenario, ScenarioNode, TimelineEntry } from '../../scenario/scenario.ts';
 import { type Duration, milliseconds, none, ppm, seconds } from '../../time.ts';
-import type { Check } from '../checks/check.ts';
+import type { Check, Observed } from '../checks/check.ts';
 import { nameOf } from '../text.ts';
-import type { Stage, TimedExchange } from '../types.ts';
+import type { Stage } from '../types.ts';
 
 /** The part of a scenario that a stage chooses. */
 export type Setup = Omit<Scenario, 'name' | 'title' | 'seed' | 'loss' | 'expectations'>;
@@ -20,15 +20,20 @@ export interface DrawContext {
   readonly cycle: <T>(cases: readonly T[]) => T;
   /**
    * Plays a scenario in advance, so that the stage can choose the node and time of a fault from what the program does. If a fault is then added, the
-   * run is identical until that fault starts.
+   * run is identical until that fault starts. If the stage returns the rehearsed setup itself, it is not played again.
    */
-  readonly rehearse: (setup: Setup) => readonly TimedExchange[];
+  readonly rehearse: (setup: Setup) => Observed;
 }
 
 export interface StagePlan extends Stage {
   readonly draw: (context: DrawContext) => Setup;
   /** The earliest violation is reported. If several happen at the same time, the check that is first in this list wins. */
   readonly checks: readonly Check[];
+  /**
+   * These check how the program reached its result. They run only if `checks` find nothing, because a wrong result is easier to understand. The first
+   * one that finds a violation is reported.
+   */
+  readonly algorithmChecks: readonly Check[];
 }
 
 /** A time from `min` to `max` seconds, in whole milliseconds. */

@@ -48,7 +48,7 @@ it.each([
     'cristian',
     'slow-links',
     adjusting(cristian, ({ by, bound }) => ({ by: by - bound, bound: null })),
-    /15 s after the start, the clock of n3 is 2\d\.?\d? ms ahead/,
+    /15 s after n1 started, the clock of n3 is 2\d\.?\d? ms ahead/,
   ],
   ['clock.precision', 'cristian', 'drift', without(cristian, (each) => each.after === 2e6), /^85 s after the start/],
   ['clock.bound', 'cristian', 'slow-links', adjusting(cristian, () => ({ bound: 0 })), /claims that its clock is within 0 ms/],

@@ -6,7 +6,7 @@ const enter = { type: 'enter' };
 const cancel = (name) => ({ type: 'cancel_timer', name });
 
 /** Gives a program its `init` line, and the functions of a ring. */
-const withInit = (create) => () => {
+export const withInit = (create) => () => {
   let handle;
   return (line) => {
     const { id, nodes } = line;
@@ -181,18 +181,92 @@ const gradualCristian = edited(withPeriod(cristian, 1), {
   action: (each) => [each.type === 'adjust' ? { type: 'adjust', by: Math.round(each.by / 2) } : each],
 });
 
+/** Adds a failure detector of the program's own: each second, a node pings the nodes that `targetsOf` gives, and they answer. */
+const withPings = (create, targetsOf) =>
+  withInit((node) => {
+    const handle = create(node.id);
+    return (line) => {
+      const { type, peer, name, message } = line;
+      if (name === 'ping') return [...targetsOf(node).map((target) => send(target, 'ping')), timer('ping', 1)];
+      if (message?.type === 'ping' || message?.type === 'pong') return type === 'message' && message.type === 'ping' ? [send(peer, 'pong')] : [];
+      return [...handle(line), ...(type === 'init' ? [timer('ping', 1)] : [])];
+    };
+  });
+
+/** Starts with the highest id as its leader, and calls `follow` only if the leader changes. */
+const guessingFirst = (create) =>
+  withInit(({ id, nodes }) => {
+    const handle = create(id);
+    let leader;
+    return (line) =>
+      [...(line.type === 'init' ? [follow(nodes.length)] : []), ...handle(line)].filter((action) => {
+        if (action.type !== 'leader') return true;
+        const isNew = action.id !== leader;
+        leader = action.id;
+        return isNew;
+      });
+  });
+
+/** Bully with fewer messages. The node that starts the election chooses the highest node that answers, and that node announces itself. */
+const appointingBully = withInit(({ id, peers }) => {
+  let [leader, highest] = [null, id];
+  const decide = (winner) => {
+    const isNew = winner !== leader;
+    leader = winner;
+    return isNew ? [follow(winner)] : [];
+  };
+  return ({ type, peer, message }) => {
+    const isRefused = type === 'undelivered' && message.type === 'grant';
+    if (type === 'init' || type === 'elect' || isRefused || (type === 'suspect' && peer === leader)) {
+      highest = id;
+      return [...peers.filter((other) => other > id).map((other) => send(other, 'election')), timer('choose', 0.1)];
+    }
+    if (type === 'timer') return [...decide(highest), send(highest, 'grant')];
+    if (type !== 'message') return [];
+    if (message?.type === 'election') return [send(peer, 'ok')];
+    if (message?.type === 'ok') highest = Math.max(highest, peer);
+    if (message?.type === 'grant') return [...decide(id), ...peers.map((other) => send(other, 'coordinator'))];
+    return message?.type === 'coordinator' ? decide(peer) : [];
+  };
+});
+
+/** Handles each message a little later, from a timer, as a program does that sleeps to make its output readable. */
+const unhurried = (create) => (id) => {
+  const handle = create(id);
+  const inbox = [];
+  return (line) => {
+    if (line.type === 'message') return inbox.push(line) === 1 ? [timer('inbox', 0.005)] : [];
+    if (line.type === 'reset') inbox.splice(0, inbox.length, ...inbox.filter(({ peer }) => peer !== line.peer));
+    return line.name === 'inbox' ? inbox.splice(0).flatMap(handle) : handle(line);
+  };
+};
+
 /** By assignment, the programs by name. */
 export const variants = {
   cristian: { 'a period of 10 s': withPeriod(cristian, 10), 'gradual corrections': gradualCristian },
   berkeley: { 'a period of 10 s': withPeriod(berkeley, 10), 'a period of 0.3 s': withPeriod(berkeley, 0.3) },
-  bully: { 'long time-outs and pings': slowBully, 'short time-outs': bully },
+  bully: {
+    'long time-outs and pings': slowBully,
+    'short time-outs': bully,
+    'pings between all nodes': withPings(bully, ({ peers }) => peers),
+    'a first guess of the leader': guessingFirst(bully),
+    'a winner that the first node chooses': appointingBully,
+    'messages handled from a timer': unhurried(bully),
+  },
   ring: {
     'Chang and Roberts': changRoberts,
     'a descending ring with acknowledgements': acknowledgedRing,
     'a ring that skips suspects': skippingSuspects(acknowledgedRing),
     'Chang and Roberts that skips suspects': skippingSuspects(changRoberts),
+    'pings to the successor': withPings(acknowledgedRing, ({ id, after }) => [after(id)]),
+    'a first guess of the leader': guessingFirst(changRoberts),
+    'messages handled from a timer': unhurried(changRoberts),
   },
-  'ricart-agrawala': { 'Carvalho and Roucairol': keptPermissions, 'the paper’s version': ricartAgrawala },
+  'ricart-agrawala': {
+    'Carvalho and Roucairol': keptPermissions,
+    'the paper’s version': ricartAgrawala,
+    'messages handled from a timer': unhurried(ricartAgrawala),
+  },
   clock: { Cristian: cristian, Berkeley: berkeley },
   election: { 'the lowest node wins': lowestWins, 'Chang and Roberts': changRoberts },
   mutex: { 'a coordinator': centralLock(), 'a slow token ring': tokenRing(0.5), 'a fast token ring': tokenRing(0) },

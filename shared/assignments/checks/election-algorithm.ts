@@ -1,0 +1,177 @@
+/**
+ * Checks that a leader comes from an election, and from the election that the assignment asks for. These checks read only the causal order of the
+ * steps. They run if the nodes have agreed.
+ */
+import { nameOf } from '../text.ts';
+import { type CausalStep, causalStepsOf, happenedBefore, originOf, senderOf, traceBack } from './causality.ts';
+import type { Check, Observed, Violation } from './check.ts';
+import { type Elections, electionPeriodsOf, electionTime } from './election.ts';
+
+/** The result of the start, or of the faults since the previous result. */
+interface Election {
+  /** The start, or the first of those faults. */
+  readonly since: number;
+  readonly deadline: number;
+  /** The steps from `since` to `deadline`. */
+  readonly steps: readonly CausalStep[];
+  readonly running: ReadonlyMap<number, number>;
+  readonly winner: number;
+  /** The step in which the winner began to follow itself. */
+  readonly victory: CausalStep;
+  /** For each other node that changed its leader, the step in which it began to follow the winner. */
+  readonly decisions: readonly CausalStep[];
+  /** Whether the previous leader is down. Otherwise the election is the first, or follows a restart. */
+  readonly isSuccession: boolean;
+}
+
+const leaderNamedIn = ({ actions }: CausalStep): number | null | undefined => actions.findLast((action) => action.type === 'leader')?.id;
+
+function electionsOf(observed: Observed, which: Elections): readonly Election[] {
+  const all = causalStepsOf(observed);
+  let [since, previous]: [number, number | undefined] = [0, undefined];
+  return electionPeriodsOf(observed).flatMap(({ from, until, running }) => {
+    const deadline = from + electionTime;
+    const changes = new Map<number, CausalStep>();
+    for (const step of all.filter(({ at, node }) => at <= deadline && running.has(node))) {
+      const [named, last] = [leaderNamedIn(step), changes.get(step.node)];
+      if (step.input.type === 'init' || (named !== undefined && named !== (last && leaderNamedIn(last)))) changes.set(step.node, step);
+    }
+    const [winner, ...others] = new Set([...changes.values()].map(leaderNamedIn));
+    const victory = others.length === 0 && typeof winner === 'number' ? changes.get(winner) : undefined;
+    const election = victory && {
+      since,
+      deadline,
+      steps: all.filter(({ at }) => at >= since && at <= deadline),
+      running,
+      winner: victory.node,
+      victory,
+      decisions: [...changes.values()].filter((step) => step.at >= since && step !== victory),
+      isSuccession: previous !== undefined && !running.has(previous),
+    };
+    [since, previous] = [until, victory?.node];
+    return election !== undefined && (from === 0) === (which === 'first') ? [election] : [];
+  });
+}
+
+const checkElections =
+  (check: (election: Election) => Violation | undefined) =>
+  (which: Elections): Check =>
+  (observed) =>
+    electionsOf(observed, which)
+      .map(check)
+      .find((violation) => violation !== undefined);
+
+/** Whether a chain from the winner has reached the step. After a crash of the leader, only a chain that began after the crash counts. */
+const hasHeard = (step: CausalStep, { winner, running, since, isSuccession }: Election): boolean =>
+  (step.known.get(winner)?.at ?? -1) >= (isSuccession ? since : (running.get(winner) ?? 0));
+
+function describeUninformed({ at, node }: CausalStep, { winner, since, isSuccession }: Election): Violation {
+  return {
+    invariant: 'election.causality',
+    message: `${nameOf(node)} followed ${nameOf(winner)}, but it had no message from ${nameOf(winner)}${isSuccession ? ' since the old leader crashed' : ''}, directly or through other nodes.`,
+    hint: 'The election is missing. The list of ids and the failure detector do not elect a leader. Call follow when a message brings the result.',
+    at,
+    since,
+    nodes: [node, winner],
+  };
+}
+
+/** Checks that a chain from the winner reaches each follower. A node may guess the winner first, for example the highest id at the start. */
+export const checkWinnerIsHeard = checkElections((election) => {
+  const decision = election.decisions.find(({ node }) => !election.steps.some((step) => step.node === node && hasHeard(step, election)));
+  return decision && describeUninformed(decision, election);
+});
+
+/** Whether a step only tells its node of a crash. An undelivered message does so, unless the node was passing on the message of another node. */
+function isCrashNotice(step: CausalStep): boolean {
+  const first = traceBack(step, ({ input }) => input.type === 'undelivered');
+  return first === step ? !['message', 'timer'].includes(step.input.type) : first.input.type !== 'message';
+}
+
+/**
+ * Checks that a node follows the successor of a crashed leader only after it has heard from that successor. Regular messages such as heartbeats would
+ * satisfy this by chance. So a node that decides on the notice of a crash must already know of the victory.
+ */
+export const checkDecisions = checkElections((election) => {
+  const { decisions, isSuccession, victory, winner, since } = election;
+  if (!isSuccession) return undefined;
+  const uninformed = decisions.find((step) => !hasHeard(step, election));
+  if (uninformed !== undefined) return describeUninformed(uninformed, election);
+  const early = decisions.find((step) => isCrashNotice(step) && !happenedBefore(victory, step));
+  return (
+    early && {
+      invariant: 'election.causality',
+      message: `${nameOf(early.node)} followed ${nameOf(winner)} as soon as it noticed a crash, and did not wait for the result of an election.`,
+      hint: 'A crash only starts an election. Call follow when a message brings the result.',
+      at: early.at,
+      since,
+      nodes: [early.node, winner],
+    }
+  );
+});
+
+/**
+ * Checks that each follower has the result from the winner itself. After a crash of the leader, it must name the winner on the winner's message, after the
+ * announcement, or after the winner has answered it: in some variants, the node that started the election chooses the highest node that answers.
+ */
+export const checkWinnerTells = checkElections(({ decisions, steps, winner, victory, since, deadline, isSuccession }) => {
+  if (since > 0 && !isSuccession) return undefined;
+  for (const { node, index, at } of decisions) {
+    const own = steps.filter((step) => step.node === node);
+    const told = own.filter((step) => senderOf(step) === winner);
+    const sends = told.flatMap((step) => (step.index <= index ? (step.trigger ?? []) : []));
+    const isInformed = sends.some((send) => send.at >= victory.at || senderOf(send) === node);
+    const obeys = own.some((step) => leaderNamedIn(step) === winner && senderOf(originOf(step)) === winner);
+    if (isSuccession ? isInformed || obeys : told.length > 0) continue;
+    return {
+      invariant: 'bully.announcement',
+      message:
+        told.length === 0
+          ? `${nameOf(winner)} won the election, but it sent no message to ${nameOf(node)}.`
+          : `${nameOf(node)} followed ${nameOf(winner)}, but not because of a message from ${nameOf(winner)}.`,
+      hint: 'In the Bully algorithm, the winner itself sends the result to every lower node. A node calls follow when that message arrives.',
+      at: told.length === 0 ? deadline : at,
+      since,
+      nodes: [winner, node],
+    };
+  }
+  return undefined;
+});
+
+/** Whether a step sends the same message to all other nodes of a ring in which they are not all its neighbours. */
+function isBroadcast({ node, actions }: CausalStep, ring: readonly number[]): boolean {
+  const sends = actions.filter((action) => action.type === 'send');
+  const byMessage = Map.groupBy(sends, ({ message }) => JSON.stringify(message));
+  return ring.length > 3 && [...byMessage.values()].every((same) => ring.every((id) => id === node || same.some(({ to }) => to === id)));
+}
+
+/**
+ * Whether a chain goes from each node of `ring` to the next, until it is back at its first node. Broadcasts would form such a chain by chance, so only
+ * the last message may be one.
+ */
+function hasRound(steps: readonly CausalStep[], ring: readonly number[]): boolean {
+  /** The length of the longest such chain that has reached a node, and a step. */
+  const [atNode, atStep] = [new Map<number, number>(), new Map<CausalStep | undefined, number>()];
+  return steps.some((step) => {
+    const isHop = senderOf(step) === ring.at(ring.indexOf(step.node) - 1);
+    const arriving = isHop ? (atStep.get(step.trigger) ?? -1) + 1 : 0;
+    const hops = Math.max(atNode.get(step.node) ?? 0, isHop && step.trigger !== undefined && isBroadcast(step.trigger, ring) ? 0 : arriving);
+    atNode.set(step.node, hops);
+    atStep.set(step, hops);
+    return arriving >= ring.length;
+  });
+}
+
+/** Checks that an election goes round the ring, in either direction. A node that restarts may ask for the leader in any way. */
+export const checkRound = checkElections(({ steps, running, winner, since, deadline, isSuccession }) => {
+  const ring = [...running.keys()];
+  if ((since > 0 && !isSuccession) || ring.length < 2 || hasRound(steps, ring) || hasRound(steps, ring.toReversed())) return undefined;
+  return {
+    invariant: 'ring.round',
+    message: `${nameOf(winner)} became the leader, but no message went round the ring.`,
+    hint: 'Each node passes the election on to the next running node, in the order of the ids, until it is back at the node that started it.',
+    at: deadline,
+    since,
+    nodes: ring,
+  };
+});

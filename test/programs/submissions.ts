@@ -1,0 +1,81 @@
+/** Programs in the style of students' work, with the score that each must get. */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { createProgramLauncher } from '../../services/common/program/launcher.ts';
+import { assignments, runTrial, trialsOf } from '../../shared/assignments/index.ts';
+import type { AssignmentName, Failure } from '../../shared/assignments/types.ts';
+import type { Launch } from '../../shared/program/process.ts';
+import { temporaryFolder } from '../run-command.ts';
+import { type Solution, toSolution } from './solutions.ts';
+
+/** Correct variants, which must get full marks. */
+export const correctSubmissions: readonly (readonly [AssignmentName, string])[] = [
+  ['cristian', 'should-pass/cristian_slew.py'],
+  ['bully', 'should-pass/bully_garcia_molina.py'],
+  ['bully', 'should-pass/bully_wikipedia.py'],
+  ['bully', 'should-pass/Bully.java'],
+  ['ring', 'should-pass/ring_active_list.py'],
+  ['ring', 'should-pass/ring_chang_roberts.py'],
+  ['ring', 'should-pass/ring_successor_ping.py'],
+  ['mutex', 'should-pass/token_ring_rest.py'],
+];
+
+/** Other algorithms than the assignment asks for, each with the points that it gets and an invariant that its report names. */
+export const wrongSubmissions: readonly (readonly [AssignmentName, string, points: number, invariant: string])[] = [
+  ['bully', 'should-not-score/bully_no_election.py', 0, 'election.causality'],
+  ['bully', 'should-not-score/election_silent.py', 0, 'election.causality'],
+  ['ring', 'should-not-score/election_silent.py', 0, 'election.causality'],
+  ['election', 'should-not-score/election_silent.py', 0, 'election.causality'],
+  ['ricart-agrawala', 'should-not-score/ra_central_server.py', 0, 'mutex.permission'],
+  ['ricart-agrawala', 'solutions/suzuki_kasami.py', 1, 'mutex.permission'],
+  ['ricart-agrawala', 'solutions/lamport.py', 2, 'mutex.permission'],
+  ['mutex', 'should-not-score/mutex_time_slots.py', 0, 'mutex.causality'],
+  ['cristian', 'should-not-score/clock_now_as_reference.py', 0, 'clock.causality'],
+];
+
+/** Bugs that only a well-aimed fault shows, each with the stage that must fail. */
+export const subtleBugs: readonly (readonly [AssignmentName, string, stage: string, invariant: string])[] = [
+  ['bully', 'subtle-bugs/bully_ping_no_relay.py', 'successor-dies', 'election.agreement'],
+  ['cristian', 'subtle-bugs/cristian_forward_only.py', 'offsets', 'clock.precision'],
+];
+
+export const hasJava = spawnSync('javac', ['-version']).status === 0;
+
+/** Compiles a Java program into a temporary folder. The options make Java start sooner. */
+export function prepareSubmission(name: string): Solution {
+  if (!name.endsWith('.java')) return toSolution(name);
+  const cwd = temporaryFolder();
+  const { status, stderr } = spawnSync('javac', ['-XDstringConcat=inline', '-d', cwd, join(import.meta.dirname, name)], { encoding: 'utf8' });
+  if (status !== 0) throw new Error(stderr);
+  return { name, command: ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-UsePerfData', 'Bully'], cwd };
+}
+
+/** The programs end with the test. */
+export function launchSubmission(name: string): Launch {
+  const { command, cwd } = prepareSubmission(name);
+  const { launch, close } = createProgramLauncher(command, { cwd });
+  onTestFinished(close);
+  return launch;
+}
+
+/** The time for an answer is the only limit that depends on the machine, and it is not what these tests check. */
+export const answerMs = 60_000;
+
+interface Selection {
+  readonly stage?: string;
+  readonly firstSeed?: number;
+  readonly seeds?: number;
+}
+
+/** The first failure of each stage that fails. */
+export const failuresOf = (name: AssignmentName, launch: Launch, { stage, ...seeds }: Selection = {}): readonly Failure[] =>
+  assignments[name].stages
+    .filter((each) => stage === undefined || each.name === stage)
+    .flatMap(
+      (each) =>
+        trialsOf(assignments[name], each, seeds)
+          .values()
+          .map((trial) => runTrial({ ...trial, repeat: false }, launch, { answerMs }).failure)
+          .find((failure) => failure !== undefined) ?? [],
+    );
