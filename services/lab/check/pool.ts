@@ -3,7 +3,7 @@ import type { Worker } from 'node:worker_threads';
 import type { Failure, Trial } from '../../../shared/assignments/types.ts';
 import { usageFailure } from '../failure.ts';
 import { startWorker } from '../parallel/threads.ts';
-import { printable } from './text.ts';
+import { printable } from './printable.ts';
 import type { ProgramSettings, Task, TaskReply, ThreadData } from './trial-thread.ts';
 
 export interface TrialPlayer {

@@ -3,8 +3,9 @@
  * point.
  */
 import type { Failure } from '../../../shared/assignments/types.ts';
+import { printable } from './printable.ts';
 import { countPassed, type StageResult } from './stages.ts';
-import { formatDetails, formatFinding, formatStep, formatSummary, printable } from './text.ts';
+import { formatDetails, formatFinding, formatStep, formatSummary } from './text.ts';
 
 export interface Report {
   readonly assignment: string;

@@ -1,16 +1,10 @@
 /** The results of a check as text, for the terminal and for reports. */
 
-import { stripVTControlCharacters } from 'node:util';
 import type { Assignment, Failure } from '../../../shared/assignments/types.ts';
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { formatTable } from '../../../shared/table.ts';
+import { printable } from './printable.ts';
 import { countPassed, type StageResult } from './stages.ts';
-
-/** A program's output must not control the lecturer's terminal, and XML cannot carry control characters. */
-export const printable = (text: string): string =>
-  stripVTControlCharacters(text)
-    .toWellFormed()
-    .replaceAll(/[^\P{Cc}\n\t]|[\u2028-\u202E\u2066-\u2069\uFFFE\uFFFF]/gu, '\uFFFD');
 
 const indent = (lines: readonly string[]): readonly string[] => lines.flatMap((text) => text.split('\n')).map((line) => `  ${line}`.trimEnd());
 

@@ -1,8 +1,8 @@
 /** The scores of the submissions as CSV. */
 import type { Stage } from '../../../shared/assignments/types.ts';
 import { textField } from '../../../shared/exports/csv.ts';
+import { printable } from '../check/printable.ts';
 import { countPassed, type StageResult } from '../check/stages.ts';
-import { printable } from '../check/text.ts';
 
 export interface Grade {
   readonly submission: string;

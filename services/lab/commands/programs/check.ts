@@ -10,20 +10,12 @@ import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.
 import { findInvocation } from '../../check/invocation.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, describeTimeLimit, programSettingsOf, type SharedFlags } from '../../check/options.ts';
+import { printable } from '../../check/printable.ts';
 import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
 import { formatGradescope, formatJunit, formatOutput } from '../../check/reports.ts';
 import { runCheck } from '../../check/run-check.ts';
 import { type CheckPlan, countPassed, initialResults, type StageResult } from '../../check/stages.ts';
-import {
-  formatAssignments,
-  formatDetails,
-  formatFinding,
-  formatStageLine,
-  formatStages,
-  formatStep,
-  formatSummary,
-  printable,
-} from '../../check/text.ts';
+import { formatAssignments, formatDetails, formatFinding, formatStageLine, formatStages, formatStep, formatSummary } from '../../check/text.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseTimeoutOption } from '../../options.ts';

@@ -8,10 +8,10 @@ import { type AssignmentName, assignmentNames, type Failure } from '../../../../
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
+import { printable } from '../../check/printable.ts';
 import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
 import { formatTextReport } from '../../check/reports.ts';
 import { type CheckPlan, countPassed } from '../../check/stages.ts';
-import { printable } from '../../check/text.ts';
 import { exitCodes, reasonOf } from '../../failure.ts';
 import { gradeSubmission } from '../../grade/grade-submission.ts';
 import { formatCsvHeader, formatCsvRow, type Grade, noteOf } from '../../grade/scores.ts';
