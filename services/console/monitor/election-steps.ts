@@ -6,6 +6,7 @@ import { programFamilyOf } from '../../../shared/model/message-names.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../protocol/highlights.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
+import { inFlightAfterUs } from './message-rows.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The longest pause inside an election, such as the wait for an answer that never comes. */
@@ -82,11 +83,14 @@ export class ElectionRecorder {
   /** A message that was reported as in flight is replaced when its outcome is known. */
   addMessage({ kind, from, to, sentUs, delayUs, outcome }: ElectionMessage): void {
     if (!electionKinds.has(kind) && programFamilyOf(kind) !== 'election') return;
-    const index = this.#messages.findIndex((other) => other.outcome === 'flying' && other.from === from && other.to === to && other.kind === kind);
-    const flying = outcome === 'flying' ? undefined : this.#messages[index];
+    // Only a message that took long can have been reported before, so most messages need no search.
+    const isSame = (other: ElectionMessage): boolean => other.outcome === 'flying' && other.from === from && other.to === to && other.kind === kind;
+    const index = outcome === 'unanswered' || delayUs >= inFlightAfterUs ? this.#messages.findIndex(isSame) : -1;
+    const flying = index === -1 ? undefined : this.#messages[index];
     if (flying !== undefined && (outcome === 'unanswered' || flying.sentUs === sentUs))
       this.#messages[index] = { ...flying, delayUs: sentUs + delayUs - flying.sentUs, outcome };
     else this.#messages.push({ kind, from, to, sentUs, delayUs, outcome });
+    if (this.#messages.length > 2 * maxRetained) this.#messages = this.#messages.slice(-maxRetained);
   }
 
   /** All running nodes have reported their events up to the snapshot's time. */

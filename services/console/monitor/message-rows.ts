@@ -30,7 +30,7 @@ interface Batch {
 }
 
 /** A message without an outcome for this long is reported as in flight. */
-const inFlightAfterUs = 200_000;
+export const inFlightAfterUs = 200_000;
 /**
  * The maximum number of messages that are reported per second. It is both the rate and the capacity of a token bucket. The capacity is enough for all
  * messages of an election, even if they are sent in one tick.
