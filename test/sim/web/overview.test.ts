@@ -62,6 +62,10 @@ describe('the clocks', () => {
   });
 });
 
+it('blames no fault while the nodes start', () => {
+  expect(verdictLineOf(storeAfter(0.1).state, true)).toEqual({ text: 'The nodes are still starting.', tone: 'plain' });
+});
+
 describe('a time-out', () => {
   const leftAt = ({ store }, follower, atUs) => {
     const { nodes } = store.snapshots.at(atUs).state;
