@@ -11,12 +11,14 @@ while read -r line; do
   printf '{"step":%d,"do":[%s]}\\r\\n' "$step" "$actions"
 done`;
 
-test('a lock that asks nobody passes the first stage, and its failure is printed and written', async () => {
+test('a lock that asks nobody fails the first stage and the second, and its failure is printed and written', async () => {
   const { lockstep, read } = createWorkspace({ 'lock.sh': enterAtOnce });
-  const { code, out, err } = await lockstep('check', 'mutex', '--seeds', '1', '--jobs', '1', '--', 'sh', 'lock.sh');
+  const check = (...options) => lockstep('check', 'mutex', ...options, '--seeds', '1', '--jobs', '1', '--', 'sh', 'lock.sh');
   const [first, second] = assignments.mutex.stages.map(({ name }) => name);
+  expect((await check()).out).toMatch(new RegExp(`^FAIL +${first} +seed 1\n[^]*\nmutex.causality: `));
+  const { code, out, err } = await check('--stage', second);
   expect({ code, err }).toEqual({ code: 1, err: '' });
-  expect(out).toMatch(new RegExp(`^ok +${first} +1 seed\nFAIL +${second} +seed 1\n[^]*\nmutex.exclusion: [^]*my turn`));
+  expect(out).toMatch(new RegExp(`^FAIL +${second} +seed 1\n[^]*\nmutex.exclusion: [^]*my turn`));
   expect(out).toContain(`check mutex --stage ${second} --seed 1 --seeds 1 -- sh lock.sh\n`);
   expect(read(`failures/mutex-${second}/input-n1.jsonl`)).toMatch(/^\{"step":1,.*"type":"init"/);
   for (const name of ['scenario.yaml', 'history.jsonl']) expect(read(`failures/mutex-${second}/${name}`)).not.toContain('lock.sh');
