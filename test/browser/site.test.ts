@@ -324,7 +324,7 @@ describe('the site', () => {
     await page.getByRole('row', { name: /^election.one-leader/ }).waitFor();
     // Safe mode guarantees a single lease instead of a single leader, and that invariant holds.
     expect(await Promise.all([row(/^election.one-leader/), row(/^election.one-lease/)])).toEqual([
-      ['expected-violation', '-'],
+      ['violated, as expected', '-'],
       ['-', 'holds'],
     ]);
     await page.close();

@@ -11,7 +11,7 @@ import { shellCommandFor } from '../text/commands.ts';
 import { ClockPicture } from './clocks.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
-import { hasRunEnded, resumePlayback, watchingNoteId } from './picture.tsx';
+import { resumePlayback, useHasRunEnded, watchingNoteId } from './picture.tsx';
 import { lockLineOf, verdictLineOf } from './summary-lines.ts';
 
 export const Overview = () => (
@@ -26,6 +26,7 @@ export const Overview = () => (
 
 /** Says why the pictures do not move, why the buttons are off, or that the cluster is simulated. */
 function Note() {
+  const hasRunEnded = useHasRunEnded();
   const { motion, speed } = store.playback;
   const hello = store.hello.value;
   const note = (text: ComponentChildren, button?: readonly [string, () => unknown]) => (
@@ -44,7 +45,7 @@ function Note() {
       'This is a recorded run. It cannot be changed, so the buttons are off.',
       motion.value === 'still' ? ['Play', resumePlayback] : undefined,
     );
-  if (hasRunEnded()) return note('The simulated run has ended, so the buttons are off.', ['Start again', () => simulatorApi.restart?.()]);
+  if (hasRunEnded) return note('The simulated run has ended, so the buttons are off.', ['Start again', () => simulatorApi.restart?.()]);
   if (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated))
     return note(motion.value === 'still' ? 'Playback is paused.' : 'This is a replay.', [
       isSimulated ? 'Play at normal speed' : 'Go live',

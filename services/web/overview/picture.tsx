@@ -38,8 +38,7 @@ export function useCoarseInstant(): number {
 export const formatAge = (us: number): string => (us < 1e6 ? 'just now' : `${formatRoughDuration(us).replace(/\.\d/, '')} ago`);
 
 /** Whether a simulated run has been played to its end. */
-export const hasRunEnded = (): boolean =>
-  isSimulated && store.playback.motion.value === 'still' && runProgress.isOver && store.playback.at(performance.now()) >= runProgress.uptoUs;
+export const useHasRunEnded = (): boolean => usePlayhead((atUs) => isSimulated && runProgress.isOver && atUs >= runProgress.uptoUs, []);
 
 /** Plays at normal speed. A live cluster is shown as it is now, and a simulated run continues from the playhead. */
 export function resumePlayback(): void {
@@ -62,7 +61,7 @@ interface ButtonProps {
 
 /** A button that acts on the cluster. It keeps the keyboard focus when it goes off. The picture shows its result, so only an error gets a notice. */
 export function CommandButton({ commands, whyOff, label, children }: ButtonProps) {
-  const isWatching = operatorCapabilities.value === null || hasRunEnded();
+  const isWatching = useHasRunEnded() || operatorCapabilities.value === null;
   const isOff = isWatching || commands.length === 0;
   const onClick = (): void => {
     if (isOff) return;
