@@ -148,7 +148,7 @@ it('saves the same exports as the command line, with names as text', async () =>
 it('saves a history of a live cluster that replay accepts', async () => {
   const lab = await startLab('--nodes', '3');
   onTestFinished(() => lab.stop());
-  const page = await open(lab.url);
+  const page = await open(`${lab.url}&view=cluster`);
   await page.locator('.fact.leader', { hasText: 'tapmi' }).waitFor();
   await lab.command('kill', 'tapmi');
   await page.locator('.fact.leader', { hasText: 'mit' }).waitFor();
