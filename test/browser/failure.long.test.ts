@@ -20,7 +20,7 @@ test('a failure opens in the space-time diagram with one command', async () => {
   onTestFinished(() => browser.close());
   const { page, errors } = await openPage(browser, { viewport: { width: 1440, height: 900 } });
   await page.goto(url);
-  await expect.poll(() => page.url()).toContain(`#view=lab&at=${new URL(url).searchParams.get('until')}`);
+  await expect.poll(() => page.url()).toContain(`#view=cluster&at=${new URL(url).searchParams.get('until')}`);
   await expect.poll(() => page.locator('body').textContent()).toMatch(/history\.jsonl/);
   expect(errors).toEqual([]);
 
