@@ -1,9 +1,8 @@
 /** Turns the steps of an election into a textbook diagram and its sentences. It knows no algorithm, so it works for a user's program too. */
 import type { Step } from '../../../shared/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
-import { parseProgramName } from '../../../shared/model/message-names.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../console/protocol/highlights.ts';
-import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { findAlgorithm, messageNameOf, purposeOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
 import { formatNames } from '../text/nodes.ts';
 
@@ -15,9 +14,8 @@ const sameStepUs = 1_000;
 const minWaitUs = 20_000;
 const maxNameLength = 14;
 
-/** `ELECTION` for a built-in message, and the user's own spelling for a program's. */
-function messageNameOf(kind: string): string {
-  const name = parseProgramName(kind)?.type ?? kind.slice(kind.indexOf('.') + 1).toUpperCase();
+function labelOf(kind: string): string {
+  const name = messageNameOf(kind);
   return name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
 }
 
@@ -67,7 +65,7 @@ function waitsOf({ messages, results, starts, algorithm }: ElectionSteps, causes
     const sinceUs = request?.sentUs ?? start?.suspicion?.atUs ?? start?.atUs ?? atUs;
     if (atUs - sinceUs < minWaitUs) return [];
     const isAnswered = messages.some(({ kind, to, sentUs }) => kind === reply && to === node && sentUs > sinceUs && sentUs < atUs);
-    const missing = reply === undefined || request === undefined || isAnswered ? '' : `: no ${messageNameOf(reply)}`;
+    const missing = reply === undefined || request === undefined || isAnswered ? '' : `: no ${labelOf(reply)}`;
     return [{ node, atUs, kind: 'wait', text: `waits ${formatShortDuration(atUs - sinceUs)}${missing}` }];
   });
 }
@@ -82,7 +80,7 @@ export function electionDiagramOf(election: ElectionSteps, lanes: readonly Lane[
     ...(toUs === null ? [] : [{ node, atUs: toUs, kind: 'step', text: fromUs === null || isCrash ? 'starts' : 'resumes' } as const]),
   ]);
   const arrows = messages.map(({ kind, from, to, sentUs, delayUs, outcome }): Arrow => {
-    return { from, to, sentUs, endUs: sentUs + delayUs, label: messageNameOf(kind), outcome: outcome === 'received' ? 'received' : 'lost' };
+    return { from, to, sentUs, endUs: sentUs + delayUs, label: labelOf(kind), outcome: outcome === 'received' ? 'received' : 'lost' };
   });
   const bars: readonly Bar[] = [
     ...absences.map(({ node, fromUs, toUs }): Bar => {

@@ -178,7 +178,7 @@ describe('the copy', () => {
     expect(note).toMatch(/because its path contains \.\.: a\.zip\/up\.txt, a\.zip\/lab\/up\.txt; left out, because it is a link: a\.zip\/link;/);
   });
 
-  test('of one student does not suffer from the bad entry of another one', async () => {
+  test('of one student is not affected by the bad entry of another one', async () => {
     const path = asFile(zipRecords([{ name: 'a/bully.py', checksum: 1 }, { name: '../b.py' }, { name: 'c/bully.py' }]));
     expect(await notesOf(path)).toEqual([
       ['a', expect.stringContaining('it is damaged')],
