@@ -78,7 +78,7 @@ function missingForKubernetes(): readonly string[] {
   const context = process.env.KUBERNETES_TEST_CONTEXT;
   if (!context)
     return [
-      'a Kubernetes cluster: set KUBERNETES_TEST_CONTEXT to its context in kubectl. See docs/development/testing.md#kubernetes.',
+      'a Kubernetes cluster: set KUBERNETES_TEST_CONTEXT to its context in kubectl. See docs/contributing/testing.md#kubernetes.',
     ];
   if (outputOf('kubectl', ['version', '--client']) === undefined) return ['kubectl, on the PATH.'];
   const answer = outputOf('kubectl', [`--context=${context}`, 'get', '--raw=/readyz']);

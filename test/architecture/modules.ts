@@ -757,7 +757,7 @@ export const architecture: Architecture = {
   'docs/': { description: 'The manual.' },
   'docs/algorithms/': { description: 'How the algorithms work, and their limits.' },
   'docs/deploy/': { description: 'How to run Lockstep in containers.' },
-  'docs/development/': { description: 'How to test and extend Lockstep.' },
+  'docs/contributing/': { description: 'How Lockstep is built, extended and tested.' },
   'docs/own-programs/': { description: 'How to write, check and run your own algorithm.' },
   'docs/guide/': { description: 'The sheet of each lesson, and the key for lecturers.' },
   'docs/internals/': { description: 'How the programs work.' },

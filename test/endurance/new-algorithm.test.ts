@@ -1,5 +1,5 @@
 /**
- * Adds a lock and an election by the steps in docs/development/extending.md, and checks that no other change is needed.
+ * Adds a lock and an election by the steps in docs/contributing/extending.md, and checks that no other change is needed.
  * Each is a known algorithm under a new name, added to a copy of the sources. It must compile, run in the simulator,
  * appear on the command line and in the web UI, and have its mutants caught. Every other algorithm gets such a twin
  * too, because code that tests for an algorithm's name would treat the twin differently.

@@ -38,7 +38,7 @@ export interface Terminal {
 
 export async function openTerminal(): Promise<Terminal> {
   const { KUBERNETES_TEST_CONTEXT: context, LOCKSTEP_IMAGE: image, KUBECONFIG } = process.env;
-  if (!context) throw new Error('KUBERNETES_TEST_CONTEXT is not set: see docs/development/testing.md');
+  if (!context) throw new Error('KUBERNETES_TEST_CONTEXT is not set: see docs/contributing/testing.md');
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-kubernetes-'));
   cpSync(join(root, 'kubernetes'), join(folder, 'kubernetes'), {
     recursive: true,

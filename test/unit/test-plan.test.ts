@@ -86,8 +86,8 @@ describe('test:long', () => {
     expect(status).toBe(1);
   });
 
-  it('has each part in docs/development/testing.md', () => {
-    const page = read('docs/development/testing.md');
+  it('has each part in docs/contributing/testing.md', () => {
+    const page = read('docs/contributing/testing.md');
     expect(parts.map(({ name }) => name).filter((name) => !page.includes(`\n| \`${name}\` |`))).toEqual([]);
   });
 });
