@@ -8,6 +8,7 @@ import type { ElectionDescriptor as Election } from '../elections/descriptor.ts'
 import { elections } from '../elections/index.ts';
 import type { LockDescriptor as Lock } from '../locks/descriptor.ts';
 import { locks } from '../locks/index.ts';
+import { programFamilyOf } from '../model/message-names.ts';
 import { maxMembers } from '../protocol.ts';
 
 export interface Entry {
@@ -89,5 +90,16 @@ export const catalogue: Catalogue = Object.fromEntries([
     .filter(isBuiltIn)
     .map((descriptor) => [descriptor.name, electionOf(descriptor)]),
 ]);
+
+export const messageFamilies = ['clock', 'election', 'lock', 'ledger'] as const;
+export type MessageFamily = (typeof messageFamilies)[number];
+
+const familyByKind = new Map(
+  Object.values(catalogue).flatMap(({ family, purposes }) => Object.keys(purposes).map((kind) => [kind, family])),
+);
+
+/** `name` is the full name of a message in a history. `mutex.*` are the messages that replace a lost token. */
+export const familyOfMessage = (name: string): MessageFamily =>
+  programFamilyOf(name) ?? familyByKind.get(name) ?? (name.startsWith('mutex.') ? 'lock' : 'ledger');
 
 export { fifoLocks, locksWithTopology } from '../locks/index.ts';

@@ -6,6 +6,7 @@ import type { Algorithm } from '../../../../shared/elections/config.ts';
 import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { type NemesisKind, nemesisKinds, planNemesis } from '../../../../shared/faults/nemesis.ts';
 import type { MutexAlgorithm } from '../../../../shared/locks/config.ts';
+import { familyOfMessage } from '../../../../shared/node/catalogue.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import type { Figures } from '../../../../shared/report/figures.ts';
 import { formatComparison } from '../../../../shared/report/side-by-side.ts';
@@ -32,9 +33,9 @@ interface Flags extends JobsFlag {
 
 const examples = `
 Examples:
-  npx lockstep compare --election bully,ring,chang-roberts,hirschberg-sinclair
-  npx lockstep compare --mutex maekawa,raymond --kinds crash,pause --seed 7
-  npx lockstep compare --election bully,ring --nodes 9 --for 2min --json
+  npx lockstep compare --election "bully,ring,chang-roberts,hirschberg-sinclair"
+  npx lockstep compare --mutex "maekawa,raymond" --kinds "crash,pause" --seed 7
+  npx lockstep compare --election "bully,ring" --nodes 9 --for 2min --json
 `;
 /**
  * No fault is injected during `startUpTime`, in which the nodes connect, or during `recoveryTime` at the end of the
@@ -82,12 +83,14 @@ export function registerCompare(program: Command): void {
         );
       const runs = await runAlgorithms(base, names, flags);
       const isPartial = runs.length < names.length;
+      const family = election === undefined ? 'lock' : 'election';
+      const hasMessage = (kind: string): boolean => familyOfMessage(kind) === family;
       const lines = [
         ...(isPartial
           ? [`Partial result: interrupted after ${runs.length} of ${pluralise(names.length, 'algorithm')}.`]
           : []),
         `${pluralise(base.timeline.length, 'fault')} in ${formatDuration(flags.for, 's')}, seed ${flags.seed}, the same for every algorithm`,
-        ...(runs.length === 0 ? [] : ['', ...formatComparison(runs)]),
+        ...(runs.length === 0 ? [] : ['', ...formatComparison(runs, { family, hasMessage })]),
       ];
       console.log(
         json === true
