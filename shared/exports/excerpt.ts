@@ -2,7 +2,8 @@
  * The input and the result of an export. The command line and the web UI build the same input, so they write the same
  * files.
  */
-import { type HistoryEvent, isNote } from '../history.ts';
+import { type EventOf, type HistoryEvent, isMessageEvent, isNote } from '../history.ts';
+import { fullNameOf } from '../model/message-names.ts';
 import type { NodeId } from '../protocol.ts';
 import { addStops, silentNodes } from '../replay/inferred-events.ts';
 import type { Names } from '../report/transcript.ts';
@@ -23,6 +24,8 @@ export interface Excerpt {
   readonly nodes: readonly ExportedNode[];
   readonly fromUs: number;
   readonly untilUs: number;
+  /** Selects messages by their full name. Default: all messages. */
+  readonly keepsMessage?: ((name: string) => boolean) | undefined;
 }
 
 export interface ExportResult {
@@ -49,8 +52,16 @@ export function exportWithFold(start: StartExportFold, excerpt: Excerpt): Export
   return { text: lines.join('\n'), ...(warning !== undefined && { warning }) };
 }
 
-export const eventsInSpan = ({ events, fromUs, untilUs }: Excerpt): readonly HistoryEvent[] =>
-  events.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= untilUs);
+const hasMessage = (event: HistoryEvent): event is EventOf<Extract<HistoryEvent['kind'], `message.${string}`>> =>
+  isMessageEvent(event.kind);
+
+export const isExported = (event: HistoryEvent, { fromUs, untilUs, keepsMessage }: Excerpt): boolean =>
+  event.trueUs >= fromUs &&
+  event.trueUs <= untilUs &&
+  (keepsMessage === undefined || !hasMessage(event) || keepsMessage(fullNameOf(event.message)));
+
+export const eventsInSpan = (excerpt: Excerpt): readonly HistoryEvent[] =>
+  excerpt.events.filter((event) => isExported(event, excerpt));
 
 /** Replaces the console's notes with the crashes that they imply. */
 export const nodeEvents = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>

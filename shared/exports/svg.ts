@@ -4,8 +4,8 @@
  */
 
 import type { HistoryEvent } from '../history.ts';
-import { displayNameOf, fullNameOf, programFamilyOf } from '../model/message-names.ts';
-import { catalogue } from '../node/catalogue.ts';
+import { displayNameOf, fullNameOf } from '../model/message-names.ts';
+import { familyOfMessage, messageFamilies } from '../node/catalogue.ts';
 import { addStarts } from '../replay/inferred-events.ts';
 import { printable } from '../report/transcript.ts';
 import { formatDuration } from '../time.ts';
@@ -41,12 +41,6 @@ const maxLabelLength = 32;
 /** With more messages than this, the arrows overlap too much to be read. */
 const maxLegibleArrows = 2_500;
 
-const families = ['clock', 'election', 'lock', 'ledger'] as const;
-const familyByKind = new Map(
-  Object.values(catalogue).flatMap(({ family, purposes }) => Object.keys(purposes).map((kind) => [kind, family])),
-);
-const familyOf = (kind: string) => programFamilyOf(kind) ?? familyByKind.get(kind) ?? 'ledger';
-
 /**
  * The bar that shows each activity on a lane. `top` is relative to the lane's line. A bar without a `colour` has its
  * node's colour.
@@ -77,7 +71,7 @@ interface Arrow {
 }
 
 export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult {
-  const { fromUs, untilUs } = excerpt;
+  const { fromUs, untilUs, keepsMessage = () => true } = excerpt;
   const { colour = (name) => lightPalette[name] ?? 'none', ticks = secondTicks(excerpt) } = style;
   const lanes = new Map(
     inDisplayOrder(excerpt.nodes).map(({ id, name, role }, i) => {
@@ -90,7 +84,9 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   const activities = activitiesIn(history).filter(
     (activity) => activity.untilUs > fromUs && activity.fromUs <= untilUs,
   );
-  const arrows = history.flatMap(arrowOf).filter(({ sentUs, endUs }) => endUs >= fromUs && sentUs <= untilUs);
+  const arrows = history
+    .flatMap(arrowOf)
+    .filter(({ kind, sentUs, endUs }) => endUs >= fromUs && sentUs <= untilUs && keepsMessage(kind));
 
   function drawBar({ kind, node, ...span }: Activity): string {
     const lane = lanes.get(node);
@@ -120,7 +116,7 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   function drawArrow({ kind, outcome, from, to, sentUs, endUs }: Arrow): string {
     const [y1, y2] = [lanes.get(from)?.y, lanes.get(to)?.y];
     if (y1 === undefined || y2 === undefined) return '';
-    const family = familyOf(kind);
+    const family = familyOfMessage(kind);
     const end = outcome === 'received' ? { 'marker-end': `url(#${family})` } : undelivered;
     return element(
       'line',
@@ -138,13 +134,13 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
 
   function drawLegend(): readonly string[] {
     const y = height - 9;
-    const usedFamilies = new Set(arrows.map(({ kind }) => familyOf(kind)));
+    const usedFamilies = new Set(arrows.map(({ kind }) => familyOfMessage(kind)));
     const line = (more: Attributes) => (x: number) =>
       element('line', { x1: x, y1: y - 4, x2: x + 16, y2: y - 4, ...more });
     const bar = (kind: ActivityKind) => (x: number) =>
       element('rect', { x, y: y - 4 - bars[kind].height / 2, width: 16, ...barStyle(kind, colour('soft')) });
     const entries = [
-      ...families
+      ...messageFamilies
         .filter((family) => usedFamilies.has(family))
         .map((family) => ({ label: family, draw: line({ ...lineStyle(family), 'marker-end': `url(#${family})` }) })),
       ...(arrows.some(({ outcome }) => outcome !== 'received')
@@ -165,7 +161,7 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   const marker = { viewBox: '0 0 6 6', refX: 6, refY: 3, markerWidth: 6, markerHeight: 6, orient: 'auto' };
   const content = [
     '<defs>',
-    ...families.map((id) =>
+    ...messageFamilies.map((id) =>
       element(
         'marker',
         { id, ...marker },

@@ -1,9 +1,10 @@
 /** `lockstep export`: writes a history for another program, from a history file or from the running cluster. */
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import {
   type Excerpt,
   type ExportedNode,
   eventsInSpan,
+  isExported,
   nodeEvents,
   type StartExportFold,
 } from '../../../../shared/exports/excerpt.ts';
@@ -13,6 +14,7 @@ import {
   exportFormatNames,
   exportFormats,
 } from '../../../../shared/exports/formats.ts';
+import { MessageFilter } from '../../../../shared/exports/message-filter.ts';
 import { type HistoryHeader, headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
 import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
 import { nodesIn } from '../../../../shared/replay/guess.ts';
@@ -41,6 +43,7 @@ const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];
 interface Flags extends ClusterFlags, Readonly<Partial<Record<FormatName, boolean>>> {
   readonly from?: Duration;
   readonly until?: Duration;
+  readonly messages?: MessageFilter;
   readonly to?: string;
 }
 
@@ -54,11 +57,12 @@ interface Source {
 
 const examples = `
 Examples:
-  npx lockstep export --shiviz > run.log                  the running cluster
-  npx lockstep export --jsonl > history.jsonl
+  npx lockstep export --shiviz --to run.log               the running cluster
+  npx lockstep export --jsonl --to history.jsonl
   npx lockstep run member-returns --history history.jsonl
   npx lockstep export history.jsonl --csv --to events.csv
   npx lockstep export history.jsonl --svg --from 2s --until 4s --to diagram.svg
+  npx lockstep export history.jsonl --svg --messages election --to election.svg
 
 To view a ShiViz log, open https://bestchai.bitbucket.io/shiviz/ and upload it.
 `;
@@ -89,6 +93,14 @@ export function registerExport(program: Command): void {
       new Option('--until <time>', 'end this long after the first event (default: at the end)')
         .argParser(parseDurationOption)
         .conflicts('jsonl'),
+    )
+    .addOption(
+      new Option(
+        '--messages <kinds>',
+        'keep only these messages, comma-separated: clock, election, lock, ledger, an algorithm such as bully, or a kind such as bully.ok (default: all)',
+      )
+        .argParser(parseMessageFilter)
+        .conflicts('jsonl'),
     );
   addClusterOptions(exportCommand)
     .option('--to <file>', 'write to this file (default: standard output)')
@@ -104,12 +116,27 @@ export function registerExport(program: Command): void {
         const warning = await (path === undefined
           ? exportCluster(format, flags, writeLine)
           : exportFile(path, format, flags, writeLine));
+        if (flags.messages !== undefined) refuseUnusedWords(flags.messages);
         await (output === undefined ? printLines(text.lines()) : save(output, text));
         if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
       } finally {
         text.close();
       }
     });
+}
+
+function parseMessageFilter(text: string): MessageFilter {
+  const words = text.split(',').map((word) => word.trim());
+  if (words.includes('')) throw new InvalidArgumentError('Give kinds of message, such as election or bully.ok.');
+  return new MessageFilter(words);
+}
+
+/** A misspelt kind would silently give a diagram without its arrows. */
+function refuseUnusedWords({ unusedWords: [word], seenNames }: MessageFilter): void {
+  if (word === undefined) return;
+  throw usageFailure(
+    `--messages: the exported span has no ${word} message. It has ${seenNames.join(', ') || 'no messages'}.`,
+  );
 }
 
 async function save(output: Output, text: Spool): Promise<void> {
@@ -140,7 +167,7 @@ async function exportFile(path: string, name: FormatName, flags: Flags, writeLin
 
 function exportFromMemory(source: Source, format: ExportFormat, flags: Flags, writeLine: WriteLine): Warning {
   const excerpt = excerptOf(source, flags);
-  if (eventsInSpan(excerpt).length === 0) throw emptySpanFailure(source);
+  if (eventsInSpan(excerpt).length === 0 && !hasSeenMessages(flags)) throw emptySpanFailure(source);
   const { text, warning } = format.write(excerpt);
   writeLine(text);
   return warning;
@@ -154,15 +181,15 @@ async function exportStream(
   writeLine: WriteLine,
 ): Promise<Warning> {
   const source = sourceOf(history.header, history.survey.outline());
-  const { fromUs, untilUs } = excerptOf(source, flags);
+  const excerpt = excerptOf(source, flags);
   const fold = start(source.nodes, writeLine);
   let isEmpty = true;
   await forEachEvent(history, task, 'Exporting', (event) => {
-    if (event.trueUs < fromUs || event.trueUs > untilUs) return;
+    if (!isExported(event, excerpt)) return;
     isEmpty = false;
     fold.observe(event);
   });
-  if (isEmpty) throw emptySpanFailure(source);
+  if (isEmpty && !hasSeenMessages(flags)) throw emptySpanFailure(source);
   return fold.finish();
 }
 
@@ -192,15 +219,24 @@ const sourceOf = ({ run }: HistoryHeader, events: readonly HistoryEvent[]): Sour
 const lengthOf = ({ events, endUs = 0 }: Source): number =>
   Math.max(endUs, events.at(-1)?.trueUs ?? 0) - (events[0]?.trueUs ?? 0);
 
+/** A span whose events were all filtered out is not empty. */
+const hasSeenMessages = ({ messages }: Flags): boolean => messages !== undefined && messages.seenNames.length > 0;
+
 const emptySpanFailure = (source: Source): Failure =>
   usageFailure(`there is no event between --from and --until. The history is ${lengthOf(source) / 1e6}s long.`);
 
-function excerptOf(source: Source, { from, until }: Flags): Excerpt {
+function excerptOf(source: Source, { from, until, messages }: Flags): Excerpt {
   const { events, nodes } = source;
   const [firstUs, lengthUs] = [events[0]?.trueUs ?? 0, lengthOf(source)];
   if (from !== undefined && until !== undefined && from >= until)
     throw usageFailure('--from must be earlier than --until');
-  return { events, nodes, fromUs: firstUs + (from ?? 0), untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs) };
+  return {
+    events,
+    nodes,
+    fromUs: firstUs + (from ?? 0),
+    untilUs: firstUs + Math.min(until ?? lengthUs, lengthUs),
+    keepsMessage: messages?.keeps,
+  };
 }
 
 async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl(): string }> {

@@ -118,3 +118,23 @@ describe('a line that is not an event', () => {
   it('is ignored if it is empty', () =>
     expect(readHistory(`\n\n${written}\n`, 'f').file.events).toHaveLength(history.length));
 });
+
+describe('--messages', () => {
+  const kindsIn = (text) => [...new Set(text.match(/berkeley\.(?:poll|report|adjust)\b/g))].sort();
+
+  it.each(['--svg', '--mermaid', '--csv', '--shiviz'])('keeps only the named kinds in %s', async (format) => {
+    const { text } = await exported(format, 'history.jsonl', '--messages', 'berkeley.poll,BERKELEY.adjust');
+    expect(kindsIn(text())).toEqual(['berkeley.adjust', 'berkeley.poll']);
+  });
+
+  it.each(['clock', 'berkeley'])('%s selects all messages of the algorithm', async (word) => {
+    const all = (await exported('--svg')).text();
+    expect((await exported('--svg', 'history.jsonl', '--messages', word)).text()).toBe(all);
+  });
+
+  it.each(['--svg', '--mermaid'])('refuses a word that selects nothing in %s, and lists the kinds', async (format) => {
+    const { code, err } = await exported(format, 'history.jsonl', '--messages', 'clock,berk');
+    expect(code).toBe(2);
+    expect(err).toContain('no berk message. It has berkeley.adjust, berkeley.poll, berkeley.report.');
+  });
+});
