@@ -16,6 +16,14 @@ export const hasSignals = !isWindows;
 /** The installer of python.org creates no `python3` on Windows, and macOS has no `python`. */
 export const pythonCommand = isWindows ? 'python' : 'python3';
 
+/**
+ * The commands that may start Python if the user has typed `name`, in the order of preference. On Windows, the installer
+ * of python.org creates no `python3`, and by default puts only `py` on the PATH. There, `python3` and `python` may also
+ * be stubs that advertise the Microsoft Store.
+ */
+export const listPythonCommands = (name: string): readonly string[] =>
+  isWindows && /^python3?$/.test(name) ? [...new Set([name, 'python', 'py', 'python3'])] : [name];
+
 /** The variable that names the folder for temporary files. */
 export const temporaryFolderVariable = isWindows ? 'TEMP' : 'TMPDIR';
 

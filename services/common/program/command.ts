@@ -4,7 +4,8 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
+import { listPythonCommands } from '../platform.ts';
 
 /** A list of arguments, or one line for the shell. */
 export type ProgramCommand = string | readonly string[];
@@ -43,12 +44,41 @@ const fixedVariables = { PYTHONHASHSEED: '0', PYTHONUTF8: '1', NO_COLOR: '1', FO
 export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJS.ProcessEnv): SpawnPlan {
   const env = { ...variables, ...fixedVariables };
   const words = typeof command === 'string' ? command.trim().split(/ +/) : command;
+  const [file = '', ...args] = words;
   // A line without special characters is run without a shell. The result is the same, and it saves one process for each
   // node.
-  if (typeof command === 'string' && (words[0] === 'exec' || !words.every((word) => plainWord.test(word))))
-    return { file: command, args: [], shell: true, cwd, env };
-  const [file = '', ...args] = words;
-  return { file: resolveShim(file, cwd, env) ?? file, args, shell: false, cwd, env };
+  if (typeof command === 'string' && (file === 'exec' || !words.every((word) => plainWord.test(word)))) {
+    const python = findPython(file, cwd, env);
+    const line = python === undefined ? command : command.replace(file, () => quoteArgument(python));
+    return { file: line, args: [], shell: true, cwd, env };
+  }
+  return { file: findPython(file, cwd, env) ?? resolveShim(file, cwd, env) ?? file, args, shell: false, cwd, env };
+}
+
+/** Prints the path in UTF-8, whatever the system's encoding is. It fails on Python 2. */
+const pythonQuery = ['-I', '-c', 'import os, sys; sys.stdout.buffer.write(os.fsencode(sys.executable))'];
+
+/** Returns the path that an interpreter prints for `query`, or `undefined` if it fails. */
+function askForPath(file: string, query: readonly string[], cwd: string, env: NodeJS.ProcessEnv): string | undefined {
+  const { status, stdout } = spawnSync(file, query, {
+    cwd,
+    env,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'ignore'],
+    timeout: 10_000,
+    windowsHide: true,
+  });
+  return status === 0 && isAbsolute(stdout.trim()) ? stdout.trim() : undefined;
+}
+
+/** Returns the path of Python, if `name` means Python and this system has several names for it. */
+function findPython(name: string, cwd: string, env: NodeJS.ProcessEnv): string | undefined {
+  const names = listPythonCommands(name);
+  if (names.length === 1) return undefined;
+  return names
+    .values()
+    .map((each) => askForPath(each, pythonQuery, cwd, env))
+    .find((path) => path !== undefined);
 }
 
 /**
@@ -56,25 +86,15 @@ export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJ
  * takes longer to start than the interpreter, and `lockstep check` starts hundreds of processes.
  */
 function resolveShim(file: string, cwd: string, env: NodeJS.ProcessEnv): string | undefined {
-  const query = /^python[\d.]*$/.test(file)
-    ? ['-I', '-c', 'import sys; print(sys.executable)']
-    : file === 'node'
-      ? ['-p', 'process.execPath']
-      : [];
+  const query = /^python[\d.]*$/.test(file) ? pythonQuery : file === 'node' ? ['-p', 'process.execPath'] : [];
   if (query.length === 0) return undefined;
   const found = (env.PATH ?? '')
     .split(delimiter)
     .map((folder) => join(folder, file))
     .find((path) => existsSync(path));
   if (found === undefined || basename(dirname(found)) !== 'shims') return undefined;
-  const { status, stdout } = spawnSync(found, query, {
-    cwd,
-    env,
-    encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'ignore'],
-    timeout: 10_000,
-  });
-  return status === 0 && existsSync(stdout.trim()) ? stdout.trim() : undefined;
+  const path = askForPath(found, query, cwd, env);
+  return path !== undefined && existsSync(path) ? path : undefined;
 }
 
 const sourceFile = /[^\s'"=;&|<>]+\.(?:py|[cm]?[jt]s|rb|pl|php|lua|sh|go|java|jar|exs)(?=$|[\s'";&|<>])/g;
