@@ -71,7 +71,7 @@ const port = (fallback: number) => wholeNumber(1, 65_535, fallback);
 const token = z.string().regex(/^[\w-]{16,128}$/);
 
 /** The schema of each variable, and a description of its allowed values. */
-const variables = {
+export const variables = {
   LISTEN_HOST: { type: z.string().min(1).default('0.0.0.0'), allowed: 'a host name or an IP address' },
   CONSOLE_PORT: { type: port(8080), allowed: 'a port, 1 to 65535' },
   METRICS_PORT: { type: port(4100), allowed: 'a port, 1 to 65535' },

@@ -31,6 +31,7 @@ import { type Launcher, launch, type UnexpectedExit } from '../../launcher/launc
 import { requireWorkingProgram } from '../../launcher/own-program.ts';
 import { defaultConsolePort, defaultPortBase, loopback, readPortVariable } from '../../launcher/ports.ts';
 import { scaleIntervals } from '../../launcher/scaled-intervals.ts';
+import { readSettings } from '../../launcher/settings.ts';
 import { buildWebUi } from '../../launcher/web-build.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import { changesOf } from '../../terminal/changes.ts';
@@ -46,6 +47,8 @@ Examples:
   npx lockstep up --nodes 8 --election ring
   npx lockstep up --mutex ricart-agrawala
   npx lockstep up --election program --program "${pythonCommand} bully.py"
+  npx lockstep up --set LINK_LOSS=0.1 --set HEARTBEAT_MS=500
+  npx lockstep up --settings lab.env
   npx lockstep up --port-base 5200 --console-port 8090
 `;
 
@@ -54,6 +57,8 @@ interface Flags extends Pick<LaunchSettings, 'clock' | 'election' | 'mode' | 'mu
   readonly hosts?: number;
   readonly portBase?: number;
   readonly consolePort?: number;
+  readonly set?: readonly string[];
+  readonly settings?: string;
   readonly json?: boolean;
 }
 
@@ -111,11 +116,30 @@ export function registerUp(program: Command): void {
       `port of the console; 0 picks a free port (default: CONSOLE_PORT, or ${defaultConsolePort})`,
       parsePort,
     )
+    .option(
+      '--set <NAME=value>',
+      'a setting of docs/reference/configuration.md; repeat the option for several',
+      (text: string, earlier: readonly string[] = []) => [...earlier, text],
+    )
+    .option('--settings <file>', 'read settings from a file with one NAME=value on each line; options override it')
     .option('--json', 'print one JSON object when the cluster is up, and nothing else')
     .action(up);
 }
 
-async function up({ nodes, hosts, portBase, consolePort, json, ...settings }: Flags): Promise<void> {
+async function up({
+  nodes,
+  hosts,
+  portBase,
+  consolePort,
+  json,
+  set = [],
+  settings: file,
+  ...settings
+}: Flags): Promise<void> {
+  const { values, notices } = readSettings(file, set);
+  for (const notice of notices) console.error(notice);
+  // The checks below and every process of the cluster read their settings from the environment.
+  Object.assign(process.env, values);
   checkElectionFlags(settings);
   const hasProgram = checkProgramFlags(settings);
   const { env } = process;

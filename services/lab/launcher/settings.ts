@@ -1,0 +1,106 @@
+/** Reads the settings that `lockstep up` takes from `--set NAME=value` and from a file in the format of `.env`. */
+import { readFileSync } from 'node:fs';
+import { didYouMean } from '../../../shared/names.ts';
+import { variables as nodeVariables } from '../../common/config/variables.ts';
+import { sanitise } from '../../common/log.ts';
+import { findUtf16 } from '../../common/program/start-failure.ts';
+import { variables as consoleVariables } from '../../console/config.ts';
+import { reasonOf, usageFailure } from '../failure.ts';
+
+interface Variable {
+  readonly type: { safeParse(value: string): { readonly success: boolean } };
+  readonly allowed: string;
+}
+
+const port: Variable = {
+  type: { safeParse: (value) => ({ success: /^\d{1,5}$/.test(value) && Number(value) <= 65_535 }) },
+  allowed: 'a port from 0 to 65535',
+};
+
+const variables: ReadonlyMap<string, Variable> = new Map(
+  Object.entries({ ...consoleVariables, ...nodeVariables, CONSOLE_PORT: port, LOCKSTEP_PORT_BASE: port }),
+);
+
+/** `environment.ts` gives each process its own value of these, so a value from the user would have no effect. */
+export const launcherVariables: readonly string[] = [
+  ...['CLUSTER', 'NODE_ID', 'NODE_NAME', 'KEY_FILE', 'STATE_DIR', 'LISTEN_HOST', 'OFFSET_MS', 'DRIFT_PPM', 'NTP_PORT'],
+  ...['RUNTIME', 'METRICS_PORT', 'OPERATOR_TOKEN'],
+];
+
+/** Only docker-compose.yml reads these. */
+const composeVariables: readonly string[] = [
+  ...['GRAFANA_PORT', 'PROMETHEUS_PORT', 'PROMETHEUS_CONFIG', 'LOCKSTEP_BIND', 'LOCKSTEP_VERSION', 'LOCKSTEP_IMAGE'],
+];
+
+interface Assignment {
+  /** The option or the line of the file, for an error message. */
+  readonly source: string;
+  readonly text: string;
+  readonly isInFile: boolean;
+}
+
+export interface Settings {
+  readonly values: Readonly<Record<string, string>>;
+  /** Names the lines of the file that have no effect on local processes. The file may also serve Compose. */
+  readonly notices: readonly string[];
+}
+
+/** A later value replaces an earlier one, and `--set` replaces the file. Throws a `Failure` that lists all errors. */
+export function readSettings(file: string | undefined, options: readonly string[]): Settings {
+  const assignments = [
+    ...(file === undefined ? [] : readAssignments(file)),
+    ...options.map((text) => ({ source: '--set', text, isInFile: false })),
+  ];
+  const values: Record<string, string> = {};
+  const errors: string[] = [];
+  const notices: string[] = [];
+  for (const { source, text, isInFile } of assignments) {
+    const [, typed, rest = ''] = /^\s*(?:export\s+)?([\w-]+)\s*=(.*)$/s.exec(text) ?? [];
+    const name = typed?.toUpperCase().replaceAll('-', '_');
+    const value = isInFile ? unquote(rest) : rest.trim();
+    const unused = name === undefined ? undefined : explainUnused(name);
+    const variable = variables.get(name ?? '');
+    if (name === undefined)
+      errors.push(`${source}: expected NAME=value, such as CLOCK=cristian, but got ${show(text)}`);
+    else if (unused !== undefined) (isInFile ? notices : errors).push(`${source}: ${name} has no effect, ${unused}`);
+    else if (variable === undefined)
+      errors.push(`${source}: there is no setting ${show(name)}${didYouMean(name, [...variables.keys()])}`);
+    else if (value === undefined) errors.push(`${source}: the quotes in the value of ${name} do not match`);
+    else if (value !== '' && (value.includes('\0') || !variable.type.safeParse(value).success)) {
+      const shown = name.endsWith('_TOKEN') ? name : `${name}=${show(value)}`;
+      errors.push(`${source}: ${shown} is invalid: expected ${variable.allowed}`);
+    } else values[name] = value;
+  }
+  if (errors.length > 0) throw usageFailure(errors.slice(0, 20).join('\n'));
+  return { values, notices };
+}
+
+const show = (text: string): string => sanitise(text.trim()).slice(0, 80) || 'nothing';
+
+function explainUnused(name: string): string | undefined {
+  if (name === 'CLUSTER') return 'because up chooses the nodes: use --nodes';
+  if (launcherVariables.includes(name)) return 'because up sets it for each process';
+  return composeVariables.includes(name) || name.startsWith('COMPOSE_') ? 'because only Compose reads it' : undefined;
+}
+
+/** PowerShell 5.1 writes UTF-16, and Notepad may write a byte order mark, which the decoder removes. */
+function readAssignments(file: string): readonly Assignment[] {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(file);
+  } catch (error) {
+    throw usageFailure(`cannot read the settings in ${file}: ${reasonOf(error)}`);
+  }
+  return new TextDecoder(findUtf16(bytes) ?? 'utf-8')
+    .decode(bytes)
+    .split(/\r\n?|\n/)
+    .map((text, index) => ({ source: `${file}, line ${index + 1}`, text, isInFile: true }))
+    .filter(({ text }) => !/^\s*(?:#|$)/.test(text));
+}
+
+/** Removes the quotes around a value and the comment after it. Returns `undefined` if a quote is not closed. */
+function unquote(text: string): string | undefined {
+  if (!/^\s*["']/.test(text)) return text.replace(/\s#.*/, '').trim();
+  const [, single, double] = /^\s*(?:'([^']*)'|"((?:\\.|[^"\\])*)")\s*(?:#.*)?$/.exec(text) ?? [];
+  return (single ?? double?.replaceAll(/\\(["\\])/g, '$1'))?.trim();
+}
