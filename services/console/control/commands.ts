@@ -26,6 +26,7 @@ import type { NodeRecord } from '../monitor/node-record.ts';
 import type { CommandExecutor } from '../protocol/live-frames.ts';
 import { recordNodeFault } from './node-faults.ts';
 import {
+  type CommandOutcome,
   type ProcessCommandName,
   type ProcessControl,
   processCommands,
@@ -34,13 +35,6 @@ import {
 } from './process-control.ts';
 import { scramble } from './scramble.ts';
 import { isTimelineCommand, Timelines, timelineCommands } from './timelines.ts';
-
-export interface CommandOutcome extends Result {
-  /** `false` if the command is invalid, for example if its name or its node is unknown. Nothing was executed. */
-  readonly understood: boolean;
-  /** The term has changed since the operator saw it, so nothing was executed. */
-  readonly outdated?: true;
-}
 
 export interface Command {
   readonly id: string;
@@ -109,7 +103,7 @@ export function createCommandRouter(
       return { ok: false, error, understood: true, outdated: true };
     }
     if (isLinkCommandName(verb) || verb === 'drop') return applyLinkCommand(verb, args);
-    if (isTimelineCommand(verb)) return { ...(await timelines.execute(verb, args)), understood: true };
+    if (isTimelineCommand(verb)) return timelines.execute(verb, args);
     const parsed = parseClusterCommand([verb, ...args.map(String)], { nodes: monitor.nodes, seed: randomInt(2 ** 32) });
     if (!parsed.ok) return invalidCommand(parsed.error);
     // Link faults and timelines of faults are handled above.
@@ -123,7 +117,7 @@ export function createCommandRouter(
     if (name === null)
       return { ok: false, error: 'there is no leader, and only the leader can switch algorithms', understood: true };
     const node = monitor.nodes.find((each) => each.name === name);
-    if (node === undefined) return invalidCommand(`${verb} needs a node: no member is up`);
+    if (node === undefined) return { ok: false, error: `${verb} needs a node: no member is up`, understood: true };
     const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
     const result = await executeOn(node, action);

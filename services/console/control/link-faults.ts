@@ -21,8 +21,7 @@ import { messageKinds } from '../../../shared/wire.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
-import type { CommandOutcome } from './commands.ts';
-import { deliveryErrorsOf, type Result, type SendCommand } from './process-control.ts';
+import { type CommandOutcome, deliveryErrorsOf, type Result, type SendCommand } from './process-control.ts';
 
 const isTimed = (linkFault: LinkFault<string>): linkFault is LastingLinkFault<string> =>
   linkFault.verb !== 'heal' && linkFault.verb !== 'break';

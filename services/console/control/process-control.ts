@@ -22,6 +22,13 @@ export interface Result {
   readonly steps?: readonly { readonly node: string; readonly byUs: number }[];
 }
 
+export interface CommandOutcome extends Result {
+  /** `false` if the command is invalid, for example if its name or its node is unknown. Nothing was executed. */
+  readonly understood: boolean;
+  /** The term has changed since the operator saw it, so nothing was executed. */
+  readonly outdated?: true;
+}
+
 export const processCommands = ['kill', 'wipe', 'stop', 'restart', 'pause', 'resume'] as const;
 export type ProcessCommandName = (typeof processCommands)[number];
 

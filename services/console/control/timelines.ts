@@ -5,14 +5,16 @@
  */
 
 import { nemesisKinds } from '../../../shared/faults/nemesis.ts';
+import { matchName } from '../../../shared/names.ts';
 import { scenarios } from '../../../shared/scenario/catalog/index.ts';
 import { type FaultPlan, parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
+import { extraArgumentError } from '../../../shared/scenario/fault-commands.ts';
 import { isClusterRequest, type TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
 import { defaultPlanDuration, planFaults } from '../../../shared/scenario/timeline.ts';
 import type { Duration } from '../../../shared/time.ts';
 import type { Monitor } from '../monitor/monitor.ts';
-import type { Result } from './process-control.ts';
+import type { CommandOutcome, Result } from './process-control.ts';
 
 export const timelineCommands = ['nemesis', 'profile', 'scenario', 'calm'] as const;
 export type TimelineCommandName = (typeof timelineCommands)[number];
@@ -51,12 +53,12 @@ export class Timelines {
     this.#runCommand = command;
   }
 
-  /** Returns as soon as the timeline has started, or with an error if it cannot start. */
-  async execute(verb: TimelineCommandName, args: readonly (string | number)[]): Promise<Result> {
-    const chosen = verb === 'calm' ? undefined : this.#timelineOf(verb, args.map(String));
-    if (typeof chosen === 'string') return { ok: false, error: chosen };
+  /** Returns as soon as the timeline has started. Invalid arguments leave the present timeline running. */
+  async execute(verb: TimelineCommandName, args: readonly (string | number)[]): Promise<CommandOutcome> {
+    const chosen = this.#timelineOf(verb, args.map(String));
+    if (typeof chosen === 'string') return { ok: false, error: chosen, understood: false };
     await this.#cancelAndUndo();
-    if (chosen === undefined) return { ok: true };
+    if (chosen === undefined) return { ok: true, understood: true };
     const { name, span, timeline } = chosen;
     this.#monitor.activeFaults.begin({
       verb,
@@ -69,16 +71,20 @@ export class Timelines {
       return setTimeout(() => void this.#runCommand(entryCommand, entryArgs), entry.at / 1_000);
     });
     this.#timers = [...timers, setTimeout(() => void this.#cancelAndUndo(), span / 1_000)];
-    return { ok: true };
+    return { ok: true, understood: true };
   }
 
-  #timelineOf(verb: Exclude<TimelineCommandName, 'calm'>, args: readonly string[]): NamedTimeline | string {
+  /** Returns an error message if the arguments are invalid. `calm` has no timeline. */
+  #timelineOf(verb: TimelineCommandName, args: readonly string[]): NamedTimeline | string | undefined {
     const { nodes } = this.#monitor;
+    if (verb === 'calm') return args.length === 0 ? undefined : `calm takes no arguments, found ${args.join(' ')}`;
     if (verb === 'scenario') {
+      const [typed = '', surplus] = args;
+      if (surplus !== undefined) return extraArgumentError(verb, surplus, 'NAME');
       const known = runnableScenarios(nodes).map(({ name }) => name);
       return (
-        scenarios.find(({ name }) => name === args[0] && known.includes(name)) ??
-        `choose a scenario whose nodes are all in this cluster: ${known.join(', ')}`
+        scenarios.find(({ name }) => name === matchName(typed, known)) ??
+        `choose a scenario whose nodes are all in this cluster: ${known.join(', ') || 'there is none'}`
       );
     }
     const parsed = parseClusterCommand([verb, ...args], { nodes, seed: 1 });

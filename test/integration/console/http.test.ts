@@ -129,6 +129,9 @@ describe('POST /api/commands', () => {
     ['a command without an id', 400, {}, '{"verb":"kill"}'],
     ['an unknown command', 400, {}, '{"id":"b","verb":"explode","args":["kmc"]}'],
     ['an unknown node', 400, {}, '{"id":"c","verb":"kill","args":["nobody"]}'],
+    ['an unknown scenario', 400, {}, '{"id":"e","verb":"scenario","args":["none"]}'],
+    ['an unknown profile', 400, {}, '{"id":"f","verb":"profile","args":["toaster","kmc"]}'],
+    ['an invalid seed', 400, {}, '{"id":"g","verb":"nemesis","args":["x"]}'],
     ['a body that is too large', 413, {}, `{"id":"d","verb":"kill","args":["${'x'.repeat(17_000)}"]}`],
   ])('refuses %s with %i', async (_, status, headers, body) => {
     expect(await postCommand(headers, body)).toMatchObject({

@@ -1,6 +1,7 @@
 /** The operator's commands: validation, who executes each one, and the answer if none can. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createCommandRouter as operate, parseCommand } from '../../../../../services/console/control/commands.ts';
+import { LinkFaults } from '../../../../../services/console/control/link-faults.ts';
 import {
   createProcessControl,
   type RunProcessCommand,
@@ -210,9 +211,35 @@ it.each([
   [command('drift', 'kmc', 'fast'), 'drift needs a rate'],
   [command('elect', 'mobile'), 'mobile is a device: elect is for members'],
   [command('switch', 'kmc', 'election=ring', 'mode=safe'), 'there is no safe variant of ring'],
+  [command('scenario'), 'choose a scenario'],
+  [command('scenario', 'split-classic', 'now'), 'scenario has an unexpected argument "now"'],
+  [command('profile', 'mobile', 'nobody'), 'there is no node nobody'],
+  [command('nemesis', '--kinds', 'rain'), 'there is no kind of fault "rain"'],
+  [command('calm', 'down'), 'calm takes no arguments, found down'],
 ])('%o is invalid', async (request, error) => {
   const result = await operator(createMonitor(), () => expect.fail('was tried'), sendFails).execute(request);
   expect(result).toMatchObject({ ok: false, understood: false, error: expect.stringContaining(error) });
+});
+
+describe('every command of the API', () => {
+  const monitor = createMonitor();
+  const unreachable = () => expect.fail('was executed');
+  const links = new LinkFaults(monitor, unreachable, () => 0);
+  const processes = createProcessControl(monitor, () => 0, unreachable, unreachable, unreachable);
+  const { execute, executors } = operate(monitor, processes, unreachable, links.execute.bind(links), () => 0);
+
+  it.each(Object.keys(executors()))('%s refuses invalid arguments as invalid', async (verb) => {
+    for (const args of [['?'], ['kmc', '?'], ['--nothing'], ['kmc', '1s', '2s', '3s', '?']])
+      expect(await execute(command(verb, ...args)), args.join(' ')).toEqual({
+        ok: false,
+        understood: false,
+        error: expect.any(String),
+      });
+  });
+
+  it.each(['elect', 'scramble'])('%s is valid even if no member is up to execute it', async (verb) =>
+    expect(await execute(command(verb))).toMatchObject({ ok: false, understood: true }),
+  );
 });
 
 it('executes a repeated command with the same id once', async () => {
