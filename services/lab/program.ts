@@ -4,39 +4,15 @@
  * A usage error states what is allowed and exits with code 2. A `Failure` or an operating system error is printed as
  * one line. A stack trace is printed only for a bug in Lockstep itself.
  */
-import { Command, CommanderError, Help } from 'commander';
+import { Command, CommanderError } from 'commander';
 import { tokenise } from '../../shared/faults/tokeniser.ts';
 import { matchName } from '../../shared/names.ts';
 import { commandNames } from '../../shared/scenario/command-names.ts';
 import { version } from '../common/package.ts';
 import { registerCommands } from './commands/index.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
+import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
 import { detectConsumedOptions } from './npm.ts';
-
-const examples = `
-Examples:
-  npx lockstep up                start a cluster of local processes, like npm start
-  npx lockstep status            show its clocks, leader and verdicts
-  npx lockstep kill master       kill the leader, which triggers an election
-  npx lockstep new bully         write your own Bully, and have it checked
-`;
-
-const terms = `
-Terms:
-  node        one process of the cluster: a member, a device or the ledger
-  member      a node that takes part in elections, clock synchronisation and
-              mutual exclusion
-  device      a node that only reads the time from the members
-  ledger      the node that stores the value that critical sections write
-  console     the process that monitors the nodes and serves the web UI
-  raw clock   a node's simulated hardware clock, before any correction
-  verdict     the result of checking one invariant, such as mutual exclusion
-  <node>      a name or an id. The default members are kmc, mit, tapmi, sols
-              and master (ids 1 to 5); the devices are mobile and laptop.
-              "master" is only a name: any member can become the leader
-  [for]       how long a fault lasts, such as 5s
-  <link>      kmc/mit (both directions), kmc:mit (from kmc to mit), kmc (every
-              link of that node) or all`;
 
 /** Receives help, usage and error messages. Commands write their results directly to the process's own output. */
 export interface OutputWriters {
@@ -50,20 +26,13 @@ export async function createProgram(
   register: (program: Command) => Promise<void>,
 ): Promise<Command> {
   const program = new Command('lockstep')
-    .description('Lockstep: a lab for clock synchronisation, leader election and mutual exclusion')
-    .usage('COMMAND [options]')
     .version(version, '--version', 'print the version')
-    .commandsGroup('Help:')
     .helpCommand('help [command]', 'show the options and examples of a command')
-    .addHelpText('before', examples)
-    .addHelpText('after', terms)
-    // Every command has options, so the list of commands omits "[options]". It also omits aliases, which are old names.
-    .configureHelp({
-      subcommandTerm: (command) => new Help().subcommandTerm(command).replace(/\|\S+| \[options\]/g, ''),
-    })
+    .configureHelp({ subcommandTerm })
     .exitOverride()
     .configureOutput({ writeOut: out, writeErr: err })
     .showHelpAfterError('Try --help.');
+  program.helpInformation = () => formatMainHelp(program);
   await register(program);
   acceptAnyCase(program);
   // For commands such as `kill`, the parser in shared/scenario/command-parser.ts checks the arguments, so Commander
@@ -95,6 +64,11 @@ export async function runLab(
   try {
     const npmError = detectConsumedOptions(argv, env);
     if (npmError !== undefined) throw new Failure(npmError, exitCodes.usage);
+    const topic = argv[0]?.toLowerCase() === 'help' ? helpTopics.get(argv[1]?.toLowerCase() ?? '') : undefined;
+    if (topic !== undefined) {
+      out(topic.format(program));
+      return exitCodes.success;
+    }
     await program.parseAsync(joinValues(normaliseCommandName(program, argv)), { from: 'user' });
     return undefined;
   } catch (error) {
@@ -119,9 +93,10 @@ function normaliseCommandName(program: Command, argv: readonly string[]): readon
     program.commands.find((command) => [command.name(), ...command.aliases()].includes(word.toLowerCase()))?.name();
   const [first, second, ...rest] = argv;
   if (first === undefined) return argv;
-  if (first !== 'help' || second === undefined) return [findCommandName(first) ?? first, ...argv.slice(1)];
+  if (first.toLowerCase() !== 'help') return [findCommandName(first) ?? first, ...argv.slice(1)];
+  if (second === undefined) return ['help'];
   const commandName = findCommandName(second);
-  return commandName === undefined ? argv.slice(1) : [first, commandName, ...rest];
+  return commandName === undefined ? argv.slice(1) : ['help', commandName, ...rest];
 }
 
 /**

@@ -1,66 +1,62 @@
 /**
- * Lists the commands under the headings of `lockstep help`, with the module that registers each. Loading all modules
- * would take longer than running most commands, so a command loads only its own module, and the list in the help comes
- * from summaries.json.
+ * Lists the commands under the headings of `lockstep help all`, with the module that registers each. Loading all
+ * modules would take longer than running most commands, so a command loads only its own module, and the lists in the
+ * help come from summaries.json.
  */
 import type { Command } from 'commander';
+import { faultsHeading } from '../help.ts';
 import { summaries } from './summaries.ts';
 
 type Register = (program: Command) => void;
 
-/**
- * The help lists these commands under the heading "Getting started". That heading comes first because `up` is
- * registered first.
- */
-const firstCommands: readonly string[] = ['up', 'exercise', 'demo', 'status', 'kill', 'run', 'scenarios'];
-
 const sources: Readonly<Record<string, readonly (readonly [names: string, register: () => Promise<Register>])[]>> = {
-  'Control a running cluster': [
+  'Run a cluster': [
     ['up', async () => (await import('./cluster/up.ts')).registerUp],
-    ['exercise', async () => (await import('./experiments/exercise.ts')).registerExercise],
     ['demo', async () => (await import('./cluster/demo.ts')).registerDemo],
     ['status', async () => (await import('./cluster/status.ts')).registerStatus],
-
     ['elect', async () => (await import('./cluster/elect.ts')).registerElect],
     ['enter', async () => (await import('./cluster/enter.ts')).registerEnter],
     ['switch', async () => (await import('./cluster/switch.ts')).registerSwitch],
     ['agent', async () => (await import('./cluster/agent.ts')).registerAgent],
   ],
-  'Fault injection: processes': [
+  [`${faultsHeading} of a process`]: [
     [
       'kill wipe stop restart pause resume',
       async () => (await import('./faults/processes.ts')).registerProcessCommands,
     ],
   ],
-  'Fault injection: inside a node (clocks, stalls, crashes)': [
+  [`${faultsHeading} inside a node`]: [
     [
       'step strobe drift wander sine leap flip steady freeze thaw lie stall slow crash',
       async () => (await import('./faults/nodes.ts')).registerNodeFaults,
     ],
     ['scramble', async () => (await import('./faults/scramble.ts')).registerScramble],
   ],
-  'Fault injection: network links': [
+  [`${faultsHeading} of the network`]: [
     [
       'partition delay lose burst duplicate reorder corrupt hold break heal drop',
       async () => (await import('./faults/links.ts')).registerLinkFaults,
     ],
   ],
-  'Fault injection: random faults': [
+  [`${faultsHeading} at random`]: [
     ['nemesis profile', async () => (await import('./faults/nemesis.ts')).registerNemesis],
   ],
-  'Deterministic simulation': [
+  'Exercises, scenarios and simulations': [
+    ['exercise', async () => (await import('./experiments/exercise.ts')).registerExercise],
     ['run', async () => (await import('./experiments/run.ts')).registerRun],
     ['scenarios', async () => (await import('./experiments/scenarios.ts')).registerScenarios],
     ['simulate', async () => (await import('./experiments/simulate.ts')).registerSimulate],
     ['compare', async () => (await import('./experiments/compare.ts')).registerCompare],
   ],
-  'Your own programs': [
+  Assignments: [
     ['new', async () => (await import('./programs/new.ts')).registerNew],
     ['check', async () => (await import('./programs/check.ts')).registerCheck],
     ['grade', async () => (await import('./programs/grade.ts')).registerGrade],
   ],
-  'Model checking': [['search', async () => (await import('./experiments/search.ts')).registerSearch]],
-  'Mutation testing': [['mutants', async () => (await import('./experiments/mutants.ts')).registerMutants]],
+  'Model checking and mutation testing': [
+    ['search', async () => (await import('./experiments/search.ts')).registerSearch],
+    ['mutants', async () => (await import('./experiments/mutants.ts')).registerMutants],
+  ],
   'Recorded histories': [
     ['replay diff', async () => (await import('./experiments/replay.ts')).registerReplay],
     ['export', async () => (await import('./cluster/export.ts')).registerExport],
@@ -111,8 +107,6 @@ async function register(program: Command, source: Source, isLoaded: boolean): Pr
   program.commandsGroup(`${source.heading}:`);
   if (isLoaded) (await source.register())(program);
   else for (const name of source.commands) registerSummary(program, name);
-  for (const command of program.commands)
-    if (firstCommands.includes(command.name())) command.helpGroup('Getting started:');
 }
 
 function registerSummary(program: Command, name: string): void {

@@ -4,6 +4,7 @@
  */
 import type { Command, Option } from 'commander';
 import { foldName } from '../../../shared/names.ts';
+import { helpTopics } from '../help.ts';
 import { findValues, type Slot, type Values } from './values.ts';
 import type { Typed } from './words.ts';
 
@@ -37,8 +38,10 @@ export async function complete(program: Command, { words, current }: Typed): Pro
     return option === undefined ? { candidates: [] } : completeValue({ ...position, input: option }, value, `${flag}=`);
   }
   if (command.commands.length > 0) {
-    const isCommandDue = args.length === 0 || (args.length === 1 && args[0] === 'help');
-    return { candidates: isCommandDue ? startingWith(current, listCommands(command)) : [] };
+    if (args.length > 1 || (args.length === 1 && args[0] !== 'help')) return { candidates: [] };
+    const topics = args.length === 1 && command === program ? [...helpTopics] : [];
+    const words = [...topics.map(([word, { description }]) => ({ word, description })), ...listCommands(command)];
+    return { candidates: startingWith(current, words) };
   }
   const last = command.registeredArguments.at(-1);
   const argument = command.registeredArguments[args.length] ?? (last?.variadic ? last : undefined);

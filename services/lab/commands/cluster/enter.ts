@@ -34,10 +34,9 @@ export function registerEnter(program: Command): void {
   addLiveOptions(
     program
       .command('enter')
-      .description(
-        'make a member enter the critical section once and write to the ledger; fails if the write is refused',
-      )
+      .description('make a member enter the critical section once, and write to the ledger')
       .addHelpText('before', examples)
+      .addHelpText('after', '\nThe command fails if the ledger refuses the write.')
       .argument('<node>', 'the name or the id of a member, or leader')
       .option('--within <time>', 'how long to wait for it to enter, and to leave (default: 60s)'),
   ).action((_: string, flags: LiveFlags & { readonly within?: string }, command: Command) => {

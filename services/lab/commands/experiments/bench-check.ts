@@ -30,7 +30,7 @@ export function registerCheckBench(bench: Command): void {
       'before',
       `\nExamples:\n  npx lockstep bench check bully --failing "${pythonCommand} skeleton/bully.py" -- ${pythonCommand} bully.py\n`,
     )
-    .addArgument(new Argument('<assignment>', 'the task that the program solves').choices(assignmentNames))
+    .addArgument(new Argument('<assignment>', 'the assignment that the program solves').choices(assignmentNames))
     .argument('<command...>', 'the command of a program that passes')
     .option('--failing <command>', 'also measure a program that fails the first stage, such as the skeleton')
     .option('--json', 'print one JSON object, and nothing else')

@@ -83,7 +83,7 @@ const exercisesWith = (flag: Flag): readonly ExerciseName[] =>
 export function registerExercise(program: Command): void {
   const command = program
     .command('exercise')
-    .description('answer a textbook question or a lab exercise with your own numbers, and see the arithmetic')
+    .description('answer a textbook question with your own numbers, and see the arithmetic')
     .addHelpText('before', examples)
     .addArgument(
       new Argument('[name]', `${listChoices(exerciseNames)}; without a name, the exercises are listed`).argParser(

@@ -28,7 +28,7 @@ interface CommandHelp {
 
 const linkFaultCommands: Readonly<Record<LinkCommandName, CommandHelp>> = {
   partition: {
-    description: 'partition the network; a slash separates the sides',
+    description: 'split the network into sides that cannot reach each other, such as kmc/mit',
     args: '<sides>',
     examples: [
       'partition kmc,mit/tapmi,sols,master',
@@ -82,7 +82,7 @@ const linkFaultCommands: Readonly<Record<LinkCommandName, CommandHelp>> = {
     args: '<link>',
     examples: ['break kmc/mit', 'break all'],
   },
-  heal: { description: 'undo all link faults', args: '', examples: ['heal'] },
+  heal: { description: 'undo all faults of the network', args: '', examples: ['heal'] },
 };
 
 interface Flags extends LiveFlags {

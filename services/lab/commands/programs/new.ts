@@ -40,7 +40,7 @@ interface Flags {
 export function registerNew(program: Command): void {
   program
     .command('new')
-    .description('start an assignment: write a skeleton, the library and the task')
+    .description('start an assignment: write its instructions, a skeleton and the library')
     .addHelpText('before', examples)
     .argument('<assignment>', 'the name of an assignment, or the path of its folder')
     .argument('[folder]', 'where to write the files', '.')

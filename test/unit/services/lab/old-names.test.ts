@@ -27,7 +27,7 @@ it.each(['help agent', 'help hands', 'HANDS --help'])('%s describes the agent', 
 });
 
 it('lists only the new names in help', async () => {
-  expect(await lockstep('help')).toMatch(/^ {2}agent {2}/m);
+  expect(await lockstep('help all')).toMatch(/^ {2}agent {2}/m);
   expect((await lockstep('help search')).match(/--(mutant|planted) </g)).toEqual(['--mutant <']);
 });
 

@@ -2,7 +2,9 @@
 import { Command } from 'commander';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandSources } from '../../../../../services/lab/commands/index.ts';
+import { helpTopics } from '../../../../../services/lab/help.ts';
 import { runLab } from '../../../../../services/lab/program.ts';
+import { linkCommandNames, nodeCommandNames } from '../../../../../shared/faults/types.ts';
 
 async function lockstep(
   args: readonly string[],
@@ -129,6 +131,43 @@ describe('help', () => {
     expect(lines.slice(0, 3).every((line) => /^ {2}\S/.test(line))).toBe(true);
     expect(out).toContain('Usage: lockstep');
   });
+});
+
+describe('the lists of commands', () => {
+  const listedIn = (text) => [...text.matchAll(/^ {2}([a-z]+) /gm)].map(([, name]) => name);
+  const longestLineOf = (text) => Math.max(...text.split('\n').map(({ length }) => length));
+  const faults = commandSources
+    .filter(({ heading }) => heading.startsWith('Faults'))
+    .flatMap(({ commands }) => commands);
+
+  it.each([['help'], ['HELP'], ['--help'], []])('"%s" fits in 40 lines of 100 columns', async (...args) => {
+    const { out, err } = await lockstep(args.flat());
+    const text = out + err;
+    expect(text.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
+    expect(longestLineOf(text)).toBeLessThanOrEqual(100);
+    expect(listedIn(text)).toEqual(expect.arrayContaining(['up', 'kill', 'new', 'check', 'grade']));
+    expect(text).toMatch(/help faults .*\n.*help all /);
+    expect(text, 'a command has no description').not.toMatch(/^ {2}\w+ *$/m);
+  });
+
+  it('help all has every command', async () => {
+    const { code, out } = await lockstep(['help', 'ALL']);
+    expect(code).toBe(0);
+    expect(listedIn(out)).toEqual(expect.arrayContaining(commandSources.flatMap(({ commands }) => commands)));
+    expect(longestLineOf(out)).toBeLessThanOrEqual(100);
+  });
+
+  it('help faults has every fault, no other command, and what undoes what', async () => {
+    const { code, out } = await lockstep(['help', 'faults']);
+    expect(code).toBe(0);
+    expect(listedIn(out.slice(0, out.indexOf('Arguments:')))).toEqual(faults);
+    expect(faults).toEqual(expect.arrayContaining([...nodeCommandNames, ...linkCommandNames]));
+    expect(out).toMatch(/restart +undoes kill, crash, stop and wipe/);
+    expect(longestLineOf(out)).toBeLessThanOrEqual(100);
+  });
+
+  it('no command has the name of a topic', () =>
+    expect(commandSources.flatMap(({ commands }) => commands).filter((name) => helpTopics.has(name))).toEqual([]));
 });
 
 it('help accepts a command in upper case', async () =>
