@@ -31,7 +31,7 @@ export function start(app: HTMLElement): void {
       await (await import('./simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
   });
   if (location.search === '?beside') {
-    // The iframe has no tabs. It uses the Lab view's message filter.
+    // The iframe has no tabs. It uses the Scenarios view's message filter.
     view.value = 'lab';
     render(<OtherRun />, app);
   } else showApp(app);

@@ -52,7 +52,10 @@ const notes = noteKinds.map((kind) => [kind, eventSchema(kind, {}).extend({ cloc
 const schemas: ReadonlyMap<unknown, z.ZodType> = new Map<string, z.ZodType>([...Object.entries(events), ...notes]);
 const schemasOfVersion1: ReadonlyMap<unknown, z.ZodType> = new Map([...schemas, ...Object.entries(version1Schemas)]);
 
-/** `source` names the text in error messages. `isForLabView` also applies the size limits of the web UI's Lab view. */
+/**
+ * `source` names the text in error messages. `isForLabView` also applies the size limits of the web UI's Scenarios
+ * view.
+ */
 export function readHistory(text: string, source: string, { isForLabView = false } = {}): HistoryRead {
   const tooLong = lineCountError(text, source);
   if (tooLong !== undefined) return { ok: false, error: tooLong };
@@ -98,7 +101,7 @@ export function* parseLines(texts: Iterable<string>): Generator<Line> {
 
 function markerError({ format, version, edits }: Fields): string | undefined {
   if (format === savedRunFormat.id || Array.isArray(edits))
-    return 'this is a saved run, not a history. Open it in the Lab view of the web UI.';
+    return 'this is a saved run, not a history. Open it in the Scenarios view of the web UI.';
   if (format === undefined) return undefined;
   if (format !== historyFormat.id)
     return `the format of this file is ${JSON.stringify(format).slice(0, 40)}; expected "${historyFormat.id}"`;
@@ -163,13 +166,15 @@ export class HeaderReader {
 
 function labViewLimitError({ run }: HistoryHeader, lines: readonly Line[]): string | undefined {
   const nodes = run?.config.nodes.length ?? new Set(lines.map(({ fields }) => fields.node)).size;
-  if (nodes > maxViewedNodes) return `has ${nodes} nodes, and the Lab view shows at most ${maxViewedNodes}`;
+  if (nodes > maxViewedNodes) return `has ${nodes} nodes, and the Scenarios view shows at most ${maxViewedNodes}`;
   const times = [
     ...lines.map(({ fields }) => Number(fields.trueUs)),
     ...(run === undefined ? [] : [run.fromUs, run.untilUs]),
   ];
   const hours = (times.reduce((a, b) => Math.max(a, b)) - times.reduce((a, b) => Math.min(a, b))) / 3_600e6;
-  return hours > maxViewedHours ? `covers more than ${maxViewedHours} hours, the limit of the Lab view` : undefined;
+  return hours > maxViewedHours
+    ? `covers more than ${maxViewedHours} hours, the limit of the Scenarios view`
+    : undefined;
 }
 
 function withoutHeader(fields: Fields): Fields {

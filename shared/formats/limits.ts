@@ -15,8 +15,8 @@ export const maxLineLength = 4 * mebibyte;
 export const maxNesting = 64;
 
 /**
- * The web UI's Lab view computes the state of every node for every 100 ms of a history, so it limits the nodes and the
- * hours. The command line has neither limit.
+ * The web UI's Scenarios view computes the state of every node for every 100 ms of a history, so it limits the nodes
+ * and the hours. The command line has neither limit.
  */
 export const maxViewedNodes = 256;
 export const maxViewedHours = 24;

@@ -605,7 +605,7 @@ export const architecture: Architecture = {
   'services/web/analysis/': { description: 'Derives summaries and explanations from the history.' },
   'services/web/charts/': { description: 'Draws charts.' },
   'services/web/components/': { description: 'The layout, header and help.' },
-  'services/web/components/lab/': { description: 'The Lab view.' },
+  'services/web/components/lab/': { description: 'The Scenarios view.' },
   'services/web/components/operate/': { description: 'The controls that inject faults.' },
   'services/web/components/panels/': { description: 'Panels that views are made of.' },
   'services/web/components/topology/': { description: 'The diagram of nodes and links.' },

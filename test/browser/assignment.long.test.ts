@@ -50,7 +50,7 @@ it('shares an assignment without its hidden stage, and runs nothing of it before
   const code = codeViewOf(page);
   await page.goto(url);
   await page.getByLabel('Language').selectOption('JavaScript');
-  const task = page.getByRole('region', { name: 'Task', exact: true });
+  const task = page.getByRole('region', { name: 'Instructions', exact: true });
   expect(await task.textContent()).toMatch(/<img src=.*unclosed/s);
   expect(await task.locator('img, script, a').count()).toBe(0);
   expect(site.requests.filter((path) => /program-worker|task-image/.test(path))).toEqual([]);

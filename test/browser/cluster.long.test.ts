@@ -219,7 +219,7 @@ describe('axe finds no serious problem, and no view overflows', () => {
   it.each(variants)('at $width x $height, $colorScheme', async ({ width, height, colorScheme }) => {
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
-    for (const view of ['Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
+    for (const view of ['Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Scenarios']) {
       await show(view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
       expect(await seriousViolationsOn(page), view).toEqual([]);
@@ -258,7 +258,7 @@ it('loads the first view at once, and the other views on demand', () => {
 
 it('links to a simulation of the same cluster', async () => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  await show('Lab');
+  await show('Scenarios');
   const labLogs: string[] = [];
   const [tab] = await Promise.all([
     page.waitForEvent('popup'),

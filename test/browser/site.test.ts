@@ -43,8 +43,8 @@ async function open(hash = '', options: Parameters<typeof openPage>[1] = {}): Pr
 }
 
 /**
- * The Lab with a run that is a quarter as long as the home page's. The page simulates the whole run when it opens, and
- * again after each change.
+ * The Scenarios view with a run that is a quarter as long as the home page's. The page simulates the whole run when it
+ * opens, and again after each change.
  */
 const shortLab = `#run=${await encodeSharedRun({ scenario: { nodes: 5, spanS: 30 }, edits: [] })}&view=lab`;
 
@@ -155,8 +155,8 @@ describe('the site', () => {
     await page.getByRole('button', { name: 'Kill the leader' }).click();
     await page.getByRole('heading', { name: 'sols is the leader' }).waitFor();
     expect(parseUrlState(new URL(page.url()).hash).run).toBeUndefined();
-    // The Lab continues the same run at normal speed.
-    await showView(page, 'Lab');
+    // The Scenarios view continues the same run at normal speed.
+    await showView(page, 'Scenarios');
     await page
       .getByRole('region', { name: 'Your changes' })
       .getByText(/kill master/)
@@ -399,7 +399,7 @@ describe('the site', () => {
     await expect.poll(() => page.evaluate<number>(fetched), { timeout: 30_000 }).toBe(1);
     await page.waitForLoadState('networkidle');
     await page.context().setOffline(true);
-    for (const view of ['Overview', 'Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Lab']) {
+    for (const view of ['Overview', 'Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Scenarios']) {
       await showView(page, view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
     }

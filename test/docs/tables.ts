@@ -225,7 +225,7 @@ export const generators = {
 
   assignments: () =>
     table(
-      ['Assignment', 'Task'],
+      ['Assignment', 'What the program must do'],
       Object.values(assignments).map(({ name, description }) => [code(name), description]),
     ),
   'clock-stages': () => stageTable('clock'),

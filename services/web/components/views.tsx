@@ -31,7 +31,7 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
   verdicts: { title: 'Verdicts', Content: lazy(async () => (await import('./lazy-views.tsx')).Verdicts) },
   history: { title: 'History', Content: lazy(async () => (await import('./lazy-views.tsx')).History) },
   lab: {
-    title: 'Lab',
+    title: 'Scenarios',
     // Because this condition tests the build mode, the bundler can leave `LiveLab` out of the static site.
     Content: lazy(async () =>
       import.meta.env.MODE === 'site' || isSimulated

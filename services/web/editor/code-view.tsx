@@ -197,10 +197,10 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           </p>
         )}
       </section>
-      <section class="panel" aria-label="Task and result">
+      <section class="panel" aria-label="Instructions and result">
         <div class="code-actions">
           <button type="button" aria-pressed={!showsResult.value} onClick={() => (showsResult.value = false)}>
-            Task
+            Instructions
           </button>
           <button type="button" aria-pressed={showsResult.value} onClick={() => (showsResult.value = true)}>
             Result
@@ -209,7 +209,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
             <span class="soft">You have changed the text since this check.</span>
           )}
         </div>
-        <section class="code-pane task" tabIndex={0} aria-label="Task" hidden={showsResult.value}>
+        <section class="code-pane task" tabIndex={0} aria-label="Instructions" hidden={showsResult.value}>
           {task}
         </section>
         <section class="code-pane" tabIndex={0} aria-label="Result" hidden={!showsResult.value}>

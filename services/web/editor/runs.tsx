@@ -117,7 +117,7 @@ const OpenRun = (props: OpenProps) => (
   </button>
 );
 
-/** A page that shows a live cluster cannot play another run, but the Lab view opens the file. */
+/** A page that shows a live cluster cannot play another run, but the Scenarios view opens the file. */
 async function openRun({ shown, trial, name }: OpenProps): Promise<void> {
   const { run } = shown;
   const record = scenarioRunRecord(

@@ -44,10 +44,10 @@ const sentence = scalar('one line of up to 256 characters', { type: 'string', ma
 });
 
 /** A task that is one word, or that ends with `.md` on its first line, is the name of a file. */
-const taskFile = fileName(['md', 'txt'], ', or the text of the task');
+const taskFile = fileName(['md', 'txt'], ', or the instructions themselves');
 export const isFileName = (task: string): boolean => /^\S*$|^.*\.md$/.test(task.trim());
 const task = z
-  .string({ error: ({ input }) => mismatch(input, 'the name of a Markdown file, or the text of the task') })
+  .string({ error: ({ input }) => mismatch(input, 'the name of a Markdown file, or the instructions themselves') })
   .superRefine((text, context) => {
     if (isFileName(text))
       for (const { message } of taskFile.safeParse(text).error?.issues ?? []) context.addIssue(message);
@@ -172,7 +172,9 @@ const invariant = choice(
 
 const stage = mapping({
   name: name.optional().describe('Default: the name of the built-in stage.'),
-  description: sentence.optional().describe('What happens in the stage. Students read it in the task and in reports.'),
+  description: sentence
+    .optional()
+    .describe('What happens in the stage. Students read it in the instructions and in reports.'),
   points: points.prefault(1).describe('A submission gets all of them if every seed passes, and otherwise none.'),
   seeds: integer(1, assignmentLimits.seeds).optional().describe('Default: 5, or the number of the built-in stage.'),
   hidden: onOrOff
@@ -199,12 +201,12 @@ export type StageFields = z.output<typeof stage>;
 export const assignmentFileSchema = mapping({
   [versionKey]: integer(1, assignmentVersion).describe('The version of the format.'),
   name,
-  description: sentence.optional().describe('The task in one sentence.'),
+  description: sentence.optional().describe('The assignment in one sentence.'),
   workload: choice(workloads).describe('The part of a node that the student’s program is.'),
   winner: choice(['highest', 'lowest', 'any'])
     .optional()
     .describe('Which running node must win an election. Default: any, but highest in the stages of bully and ring.'),
-  task: task.optional().describe('A Markdown file in this folder, or the text itself.'),
+  task: task.optional().describe('The instructions: a Markdown file in this folder, or the text itself.'),
   skeletons: list(fileName(['py', 'mjs', 'mts']), 'a list of files, such as [lab.py, lab.mjs]')
     .default([])
     .describe('The programs that students start with, at most one for each language.'),

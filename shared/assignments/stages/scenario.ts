@@ -122,7 +122,10 @@ function findBadField(fields: Fields, workload: Workload): Rejection | undefined
   if (fields.expect !== undefined)
     return reject(['expect'], 'a stage does not check expect: remove it, and list invariants under check');
   if (isMapping(fields.election) && fields.election.ring !== undefined)
-    return reject(['election', 'ring'], 'a program is not told of a ring: remove it, and give the order in the task');
+    return reject(
+      ['election', 'ring'],
+      'a program is not told of a ring: remove it, and give the order in the instructions',
+    );
   const section = fields[workload];
   const algorithm = isMapping(section) ? section.algorithm : section;
   if (algorithm !== undefined && (typeof algorithm !== 'string' || matchName(algorithm, ['program']) === undefined))

@@ -109,7 +109,7 @@ function writeStarterFiles(
   // Several assignments may share a folder, and each needs its own task file.
   const taskName = holdsOtherText(join(folder, 'TASK.md'), task) ? `TASK-${assignment.name}-${language}.md` : 'TASK.md';
   const files: readonly NewFile[] = [
-    { name: taskName, purpose: 'the task', text: task },
+    { name: taskName, purpose: 'the instructions', text: task },
     { name: skeleton.name, purpose: 'your program', text: skeleton.text.replace('TASK.md', taskName) },
     ...libraryOf(language).map(({ name, source }) => ({ name, purpose: 'the library', text: readStarterFile(source) })),
   ];
@@ -125,7 +125,7 @@ function writeStarterFiles(
     `Read ${join(folder, taskName)}, and edit ${program}. Then check your program:`,
     `  ${checkCommand(argumentIn('.'), language, program, '.')}`,
     ...(language === 'typescript'
-      ? ['This needs Node 22.18 or newer. The task explains what to do with an older Node.']
+      ? ['This needs Node 22.18 or newer. The instructions say what to do with an older Node.']
       : []),
   ];
 }

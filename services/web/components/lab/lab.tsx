@@ -1,4 +1,6 @@
-/** The Lab view of a simulated run: its set-up, the user's changes, the result, and comparison with another run. */
+/**
+ * The Scenarios view of a simulated run: its set-up, the user's changes, the result, and comparison with another run.
+ */
 
 import { comparedExperiment } from '../../simulation/source.ts';
 import { isLecture } from '../../state/model.ts';

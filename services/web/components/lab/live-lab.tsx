@@ -1,4 +1,4 @@
-/** The Lab view of a live cluster: a link that opens a simulation with the same configuration. */
+/** The Scenarios view of a live cluster: a link that opens a simulation with the same configuration. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { experimentFromLiveCluster } from '../../simulation/experiment/from-live-cluster.ts';

@@ -31,7 +31,7 @@ const spans = [
   { value: 1, text: '1 s' },
   { value: 10, text: '10 s' },
   { value: 60, text: '60 s' },
-  // A simulated run is retained from its start, so all of it can be saved and opened in the Lab view again.
+  // A simulated run is retained from its start, so all of it can be saved and opened in the Scenarios view again.
   ...(isSimulated ? [{ value: Number.POSITIVE_INFINITY, text: 'all' }] : []),
 ];
 

@@ -68,8 +68,8 @@ export function SpaceTimeDiagram() {
   const isLogical = useSignal(false);
   const nodes = laneNodes.value;
   const names = nodes.map(({ name }) => name).join();
-  // When a focused button disappears with the selected message, the focus returns here. In the Lab view it goes to the
-  // list of changes.
+  // When a focused button disappears with the selected message, the focus returns here. In the Scenarios view it goes
+  // to the list of changes.
   const host = useFocus(view.value === 'lab' || selectedMessage.value);
 
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** Ready-made experiments for the Lab view. */
+/** Ready-made experiments for the Scenarios view. */
 
 import type { CustomCluster } from './custom-cluster.ts';
 import type { Experiment } from './experiment.ts';

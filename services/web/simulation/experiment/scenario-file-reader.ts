@@ -1,6 +1,6 @@
 /**
- * Reads a scenario file for the Lab view, and refuses one that a browser tab cannot run. This module loads zod and
- * yaml, so import it on demand.
+ * Reads a scenario file for the Scenarios view, and refuses one that a browser tab cannot run. This module loads zod
+ * and yaml, so import it on demand.
  */
 import { groupDigits, maxHistoryLines, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
 import { workloadOf } from '../../../../shared/program/member.ts';
@@ -11,7 +11,8 @@ import { seconds } from '../../../../shared/time.ts';
 import type { SharedRunResult } from './shared-run.ts';
 
 /**
- * The length of a run is limited, because the Lab view computes and retains the state of every node for every 100 ms.
+ * The length of a run is limited, because the Scenarios view computes and retains the state of every node for every 100
+ * ms.
  */
 const maxSpan = seconds(600);
 const maxHeartbeats = 5_000_000;

@@ -81,7 +81,7 @@ describe('a history', () => {
       { ...start, node: 999 },
       'has 257 nodes',
     ],
-  ])('beyond a limit of the Lab view is refused only there (%#)', (atLimit, extra, error) => {
+  ])('beyond a limit of the Scenarios view is refused only there (%#)', (atLimit, extra, error) => {
     expect(errorOf(textOf(atLimit), { isForLabView: true })).toBeUndefined();
     expect(errorOf(textOf([...atLimit, extra]), { isForLabView: true })).toContain(error);
     expect(errorOf(textOf([...atLimit, extra]))).toBeUndefined();

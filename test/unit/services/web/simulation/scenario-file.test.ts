@@ -1,4 +1,4 @@
-/** The Lab view opens a scenario file, runs it as the command line does, and shares it. */
+/** The Scenarios view opens a scenario file, runs it as the command line does, and shares it. */
 import { expect, it } from 'vitest';
 import { prepareExperiment } from '../../../../../services/web/simulation/experiment/experiment.ts';
 import { resultOf } from '../../../../../services/web/simulation/experiment/result.ts';

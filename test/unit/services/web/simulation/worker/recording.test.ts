@@ -1,4 +1,4 @@
-/** Tests a history that is opened in the Lab view and saved again. */
+/** Tests a history that is opened in the Scenarios view and saved again. */
 import { expect, it } from 'vitest';
 import { writeHistorySpan } from '../../../../../../shared/formats/history.ts';
 import { scenarioConfigOf } from '../../../../../../shared/formats/run-record.ts';
