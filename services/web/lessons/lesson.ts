@@ -75,7 +75,7 @@ export interface Part {
 }
 
 export interface Lesson {
-  /** The name in the URL, and of the sheet in docs/guide. */
+  /** The name in the URL. */
   readonly name: string;
   readonly title: string;
   readonly minutes: number;

@@ -1,43 +1,64 @@
-/**
- * Every lesson finishes in a browser tab, shows the numbers of its run, and gives the answers of its sheet in
- * docs/guide.
- */
+/** Every lesson finishes in a browser tab, shows the numbers of its run, and has a sheet. */
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { discussions } from '../../../services/web/lessons/discussions.ts';
 import { lessons } from '../../../services/web/lessons/index.ts';
 import { obstacleOf } from '../../../services/web/lessons/lesson.ts';
+import { writeSheet } from '../../../services/web/lessons/sheet.ts';
 import { parseUrlState } from '../../../services/web/state/url-state.ts';
 import { answersOf, inTab, live, play } from './lesson-play.ts';
 
-const sheetOf = ({ name }) => readFileSync(`docs/guide/${name}.md`, 'utf8');
 const lessonOf = (wanted) => lessons.find(({ name }) => name === wanted);
-const defaultState = live().store.snapshots.last.state;
+const answers = {
+  asymmetry: ['about half of it'],
+  holdover: ['no bound'],
+  jump: ['not at all', '20 to 400 ms'],
+  frozen: ['they keep their pace'],
+  leader: ['sols (id 4)'],
+  pause: ['sols (id 4)'],
+  bully: ['28'],
+  ring: ['p5', '10'],
+  worst: ['13 to 24'],
+  split: ['two'],
+  majority: ['one'],
+  crowd: ['master (id 5)'],
+  permission: ['8', 'sols (id 4)'],
+  lease: ['it is rejected'],
+};
 
-describe.each(lessons)('$title', (lesson) => {
-  it('gives the answers of its sheet and of the key in a browser tab', async () => {
-    const answers = answersOf(await play(lesson, inTab(lesson)));
-    expect([...sheetOf(lesson).matchAll(/^Answer: \*\*(.+?)\*\*/gm)].map(([, answer]) => answer)).toEqual(answers);
-    const row = readFileSync('docs/guide/key.md', 'utf8').match(
-      new RegExp(`^\\|.*\\(${lesson.name}\\.md\\).*$`, 'm'),
-    )?.[0];
-    expect(row).toContain(`| ${answers.join('; ')} |`);
-    expect(row.endsWith('| yes |')).toBe(obstacleOf(lesson, defaultState) === undefined);
-  });
-
-  it('has a sheet with the same title and assignment, which folds its answers away', () => {
-    const sheet = sheetOf(lesson);
-    expect(sheet.split('\n')[0]).toBe(`# ${lesson.title}`);
-    expect(sheet).toContain(`#lesson=${lesson.name}`);
-    expect(sheet).toContain(`npx lockstep new ${lesson.assignment}\n`);
-    expect(sheet.replace(/<details>.*?<\/details>/gs, '')).not.toContain('Answer');
-  });
+it.each(lessons)('$title: gives the expected answers, which its sheet has only in the key', async (lesson) => {
+  const steps = await play(lesson, inTab(lesson));
+  expect(answersOf(steps)).toEqual(answers[lesson.name]);
+  const [handout, key] = writeSheet(lesson, steps).replaceAll('\u00a0', ' ').split('<section class="key">');
+  expect(handout.match(/class="options"/g)).toHaveLength(answers[lesson.name].length);
+  expect(handout).not.toContain('Answer');
+  expect([...key.matchAll(/Answer: <strong>(.*?)</g)].map(([, answer]) => answer)).toEqual(answers[lesson.name]);
 });
 
-it('has no sheet without a lesson', () => {
-  expect(readdirSync('docs/guide').sort()).toEqual(
-    ['README.md', 'key.md', ...lessons.map(({ name }) => `${name}.md`)].sort(),
-  );
+it('has questions to discuss for each lesson, and for no other', () => {
+  expect(Object.keys(discussions)).toEqual(lessons.map(({ name }) => name));
+});
+
+it('leaves a question out of the sheet if its answer was skipped, and escapes the names of nodes', () => {
+  const steps = [
+    { text: 'Skipped?', options: ['a'] },
+    { text: 'Who wins?', options: ['<b>'] },
+    { text: '<b> won.', answer: '<b>' },
+  ];
+  const sheet = writeSheet(lessonOf('leader'), steps);
+  expect(sheet).toContain('Who wins?');
+  expect(sheet).not.toMatch(/Skipped|<b>/);
+});
+
+it('needs a simulation for only five lessons, if the default cluster is running', () => {
+  const { state } = live().store.snapshots.last;
+  expect(lessons.filter((lesson) => obstacleOf(lesson, state) !== undefined).map(({ name }) => name)).toEqual([
+    'asymmetry',
+    'holdover',
+    'bully',
+    'ring',
+    'lease',
+  ]);
 });
 
 it.each(['jump', 'frozen', 'leader', 'pause', 'split', 'majority', 'crowd', 'permission', 'worst'])(

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isOperating, operatorCapabilities, setOperating } from '../../control/operator.ts';
+import { download } from '../../input/download.ts';
 import { useFocus } from '../../input/focus.ts';
 import { type Lesson, obstacleOf, type Part, type Step } from '../../lessons/lesson.ts';
 import { endLesson, nextStep, predict, previousStep, repeatCommands, requestedLesson } from '../../lessons/player.ts';
@@ -196,7 +197,12 @@ function AwaitedPart({
   );
 }
 
-const Summary = ({ lesson: { assignment }, steps }: LessonProgress) => (
+async function saveSheet(lesson: Lesson, steps: readonly Step[]): Promise<void> {
+  const { writeSheet } = await import('../../lessons/sheet.ts');
+  download(writeSheet(lesson, steps), `lesson-${lesson.name}.html`, 'text/html');
+}
+
+const Summary = ({ lesson, lesson: { assignment }, steps }: LessonProgress) => (
   <>
     <p class="main">The rules of this lesson:</p>
     <ol>
@@ -210,6 +216,12 @@ const Summary = ({ lesson: { assignment }, steps }: LessonProgress) => (
     </p>
     <p>
       Or start it in a terminal: <code>npx lockstep new {assignment}</code>
+    </p>
+    <p>
+      <button type="button" onClick={() => void saveSheet(lesson, steps)}>
+        Save the sheet
+      </button>{' '}
+      It has the questions to print, and their answers on a second page.
     </p>
   </>
 );
