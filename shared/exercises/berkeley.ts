@@ -168,7 +168,8 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
       events: messageEventsOf(history, ['berkeley.poll', 'berkeley.report', 'berkeley.adjust']),
       labelOf: (message, from) => {
         if (message.kind === 'berkeley.report') return reading(rows.find(({ id }) => id === from)?.measured ?? 0);
-        return message.kind === 'berkeley.adjust' ? formatSigned(message.by) : undefined;
+        // A minus sign at the start of a label would look like a dash of its arrow.
+        return message.kind === 'berkeley.adjust' ? `by ${formatSigned(message.by)}` : undefined;
       },
       marks: rows.map(({ id, measured, by, adjustedUs }, i) => ({
         node: id,

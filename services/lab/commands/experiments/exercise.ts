@@ -46,6 +46,15 @@ Examples:
   npx lockstep exercise bully --report bully.html -- ${pythonCommand} bully.py
 `;
 
+const notes = `
+Times:
+  A time of day is 3:25, 14:05:30.5 or 3:25PM. Without AM or PM, it is on the 24-hour clock.
+  The smaller difference counts, so 0:10 is 20 minutes ahead of 23:50.
+  A duration needs a unit: us, ms, s, min or h. In cristian, all times may be durations.
+  Write decimals with a point, because a comma separates values. A table has up to 20 rows.
+  In berkeley, an offset such as +25min (up to 12 hours) counts from the master's clock.
+  Some courses measure --limit from the master's clock. If that differs, both results are shown.`;
+
 const inputOptions: Readonly<Record<Flag, readonly [value: string, description: string]>> = {
   clients: ['names', 'the clients, each with an optional offset such as MOBILE=+2s (default: MOBILE,LAPTOP)'],
   t0: ['times', "the client's clock when it sends the request; for a table, one value for each request"],
@@ -85,6 +94,7 @@ export function registerExercise(program: Command): void {
     .command('exercise')
     .description('answer a textbook question with your own numbers, and see the arithmetic')
     .addHelpText('before', examples)
+    .addHelpText('after', notes)
     .addArgument(
       new Argument('[name]', `${listChoices(exerciseNames)}; without a name, the exercises are listed`).argParser(
         oneOf(exerciseNames, `Use ${listChoices(exerciseNames)}.`),
