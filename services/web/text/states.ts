@@ -1,6 +1,6 @@
 /**
- * The one word that the web UI has for each state of a node, its clock and its lock. docs/glossary.md defines each of
- * them.
+ * The one word that the web UI has for each state of a node, its clock and its lock. docs/reference/glossary.md
+ * defines each of them.
  */
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { isPaused } from './faults.ts';

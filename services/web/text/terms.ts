@@ -1,6 +1,6 @@
 /**
- * The technical terms that show their definition in a tooltip, on hover and on focus. docs/glossary.md defines each of
- * them too.
+ * The technical terms that show their definition in a tooltip, on hover and on focus. docs/reference/glossary.md
+ * defines each of them too.
  */
 
 export const definitions = {

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { clockAlgorithms } from '../../../shared/clocks/index.ts';
+import { electionNames } from '../../../shared/elections/index.ts';
 import { lockNames } from '../../../shared/locks/index.ts';
 import { generators, tableNamesIn, unwritten, updateTables } from '../../docs/tables.ts';
 
@@ -34,9 +35,10 @@ it('keeps a written cell, adds a missing row and removes an unknown one', () => 
 });
 
 it.each([
-  ['docs/algorithms/locks.md', lockNames],
-  ['docs/algorithms/clocks.md', Object.keys(clockAlgorithms)],
+  ['docs/2-clocks.md', Object.keys(clockAlgorithms)],
+  ['docs/3-elections.md', electionNames],
+  ['docs/4-locks.md', lockNames],
 ])('%s has a table row for each algorithm', (path, names) => {
-  const firstCells = [...read(path).matchAll(/^\| `([\w-]+)`/gm)].map(([, name]) => name);
-  expect(firstCells).toEqual(expect.arrayContaining([...names]));
+  const firstCells = [...read(path).matchAll(/^\| `?([\w-]+)/gm)].map(([, name]) => name.toLowerCase());
+  expect(firstCells).toEqual(expect.arrayContaining(names.filter((name) => name !== 'program')));
 });

@@ -12,7 +12,7 @@ import { definitions, markTerms } from '../../../../../services/web/text/terms.t
 import { catalogue } from '../../../../../shared/node/catalogue.ts';
 
 it('uses only terms and states of the glossary', () => {
-  const rows = readFileSync('docs/glossary.md', 'utf8').matchAll(/^\| (.+?) \|/gm);
+  const rows = readFileSync('docs/reference/glossary.md', 'utf8').matchAll(/^\| (.+?) \|/gm);
   const glossary = [...rows].flatMap(([, terms = '']) => terms.split(', '));
   expect(glossary).toEqual(expect.arrayContaining([...Object.keys(definitions), ...Object.values(stateWords)]));
 });

@@ -1,22 +1,21 @@
-/** `lockstep exercise` and `lockstep scenarios NAME` on the command line, and the commands that their page shows. */
+/** `lockstep exercise` and `lockstep scenarios NAME` on the command line. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { lockstep, temporaryFolder } from '../../../../../run-command.ts';
 
-const page = readFileSync(new URL('../../../../../../docs/exercises.md', import.meta.url), 'utf8');
-const documented = [...page.matchAll(/`npx lockstep (exercise [^`]+)`/g)].map(([, command]) => command);
-
-it.each(documented)('%s prints the lines, the arithmetic and a remark', async (command) => {
-  const text = await lockstep(...command.split(' '));
-  const { lines, working, difference } = JSON.parse((await lockstep(...command.split(' '), '--json')).out);
+it.each([
+  'cristian',
+  'cristian --t0 5:08:15.100 --t1 5:08:15.900 --server-time 5:09:25.300',
+  'berkeley --clocks 3:00,3:25,2:50,9:10 --limit 1h',
+  'bully --nodes 0-7 --down 7 --initiator 4',
+  'ring --order 0-7 --down 7 --initiator 2,5',
+  'ring --algorithm chang-roberts --order 1-8 --initiator 1',
+  'mutex --nodes 0-2 --requests 0=8,2=12',
+])('%s prints the lines, the arithmetic and a remark', async (command) => {
+  const text = await lockstep('exercise', ...command.split(' '));
+  const { lines, working, difference } = JSON.parse((await lockstep('exercise', ...command.split(' '), '--json')).out);
   expect(text).toEqual({ code: 0, err: '', out: `${[...lines, '', ...working, '', difference].join('\n')}\n` });
-});
-
-it('prints what its page shows', async () => {
-  expect(documented.length).toBeGreaterThan(8);
-  const [, command, output] = /```\n\$ npx lockstep (.*)\n([^`]*)```/.exec(page);
-  expect((await lockstep(...command.split(' '))).out).toBe(output);
 });
 
 it('takes a table row by row', async () => {

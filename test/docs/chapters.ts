@@ -1,0 +1,108 @@
+/**
+ * Follows a chapter from top to bottom as a reader does, and generates its outputs and diagrams.
+ *
+ * | In the chapter | Meaning |
+ * |---|---|
+ * | a `sh` block, or `npx lockstep ...` in the text | commands to run |
+ * | a `yaml` block | a scenario, which is saved under its name |
+ * | a `python` block | methods that replace those of the reader's program |
+ * | `<!-- output: PATTERN -->` and a `text` block | the parts of the last output that the regular expression matches |
+ * | `<!-- live output -->` and a `text` block | lines of the last output, apart from their numbers |
+ * | an SVG picture | the diagram of the last exercise, or of the last failure of `check` |
+ */
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect } from 'vitest';
+import { lockstep } from '../run-command.ts';
+
+export const chapters = readdirSync('docs')
+  .filter((name) => /^\d-.*\.md$/.test(name))
+  .map((name) => `docs/${name}`);
+
+export interface Reader {
+  /** The current folder. */
+  folder(): string;
+  /** Returns the output, or `undefined` if this reader skips the command. Its outputs and pictures then stay. */
+  run(command: string): Promise<{ readonly code: number; readonly out: string } | undefined>;
+  editProgram?(methods: string): void;
+  expectLiveOutput?(command: string, lines: readonly string[]): Promise<void>;
+}
+
+const stepPattern =
+  /^(?:<!-- (?<marker>output: [^\n]*|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+)`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
+
+/** The arguments of a command that starts with `npx lockstep`. */
+export const argumentsOf = (command: string): string[] =>
+  (command.match(/"[^"]*"|\S+/g) ?? []).slice(2).map((word) => word.replaceAll('"', ''));
+
+/** GitHub does not wrap a code block, and a verdict can have 300 characters. */
+const wrap = (line: string): string =>
+  line.length <= 110 ? line : line.replace(/(.{1,100})(?: +|$)/g, '$1\n    ').trimEnd();
+
+function excerptOf(output: string, pattern: string): string {
+  const matches = [...output.matchAll(new RegExp(pattern, 'gm'))];
+  expect(matches, `${pattern} matches nothing in:\n${output}`).not.toEqual([]);
+  const parts = matches.flatMap(({ 0: text, index }, i) => {
+    const before = matches[i - 1];
+    const hasGap = before !== undefined && output.slice(before.index + before[0].length, index).trim() !== '';
+    return [...(hasGap ? ['...'] : []), ...text.trimEnd().split('\n').map(wrap)];
+  });
+  return parts.join('\n');
+}
+
+/** A report's diagram has no background, so its dark text could not be read on a dark page. */
+async function drawExercise(command: string, folder: string): Promise<string> {
+  const report = join(folder, 'picture.html');
+  await lockstep(...argumentsOf(command), '--report', report);
+  const [, width, height, rest] =
+    /<svg [^>]*?viewBox="0 0 (\d+) (\d+)"(.*<\/svg>)/s.exec(readFileSync(report, 'utf8')) ?? expect.fail('no diagram');
+  const size = `width="${Number(width) + 24}" height="${Number(height) + 24}"`;
+  const viewBox = `-12 -12 ${Number(width) + 24} ${Number(height) + 24}`;
+  const background = `<rect x="-12" y="-12" ${size} rx="6" fill="white"/>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="${viewBox}"${rest.replace('>', `>\n${background}`)}\n`;
+}
+
+/** Keeps the right half of the plot, because the texts of the whole would be too small on a page. */
+function readFailureDiagram(output: string, folder: string): string {
+  const [path] = /failures\/\S+\.svg/.exec(output) ?? expect.fail(`no diagram is named in:\n${output}`);
+  const svg = readFileSync(join(folder, path), 'utf8');
+  const [plot, left, width, height] =
+    /<svg x="(\d+)" width="(\d+)" height="(\d+)">/.exec(svg) ?? expect.fail('no plot');
+  const [, total] = /viewBox="\S+ \S+ (\d+)/.exec(svg);
+  const half = Number(width) / 2;
+  return svg
+    .replace(plot, `<svg x="${left}" width="${half}" height="${height}" viewBox="${half} 0 ${half} ${height}">`)
+    .replace(` ${total} `, ` ${Number(total) - half} `);
+}
+
+/** Fails if a command fails, or if an output or a picture is out of date. Vitest's `--update` writes them again. */
+export async function followChapter(path: string, reader: Reader): Promise<void> {
+  const page = readFileSync(path, 'utf8');
+  const hint = 'Out of date. Run this test again with --update.';
+  let [updated, position, command] = ['', 0, ''];
+  let output: string | undefined;
+
+  for (const { 0: text, index, groups } of page.matchAll(stepPattern)) {
+    const { marker, language, code, inline, picture } = groups;
+    for (command of language === 'sh' ? code.trim().split('\n') : inline === undefined ? [] : [inline]) {
+      const result = await reader.run(command);
+      output = result?.out;
+      if (result !== undefined) expect(result.code, `${command}\n${output}`).toBe(/^FAIL /m.test(output) ? 1 : 0);
+    }
+    if (language === 'yaml') writeFileSync(join(reader.folder(), `${/^name: (.*)/m.exec(code)?.[1]}.yaml`), code);
+    if (language === 'python') reader.editProgram?.(code);
+    if (language === 'text') expect(marker, `This output has no marker, so nothing tests it:\n${code}`).toBeDefined();
+    if (output === undefined) continue;
+    if (marker === 'live output') await reader.expectLiveOutput?.(command, code.trimEnd().split('\n'));
+    else if (marker !== undefined) {
+      const excerpt = excerptOf(output, marker.replace('output: ', ''));
+      updated += `${page.slice(position, index)}<!-- ${marker} -->\n\`\`\`text\n${excerpt}\n\`\`\``;
+      position = index + text.length;
+    }
+    if (picture === undefined) continue;
+    const isExercise = argumentsOf(command)[0] === 'exercise';
+    const svg = isExercise ? await drawExercise(command, reader.folder()) : readFailureDiagram(output, reader.folder());
+    await expect(svg, hint).toMatchFileSnapshot(resolve('docs', picture));
+  }
+  await expect(updated + page.slice(position), hint).toMatchFileSnapshot(resolve(path));
+}
