@@ -1,6 +1,6 @@
 # One image for every container that we build: node, console, key and the command line differ only in their command.
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
-ARG NODE_IMAGE=node:24-trixie-slim
+ARG NODE_IMAGE=node:24.18.1-trixie-slim
 
 FROM ${NODE_IMAGE} AS base
 WORKDIR /app
@@ -40,7 +40,7 @@ COPY --from=sources /app/grafana ./grafana
 COPY --from=sources /app/dist/page ./dist/page
 ARG VERSION=dev
 LABEL org.opencontainers.image.title="Lockstep" \
-      org.opencontainers.image.description="A live cluster lab: clocks in step, locks that hold" \
+      org.opencontainers.image.description="A lab for clock synchronisation, leader election and mutual exclusion, on a real cluster and in a simulator" \
       org.opencontainers.image.licenses="MIT" \
       org.opencontainers.image.version="${VERSION}"
 USER node

@@ -3,12 +3,11 @@
 #
 #   docker compose up                 then http://127.0.0.1:8080 and http://localhost:3000
 #   docker compose kill master        crashes the leader; `docker compose start master` brings it back
-#   docker compose --profile ten --env-file ten.env up    ten members, for the lab sheet's elections
 #   docker compose run --rm lockstep status           any `lockstep` command, without Node on the host
 #   docker compose down -v            deletes all state, including the cluster key
 #
 # Published ports are on loopback, nodes publish none, and nothing here is privileged. Every setting below that reads
-# ${...} can be set in the shell or an .env file, for all nodes at once: CLOCK=cristian docker compose up.
+# ${...} can be set for all nodes at once, with a line such as CLOCK=cristian in a file .env beside this one.
 name: lockstep
 
 # Settings for every container, including Prometheus and Grafana.
@@ -38,7 +37,7 @@ x-peer: &peer
   healthcheck: {test: ["CMD", "bash", "services/node/health.sh"], interval: 5s, timeout: 35s, retries: 3, start_period: 30s}
 
 x-env: &env
-  # The list of nodes, the same for every program. ten.env has the list for the profile `ten`.
+  # The list of nodes, the same for every program.
   CLUSTER: &cluster "${CLUSTER:-1=kmc@kmc:4100,2=mit@mit:4100,3=tapmi@tapmi:4100,4=sols@sols:4100,5=master@master:4100,101=mobile:device@mobile:4100,102=laptop:device@laptop:4100,103=ledger:ledger@ledger:4100}"
   LOG_LEVEL: "${LOG_LEVEL:-info}"
   # `text` to read in a terminal, `json` for a log collector.
@@ -95,11 +94,15 @@ x-clock: &clock
 
 services:
   # Writes the cluster key once, copies the configuration of Prometheus and Grafana to volumes, and exits. No host directory is
-  # mounted anywhere, so the host's file modes, labels and users do not matter. This service builds the image for all the others.
+  # mounted anywhere, so the host's file modes, labels and users do not matter.
   key:
     <<: [*hardened, *program]
+    # This service builds the image for all the others.
     build: {context: ., target: runtime, args: {VERSION: "${LOCKSTEP_VERSION:-dev}"}}
     # Every `up` builds, so that it never runs an image of older sources. With unchanged sources the build is cached.
+    # With the containerd image store, Compose before 5.4 takes even a cached build for a new image, and a second `up` replaces
+    # every container. `start NODE` and `up NODE` leave the others running. `provenance: false` would not help: old versions
+    # reject that key, and newer ones ignore it.
     pull_policy: build
     restart: "no"
     command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep"]
@@ -130,7 +133,8 @@ services:
     volumes: ["cluster-key:/run/lockstep:ro", "master-state:/var/lib/lockstep"]
     environment: {<<: [*env, *clock], NODE_ID: "5", NODE_NAME: master, OFFSET_MS: "30", DRIFT_PPM: "15"}
 
-  # Profile `ten`: five more members, for the lab sheet's elections. They must be listed in CLUSTER, as in ten.env.
+  # Five more members, for the lab sheet's elections. They must be listed in CLUSTER, as in ten.env:
+  # docker compose --profile ten --env-file ten.env up
   p6:
     <<: [*hardened, *program, *peer]
     profiles: [ten]
@@ -184,7 +188,7 @@ services:
       CONSOLE_PORT: "8080"
       METRICS_PORT: "4100"
       TOKEN_FILE: /var/lib/lockstep/token
-      # The URLs at which a browser reaches the published ports: on this host, or through a proxy (docs/deploy/behind-a-proxy.md).
+      # The URLs at which a browser reaches the published ports: on this host, or through a proxy.
       PUBLIC_URL: "${PUBLIC_URL:-http://127.0.0.1:${CONSOLE_PORT:-8080}}"
       GRAFANA_URL: "http://localhost:${GRAFANA_PORT:-3000}"
       PROMETHEUS_URL: "http://localhost:${PROMETHEUS_PORT:-9090}"

@@ -10,6 +10,7 @@ import {
   formatClusterVariable,
   generateComposeFile,
   withAbsolutePaths,
+  withImage,
 } from '../../services/lab/compose/compose-file.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { byDefault, type Compose, deviations, type Service } from './posture.ts';
@@ -88,6 +89,10 @@ describe('one image', () => {
     }
   });
 
+  test('starts from an exact version of Node, so that a new base image cannot replace running containers', () => {
+    expect(dockerfile).toMatch(/^ARG NODE_IMAGE=node:\d+\.\d+\.\d+-/m);
+  });
+
   test('needs no BuildKit', () => {
     expect(dockerfile).not.toMatch(/^# *syntax=|^RUN --|^(?:COPY|ADD) .*--(?!from=|chown=)|^[A-Z]+ .*<</m);
   });
@@ -155,6 +160,17 @@ describe('lockstep compose', () => {
     expect(parse(withAbsolutePaths(stack, folder), { merge: true }).configs.alerts.file).toBe(
       '/home/a b, {c}/$$d/grafana/prometheus/alerts.yml',
     );
+  });
+
+  test('with a published image, changes only where the image comes from', () => {
+    const built = generateComposeFile(text, { members: 5 });
+    const pulled = withImage(built, 'localhost/owner/name:1.2.3');
+    const expected = Object.entries(parse(built, { merge: true }).services).map(([name, each]) => {
+      const { build, pull_policy, image, ...rest } = each as Service;
+      return [name, { ...rest, image: image.startsWith('lockstep/') ? 'localhost/owner/name:1.2.3' : image }];
+    });
+    expect(parse(pulled, { merge: true }).services).toEqual(Object.fromEntries(expected));
+    expect(pulled).not.toMatch(/build|ten\.env|docs\/|npx/);
   });
 
   test.each([1, 5, 9, 50])('generates a secure and consistent file for %i members', (members) => {

@@ -57,6 +57,15 @@ function removeProfileComments(document: Document, alwaysStarted: readonly LabNo
   }
 }
 
+/** Makes the Compose file pull a published image, so that it needs no other file. */
+export function withImage(text: string, image: string): string {
+  const document = parseTemplate(text);
+  setScalar(document, ['x-program', 'image'], image);
+  mappingAt(document, 'x-program').delete('pull_policy');
+  for (const key of ['build', 'pull_policy']) mappingAt(document, 'services', 'key').delete(key);
+  return printTemplate(document);
+}
+
 /**
  * Makes the paths of the build context and the config files absolute, so that the Compose or stack file works in any
  * folder. Relative paths start at `folder`.

@@ -1,11 +1,11 @@
 /** `lockstep compose`: prints a Compose file, or a stack file for Docker Swarm, for any number of members. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { dockerFolder, isInstalled } from '../../../common/package.ts';
-import { formatClusterVariable, generateComposeFile, withAbsolutePaths } from '../../compose/compose-file.ts';
+import { formatClusterVariable, generateComposeFile, withAbsolutePaths, withImage } from '../../compose/compose-file.ts';
 import { generateStackFile } from '../../compose/stack-file.ts';
-import { Failure } from '../../failure.ts';
+import { Failure, usageFailure } from '../../failure.ts';
 import { clusterOf, maxLabMembers } from '../../launcher/cluster.ts';
 import { integerIn } from '../../options.ts';
 
@@ -23,6 +23,7 @@ interface Flags {
   readonly for: 'compose' | 'swarm';
   readonly hosts: number;
   readonly env?: boolean;
+  readonly image?: string;
 }
 
 export function registerCompose(program: Command): void {
@@ -45,14 +46,23 @@ export function registerCompose(program: Command): void {
         .argParser(integerIn(1, maxLabMembers))
         .default(2),
     )
+    .option('--image <name>', 'use this published image, and build none', parseImageName)
     .option('--env', 'print only CLUSTER, the list of all nodes, as a line of an env file')
-    .action(({ nodes: members, for: engine, hosts, env }: Flags) => {
-      const generateFile = (): string =>
-        engine === 'swarm'
-          ? generateStackFile(readTemplate('docker-stack.yml'), { members, hosts })
-          : generateComposeFile(readTemplate('docker-compose.yml'), { members });
+    .action(({ nodes: members, for: engine, hosts, env, image }: Flags) => {
+      if (engine === 'swarm' && image !== undefined)
+        throw usageFailure('--image is not for a stack file, which reads the variable LOCKSTEP_IMAGE');
+      const generateFile = (): string => {
+        if (engine === 'swarm') return generateStackFile(readTemplate('docker-stack.yml'), { members, hosts });
+        const text = generateComposeFile(readTemplate('docker-compose.yml'), { members });
+        return image === undefined ? text : withImage(text, image);
+      };
       process.stdout.write(env === true ? `CLUSTER=${formatClusterVariable(clusterOf(members))}\n` : generateFile());
     });
+}
+
+function parseImageName(text: string): string {
+  if (!/^\w[\w.:/@-]*$/.test(text)) throw new InvalidArgumentError('Give a name such as REGISTRY/OWNER/NAME:TAG.');
+  return text;
 }
 
 /**
