@@ -120,7 +120,18 @@ function checkDocker(): readonly DoctorCheck[] {
     compose.ok
       ? checkVersion('Compose', compose.output.trim(), minVersions.compose)
       : check('Compose', 'warning', `not found: ${hint}`),
+    ...(engine.ok && compose.ok
+      ? checkSecondUp(compose.output.trim(), runDocker(['info', '--format', '{{.DriverStatus}}']).output)
+      : []),
   ];
+}
+
+/** docker-compose.yml explains the cause, at `pull_policy: build`. */
+export function checkSecondUp(composeVersion: string, imageStore: string): readonly DoctorCheck[] {
+  const isOld = composeVersion.replace(/^v/, '').localeCompare('5.4', 'en', { numeric: true }) < 0;
+  const message =
+    'before version 5.4, a second docker compose up restarts the whole cluster: bring a node back with docker compose start NODE';
+  return isOld && imageStore.includes('containerd') ? [check('Compose', 'warning', message)] : [];
 }
 
 function checkVersion(requirement: string, version: string, minMajor: number): DoctorCheck {

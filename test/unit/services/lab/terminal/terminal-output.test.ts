@@ -4,7 +4,7 @@ import type { WriteStream } from 'node:tty';
 import { describe, expect, it } from 'vitest';
 import type { StateView } from '../../../../../services/console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../../services/console/report.ts';
-import { checkMemory } from '../../../../../services/lab/commands/cluster/doctor.ts';
+import { checkMemory, checkSecondUp } from '../../../../../services/lab/commands/cluster/doctor.ts';
 import { changesOf } from '../../../../../services/lab/terminal/changes.ts';
 import { createScreen, truncateLine, wrapLine } from '../../../../../services/lab/terminal/screen.ts';
 import { formatStatusTable, plain } from '../../../../../services/lab/terminal/table.ts';
@@ -295,6 +295,16 @@ it.each([
   [900 * 2 ** 20, 'warning'],
   [300 * 2 ** 20, 'problem'],
 ])('doctor rates %i bytes of memory as %s', (bytes, expected) => expect(checkMemory(bytes).is).toBe(expected));
+
+it.each([
+  ['2.40.3-3', '[[driver-type io.containerd.snapshotter.v1]]', 1],
+  ['v5.3.1', '[[driver-type io.containerd.snapshotter.v1]]', 1],
+  ['5.4.0', '[[driver-type io.containerd.snapshotter.v1]]', 0],
+  ['v5.10.0', '[[driver-type io.containerd.snapshotter.v1]]', 0],
+  ['2.26.1', '[[Backing Filesystem extfs]]', 0],
+])('doctor gives Compose %s with the store %s %i warnings about a second up', (version, store, count) =>
+  expect(checkSecondUp(version, store)).toHaveLength(count),
+);
 
 it('the table shows the message cost of the last election', () => {
   const last = {
