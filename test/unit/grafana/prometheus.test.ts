@@ -63,7 +63,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
   });
   afterAll(() => rmSync(scratch, { recursive: true }));
 
-  /** Checks each query as a recording rule, because promtool 2.42 cannot check a query alone. */
+  /** Checks each query as a recording rule, because an old promtool cannot check a query alone. */
   function check(queries: readonly string[]): string {
     const rules = queries.map((expr, at) => ({ record: `query:${at}`, expr: substituteVariables(expr) }));
     const path = join(scratch, 'queries.yml');
