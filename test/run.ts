@@ -35,7 +35,6 @@ const suites: Readonly<Record<string, Suite>> = {
     missing: missingForContainers,
     prepare: [],
     part: ['endurance', 'test/endurance/installed.test.ts'],
-    env: { INSTALL: 'all' },
   },
   kubernetes: { missing: missingForKubernetes, prepare: [] },
 };

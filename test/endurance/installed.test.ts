@@ -1,7 +1,6 @@
 /**
- * The package as a user installs it: `npm install` in an empty folder, with dependencies from the registry. By default
- * it tests the tarball on Node 20. With INSTALL=all, as in `npm run test:package`, the tarball and the git URL run on
- * Node 20 and 24, and also as containers. The git URL installs the committed HEAD.
+ * The package as a user installs it: `npm install` in an empty folder, with dependencies from the registry. The git URL
+ * installs the committed HEAD.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -23,23 +22,18 @@ const isAdded = /^(?:NODE_OPTIONS|NODE_ENV|MODE|VITEST.*|INIT_CWD|npm_(?!config_
 const shell = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isAdded.test(name)));
 const folders = (shell.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
 
-function shellIn(cwd, node = process.execPath) {
-  const env = { ...shell, PATH: [dirname(node), ...folders].join(delimiter) };
+function shellIn(cwd, tools = [dirname(process.execPath)]) {
+  const env = { ...shell, PATH: [...tools, ...folders].join(delimiter) };
   return (program, ...args) => promisify(execFile)(program, args, { cwd, env, maxBuffer: 32 << 20 });
 }
 
-async function nodeOf(major) {
-  const { stdout } = await shellIn(scratch)(
-    'npm',
-    'exec',
-    '--yes',
-    `--package=node@${major}`,
-    '--',
-    'node',
-    '-p',
-    'process.execPath',
-  );
-  return stdout.trim();
+/** Installs these major versions of Node and npm, and returns the folder of their programs. */
+async function installTools(node, npm) {
+  const folder = join(scratch, `node-${node}-npm-${npm}`);
+  mkdirSync(folder);
+  const packages = [`node-${process.platform}-${process.arch}@${node}`, `npm@${npm}`];
+  await shellIn(folder)('npm', 'install', '--prefix', '.', '--no-audit', '--no-fund', ...packages);
+  return join(folder, 'node_modules', '.bin');
 }
 
 async function tarball() {
@@ -48,33 +42,38 @@ async function tarball() {
   return join(scratch, find() ?? '');
 }
 
-/** Node 20 or 24 downloads while the tarball is built. */
-async function installNow(source, major) {
-  const folder = join(scratch, `${source}-${major}`);
-  const [node, from] = await Promise.all([
-    nodeOf(major),
+async function installNow(source, node, npm) {
+  const folder = join(scratch, `${source}-${node}`);
+  toolFolders[node] ??= installTools(node, npm);
+  const [tools, from] = await Promise.all([
+    toolFolders[node],
     source === 'git' ? `git+${pathToFileURL(checkout)}` : tarball(),
   ]);
-  const run = shellIn(folder, node);
+  const run = shellIn(folder, [tools]);
   mkdirSync(folder);
-  expect((await run('node', '--version')).stdout).toMatch(new RegExp(`^v${major}\\.`));
-  await run('npm', 'install', '--prefix', '.', '--no-audit', '--no-fund', from);
+  expect((await run('node', '--version')).stdout).toMatch(new RegExp(`^v${node}\\.`));
+  expect((await run('npm', '--version')).stdout).toMatch(new RegExp(`^${npm}\\.`));
+  await run('npm', 'install', '--no-audit', '--no-fund', ...(source === 'git' ? ['--allow-git=all'] : []), from);
   return { folder, run };
 }
 
 /** The tests share one installation for each source and version of Node. */
+const toolFolders = {};
 const installations = {};
-const install = (source, major) => (installations[`${source}-${major}`] ??= installNow(source, major));
+const install = (source, node, npm) => (installations[`${source}-${node}`] ??= installNow(source, node, npm));
 
-const isAll = process.env.INSTALL === 'all';
-const cases = isAll
-  ? ['tarball', 'git'].flatMap((source) => [20, 24].map((major) => [source, major]))
-  : [['tarball', 20]];
+/** npm 12 needs Node 22, and runs no install script. On Node 20 and 22, Lockstep must get Node 24. */
+const cases = ['tarball', 'git'].flatMap((source) => [
+  [source, 20, 11],
+  [source, 22, 12],
+  [source, 24, 12],
+]);
 
 it.each(cases)(
-  'from the %s source, on Node %i, runs the demo and prints a Compose file with a complete build context',
-  async (source, major) => {
-    const { folder, run } = await install(source, major);
+  'from the %s source, on Node %i with npm %i, runs the demo and prints a Compose file with a complete build context',
+  { timeout: 600_000 },
+  async (source, node, npm) => {
+    const { folder, run } = await install(source, node, npm);
     expect(existsSync(join(folder, 'node_modules/lockstep/dist/page/index.html'))).toBe(true);
     const demo = await run('npx', '--no', 'lockstep', 'demo', '--json');
     expect(JSON.parse(demo.stdout)).toMatchObject({
@@ -92,49 +91,51 @@ it.each(cases)(
   },
 );
 
-it.each(cases)('from the %s source, on Node %i, writes a skeleton and checks it', async (source, major) => {
-  const { run } = await install(source, major);
-  const { stdout } = await run('npx', '--no', 'lockstep', 'new', 'bully', 'mine', '--language', 'javascript');
-  expect(stdout).toContain('npx lockstep check bully -- node mine/bully.mjs');
-  const failure = await run('npx', '--no', '--', 'lockstep', 'check', 'bully', '--', 'node', 'mine/bully.mjs').catch(
-    (error) => error,
-  );
-  expect(failure).toMatchObject({ code: 1, stdout: expect.stringContaining('election.agreement') });
-});
-
-it.runIf(isAll)(
-  'runs the cluster in containers, built by the classic builder, and its commands find it',
-  { timeout: 900_000 },
-  async (test) => {
-    const { folder, run } = await install('tarball', 24);
-    const version = `installed-${process.pid}`;
-    const settings = {
-      COMPOSE_PROJECT_NAME: `lockstep-${version}`,
-      LOCKSTEP_VERSION: version,
-      CONSOLE_PORT: 0,
-      PROMETHEUS_PORT: 0,
-      GRAFANA_PORT: 0,
-    };
-    const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
-    writeFileSync(join(folder, '.env'), lines.join(''));
-    writeFileSync(join(folder, 'compose.yml'), (await run('npx', '--no', 'lockstep', 'compose')).stdout);
-    test.onTestFinished(async () => {
-      await run('docker', 'compose', 'down', '--volumes', '--timeout', '2');
-      await run('docker', 'image', 'rm', `lockstep/node:${version}`);
-    });
-    await run('env', 'DOCKER_BUILDKIT=0', 'docker', 'compose', 'up', '--detach');
-    const lockstep = async (...args) => JSON.parse((await run('npx', '--no', 'lockstep', ...args, '--json')).stdout);
-    await expect
-      .poll(() => lockstep('status'), { interval: 1_000 })
-      .toMatchObject({ world: 'docker', leader: 'master' });
-    await lockstep('kill', 'master');
-    await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ leader: 'sols' });
+it.each(cases)(
+  'from the %s source, on Node %i with npm %i, writes a skeleton and checks it',
+  async (source, node, npm) => {
+    const { run } = await install(source, node, npm);
+    const { stdout } = await run('npx', '--no', 'lockstep', 'new', 'bully', 'mine', '--language', 'javascript');
+    expect(stdout).toContain('npx lockstep check bully -- node mine/bully.mjs');
+    const failure = await run('npx', '--no', '--', 'lockstep', 'check', 'bully', '--', 'node', 'mine/bully.mjs').catch(
+      (error) => error,
+    );
+    expect(failure).toMatchObject({ code: 1, stdout: expect.stringContaining('election.agreement') });
   },
 );
 
-it.each(cases)('from the %s source, on Node %i, prints the help, and completes a command', async (source, major) => {
-  const { run } = await install(source, major);
-  const lockstep = async (...args) => (await run('node', 'node_modules/.bin/lockstep', ...args)).stdout;
-  expect(await lockstep('help')).toContain('Getting started:');
-  expect(await lockstep('completion', 'bash', '--line=lockstep up --mode s')).toBe('none\ns\nsafe\n');
+it('runs the cluster in containers, built by the classic builder, and its commands find it', {
+  timeout: 900_000,
+}, async (test) => {
+  const { folder, run } = await install('tarball', 24, 12);
+  const version = `installed-${process.pid}`;
+  const settings = {
+    COMPOSE_PROJECT_NAME: `lockstep-${version}`,
+    LOCKSTEP_VERSION: version,
+    CONSOLE_PORT: 0,
+    PROMETHEUS_PORT: 0,
+    GRAFANA_PORT: 0,
+  };
+  const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}\n`);
+  writeFileSync(join(folder, '.env'), lines.join(''));
+  writeFileSync(join(folder, 'compose.yml'), (await run('npx', '--no', 'lockstep', 'compose')).stdout);
+  test.onTestFinished(async () => {
+    await run('docker', 'compose', 'down', '--volumes', '--timeout', '2');
+    await run('docker', 'image', 'rm', `lockstep/node:${version}`);
+  });
+  await run('env', 'DOCKER_BUILDKIT=0', 'docker', 'compose', 'up', '--detach');
+  const lockstep = async (...args) => JSON.parse((await run('npx', '--no', 'lockstep', ...args, '--json')).stdout);
+  await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ world: 'docker', leader: 'master' });
+  await lockstep('kill', 'master');
+  await expect.poll(() => lockstep('status'), { interval: 1_000 }).toMatchObject({ leader: 'sols' });
 });
+
+it.each(cases)(
+  'from the %s source, on Node %i with npm %i, prints the help, and completes a command',
+  async (source, node, npm) => {
+    const { run } = await install(source, node, npm);
+    const lockstep = async (...args) => (await run('node', 'node_modules/.bin/lockstep', ...args)).stdout;
+    expect(await lockstep('help')).toContain('Getting started:');
+    expect(await lockstep('completion', 'bash', '--line=lockstep up --mode s')).toBe('none\ns\nsafe\n');
+  },
+);

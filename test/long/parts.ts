@@ -68,7 +68,7 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'package',
-    description: 'the package, installed from its tarball and its git URL on Node 20 and 24',
+    description: 'the package, installed from its tarball and its git URL with npm 11 and 12',
     commands: [['test:package']],
   },
   {
