@@ -1,10 +1,13 @@
-# Runs .ci/run on every push and pull request, and opens the dashboards in real Grafana. After a green .ci/run on main, it publishes the
-# site from the same commit.
+# Runs .ci/run on every push and pull request, follows a student's first steps on Windows and macOS, and opens the dashboards in real
+# Grafana. After a green .ci/run on main, it publishes the site from the same commit.
 name: ci
 on:
   push:
+    branches: ['**']
   pull_request:
   workflow_dispatch:
+  # For a tag, release.yml calls this workflow.
+  workflow_call:
 permissions:
   contents: read
 # Runs on main are not cancelled halfway, so that no deployment is interrupted.
@@ -24,6 +27,31 @@ jobs:
           node-version: 24
           cache: npm
       - run: bash .ci/run
+  laptop:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {os: windows-latest, node: 24}
+          # On an older Node, Lockstep installs its own, which is a different package for each system.
+          - {os: windows-latest, node: 20}
+          - {os: macos-latest, node: 20}
+          - {os: macos-15-intel, node: 20}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - run: npm test
+      - run: npx --no lockstep demo
+      - run: npx --no lockstep new bully
+      - name: Solve the assignment
+        run: cp test/programs/should-pass/bully_wikipedia.py bully/bully.py
+      - run: npx --no lockstep check bully python3 bully/bully.py
   grafana:
     runs-on: ubuntu-latest
     timeout-minutes: 25

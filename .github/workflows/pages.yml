@@ -1,4 +1,4 @@
-# Publishes the static site. Only ci.yml calls this, after a green run on main; the checkout is the commit of that run.
+# Publishes the static site. ci.yml calls this after a green run on main, and release.yml for a tag; the checkout is the commit of that run.
 # In the repository's settings, Pages must be built from GitHub Actions.
 name: pages
 on:

@@ -66,7 +66,7 @@ async function cluster(settings: Readonly<Record<string, string>> = {}): Promise
  * The environment without the variables that the Compose file reads. The shell may set them, and Vitest sets its own
  * MODE.
  */
-function cleanEnvironment(): NodeJS.ProcessEnv {
+export function cleanEnvironment(): NodeJS.ProcessEnv {
   const settings = new Set([
     ...Object.keys(variables),
     'LOCKSTEP_BIND',
@@ -77,7 +77,7 @@ function cleanEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !settings.has(name)));
 }
 
-async function freePorts(count: number): Promise<number[]> {
+export async function freePorts(count: number): Promise<number[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, '127.0.0.1'));
   await Promise.all(servers.map((server) => once(server, 'listening')));
   const ports = servers.map((server) => (server.address() as { port: number }).port);
