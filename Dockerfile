@@ -21,7 +21,7 @@ COPY grafana ./grafana
 RUN chmod -R a+rX shared services grafana dist
 
 FROM ${NODE_IMAGE} AS runtime
-# Debian packages for users' own programs, such as python3 (docs/own-programs/live.md). The default image has none.
+# Debian packages for users' own programs, such as python3 (docs/deploy/own-program.md). The default image has none.
 ARG PACKAGES=""
 RUN test -z "$PACKAGES" || (apt-get update && apt-get install --yes --no-install-recommends $PACKAGES && rm -rf /var/lib/apt/lists/*)
 # Removes the package managers. The directories belong to the user `node`, so that new volumes mounted there do too.

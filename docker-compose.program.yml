@@ -1,4 +1,4 @@
-# Runs your own program in every member, as its election, its clock algorithm or its lock. See docs/own-programs/live.md.
+# Runs your own program in every member, as its election, its clock algorithm or its lock. See docs/deploy/own-program.md.
 #
 #   export COMPOSE_FILE=docker-compose.yml:docker-compose.program.yml
 #   export ELECTION=program PROGRAM_FOLDER=~/bully PROGRAM_COMMAND="python3 bully.py"

@@ -23,8 +23,8 @@ const examples = `Examples:
 
 const usage = 'Usage: lockstep COMMAND [options]';
 
-/** How the commands that end a process differ, and what undoes each fault. */
-const faultNotes = `Four ways to end a node:
+/** How the commands that end a process differ, and what undoes each fault. The docs show this text too. */
+export const faultNotes = `Four ways to end a node:
   kill   ends the process at once, from outside. The node keeps its persisted state.
   crash  is like kill, but the process ends itself. Docker then starts a container again.
   stop   lets the node close its connections and exit. It keeps its persisted state.
@@ -85,7 +85,7 @@ export const helpTopics: ReadonlyMap<string, Topic> = new Map([
   ],
 ]);
 
-const isFault = (command: Command): boolean => command.helpGroup().startsWith(faultsHeading);
+export const isFault = (command: Command): boolean => command.helpGroup().startsWith(faultsHeading);
 
 export function formatMainHelp(program: Command): string {
   const descriptionOf = (name: string): string =>

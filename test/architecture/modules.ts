@@ -755,10 +755,8 @@ export const architecture: Architecture = {
   'kubernetes/monitoring/': { description: 'An overlay with Prometheus and Grafana.' },
 
   'docs/': { description: 'The manual.' },
-  'docs/deploy/': { description: 'How to run Lockstep in containers.' },
+  'docs/deploy/': { description: 'How to run Lockstep in containers, on several hosts and behind a proxy.' },
   'docs/contributing/': { description: 'How Lockstep is built, extended and tested.' },
-  'docs/own-programs/': { description: 'How to write, check and run your own algorithm.' },
-  'docs/internals/': { description: 'How the programs work.' },
   'docs/pictures/': { description: 'Screenshots, and the diagrams of the chapters.' },
   'docs/reference/': { description: 'Commands, settings, formats and interfaces.' },
   '.github/': { description: 'GitHub configuration.' },

@@ -10,7 +10,9 @@ import { Help } from 'commander';
 import { parse } from 'yaml';
 import { variables as nodeVariables } from '../../services/common/config/variables.ts';
 import { readConfig as readConsoleConfig } from '../../services/console/config.ts';
+import { faultNotes, isFault, subcommandTerm } from '../../services/lab/help.ts';
 import { invariantDescriptions } from '../../services/web/text/invariants.ts';
+import { assignmentFileSchema } from '../../shared/assignments/folder/fields.ts';
 import { assignments } from '../../shared/assignments/index.ts';
 import { assignmentInvariants } from '../../shared/assignments/invariants.ts';
 import { invariants } from '../../shared/checkers/invariants.ts';
@@ -22,6 +24,8 @@ import { metrics } from '../../shared/metrics.ts';
 import { assumptions } from '../../shared/model/assumptions.ts';
 import { catalogue } from '../../shared/node/catalogue.ts';
 import { scenarios } from '../../shared/scenario/catalog/index.ts';
+import { scenarioFileSchema } from '../../shared/scenario/file/fields.ts';
+import { jsonSchemaOf } from '../../shared/scenario/file/json-schema.ts';
 import { events } from '../../shared/wire/events.ts';
 import { messages } from '../../shared/wire/messages.ts';
 import { loadProgram } from '../interface/source.ts';
@@ -49,6 +53,10 @@ function table(headings, rows, before = '') {
 
 const help = new Help();
 const program = await loadProgram();
+
+const faults = program.commands.filter(isFault);
+const ownOptionsOf = ({ options }) =>
+  options.filter(({ long }) => !['--json', '--project', '--kubernetes'].includes(long));
 
 function commandSection(command, prefix = '') {
   const name = `${prefix}${command.name()}`;
@@ -169,17 +177,70 @@ function metricRow([name, { kind, help: meaning, labels, on, buckets }]) {
   return [code(name), prose(meaning), type, labelTexts.join(', '), on.length === 4 ? 'all' : on.join(', ')];
 }
 
+const formsOf = (schema) => [schema, ...[...(schema.anyOf ?? []), schema.items ?? []].flat().flatMap(formsOf)];
+/** The table would repeat a long list of choices that the page has elsewhere. */
+const maxChoices = 12;
+
+/** One row for each field of a JSON Schema. The fields of a mapping or of a list's items follow that of their parent. */
+function fieldRows(schema, parent = '') {
+  const fields = formsOf(schema).flatMap(({ properties = {}, required = [] }) =>
+    Object.entries(properties).map(([key, field]) => [key, { field, isRequired: required.includes(key) }]),
+  );
+  return [...new Map(fields)].flatMap(([key, { field, isRequired }]) => {
+    const [, meaning, stated] = /^(.*?)(?: ?Default: (.*)\.)?$/s.exec(field.description ?? '');
+    const choices = [...new Set(formsOf(field).flatMap((form) => form.enum ?? []))].filter(
+      (each) => typeof each === 'string',
+    );
+    const range = field.maximum < Number.MAX_SAFE_INTEGER ? `${field.minimum} to ${field.maximum}` : '';
+    const given = typeof field.default === 'object' ? undefined : field.default;
+    const fallback = isRequired ? 'required' : (stated ?? (given === undefined ? '' : code(given)));
+    const row = [
+      code(parent + key),
+      prose(meaning),
+      fallback,
+      choices.length > maxChoices ? '' : codes(choices) || range,
+    ];
+    const children = fieldRows(field, `${parent}${key}.`);
+    return [...(children.length > 0 && row.slice(1).join('') === '' ? [] : [row]), ...children];
+  });
+}
+const fieldTable = (schema) => table(['Field', 'Meaning', 'Default', 'Values'], fieldRows(jsonSchemaOf(schema)));
+
 const prometheusRules = (file) => parse(read(`grafana/prometheus/${file}`)).groups.flatMap(({ rules }) => rules);
 const algorithmFamilies = { CLOCK: clockAlgorithms, DISCIPLINE: disciplines, ELECTION: elections, MUTEX: locks };
 
 /** Each generator gets the present text between its markers. */
 export const generators = {
   commands: () =>
-    [...Map.groupBy(program.commands, (command) => command.helpGroup())]
+    [
+      ...Map.groupBy(
+        program.commands.filter((command) => !isFault(command)),
+        (command) => command.helpGroup(),
+      ),
+    ]
       .map(([heading, commands]) =>
         [`## ${heading.slice(0, -1)}`, ...commands.map((command) => commandSection(command))].join('\n\n'),
       )
       .join('\n\n'),
+
+  faults: () =>
+    table(
+      ['Command', 'Effect', 'Options'],
+      faults.map((command) => [
+        code(subcommandTerm(command)),
+        prose(command.description()),
+        codes(ownOptionsOf(command).map(({ long }) => long)),
+      ]),
+    ),
+  'fault-options': () =>
+    table(
+      ['Option', 'Meaning'],
+      [...Map.groupBy(faults.flatMap(ownOptionsOf), ({ flags }) => flags)].map(([flags, [first]]) => [
+        code(flags),
+        flags.startsWith('--for') ? 'how long the fault lasts' : prose(first.description),
+      ]),
+    ),
+  'fault-notes': () => `\`\`\`text\n${faultNotes}\n\`\`\``,
 
   'node-variables': (before) => variableTable(Object.entries(nodeVariables), before),
   'console-variables': (before) =>
@@ -268,6 +329,8 @@ export const generators = {
       before,
     ),
 
+  'assignment-fields': () => fieldTable(assignmentFileSchema),
+  'scenario-fields': () => fieldTable(scenarioFileSchema),
   scenarios: () =>
     table(
       ['Scenario', 'Shows'],

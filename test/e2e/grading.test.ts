@@ -1,5 +1,5 @@
 /**
- * The script in docs/own-programs/grading.md grades each submission in a container that has no network and sees no
+ * The script in docs/reference/grading.md grades each submission in a container that has no network and sees no
  * other submission.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -23,7 +23,7 @@ test('the documented script grades in containers', () => {
     'submissions/looks around/bully.py': lookAround,
     'submissions/works/lab6.zip': zip({ 'src/bully.py': prototypeSource('bully.py') }),
   });
-  const [, script] = /```sh\n(seed=.*?)```/s.exec(readFileSync('docs/own-programs/grading.md', 'utf8'));
+  const [, script] = /```bash\n(seed=.*?)```/s.exec(readFileSync('docs/reference/grading.md', 'utf8'));
   const shorter = script.replace('lockstep/python', image).replace('--jobs 2', '--jobs 2 --seeds 1');
   expect(
     spawnSync('sh', ['-c', `chmod -R a+rX submissions\n${shorter}`], { cwd: folder, encoding: 'utf8' }),

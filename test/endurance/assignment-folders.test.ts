@@ -36,24 +36,24 @@ test.each(assignmentNames)('%s and its printed folder give the same reports', { 
 });
 
 test('the assignment on the page for lecturers grades three submissions', { timeout }, async () => {
-  const page = readFileSync('docs/own-programs/grading.md', 'utf8');
+  const page = readFileSync('docs/lecturers.md', 'utf8');
   const [yaml, solution] = ['yaml', 'python'].map(
     (language) => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, 's').exec(page)[1],
   );
   const { lockstep, startLine, read } = createWorkspace({
-    'lab3/assignment.yaml': yaml,
-    'class/amal/lab3.py': solution,
-    'class/bea/lab3.py': solution.replace('self.send(peer, "hello")', 'pass'),
-    'class/carl/lab3.py': solution.replaceAll('min(', 'max('),
+    'lowest/assignment.yaml': yaml,
+    'class/amal/lowest.py': solution,
+    'class/bea/lowest.py': solution.replace('self.send(peer, "hello")', 'pass'),
+    'class/carl/lowest.py': solution.replaceAll('min(', 'max('),
   });
   const options = ['--timeout', '60s', '--', 'python3'];
-  expect(await lockstep('check', './lab3')).toMatchObject({
+  expect(await lockstep('check', './lowest')).toMatchObject({
     code: 0,
     out: expect.stringContaining('is valid. No program was checked.'),
   });
   await lockstep(
     'grade',
-    './lab3',
+    './lowest',
     'class',
     '--csv',
     'scores.csv',
@@ -61,7 +61,7 @@ test('the assignment on the page for lecturers grades three submissions', { time
     'feedback',
     '--reveal',
     ...options,
-    'lab3.py',
+    'lowest.py',
   );
   expect(
     read('scores.csv')
@@ -77,9 +77,9 @@ test('the assignment on the page for lecturers grades three submissions', { time
   expect(read('feedback/bea.txt')).toContain('== hidden-1: failed, 0 of 3.5 points');
   expect(read('feedback/bea.txt')).not.toMatch(/split|cut off|partition/);
 
-  await lockstep('new', './lab3', 'class/bea');
-  const { out } = await lockstep('check', './lab3', '--stage', 'split', ...options, 'class/bea/lab3.py');
+  await lockstep('new', './lowest', 'class/bea');
+  const { out } = await lockstep('check', './lowest', '--stage', 'split', ...options, 'class/bea/lowest.py');
   expect(out).toMatch(/election\.agreement: [\s\S]*The smallest failing run that was found, with 2 nodes/);
-  expect(read('failures/lab3-split/diagram.svg')).toContain('<svg');
+  expect(read('failures/lowest-split/diagram.svg')).toContain('<svg');
   expect((await waitForExit(startLine(suggestedCommand(out, 'Replay it')))).out).toContain('FAIL  split');
 });

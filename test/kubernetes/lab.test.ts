@@ -42,9 +42,10 @@ const pods = async () => JSON.parse(await kubectl('get pods -o json')).items;
 
 async function openWebUi(): Promise<void> {
   await terminal.endJobs();
-  const url = await terminal.runWithJobs(blocksOf('Open the web UI')[0]);
-  expect(url).toMatch(/^http:\/\/127\.0\.0\.1:8080\/#token=[0-9a-f]{32}$/);
-  token = url.slice(-32);
+  const [forwards, printToken] = blocksOf('Open the web UI');
+  // Background jobs stand in for the page's three terminals.
+  token = await terminal.runWithJobs(`${forwards.replaceAll('\n', ' > /dev/null &\n')}echo "$(${printToken.trim()})"`);
+  expect(token).toMatch(/^[0-9a-f]{32}$/);
 }
 
 async function command(verb: string, ...args: readonly string[]) {
@@ -121,6 +122,7 @@ afterAll(async () => {
 
 test('the lab starts, and suggests commands for Kubernetes', async () => {
   namespaces.add('lockstep');
+  await follow('Make a cluster key');
   await follow('Start');
   await openWebUi();
   await settle('the start');
@@ -183,7 +185,7 @@ test('the command that an error suggests works', async () => {
 
 test('the command line reaches the cluster', async () => {
   const before = await state();
-  await terminal.run(blocksOf('Inject faults')[0]);
+  await terminal.run(blocksOf('Inject faults')[0].replaceAll('CONTEXT', '"$KUBERNETES_TEST_CONTEXT"'));
   await waitFor('the partition has ended', ({ faults }) => faults.length === 0);
   await lockstep('wipe mit --for 1s');
   await settle('the command line', before, ['master', 'mit']);
@@ -284,7 +286,8 @@ test('a Prometheus in another namespace scrapes every program, by discovery and 
 
 test('the cluster key changes', async () => {
   const before = await state();
-  await follow('Change the cluster key');
+  await follow('Make a cluster key');
+  await follow('Start');
   await openWebUi();
   await settle(
     'a new key',

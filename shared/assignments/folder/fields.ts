@@ -144,8 +144,14 @@ const formula = scalar(
   (text) => (text.length <= 100 && evaluateFormula(text, 2) !== undefined ? text.trim() : undefined),
 );
 const messageLimit = mapping({
-  limit: formula.describe('A formula in n, the number of nodes.'),
-  per: choice(['run', 'election', 'request', 'second']).prefault('run'),
+  limit: formula.describe(
+    'A formula in n, the number of nodes, such as 2n(n - 1). It may use + - * / ^, log2, sqrt, ceil and floor.',
+  ),
+  per: choice(['run', 'election', 'request', 'second'])
+    .prefault('run')
+    .describe(
+      'An election lasts from the start, a fault or `elect` to the next. For `request`, the limit is an average over the requests so far.',
+    ),
   after: duration.prefault('0s').describe('Earlier messages do not count.'),
 });
 const messages = anyForm<MessageLimit>({
@@ -171,7 +177,9 @@ const invariant = choice(
 );
 
 const stage = mapping({
-  name: name.optional().describe('Default: the name of the built-in stage.'),
+  name: name
+    .optional()
+    .describe('A part of the seeds, so another name gives other runs. Default: the name of the built-in stage.'),
   description: sentence
     .optional()
     .describe('What happens in the stage. Students read it in the instructions and in reports.'),
@@ -180,7 +188,9 @@ const stage = mapping({
   hidden: onOrOff
     .prefault(false)
     .describe('The students’ copy leaves the stage out, and reports show only its points.'),
-  'built-in': builtIn.optional().describe('A stage has either this key or `scenario`.'),
+  'built-in': builtIn
+    .optional()
+    .describe('A built-in assignment and its stage, such as bully/start. A stage has either this key or `scenario`.'),
   scenario: anyForm<string | Readonly<Record<string, unknown>>>({
     scalar: fileName(['yaml', 'yml', 'json'], ', or the fields of a scenario'),
     mapping: z.record(z.string(), z.unknown()),
@@ -194,13 +204,17 @@ const stage = mapping({
   })
     .optional()
     .describe('The invariants to check. A built-in stage checks them in addition to its own.'),
-  messages: messages.optional().describe('The most messages that the program may send.'),
+  messages: messages
+    .optional()
+    .describe(
+      'The most messages that the program may send: a formula, or a mapping. Those to a node that is down do not count.',
+    ),
 });
 export type StageFields = z.output<typeof stage>;
 
 export const assignmentFileSchema = mapping({
   [versionKey]: integer(1, assignmentVersion).describe('The version of the format.'),
-  name,
+  name: name.describe('Reports and the default skeleton use it.'),
   description: sentence.optional().describe('The assignment in one sentence.'),
   workload: choice(workloads).describe('The part of a node that the student’s program is.'),
   winner: choice(['highest', 'lowest', 'any'])
@@ -210,6 +224,8 @@ export const assignmentFileSchema = mapping({
   skeletons: list(fileName(['py', 'mjs', 'mts']), 'a list of files, such as [lab.py, lab.mjs]')
     .default([])
     .describe('The programs that students start with, at most one for each language.'),
-  stages: list(stage, 'a list of stages, each after a dash and a space'),
+  stages: list(stage, 'a list of stages, each after a dash and a space').describe(
+    'In the order in which they are checked. At least one is not hidden.',
+  ),
 });
 export type AssignmentFields = z.output<typeof assignmentFileSchema>;

@@ -67,10 +67,12 @@ const election = mapping({
       .describe('The time between heartbeats. Default: 250ms, or longer on very slow links.'),
     missed: integer(1).prefault(3).describe('A node is suspected after this many missed heartbeats.'),
   }).optional(),
-  listen: positiveDuration.optional().describe('How long a starting node listens for a leader.'),
-  answerWithin: positiveDuration.optional().describe('The timeout for an answer.'),
-  coordinatorWithin: positiveDuration.optional().describe('The timeout for the announcement of the winner.'),
-  lease: positiveDuration.optional().describe('The lease of a leader in safe mode.'),
+  listen: positiveDuration.optional().describe('How long a starting node listens for a leader. Default: 500ms.'),
+  answerWithin: positiveDuration.optional().describe('The timeout for an answer. Default: 100ms.'),
+  coordinatorWithin: positiveDuration
+    .optional()
+    .describe('The timeout for the announcement of the winner. Default: 300ms.'),
+  lease: positiveDuration.optional().describe('The lease of a leader in safe mode. Default: 1s.'),
 });
 
 const shapes = ['grid', 'plane'] as const;
@@ -88,19 +90,29 @@ const mutex = mapping({
   algorithm: choice(runnable.mutex),
   think: thinkTime
     .optional()
-    .describe('The mean time from leaving to the next request. Default: 2s, or off if the timeline has an `enter`.'),
-  hold: durationRange.prefault('50ms:200ms').describe('The time inside the critical section.'),
-  lease: signedDuration.optional().describe('How long a grant of central-lease lasts.'),
-  idlePause: positiveDuration.optional().describe('How long an unused token of token-ring stays at a node.'),
+    .describe(
+      'The mean time from leaving to the next request, saturated or off. Default: 2s, or off if the timeline has an `enter`.',
+    ),
+  hold: durationRange
+    .prefault('50ms:200ms')
+    .describe('The time inside the critical section: one duration, or a range.'),
+  lease: signedDuration.optional().describe('How long a grant of central-lease lasts. Default: 1s.'),
+  idlePause: positiveDuration
+    .optional()
+    .describe('How long an unused token of token-ring stays at a node. Default: 20ms.'),
   onCrash: choice(['block', 'suspect'])
     .optional()
-    .describe('Whether to wait for a suspected node or to continue without it.'),
-  quorums: quorums.optional().describe('The quorums of maekawa.'),
-  yields: onOrOff.optional().describe('Whether maekawa revokes grants to avoid deadlock.'),
-  tree: choice(['star', 'binary', 'line']).optional().describe('The tree of raymond.'),
+    .describe('Whether to wait for a suspected node or to continue without it. Default: block.'),
+  quorums: quorums
+    .optional()
+    .describe(
+      'The quorums of maekawa. A plane needs 7 or 13 members. A list has one quorum for each member, and any two share a member. Default: grid.',
+    ),
+  yields: onOrOff.optional().describe('Whether maekawa revokes grants to avoid deadlock. Default: on.'),
+  tree: choice(['star', 'binary', 'line']).optional().describe('The tree of raymond. Default: binary.'),
   links: choice(['perfect', 'fair-loss'])
     .optional()
-    .describe('perfect: lock messages are resent and delivered in order.'),
+    .describe('On perfect links, lock messages are resent and delivered in order. Default: perfect.'),
 });
 
 const count = integer(1, 10_000);
@@ -110,8 +122,30 @@ const discipline = choice(choices.discipline);
 const estimator = choice(['single', 'min-rtt', 'intersection']);
 
 type Fields<C> = Partial<Record<keyof NonNullable<C>, z.ZodType>>;
-const optionalFields = (shape: Readonly<Record<string, z.ZodType>>): z.ZodType<object | undefined> =>
-  mapping(Object.fromEntries(Object.entries(shape).map(([key, type]) => [key, type.optional()]))).optional();
+const clockSettingDescriptions: Readonly<Record<string, string>> = {
+  period: 'The time between rounds. Default: 2s.',
+  settle: 'The wait before the first round. Default: 500ms.',
+  voidAfter: 'An error bound is withdrawn after this long without a correction. Default: 1000s.',
+  rho: 'The assumed drift, in ppm. Default: 200.',
+  discipline: 'How measured offsets become corrections. Default: strip.',
+  answerWithin: 'The timeout for a reply. Default: 200ms.',
+  acceptWithin: 'The longest accepted round trip. Default: 200ms.',
+  leastDelay: 'The assumed shortest delay. Default: 0ms.',
+  samples: 'The round trips of one reading. Default: 8.',
+  attempts: 'The most requests for one reading. Default: 8.',
+  estimator: 'How the round trips give one offset. Default: min-rtt.',
+  gather: 'The wait for reports; at most three quarters of a period is used. Default: 250ms.',
+  gamma: 'Clocks that are further apart are not averaged together. Default: 20ms.',
+  probes: 'The polls of each clock in a round. Default: 5.',
+  average: 'How the clocks are averaged. Default: gamma.',
+};
+function optionalFields(shape: Readonly<Record<string, z.ZodType>>): z.ZodType<object | undefined> {
+  const described = Object.entries(shape).map(([key, type]) => [
+    key,
+    type.optional().describe(clockSettingDescriptions[key] ?? ''),
+  ]);
+  return mapping(Object.fromEntries(described)).optional();
+}
 
 /**
  * The settings of the clock algorithms. `time` is the schema of a duration, which is not the same in a scenario file as
@@ -149,12 +183,16 @@ const expectations = mapping({
   messages: record(countRange, 'bully.ok: 10, election: 28')
     .optional()
     .describe(
-      'The number of delivered messages: of a kind, of an algorithm, or of clock, election or mutex. Needs version 2.',
+      'The number of delivered messages of a kind, of an algorithm, or of clock, election or mutex, such as { bully.ok: 10, election: 20:30 }. Needs version 2.',
     ),
   clocks: record(signedDuration, 'kmc: 5min')
     .optional()
-    .describe('For a node, or for all: how far its clock is ahead of true time at the end. Needs version 2.'),
-  within: duration.prefault('10ms').describe('The tolerance of `clocks`.'),
+    .describe(
+      'For a node, or for all: how far its clock is ahead of true time at the end, such as { all: 5min }. Needs version 2.',
+    ),
+  within: duration
+    .prefault('10ms')
+    .describe('The tolerance of `clocks`. On real nodes, it grows by the delay that the machine added.'),
   verdicts: record(choice(verdictKinds), 'election.one-leader: expected-violation')
     .default({})
     .describe('For each invariant, the expected verdict if it is not holds.'),
@@ -168,12 +206,12 @@ const fields = {
     `a format version from 1 to ${fileVersion}`,
     { type: 'integer', minimum: 1, maximum: fileVersion },
     (text) => (/^-?\d+$/.test(text) ? Number(text) : undefined),
-  ),
+  ).describe('The version of the format.'),
   name: scalar(
     'a name of up to 64 ASCII letters, digits, - and _, such as my-split',
     { type: 'string', pattern: namePattern.source },
     (text) => (namePattern.test(text) ? text : undefined),
-  ),
+  ).describe('Up to 64 ASCII letters, digits, - and _.'),
   title: scalar('text of up to 256 characters', { type: 'string', maxLength: 256 }, (text) =>
     text.length <= 256 ? text : undefined,
   ).optional(),
@@ -182,7 +220,7 @@ const fields = {
   clock: choice(runnable.clock).prefault('berkeley').describe('The clock synchronisation algorithm.'),
   tuning: mapping({
     ...clockSettingsSchemas(signedDuration, positiveDuration),
-    servers: choice(['leader', 'all']).optional(),
+    servers: choice(['leader', 'all']).optional().describe('The time servers of devices. Default: leader.'),
   })
     .optional()
     .describe('Settings of the clock algorithms.'),
@@ -191,7 +229,9 @@ const fields = {
     .describe('Without an election, the highest member leads for the whole run.'),
   mutex: algorithmSection(runnable.mutex, mutex).optional().describe('The mutual exclusion algorithm. Default: off.'),
   fencing: onOrOff.optional().describe('Whether the ledger rejects writes with a stale fencing token. Default: on.'),
-  delay: delay.prefault('uniform:2ms:8ms').describe('The one-way delay of every link.'),
+  delay: delay
+    .prefault('uniform:2ms:8ms')
+    .describe('The one-way delay of every link: none, a duration, or a distribution as in the fault `delay`.'),
   loss: probability.prefault(0).describe('The fraction of messages that every link loses.'),
   links: lines.describe('Link faults that last for the whole run, such as: delay kmc:mit constant:50ms'),
   span: duration.prefault('30s').describe('The length of the run.'),

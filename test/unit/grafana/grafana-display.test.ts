@@ -1,4 +1,15 @@
-/** Properties of the dashboard JSON that decide what Grafana draws. docs/grafana.md gives the reason for each. */
+/**
+ * Properties of the dashboard JSON that decide what Grafana draws. The rules come from reading the source of Grafana's
+ * packages (`@grafana/data` and `@grafana/ui` 13.2.3, `@grafana/prometheus` 13.1.4, `@grafana/scenes` 9.2.2) and of its
+ * panels (revisions of unknown version):
+ *
+ * - A status history refuses more points than half its width in pixels, so the dashboards use state timelines.
+ * - A timeline needs the colour mode `fixed`, because the default mode is continuous and has no legend.
+ * - With `rowsFrame.yBucketScale`, a heatmap takes each `le` as a lower bound, and draws the counts one bucket too
+ * high. - `palette-classic-by-name` hashes the name, so two series can collide, and two series of one node differ. -
+ * The colour overrides match the start of a series' name, so that name must start with the node's. - Without an
+ * `allValue`, "All" means only the values that Grafana fetched last.
+ */
 import { readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 import { describe, expect, test } from 'vitest';

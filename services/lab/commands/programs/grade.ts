@@ -44,7 +44,7 @@ Examples:
   npx lockstep grade bully export.zip --build "javac Bully.java" -- java Bully
 
 Lockstep is not a sandbox: every submission runs with your rights.
-docs/own-programs/grading.md shows how to grade in containers.
+docs/reference/grading.md shows how to grade in containers.
 `;
 
 export function registerGrade(program: Command): void {

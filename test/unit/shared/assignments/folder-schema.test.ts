@@ -29,20 +29,20 @@ it('documents every field and invariant', () => {
   const names = [...keysIn(schema), ...Object.values(checksByInvariant).flatMap(Object.keys)];
   const page = read('reference/assignment-folders.md');
   expect(names).toEqual(expect.arrayContaining(['drift', 'per', 'election.terms']));
-  expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
+  expect(names.filter((name) => !new RegExp(`[\`.]${name}[\`.]`).test(page))).toEqual([]);
 });
 
-it('names every built-in stage on the page for lecturers', () => {
-  const page = read('own-programs/grading.md');
+it('names every built-in stage in the reference', () => {
+  const page = read('reference/assignments.md');
   const parts = [...builtInStages.keys()].flatMap((name) => name.split('/'));
   expect(parts.filter((part) => !page.includes(`\`${part}\``))).toEqual([]);
 });
 
-it('accepts the assignment and the lines of a timeline on the page for lecturers', () => {
-  const page = read('own-programs/grading.md');
+it('accepts the assignment on the page for lecturers, and the lines of a timeline in the reference', () => {
+  const page = read('lecturers.md');
   const errorOf = (text) => readAssignmentFolder(new Map([['assignment.yaml', text]])).error;
   expect(errorOf(/```yaml\n(.*?)```/s.exec(page)[1])).toBeUndefined();
-  const lines = page.match(/(?<=`)\d+s [a-z]+ [^`]+/g);
+  const lines = read('reference/assignment-folders.md').match(/(?<=`)\d+s [a-z]+ [^`]+/g);
   expect(lines.length).toBeGreaterThan(5);
   for (const line of lines) {
     const workload = line.includes('enter') ? 'mutex' : 'election';

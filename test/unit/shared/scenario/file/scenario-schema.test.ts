@@ -23,5 +23,5 @@ it('documents every field', () => {
       : [];
   const page = readFileSync(reference('scenarios.md'), 'utf8');
   expect(keysIn(schema)).toContain('idlePause');
-  expect(keysIn(schema).filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
+  expect(keysIn(schema).filter((key) => !new RegExp(`[\`.]${key}[\`.]`).test(page))).toEqual([]);
 });
