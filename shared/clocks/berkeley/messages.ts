@@ -47,6 +47,7 @@ export const messages = {
     round: count,
     /** The incarnation of the peer that was read. */
     incarnation,
+    /** An amount stays correct in transit, and an absolute time would not. */
     by: offset,
     /** The peer's new frequency correction. */
     frequency: ratePpm,
