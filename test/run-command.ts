@@ -1,5 +1,5 @@
 /** Runs `lockstep ...` in the test's own process, and gives tests a temporary folder. */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
@@ -20,8 +20,9 @@ export async function lockstep(...argv: string[]) {
   }
 }
 
+/** Returns a real path. The folder for temporary files is behind a link on macOS, and may have a short name on Windows. */
 export function temporaryFolder() {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
+  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), 'lockstep-test-')));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }

@@ -5,7 +5,7 @@ const keyBytes = 32;
 
 /** Returns the cluster key, or an error message. */
 export function readKey(file: string): Buffer | string {
-  const remedy = `create one key for all nodes with: KEY_FILE=${file} node services/node/key.ts`;
+  const remedy = 'create one key for all nodes: with the same KEY_FILE, run node services/node/key.ts';
   try {
     const key = readFileSync(file);
     return key.length === keyBytes ? key : `has ${key.length} bytes, but a key has ${keyBytes}; ${remedy}`;

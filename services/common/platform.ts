@@ -1,7 +1,8 @@
 /** What Lockstep does differently on Windows, macOS and Linux. */
-import { type ChildProcess, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { extname, resolve } from 'node:path';
 
 const { platform } = process;
 
@@ -12,9 +13,6 @@ export const isLinux = platform === 'linux';
 
 /** Windows has no SIGSTOP and no SIGCONT, and every other signal ends a process at once. */
 export const hasSignals = !isWindows;
-
-/** The installer of python.org creates no `python3` on Windows, and macOS has no `python`. */
-export const pythonCommand = isWindows ? 'python' : 'python3';
 
 /**
  * The commands that may start Python if the user has typed `name`, in the order of preference. On Windows, the installer
@@ -27,10 +25,6 @@ export const listPythonCommands = (name: string): readonly string[] =>
 /** The variable that names the folder for temporary files. */
 export const temporaryFolderVariable = isWindows ? 'TEMP' : 'TMPDIR';
 
-/** The command that prints the logs in `folder`. `type` works in cmd.exe and in PowerShell. */
-export const formatShowLogsCommand = (folder: string): string =>
-  isWindows ? `type "${join(folder, '*.log')}"` : `tail -f ${folder}/*.log`;
-
 /** The program and the first arguments that open a URL in the default browser. */
 export const browserOpener: readonly [program: string, ...args: string[]] = isWindows
   ? ['rundll32', 'url.dll,FileProtocolHandler']
@@ -41,6 +35,52 @@ export function requestStop(child: ChildProcess): void {
   if (hasSignals) child.kill('SIGTERM');
   else if (child.connected) child.disconnect();
 }
+
+/** `detached` starts a process group. Windows has none, and would open a console window. */
+export const ownGroup = { detached: hasSignals, windowsHide: true } as const;
+
+/**
+ * Like `spawn`. On Windows, commands such as `npx` and `mvn` are batch files, which only cmd.exe can run; cross-spawn
+ * finds them and escapes their arguments. It does not get other files, because cmd.exe would open them in an editor.
+ */
+export function spawnProgram(
+  file: string,
+  args: readonly string[],
+  options: SpawnOptions & { readonly cwd: string },
+): ChildProcess {
+  if (!isWindows || options.shell || !/^(?:|\.cmd|\.bat)$/i.test(extname(file))) return spawn(file, args, options);
+  const require = createRequire(import.meta.url);
+  const crossSpawn: typeof spawn = require('cross-spawn');
+  // In a worker thread, cross-spawn does not search `cwd`.
+  const local = (extname(file) === '' ? ['.exe', '.bat', '.cmd'] : [''])
+    .map((extension) => resolve(options.cwd, file + extension))
+    .find((path) => existsSync(path));
+  return crossSpawn(local ?? file, args, options);
+}
+
+/** Kills a running process and its descendants on a system without process groups. */
+export function killWithoutSignals(pid: number): void {
+  const taskkill = resolve(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe');
+  spawnSync(taskkill, ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore', windowsHide: true });
+}
+
+/** Whether the shell has exited because it could not run its command. */
+export const isCommandError = (code: number | null, output: string): boolean =>
+  isWindows
+    ? code === 9009 || (code === 1 && /is not recognized as an internal or external command/.test(output))
+    : code === 126 || code === 127;
+
+/** A backslash separates folders on Windows. Elsewhere it is special to the shell. */
+export const withForwardSlashes = (path: string): string => (isWindows ? path.replaceAll('\\', '/') : path);
+
+/**
+ * Quotes a word for this system's own shell. On Windows, the result has the same meaning in cmd.exe, PowerShell and bash
+ * if the word is an ordinary path.
+ */
+export const quoteForShell = (word: string): string =>
+  isWindows
+    ? `"${word.replaceAll(/(\\*)("|$)/g, (_, slashes, quote) => slashes + slashes + (quote && '\\"'))}"`
+    : `'${word.replaceAll("'", "'\\''")}'`;
 
 /** The kernel's id of this boot, or `undefined` if it has none, as on Windows. */
 export function readKernelBootId(): string | undefined {

@@ -25,6 +25,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { isFolder } from '../common/files.ts';
 import { Failure, isSystemError, reasonOf, usageFailure } from './failure.ts';
 import type { LongTask } from './long-task.ts';
 import type { Spool } from './spool.ts';
@@ -66,6 +67,8 @@ function statOf(file: string | number): BigIntStats | undefined {
 
 export function openOutput(path: string): Output {
   const formatError = (error: unknown): string => `${path} cannot be written: ${reasonOf(error)}`;
+  // Each system gives another error for a folder.
+  if (isFolder(path)) throw new Failure(formatError('it is a folder'));
   const isNew = !existsSync(path);
   let file: number;
   try {

@@ -12,7 +12,9 @@ import { version } from '../common/package.ts';
 import { registerCommands } from './commands/index.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
 import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
+import { adaptCommands } from './invocation.ts';
 import { detectConsumedOptions } from './npm.ts';
+import { restoreSeparator } from './separator.ts';
 
 /** Receives help, usage and error messages. Commands write their results directly to the process's own output. */
 export interface OutputWriters {
@@ -30,7 +32,7 @@ export async function createProgram(
     .helpCommand('help [command]', 'show the options and examples of a command')
     .configureHelp({ subcommandTerm })
     .exitOverride()
-    .configureOutput({ writeOut: out, writeErr: err })
+    .configureOutput({ writeOut: (text) => out(adaptCommands(text)), writeErr: (text) => err(adaptCommands(text)) })
     .showHelpAfterError('Try --help.');
   program.helpInformation = () => formatMainHelp(program);
   await register(program);
@@ -66,10 +68,12 @@ export async function runLab(
     if (npmError !== undefined) throw new Failure(npmError, exitCodes.usage);
     const topic = argv[0]?.toLowerCase() === 'help' ? helpTopics.get(argv[1]?.toLowerCase() ?? '') : undefined;
     if (topic !== undefined) {
-      out(topic.format(program));
+      out(adaptCommands(topic.format(program)));
       return exitCodes.success;
     }
-    await program.parseAsync(joinValues(normaliseCommandName(program, argv)), { from: 'user' });
+    await program.parseAsync(restoreSeparator(program, joinValues(normaliseCommandName(program, argv))), {
+      from: 'user',
+    });
     return undefined;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
@@ -78,8 +82,9 @@ export async function runLab(
       err(`this is a bug in Lockstep: ${error instanceof Error ? error.stack : String(error)}\n`);
       return exitCodes.failed;
     }
-    if (argv.includes('--json')) out(`${JSON.stringify({ ok: false, error: failure.message })}\n`);
-    else err(`${failure.message}\n`);
+    const message = adaptCommands(failure.message);
+    if (argv.includes('--json')) out(`${JSON.stringify({ ok: false, error: message })}\n`);
+    else err(`${message}\n`);
     return failure.exitCode;
   }
 }

@@ -31,6 +31,8 @@ if (!keyExists) {
   try {
     rmSync(temporaryFile, { force: true });
     writeFileSync(temporaryFile, randomBytes(KEY_BYTES), { mode: 0o400, flag: 'wx', flush: true });
+    // Windows does not replace a read-only file.
+    rmSync(file, { force: true });
     renameSync(temporaryFile, file);
   } catch (error) {
     exitWithError(

@@ -12,6 +12,11 @@ export const exercises = { cristian, berkeley, bully, ring, mutex } as const sat
 export type ExerciseName = keyof typeof exercises;
 export const exerciseNames = Object.keys(exercises) as readonly ExerciseName[];
 
+/** PowerShell would split an unquoted list at its commas. */
+const quote = (value: string): string => (/^[\w:.=+-]+$/.test(value) ? value : `"${value}"`);
+
 /** The command that runs an exercise with this input. */
 export const formatCommand = (name: ExerciseName, input: Input): string =>
-  ['npx lockstep exercise', name, ...Object.entries(input).map(([flag, value]) => `--${flag} ${value}`)].join(' ');
+  ['npx lockstep exercise', name, ...Object.entries(input).map(([flag, value]) => `--${flag} ${quote(value)}`)].join(
+    ' ',
+  );

@@ -72,11 +72,15 @@ describe('a failed start', () => {
       expect(await runLockstep(['up', '--port-base', '0', '--console-port', `${port}`])).toEqual({
         code: 78,
         out: '',
-        err: expect.stringMatching(new RegExp(`^port ${port} \\(the console\\) is in use: set CONSOLE_PORT=\\d+\n$`)),
+        err: expect.stringMatching(
+          new RegExp(`^port ${port} \\(the console\\) is in use: run npx lockstep up --console-port \\d+\n$`),
+        ),
       });
       expect(await runLockstep(['up', '--port-base', `${port - 2}`, '--console-port', '0'])).toMatchObject({
         code: 78,
-        err: expect.stringMatching(new RegExp(`^port ${port} \\(mit\\) is in use: set LOCKSTEP_PORT_BASE=\\d+\n$`)),
+        err: expect.stringMatching(
+          new RegExp(`^port ${port} \\(mit\\) is in use: run npx lockstep up --port-base \\d+\n$`),
+        ),
       });
     }));
 

@@ -3,6 +3,7 @@
  * cluster. Each security check is itself tested on a file with one change.
  */
 import { readFileSync } from 'node:fs';
+import { normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { variables } from '../../services/common/config/variables.ts';
@@ -155,10 +156,10 @@ describe('lockstep compose', () => {
     const folder = '/home/a b, {c}/$d';
     const stack = readFileSync(new URL('../../docker-stack.yml', import.meta.url), 'utf8');
     expect(parse(withAbsolutePaths(text, folder), { merge: true }).services.key.build.context).toBe(
-      '/home/a b, {c}/$$d',
+      normalize('/home/a b, {c}/$$d'),
     );
     expect(parse(withAbsolutePaths(stack, folder), { merge: true }).configs.alerts.file).toBe(
-      '/home/a b, {c}/$$d/grafana/prometheus/alerts.yml',
+      normalize('/home/a b, {c}/$$d/grafana/prometheus/alerts.yml'),
     );
   });
 

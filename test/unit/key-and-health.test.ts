@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { hasFileModes } from '../platform.ts';
 
 interface Run {
   readonly code: number;
@@ -42,7 +43,7 @@ describe('the key', () => {
   test('is 32 bytes that only its owner may read', async () => {
     expect((await write()).code).toBe(0);
     expect(readFileSync(file)).toHaveLength(32);
-    expect(statSync(file).mode & 0o777).toBe(0o400);
+    if (hasFileModes) expect(statSync(file).mode & 0o777).toBe(0o400);
   });
 
   test('is kept if it exists', async () => {

@@ -2,14 +2,15 @@
  * One child process that runs a user's program. This class sends the program its input lines, limits its output,
  * explains a missing answer, and ends the process.
  */
-import { type ChildProcess, spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
 import { explainDeepNesting } from '../../../shared/program/answer.ts';
 import type { Reply } from '../../../shared/program/process.ts';
 import { programLimits } from '../../../shared/program/protocol.ts';
+import { ownGroup, spawnProgram } from '../platform.ts';
 import type { SpawnPlan } from './command.ts';
 import { ProgramOutput } from './output.ts';
-import { type Guard, killTree, ownGroup, sendSignal } from './process-group.ts';
+import { type Guard, killTree, sendSignal } from './process-group.ts';
 import { explainEarlyExit, explainSpawnError } from './start-failure.ts';
 
 /** The fields of a `ProgramError`. The error object itself cannot be sent to another thread. */
@@ -62,7 +63,7 @@ export class Child {
     this.#guard = guard;
     this.exited = this.#exit.promise.then(() => this.#copy?.exited);
     try {
-      this.#process = spawn(plan.file, plan.args, {
+      this.#process = spawnProgram(plan.file, plan.args, {
         ...ownGroup,
         shell: plan.shell,
         cwd: plan.cwd,
@@ -90,7 +91,7 @@ export class Child {
   timeOut(timeoutMs: number): void {
     this.#reply(async () => {
       const reason = await this.#explainSilence(`the program gave no answer within ${timeoutMs / 1_000} s`);
-      this.#failure = { reason, output: this.#output.excerpt('end') };
+      this.#failure = { reason, output: this.#output.excerptWithStack() };
       this.end();
       return this.#failure;
     });
@@ -135,6 +136,8 @@ export class Child {
   }
 
   #handleSpawnError(error: Error): void {
+    // On Windows, a missing command is reported in place of the exit of the shell that has searched for it.
+    this.#isRunning = false;
     this.#failure ??= { reason: explainSpawnError(this.#plan, error), output: '' };
     this.#exit.resolve();
     this.#settle();
@@ -233,7 +236,8 @@ export class Child {
     if (hasEnded && mistake !== undefined) return describeMistake(mistake);
     if (hasEnded)
       return `${timedOut}. It was waiting for more input. It must answer each line with one line of JSON, such as {"step":1,"do":[]}`;
-    // Python prints a stack trace when it is interrupted, which shows where the program is stuck.
+    // Python prints a stack trace when it is interrupted, which shows where the program is stuck. Without signals, the
+    // library has printed one by now; see `stack-dump.ts`.
     if (this.#isRunning && this.#process?.pid !== undefined) sendSignal(-this.#process.pid, 'SIGINT');
     await this.#closesInTime();
     const stuck = `${timedOut}. Look for an endless loop, a sleep, or a missing flush of standard output`;

@@ -5,7 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
-import { listPythonCommands } from '../platform.ts';
+import { hasSignals, listPythonCommands, quoteForShell, withForwardSlashes } from '../platform.ts';
+import { stackDumpVariables } from './stack-dump.ts';
 
 /** A list of arguments, or one line for the shell. */
 export type ProgramCommand = string | readonly string[];
@@ -21,13 +22,30 @@ export interface SpawnPlan {
 
 const plainWord = /^[\p{L}\p{N}_@%+:,./-]+$/u;
 
-/** Quotes one argument for a POSIX shell. */
-export const quoteArgument = (word: string): string =>
-  plainWord.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+/** PowerShell gives a meaning to `,` and `@`, and splits an option such as `-Dname.part` at the dot. */
+const needsNoQuotes = /^(?!-.*[.:])[\p{L}\p{N}_+:./-]+$/u;
+
+/**
+ * Quotes one argument. bash, cmd.exe and PowerShell all know double quotes, but they have no common way to escape a
+ * character. A word that needs one is quoted for this system's shell.
+ */
+export function quoteArgument(word: string): string {
+  if (needsNoQuotes.test(word)) return word;
+  return /["$`!\\]/.test(word) ? quoteForShell(word) : `"${word}"`;
+}
 
 /** Returns the command as one line for the shell. */
 export const formatCommand = (command: ProgramCommand): string =>
   typeof command === 'string' ? command : command.map(quoteArgument).join(' ');
+
+/**
+ * Returns `--` and the command, as the end of a line for `lockstep`. PowerShell may remove a bare `--`, so it is quoted
+ * if Lockstep could then take an option of the command for its own.
+ */
+export function formatProgramArguments(command: ProgramCommand): string {
+  const words = [command].flat();
+  return `${words.some((word) => word.startsWith('-')) ? '"--"' : '--'} ${formatCommand(words)}`;
+}
 
 /** Reads the words after `--`. A single word with a space is a line for the shell, unless it names a file. */
 export function commandFromWords(words: readonly string[]): ProgramCommand {
@@ -42,17 +60,25 @@ export function commandFromWords(words: readonly string[]): ProgramCommand {
 const fixedVariables = { PYTHONHASHSEED: '0', PYTHONUTF8: '1', NO_COLOR: '1', FORCE_COLOR: undefined };
 
 export function planSpawn(command: ProgramCommand, cwd: string, variables: NodeJS.ProcessEnv): SpawnPlan {
-  const env = { ...variables, ...fixedVariables };
+  const env = { ...variables, ...fixedVariables, ...(hasSignals ? {} : stackDumpVariables) };
   const words = typeof command === 'string' ? command.trim().split(/ +/) : command;
   const [file = '', ...args] = words;
   // A line without special characters is run without a shell. The result is the same, and it saves one process for each
   // node.
-  if (typeof command === 'string' && (file === 'exec' || !words.every((word) => plainWord.test(word)))) {
-    const python = findPython(file, cwd, env);
-    const line = python === undefined ? command : command.replace(file, () => quoteArgument(python));
-    return { file: line, args: [], shell: true, cwd, env };
-  }
+  if (
+    typeof command === 'string' &&
+    (file === 'exec' || !words.every((word) => plainWord.test(withForwardSlashes(word))))
+  )
+    return { file: withSystemPython(command, cwd, env), args: [], shell: true, cwd, env };
   return { file: findPython(file, cwd, env) ?? resolveShim(file, cwd, env) ?? file, args, shell: false, cwd, env };
+}
+
+/** Replaces the first word of a line for the shell, if it is a name of Python that this system may not have. */
+export function withSystemPython(line: string, cwd: string, env: NodeJS.ProcessEnv): string {
+  return line.replace(/\S+/, (word) => {
+    const python = findPython(word, cwd, env);
+    return python === undefined ? word : quoteArgument(python);
+  });
 }
 
 /** Prints the path in UTF-8, whatever the system's encoding is. It fails on Python 2. */

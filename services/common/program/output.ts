@@ -1,6 +1,7 @@
 /** Separates a program's answers from the other text that it prints. */
 import type { Reply } from '../../../shared/program/process.ts';
 import { explainMalformedAnswer, parseJson } from './malformed-answer.ts';
+import { formatStackDump, removeStackDumps } from './stack-dump.ts';
 
 /** The maximum number of characters of output in an error message. */
 const excerptLength = 2_000;
@@ -94,7 +95,7 @@ export class ProgramOutput {
    * pipes is unknown.
    */
   takeReply(answer: unknown): Reply {
-    const printed = [...this.#printed, ...splitLines(this.#errors)];
+    const printed = [...this.#printed, ...splitLines(removeStackDumps(this.#errors))];
     this.#printed = [];
     this.#printedBytes = 0;
     this.#errors = '';
@@ -103,8 +104,13 @@ export class ProgramOutput {
 
   /** Returns the start or the end of what the program has printed since its last answer. */
   excerpt(part: 'start' | 'end'): string {
-    const lines = [...this.#printed, ...splitLines(this.#unread), ...splitLines(this.#errors)];
+    const lines = [...this.#printed, ...splitLines(this.#unread), ...splitLines(removeStackDumps(this.#errors))];
     const text = (part === 'start' ? lines.slice(0, 5) : lines.slice(-30)).join('\n');
     return (part === 'start' ? text.slice(0, excerptLength / 4) : text.slice(-excerptLength)).trimEnd();
+  }
+
+  /** The end of the output of a program that is stuck, and its stack if it has written one. */
+  excerptWithStack(): string {
+    return [...splitLines(this.excerpt('end')), ...formatStackDump(this.#errors)].join('\n').slice(-excerptLength);
   }
 }

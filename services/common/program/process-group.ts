@@ -1,17 +1,14 @@
 /** Ends a program together with the processes that it started. Each program leads a process group of its own. */
 
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { isWindows } from '../platform.ts';
+import { hasSignals, killWithoutSignals, ownGroup } from '../platform.ts';
 
-/** `detached` starts a process group, except on Windows, where it opens a console window. */
-export const ownGroup = { detached: !isWindows, windowsHide: true } as const;
-
-/** A negative `pid` names a process group. */
+/** A negative `pid` names a process group. It does nothing on a system without signals. */
 export function sendSignal(pid: number, signal: NodeJS.Signals): void {
   try {
-    process.kill(pid, signal);
+    if (hasSignals) process.kill(pid, signal);
   } catch {
     // The process has ended already.
   }
@@ -31,7 +28,7 @@ export function listDescendants(pid: number): readonly number[] {
 
 /** Kills the process group of a running process. Also kills the descendants of the process that have left the group. */
 export function killTree(pid: number): void {
-  if (isWindows) spawnSync('taskkill', ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore' });
+  if (!hasSignals) killWithoutSignals(pid);
   else for (const target of [-pid, ...listDescendants(pid)]) sendSignal(target, 'SIGKILL');
 }
 
@@ -58,11 +55,21 @@ export interface Guard {
   close(): Promise<void>;
 }
 
+/** Windows itself ends the programs of a Node process that has ended, but not the processes that they have started. */
+const noGuard: Guard = {
+  variables: {},
+  add: () => undefined,
+  remove: () => undefined,
+  unref: () => undefined,
+  close: async () => undefined,
+};
+
 /**
  * Starts the guard: a shell that kills the listed process groups when this thread ends. Unlike an exit handler, the
  * guard also works after SIGKILL.
  */
 export function startGuard(): Guard {
+  if (!hasSignals) return noGuard;
   const groups = new Set<number>();
   const id = randomUUID();
   const shell = spawn('/bin/sh', ['-c', guardScript, 'guard', `LOCKSTEP_GUARD=${id}`], {

@@ -49,6 +49,7 @@ export function containerCommand(orchestrator: Orchestrator | undefined, command
 
 /**
  * The command that ends a pause that the node began itself. It kills the helper process that the paused node waits for.
+ * The image has `kill` only in its shell, and `$(...)` cannot be quoted for all shells of the host.
  */
 export function endPauseCommand(orchestrator: Orchestrator | undefined, node: string): string {
   if (orchestrator?.name === 'kubernetes') return containerCommand(orchestrator, 'resume', node);
@@ -56,5 +57,5 @@ export function endPauseCommand(orchestrator: Orchestrator | undefined, node: st
     orchestrator === undefined
       ? `docker compose exec ${node}`
       : `docker exec ${swarmContainer(`${orchestrator.stack}_${node}`)}`;
-  return `${exec} sh -c 'kill $(cat /tmp/paused)'`;
+  return `${exec} sh -c "xargs -a /tmp/paused echo kill | sh"`;
 }

@@ -1,6 +1,7 @@
 /** Runs the programs that a benchmark measures or needs. Each ends when this process exits. */
 import { spawn } from 'node:child_process';
-import { ownGroup, sendSignal } from '../../common/program/process-group.ts';
+import { hasSignals, ownGroup } from '../../common/platform.ts';
+import { killTree, sendSignal } from '../../common/program/process-group.ts';
 import { reasonOf } from '../failure.ts';
 
 export interface ChildOptions {
@@ -47,7 +48,9 @@ export function startChild(
   }
   let hasEnded = false;
   const stop = (): void => {
-    if (child.pid !== undefined && !hasEnded) sendSignal(ownGroup.detached ? -child.pid : child.pid, stopSignal);
+    if (child.pid === undefined || hasEnded) return;
+    if (hasSignals) sendSignal(-child.pid, stopSignal);
+    else killTree(child.pid);
   };
   // The program must end before other exit handlers remove what it works on.
   process.prependOnceListener('exit', stop);

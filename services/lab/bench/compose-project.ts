@@ -1,6 +1,6 @@
 /** A Compose project that exists only during a benchmark. */
 import { spawnSync } from 'node:child_process';
-import { ownGroup } from '../../common/program/process-group.ts';
+import { ownGroup } from '../../common/platform.ts';
 import { cannotStart } from '../failure.ts';
 import { explainExit, startChild } from './child.ts';
 

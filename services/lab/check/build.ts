@@ -1,8 +1,9 @@
 /** Runs the build command of a program, such as its compiler. */
 import { spawn } from 'node:child_process';
 import { setTimeout as wait } from 'node:timers/promises';
-import { planSpawn } from '../../common/program/command.ts';
-import { killTree, ownGroup, startGuard } from '../../common/program/process-group.ts';
+import { ownGroup } from '../../common/platform.ts';
+import { planSpawn, withSystemPython } from '../../common/program/command.ts';
+import { killTree, startGuard } from '../../common/program/process-group.ts';
 import { reasonOf } from '../failure.ts';
 
 export interface BuildResult {
@@ -20,7 +21,13 @@ const graceMs = 500;
 export async function runBuild(command: string, cwd: string, signal: AbortSignal): Promise<BuildResult> {
   const guard = startGuard();
   const env = { ...planSpawn([], cwd, process.env).env, ...guard.variables };
-  const child = spawn(command, { ...ownGroup, shell: true, cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(withSystemPython(command, cwd, env), {
+    ...ownGroup,
+    shell: true,
+    cwd,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+  });
   const { pid } = child;
   const end = (): void => void (pid !== undefined && killTree(pid));
   if (pid !== undefined) guard.add(pid);

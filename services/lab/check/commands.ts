@@ -1,7 +1,7 @@
 /** The shell commands that `lockstep check` suggests after a failure. */
 import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
 import type { Failure } from '../../../shared/assignments/types.ts';
-import { formatCommand, quoteArgument } from '../../common/program/command.ts';
+import { formatCommand, formatProgramArguments } from '../../common/program/command.ts';
 import type { FailureFiles } from './failure-files.ts';
 import type { Program } from './options.ts';
 import { formatStep } from './text.ts';
@@ -27,7 +27,7 @@ export function formatReplayCommand(
     ...timeout,
     ...(build === undefined ? [] : ['--build', build]),
   ];
-  return formatCommand([...lockstep, 'check', path, ...options, '--', ...[command].flat()]);
+  return `${formatCommand([...lockstep, 'check', path, ...options])} ${formatProgramArguments(command)}`;
 }
 
 export function formatFileSteps(
@@ -35,6 +35,7 @@ export function formatFileSteps(
   failure: Failure,
   { command }: Program,
   files: FailureFiles,
+  path: string = failure.trial.assignment,
 ): readonly string[] {
   const { folder, history, diagram, suspectInput } = files;
   const { fromUs, untilUs } = diagramSpan(failure);
@@ -45,12 +46,11 @@ export function formatFileSteps(
     `${Math.ceil(untilUs / 1_000) / 1_000}s`,
   ];
   const open = formatCommand([...lockstep, 'replay', history, '--web', ...span]);
-  const program = typeof command === 'string' ? `(${command})` : formatCommand(command);
+  const feed = (input: string): string =>
+    `${formatCommand([...lockstep, 'check', path, '--input', input])} ${formatProgramArguments(command)}`;
   return [
     ...formatStep(`See it in the web UI, or open ${diagram}`, open),
-    ...(suspectInput === undefined
-      ? []
-      : formatStep("Give one node's input to your program", `${program} < ${quoteArgument(suspectInput)}`)),
+    ...(suspectInput === undefined ? [] : formatStep("Give one node's input to your program", feed(suspectInput))),
     `${folder} also has the scenario and the input of every node.`,
   ];
 }

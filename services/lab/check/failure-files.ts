@@ -7,6 +7,8 @@ import { writeHistory } from '../../../shared/formats/history.ts';
 import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
 import { writeScenario } from '../../../shared/scenario/file/writer.ts';
 import { version } from '../../common/package.ts';
+import { quoteArgument } from '../../common/program/command.ts';
+import { adaptCommands } from '../invocation.ts';
 import { createRealFolder, locateReportFolder } from './report-file.ts';
 
 /** Paths, relative to the current folder unless the user gave an absolute one. */
@@ -53,7 +55,11 @@ export function writeFailureFiles(
     folder,
     scenario: write(
       'scenario.yaml',
-      writeScenario(scenario, ['Run this scenario with your program: lockstep run scenario.yaml --program "COMMAND"']),
+      writeScenario(scenario, [
+        adaptCommands(
+          `Run this scenario with your program: npx lockstep run ${quoteArgument(join(folder, 'scenario.yaml'))} --program "COMMAND"`,
+        ),
+      ]),
     ),
     history: write('history.jsonl', writeHistory({ version: 3, run: record }, run.history)),
     diagram: write('diagram.svg', failureDiagramSvg(failure)),

@@ -106,7 +106,10 @@ export function selectCluster(
     ),
   ];
   throw new Failure(
-    ['no cluster is running: start one with npm start, or with docker compose up', ...others].join('\n'),
+    [
+      `no cluster is running: start one with ${isInstalled ? 'npx lockstep up' : 'npm start'}, or with docker compose up`,
+      ...others,
+    ].join('\n'),
   );
 }
 
@@ -115,7 +118,7 @@ const portOf = ({ consoleUrl }: RunFile): number => Number(new URL(consoleUrl).p
 /** Resolves symbolic links. A folder that no longer exists is returned unchanged. */
 function realPath(folder: string): string {
   try {
-    return realpathSync(folder);
+    return realpathSync.native(folder);
   } catch {
     return folder;
   }

@@ -4,7 +4,8 @@
  */
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import type { Socket } from 'node:net';
-import { ownGroup, startGuard } from '../../common/program/process-group.ts';
+import { ownGroup } from '../../common/platform.ts';
+import { startGuard } from '../../common/program/process-group.ts';
 
 const timeoutMs = 30_000;
 

@@ -1,7 +1,6 @@
 /** The arguments and options with which `lockstep exercise` takes a student's own program. */
 
 import type { Command } from 'commander';
-import { pythonCommand } from '../../common/platform.ts';
 import { commandFromWords } from '../../common/program/command.ts';
 import type { Program } from '../check/options.ts';
 import { usageFailure } from '../failure.ts';
@@ -42,9 +41,7 @@ export function programOf(words: readonly string[], flags: ProgramFlags): Progra
   if (program === undefined && words.length === 0) {
     const stray = (['build', 'timeout', 'source'] as const).find((flag) => flags[flag] !== undefined);
     if (stray === undefined) return undefined;
-    throw usageFailure(
-      `--${stray} applies only to your own program: add its command, as in -- ${pythonCommand} bully.py`,
-    );
+    throw usageFailure(`--${stray} applies only to your own program: add its command, as in -- python3 bully.py`);
   }
   return {
     command: program ?? commandFromWords(words),

@@ -10,7 +10,7 @@ import type { Task } from '../../../shared/exercises/types.ts';
 import { printable } from '../../../shared/report/transcript.ts';
 import { runProgram } from '../../../shared/sim/run-program.ts';
 import { version } from '../../common/package.ts';
-import { formatCommand } from '../../common/program/command.ts';
+import { formatCommand, formatProgramArguments } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';
 import { runBuild } from '../check/build.ts';
@@ -22,6 +22,7 @@ import { type CheckPlan, countPassed, initialResults, type StageResult } from '.
 import { formatFinding, formatStageLine, formatSummary } from '../check/text.ts';
 import { exitCodes, Failure, usageFailure } from '../failure.ts';
 import { createInterruptSignal } from '../interrupts.ts';
+import { adaptCommands } from '../invocation.ts';
 import { openOutput, refuseToOverwrite } from '../output.ts';
 import { jobsOf } from '../parallel/threads.ts';
 import { type Runtime, runtimePhrases } from '../runner/runtime-names.ts';
@@ -51,7 +52,7 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
   await build(program);
   const account = play(programTask, program);
   const assignment = readBuiltIn(programTask.assignment);
-  const checkCommand = `npx lockstep check ${assignment.name} ${formatProgram(program, [])}`;
+  const checkCommand = `${adaptCommands('npx lockstep check')} ${assignment.name} ${formatProgram(program, [])}`;
   if (!json) console.log(formatAccount(account).join('\n'));
 
   const results = output === undefined ? undefined : await check(assignment, program, json);
@@ -60,7 +61,7 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
     lines: results.flatMap((result) => formatStage(result, results)),
     summary: formatSummary(assignment.name, results),
   };
-  const command = `${formatExercise(name, task.input)} ${formatProgram(program, source)}`;
+  const command = `${adaptCommands(formatExercise(name, task.input))} ${formatProgram(program, source)}`;
   const writeError =
     checked &&
     output?.write([
@@ -94,13 +95,11 @@ function prepareProgramTask(name: ExerciseName, task: Task): ProgramTask {
 
 const formatProgram = ({ command, build: line, answerMs }: Program, sources: readonly string[]): string =>
   printable(
-    formatCommand([
+    `${formatCommand([
       ...(line === undefined ? [] : ['--build', line]),
       ...(answerMs === undefined ? [] : ['--timeout', `${answerMs}ms`]),
       ...sources.flatMap((file) => ['--source', file]),
-      '--',
-      ...[command].flat(),
-    ]),
+    ])} ${formatProgramArguments(command)}`.trimStart(),
   );
 
 async function build({ build: line, cwd }: Program): Promise<void> {

@@ -14,8 +14,9 @@ import {
 import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
 import { isFolder } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
+import { withForwardSlashes } from '../../common/platform.ts';
 import { type ProgramCommand, quoteArgument } from '../../common/program/command.ts';
-import { findUtf16, isSourceName, listWords } from '../../common/program/start-failure.ts';
+import { findUtf16, isSourceName, listWords as listTypedWords } from '../../common/program/start-failure.ts';
 import { type Language, libraryOf } from '../../starter/kit.ts';
 import { formatNames } from './copy.ts';
 import { decodeText, stemOf } from './entries.ts';
@@ -37,6 +38,9 @@ const libraryLanguages: Readonly<Record<string, Language>> = {
   '.ts': 'typescript',
   '.mts': 'typescript',
 };
+
+/** The paths of a submission have forward slashes on every system. */
+const listWords = (command: ProgramCommand): readonly string[] => listTypedWords(command).map(withForwardSlashes);
 
 /** `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. */
 export function findProgram(root: string, files: readonly string[], commands: Commands): Found {
@@ -274,8 +278,8 @@ export function resolveOuterPaths<Command extends ProgramCommand>(command: Comma
   const replace = (text: string, pattern: RegExp, quote: (path: string) => string): string =>
     text.replaceAll(pattern, (path) => (existsSync(resolve(folder, path)) ? quote(resolve(folder, path)) : path));
   if (typeof command === 'string')
-    return replace(command, /(?<=^|[\s=:])\.\.\/[^\s:;&|<>'"]+/g, quoteArgument) as Command;
+    return replace(command, /(?<=^|[\s=:])\.\.[/\\][^\s:;&|<>'"]+/g, quoteArgument) as Command;
   return command.map((word) =>
-    replace(word, /(?<=^|[=:])\.\.\/[^:]+/g, (path) => path),
+    replace(word, /(?<=^|[=:])\.\.[/\\][^:]+/g, (path) => path),
   ) as readonly string[] as Command;
 }

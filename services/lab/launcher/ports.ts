@@ -3,8 +3,7 @@
  * its id.
  *
  * All ports are tested before any process starts, so that a cluster never starts only in part. The error for an
- * unavailable port gives the reason. It also suggests a value of CONSOLE_PORT or LOCKSTEP_PORT_BASE that was tested and
- * works.
+ * unavailable port gives the reason. It also suggests a port that was tested and works.
  */
 import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
@@ -84,11 +83,13 @@ export async function findPortProblems(
   return [
     ...(node === undefined
       ? []
-      : [`port ${node.port} (${node.name}) ${node.reason}: set LOCKSTEP_PORT_BASE=${await findFreeBase(nodes, base)}`]),
+      : [
+          `port ${node.port} (${node.name}) ${node.reason}: run npx lockstep up --port-base ${await findFreeBase(nodes, base)}`,
+        ]),
     ...(reason === undefined
       ? []
       : [
-          `port ${console} (the console) ${reason}: set CONSOLE_PORT=${await findFreePortAfter(console, base, owners)}`,
+          `port ${console} (the console) ${reason}: run npx lockstep up --console-port ${await findFreePortAfter(console, base, owners)}`,
         ]),
   ];
 }
@@ -136,7 +137,7 @@ async function findFreeBase(nodes: readonly PortOwner[], near?: number): Promise
     const errors = await Promise.all(ids.map((id) => probeNodePort(base + id)));
     if (errors.every((reason) => reason === undefined)) return base;
   }
-  if (near === undefined) throw cannotStart('there are not enough free ports: set LOCKSTEP_PORT_BASE');
+  if (near === undefined) throw cannotStart('there are not enough free ports: choose them with up --port-base');
   return 0;
 }
 

@@ -6,7 +6,6 @@
 import { workloadsOf } from '../../../shared/program/member.ts';
 import { type Workload, workloads } from '../../../shared/program/protocol.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
-import { pythonCommand } from '../../common/platform.ts';
 import { usageFailure } from '../failure.ts';
 
 export type ProgramFlags = Readonly<Partial<Record<Workload, 'program'>>> & {
@@ -49,7 +48,7 @@ export function applyProgramFlags(original: Scenario, flags: ProgramFlags): Scen
     );
   if (flags.program === undefined)
     throw usageFailure(
-      `the ${partNames[workload]} of ${scenario.name} is your own program: give its command, as in --program "${pythonCommand} main.py"`,
+      `the ${partNames[workload]} of ${scenario.name} is your own program: give its command, as in --program "python3 main.py"`,
     );
   return scenario;
 }

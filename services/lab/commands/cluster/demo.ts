@@ -13,6 +13,7 @@ import { fetchFirstRound } from '../../client/first-round.ts';
 import { waitForResult } from '../../client/wait.ts';
 import { exitCodes } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
+import { adaptCommands } from '../../invocation.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { type Launcher, launch } from '../../launcher/launcher.ts';
 import { buildWebUi } from '../../launcher/web-build.ts';
@@ -21,7 +22,6 @@ const examples = `
 Examples:
   npx lockstep demo
   npx lockstep demo --json
-  npx ./lockstep-*.tgz demo          from the packed package, in any folder
 `;
 
 /** Much longer than an idle machine needs. */
@@ -46,7 +46,7 @@ export function registerDemo(program: Command): void {
       } finally {
         await launcher.stop();
       }
-      log('The cluster has stopped. To start one that keeps running: npx lockstep up');
+      log(adaptCommands('The cluster has stopped. To start one that keeps running: npx lockstep up'));
     });
 }
 

@@ -9,6 +9,7 @@ import type { Command } from 'commander';
 import { runDocker } from '../../client/docker.ts';
 import { findRuns } from '../../client/run-file.ts';
 import { exitCodes } from '../../failure.ts';
+import { adaptCommands } from '../../invocation.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { defaultConsolePort, defaultPortBase, findPortProblems, readPortVariable } from '../../launcher/ports.ts';
 import { webBuildState } from '../../launcher/web-build.ts';
@@ -26,7 +27,6 @@ const examples = `
 Examples:
   npx lockstep doctor
   npx lockstep doctor --json
-  CONSOLE_PORT=8090 npx lockstep doctor
 `;
 
 export function registerDoctor(program: Command): void {
@@ -58,7 +58,7 @@ const formatCheck = ({ what: requirement, is: status, says: message }: DoctorChe
 const check = (requirement: string, status: CheckStatus, message: string): DoctorCheck => ({
   what: requirement,
   is: status,
-  says: message,
+  says: adaptCommands(message),
 });
 
 const checkNode = (): DoctorCheck => check('Node', 'ok', `${process.versions.node}, at ${process.execPath}`);
@@ -66,7 +66,8 @@ const checkNode = (): DoctorCheck => check('Node', 'ok', `${process.versions.nod
 function checkNpm(): DoctorCheck {
   const version =
     /\bnpm\/(\S+)/.exec(process.env.npm_config_user_agent ?? '')?.[1] ??
-    spawnSync('npm', ['--version'], { encoding: 'utf8' }).stdout?.trim();
+    // On Windows, only a shell can start npm.
+    spawnSync('npm --version', { encoding: 'utf8', shell: true }).stdout?.trim();
   return version
     ? check('npm', 'ok', version)
     : check('npm', 'warning', 'not found: the scripts of this project need it');

@@ -16,7 +16,6 @@ import {
   validateProgramPart,
 } from '../../../common/config/program.ts';
 import { defaultMutex, mutexChoices, readVariables, settingOf } from '../../../common/config/variables.ts';
-import { formatShowLogsCommand, pythonCommand } from '../../../common/platform.ts';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../console/report.ts';
@@ -24,6 +23,7 @@ import { fetchState } from '../../client/console-client.ts';
 import { fetchFirstRound, hasFinishedRound } from '../../client/first-round.ts';
 import { cannotStart, exitCodes, usageFailure } from '../../failure.ts';
 import { onInterrupt } from '../../interrupts.ts';
+import { adaptCommands } from '../../invocation.ts';
 import { clusterOf, maxLabMembers, minLabMembers } from '../../launcher/cluster.ts';
 import { assignToHosts, emulatedTrueTime } from '../../launcher/emulated-hosts.ts';
 import { definedVariables, type LaunchSettings, portOf } from '../../launcher/environment.ts';
@@ -46,7 +46,7 @@ Examples:
   npx lockstep up --nodes 3 --clock cristian
   npx lockstep up --nodes 8 --election ring
   npx lockstep up --mutex ricart-agrawala
-  npx lockstep up --election program --program "${pythonCommand} bully.py"
+  npx lockstep up --election program --program "python3 bully.py"
   npx lockstep up --set LINK_LOSS=0.1 --set HEARTBEAT_MS=500
   npx lockstep up --settings lab.env
   npx lockstep up --port-base 5200 --console-port 8090
@@ -182,7 +182,7 @@ async function up({
   try {
     await view.showStart(launcher, performance.now() - began);
     if (hasProgram && json !== true)
-      view.print([`  To see what your program prints: ${formatShowLogsCommand(launcher.workspace.folder)}`, '']);
+      view.print([`  What your program prints is in the .log files in ${launcher.workspace.folder}`, '']);
     void webBuild.then(
       (buildError) => buildError !== undefined && view.log(`the web UI could not be built: ${buildError}`),
     );
@@ -212,7 +212,7 @@ function checkElectionFlags({ election, mode }: Pick<Flags, 'election' | 'mode'>
 const asOptions: SettingNames = {
   part: (part) => `--${part} program`,
   command: '--program',
-  example: `--program "${pythonCommand} bully.py"`,
+  example: '--program "python3 bully.py"',
 };
 
 /**
@@ -268,15 +268,15 @@ function formatNewFailures(before: StateView | undefined, { nodes }: StateView):
   const failed = nodes.filter(
     ({ id, failure }) => failure !== undefined && before?.nodes.find((node) => node.id === id)?.failure === undefined,
   );
-  const restarts = failed.map(({ name }) => `npx lockstep restart ${name}`).join('; ');
-  return failed.length === 0 ? [] : [...formatProgramFailures(failed), `Fix your program, then run: ${restarts}`, ''];
+  const restarts = failed.map(({ name }) => adaptCommands(`  npx lockstep restart ${name}`));
+  return failed.length === 0 ? [] : [...formatProgramFailures(failed), 'Fix your program, then run:', ...restarts, ''];
 }
 
 async function formatStartReport(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
   const { publicUrl: consoleUrl, workspace, readyMs } = launcher;
   const state = await fetchFirstState(launcher);
   // The first election may still be running, so the suggestion names no node.
-  const suggestion = 'npx lockstep kill leader';
+  const suggestion = adaptCommands('npx lockstep kill leader');
   const urlLines = [...formatUrlLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
   return [
     '',
@@ -293,7 +293,7 @@ function ntpLines({ nodes, ports }: Launcher, leader: string | null): readonly s
   return node === undefined
     ? []
     : [
-        `  NTP           chronyd -Q 'server ${loopback} port ${portOf(ports, node.id)} iburst'   (${node.name}'s clock)`,
+        `  NTP           chronyd -Q "server ${loopback} port ${portOf(ports, node.id)} iburst"   (${node.name}'s clock)`,
       ];
 }
 
@@ -404,6 +404,6 @@ const describeCluster = (launcher: Launcher, totalMs: number): object => ({
 
 const formatUnexpectedExit = ({ name, code, signal, lastLines }: UnexpectedExit): string =>
   [
-    `${name} exited unexpectedly (${signal ?? `code ${code}`}): run npx lockstep restart ${name}`,
+    adaptCommands(`${name} exited unexpectedly (${signal ?? `code ${code}`}): run npx lockstep restart ${name}`),
     ...lastLines.map((line) => `  | ${line}`),
   ].join('\n');

@@ -32,7 +32,7 @@ const examples = `
 Examples:
   git worktree add ../before HEAD~10 && (cd ../before && npm ci)
   npx lockstep bench against ../before
-  npx lockstep bench against ../before --only startup,simulator --rounds 5
+  npx lockstep bench against ../before --only "startup,simulator" --rounds 5
   npx lockstep bench against ../before --quick --json
 `;
 

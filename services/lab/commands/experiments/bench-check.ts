@@ -6,7 +6,6 @@
 import { Argument, type Command } from 'commander';
 import { assignmentNames } from '../../../../shared/assignments/types.ts';
 import { formatTable } from '../../../../shared/table.ts';
-import { pythonCommand } from '../../../common/platform.ts';
 import { type CheckMeasurement, measureCheck } from '../../bench/check.ts';
 import type { BenchObserver } from '../../bench/subject.ts';
 import { exitCodes, Failure } from '../../failure.ts';
@@ -28,7 +27,7 @@ export function registerCheckBench(bench: Command): void {
     .usage('<assignment> [options] -- COMMAND...')
     .addHelpText(
       'before',
-      `\nExamples:\n  npx lockstep bench check bully --failing "${pythonCommand} skeleton/bully.py" -- ${pythonCommand} bully.py\n`,
+      '\nExamples:\n  npx lockstep bench check bully --failing "python3 skeleton/bully.py" -- python3 bully.py\n',
     )
     .addArgument(new Argument('<assignment>', 'the assignment that the program solves').choices(assignmentNames))
     .argument('<command...>', 'the command of a program that passes')

@@ -5,7 +5,6 @@
 
 import { randomInt } from 'node:crypto';
 import { type Command, Option } from 'commander';
-import { pythonCommand } from '../../../common/platform.ts';
 import { etcdVersion } from '../../bench/etcd.ts';
 import { type FailoverResult, runFailoverBench } from '../../bench/failover.ts';
 import { timingSettings } from '../../bench/lockstep.ts';
@@ -29,7 +28,7 @@ Examples:
   npx lockstep bench mutex
   npx lockstep bench clock
   npx lockstep bench simulator
-  npx lockstep bench check bully -- ${pythonCommand} bully.py
+  npx lockstep bench check bully -- python3 bully.py
   npx lockstep bench against ../before
   npx lockstep bench failover --json
 `;

@@ -16,10 +16,10 @@ import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 import { formatTable } from '../../../../shared/table.ts';
 import { isTimeUnit } from '../../../../shared/time.ts';
 import { version } from '../../../common/package.ts';
-import { pythonCommand } from '../../../common/platform.ts';
 import { addProgramOptions, type ProgramFlags, programOf } from '../../exercise/options.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
+import { adaptCommands } from '../../invocation.ts';
 import { oneOf } from '../../options.ts';
 import { openOutput } from '../../output.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
@@ -34,16 +34,16 @@ interface Flags extends ProgramFlags {
 const examples = `
 Examples:
   npx lockstep exercise cristian --t0 5:08:15.100 --t1 5:08:15.900 --server-time 5:09:25.300
-  npx lockstep exercise cristian --round-trip 22ms,20ms --server-time 10:54:23.674,10:54:28.342 --min-delay 8ms
-  npx lockstep exercise cristian --clients MOBILE,LAPTOP
-  npx lockstep exercise berkeley --clocks KMC=3:00,MIT=3:25,TAPMI=2:50
-  npx lockstep exercise berkeley --clocks 3:00,3:25,2:50,9:10 --limit 1h
+  npx lockstep exercise cristian --round-trip "22ms,20ms" --server-time "10:54:23.674,10:54:28.342" --min-delay 8ms
+  npx lockstep exercise cristian --clients "MOBILE,LAPTOP"
+  npx lockstep exercise berkeley --clocks "KMC=3:00,MIT=3:25,TAPMI=2:50"
+  npx lockstep exercise berkeley --clocks "3:00,3:25,2:50,9:10" --limit 1h
   npx lockstep exercise bully --nodes 0-7 --down 7 --initiator 4
-  npx lockstep exercise ring --order 0-7 --down 7 --initiator 2,5
-  npx lockstep exercise ring --algorithm chang-roberts --order 3,17,24,1,28 --initiator 17
-  npx lockstep exercise mutex --algorithm ricart-agrawala --nodes 0-2 --requests 0=8,2=12
+  npx lockstep exercise ring --order 0-7 --down 7 --initiator "2,5"
+  npx lockstep exercise ring --algorithm chang-roberts --order "3,17,24,1,28" --initiator 17
+  npx lockstep exercise mutex --algorithm ricart-agrawala --nodes 0-2 --requests "0=8,2=12"
   npx lockstep exercise bully --on processes --report bully.html
-  npx lockstep exercise bully --report bully.html -- ${pythonCommand} bully.py
+  npx lockstep exercise bully --report bully.html -- python3 bully.py
 `;
 
 const notes = `
@@ -139,12 +139,12 @@ function listExercises(input: Input, flags: Flags): void {
     throw usageFailure(`--${Object.keys(input)[0] ?? given[0]} needs an exercise: use ${listChoices(exerciseNames)}`);
   const listed = exerciseNames.map((name) => {
     const { title, example, assignment } = exercises[name];
-    return { name, title, example: formatCommand(name, example), assignment };
+    return { name, title, example: adaptCommands(formatCommand(name, example)), assignment };
   });
   const rows = listed.map(({ title, example }) => [title, example]);
   const hints = [
     'Without flags, an exercise uses example numbers. --help lists the flags. --report FILE.html writes a page to hand in.',
-    `To write an algorithm yourself: npx lockstep new ${listed.map(({ assignment }) => assignment).join('|')}`,
+    `To write an algorithm yourself, choose ${listChoices(listed.map(({ assignment }) => assignment))}, as in: ${adaptCommands('npx lockstep new bully')}`,
   ];
   console.log(
     flags.json === true
@@ -192,7 +192,7 @@ async function runExercise(name: ExerciseName, input: Input, words: readonly str
     throw new Failure(
       `${name} did not finish ${runtimePhrases[on]}. If this machine is busy, try again or use --on simulator.`,
     );
-  const command = `${formatCommand(name, task.input)}${on === 'simulator' ? '' : ` --on ${on}`}`;
+  const command = `${adaptCommands(formatCommand(name, task.input))}${on === 'simulator' ? '' : ` --on ${on}`}`;
   const writeError = output?.write([
     writeReport(exercise, task, answer, { command, runtime: runtimePhrases[on], release: version }),
   ]);

@@ -5,7 +5,6 @@ import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { elapsed } from '../../../../shared/time.ts';
 import { withSmallHeap } from '../../../common/engine.ts';
-import { pythonCommand } from '../../../common/platform.ts';
 import { exitCodeOfEndlessRun, exitCodes, Failure } from '../../failure.ts';
 import { runLongTask } from '../../long-task.ts';
 import { parseSeedOption, parseTimeoutOption } from '../../options.ts';
@@ -35,7 +34,7 @@ Examples:
   npx lockstep run my-scenario.yaml
   npx lockstep run lab-sheet-average --stamps
   npx lockstep run member-returns --on docker --history history.jsonl --json
-  npx lockstep run split-classic --election program --program "${pythonCommand} bully.py"
+  npx lockstep run split-classic --election program --program "python3 bully.py"
 `;
 
 export function registerRun(program: Command): void {

@@ -6,6 +6,7 @@ import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { toScenarioFile } from '../../../../shared/scenario/text.ts';
 import { formatTable } from '../../../../shared/table.ts';
+import { adaptCommands } from '../../invocation.ts';
 import { oneOf } from '../../options.ts';
 
 const examples = `
@@ -55,5 +56,5 @@ async function formatScenario(scenario: Scenario, json: boolean): Promise<string
   if (json) return JSON.stringify(toScenarioFile(scenario));
   // The YAML library is slow to load, and the list does not need it.
   const { writeScenario } = await import('../../../../shared/scenario/file/writer.ts');
-  return writeScenario(scenario, notes).trimEnd();
+  return writeScenario(scenario, notes.map(adaptCommands)).trimEnd();
 }

@@ -33,7 +33,7 @@ Examples:
   npx lockstep search bully --mode safe --timers 1
   npx lockstep search lamport --nodes 2 --reorder
   npx lockstep search maekawa --no-yields
-  npx lockstep search maekawa --quorums 1,2,3/2,3/3 --mutant leaves-out-the-displaced
+  npx lockstep search maekawa --quorums "1,2,3/2,3/3" --mutant leaves-out-the-displaced
   npx lockstep search roucairol-carvalho --crashes 1 --json
   npx lockstep search register --unfenced
 `;

@@ -56,7 +56,7 @@ Examples:
   npx lockstep simulate --clock berkeley --nodes 5 --offset 500ms --drift 50 --for 60s
   npx lockstep simulate --clock cristian --estimator intersection --seed 7 --json
   npx lockstep simulate --election bully --nodes 10 --down 10 --initiators 5
-  npx lockstep simulate --election chang-roberts --nodes 8 --initiators 1,2,3,4,5,6,7,8
+  npx lockstep simulate --election chang-roberts --nodes 8 --initiators "1,2,3,4,5,6,7,8"
   npx lockstep simulate --mutex ricart-agrawala --nodes 4 --entries 1000
   npx lockstep simulate --mutex raymond --tree star --nodes 9 --think 2s
 `;

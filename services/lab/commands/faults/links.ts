@@ -31,8 +31,8 @@ const linkFaultCommands: Readonly<Record<LinkCommandName, CommandHelp>> = {
     description: 'split the network into sides that cannot reach each other, such as kmc/mit',
     args: '<sides>',
     examples: [
-      'partition kmc,mit/tapmi,sols,master',
-      'partition kmc,mit/master --for 30s',
+      'partition "kmc,mit/tapmi,sols,master"',
+      'partition "kmc,mit/master" --for 30s',
       'partition kmc/mit --one-way',
     ],
   },

@@ -27,7 +27,7 @@ interface Flags extends LiveFlags {
 const examples = `
 Examples:
   npx lockstep nemesis --seed 7 --for 2min
-  npx lockstep nemesis --kinds crash,partition
+  npx lockstep nemesis --kinds "crash,partition"
   npx lockstep nemesis --seed 7 --plan
 `;
 

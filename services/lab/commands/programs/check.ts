@@ -1,6 +1,6 @@
 /** `lockstep check`: checks a user's program against an assignment, stage by stage, and explains the first failure. */
 
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import {
   type Assignment,
   assignmentNames,
@@ -10,14 +10,13 @@ import {
 } from '../../../../shared/assignments/types.ts';
 import { didYouMean, matchName } from '../../../../shared/names.ts';
 import { printable } from '../../../../shared/report/transcript.ts';
-import { pythonCommand } from '../../../common/platform.ts';
-import { formatCommand } from '../../../common/program/command.ts';
+import { commandFromWords, formatCommand } from '../../../common/program/command.ts';
 import { programOf } from '../../../starter/kit.ts';
 import { type OpenedAssignment, openAssignment, openPackaged, readStarterFile } from '../../check/assignment.ts';
 import type { BuildResult } from '../../check/build.ts';
 import { formatFileSteps, formatReplayCommand } from '../../check/commands.ts';
 import { type FailureFiles, writeFailureFiles } from '../../check/failure-files.ts';
-import { findInvocation } from '../../check/invocation.ts';
+import { feedInput } from '../../check/feed-input.ts';
 import { stageToJson } from '../../check/json.ts';
 import {
   addSharedOptions,
@@ -41,12 +40,14 @@ import {
 } from '../../check/text.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
+import { findInvocation } from '../../invocation.ts';
 import { parseTimeoutOption } from '../../options.ts';
 import { jobsOf } from '../../parallel/threads.ts';
 import { createProgressLine } from '../../terminal/progress.ts';
 
 interface Flags extends SharedFlags {
   readonly stage?: string;
+  readonly input?: string;
   readonly failures: string;
   readonly junit?: string;
   readonly gradescope?: string;
@@ -55,11 +56,11 @@ interface Flags extends SharedFlags {
 const examples = `
 Examples:
   npx lockstep check                      list the assignments
-  npx lockstep check bully -- ${pythonCommand} bully.py
-  npx lockstep check ./my-lab -- ${pythonCommand} my_lab.py
+  npx lockstep check bully -- python3 bully.py
+  npx lockstep check ./my-lab -- python3 my_lab.py
   npx lockstep check mutex --seeds 200 -- node lock.mjs
   npx lockstep check bully --build "javac Bully.java" -- java Bully
-  npx lockstep check ring --seed random --junit junit.xml -- ${pythonCommand} ring.py
+  npx lockstep check ring --seed random --junit junit.xml -- python3 ring.py
 
 Lockstep is not a sandbox: the program runs with your rights.
 `;
@@ -74,6 +75,19 @@ export function registerCheck(program: Command): void {
     .argument('[command...]', 'the command that starts one node of the program')
     .option('--stage <name>', 'check only this stage')
     .option('--failures <folder>', 'write the files of a failure to this folder', 'failures')
+    .addOption(
+      new Option('--input <file>', "check nothing, but give one node's input from a failure to the program").conflicts([
+        'stage',
+        'seed',
+        'seeds',
+        'build',
+        'timeout',
+        'timeLimit',
+        'junit',
+        'gradescope',
+        'json',
+      ]),
+    )
     .option('--junit <file>', 'check all stages, and write JUnit XML after each')
     .option('--gradescope <file>', "check all stages, and write Gradescope's results.json after each")
     .option(
@@ -85,13 +99,17 @@ export function registerCheck(program: Command): void {
     if (name === undefined) return listAssignments(flags);
     const opened = openAssignment(name);
     const { assignment } = opened;
+    if (words.length > 0 && flags.input !== undefined) {
+      process.exitCode = await feedInput(flags.input, commandFromWords(words));
+      return;
+    }
     if (words.length > 0) return check(opened, words, flags);
     const example = formatCommand([
       ...findInvocation(),
       'check',
       opened.path ?? assignment.name,
       '--',
-      pythonCommand,
+      'python3',
       programOf(assignment, 'python', readStarterFile).name,
     ]);
     const stages = [`The stages of ${assignment.name}:`, ...formatStages(assignment)];
@@ -119,11 +137,7 @@ function listAssignments({ json }: Flags): void {
     stages: stages.map((stage) => ({ name: stage.name, description: stage.description, seeds: stage.seeds })),
   }));
   const lockstep = formatCommand(findInvocation());
-  const next = [
-    '',
-    `Start one: ${lockstep} new bully`,
-    `Check it:  ${lockstep} check bully -- ${pythonCommand} bully.py`,
-  ];
+  const next = ['', `Start one: ${lockstep} new bully`, `Check it:  ${lockstep} check bully -- python3 bully.py`];
   console.log(
     json === true ? JSON.stringify({ assignments: listed }) : [...formatAssignments(all), ...next].join('\n'),
   );
@@ -203,7 +217,7 @@ async function check({ assignment, path }: OpenedAssignment, words: readonly str
     return [
       ...[stage.description, '', ...formatFinding(failure), ...formatDetails(failure), ''],
       ...formatStep('Replay it', formatReplayCommand(lockstep, failure, program, path)),
-      ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files)),
+      ...(files === undefined ? [] : formatFileSteps(lockstep, failure, program, files, path)),
       '',
     ];
   }

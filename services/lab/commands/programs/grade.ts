@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Failure } from '../../../../shared/assignments/types.ts';
 import { printable } from '../../../../shared/report/transcript.ts';
-import { pythonCommand } from '../../../common/platform.ts';
 import { loadAssignment } from '../../check/assignment.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
@@ -39,7 +38,7 @@ const excelAdvice =
 
 const examples = `
 Examples:
-  npx lockstep grade bully submissions -- ${pythonCommand} bully.py > scores.csv
+  npx lockstep grade bully submissions --csv scores.csv -- python3 bully.py
   npx lockstep grade ./my-lab export.zip --csv scores.csv --reports feedback -- node my-lab.mjs
   npx lockstep grade bully export.zip --build "javac Bully.java" -- java Bully
 

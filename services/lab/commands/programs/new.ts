@@ -4,24 +4,23 @@
  */
 
 import { lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { type Command, Option } from 'commander';
 import { mainFileName } from '../../../../shared/assignments/folder/fields.ts';
 import { studentsCopyOf } from '../../../../shared/assignments/folder/writer.ts';
 import { pluralise } from '../../../../shared/checkers/plural.ts';
 import { formatTable } from '../../../../shared/table.ts';
-import { pythonCommand } from '../../../common/platform.ts';
-import { formatCommand } from '../../../common/program/command.ts';
+import { formatCommand, quoteArgument } from '../../../common/program/command.ts';
 import { type Language, languages, libraryOf, programOf, taskOf } from '../../../starter/kit.ts';
 import { type OpenedAssignment, openAssignment, readStarterFile } from '../../check/assignment.ts';
-import { findInvocation } from '../../check/invocation.ts';
 import { reasonOf, usageFailure } from '../../failure.ts';
+import { findInvocation } from '../../invocation.ts';
 
 const examples = `
 Examples:
   npx lockstep new bully                               bully.py, lockstep.py and TASK.md in this folder
   npx lockstep new cristian lab1 --language javascript
-  npx lockstep check bully -- ${pythonCommand} bully.py         the next step
+  npx lockstep check bully -- python3 bully.py         the next step
   npx lockstep new bully my-lab --copy-for lecturer    the assignment as a folder, to edit
   npx lockstep new ./my-lab handout --copy-for students
 `;
@@ -133,11 +132,11 @@ function writeStarterFiles(
 /** `cwd` is the folder in which the user types the command. */
 function checkCommand(assignment: string, language: Language, program: string, cwd: string): string {
   return formatCommand([
-    ...findInvocation(resolve(cwd)),
+    ...findInvocation(cwd),
     'check',
     assignment,
     '--',
-    language === 'python' ? pythonCommand : 'node',
+    language === 'python' ? 'python3' : 'node',
     program,
   ]);
 }
@@ -153,7 +152,7 @@ function describeChecking(assignment: string, language: Language, program: strin
   const withoutTypeStripping = [
     'Node 22.18 and newer run TypeScript directly. They do not check the types; your editor does. With Node 20, compile the program after each change:',
     shell(
-      `npx --package typescript@5 tsc --strict --module nodenext ${program}`,
+      `npx --package typescript@5 tsc --strict --module nodenext ${quoteArgument(program)}`,
       checkCommand(assignment, language, program.replace(/\.mts$/, '.mjs'), folder),
     ),
   ];

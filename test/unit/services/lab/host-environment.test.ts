@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { temporaryFolderVariable } from '../../../../services/common/platform.ts';
 import { findRuns, privateFolder } from '../../../../services/lab/client/run-file.ts';
 import { summariseBuildError } from '../../../../services/lab/launcher/web-build.ts';
 import { openOutput } from '../../../../services/lab/output.ts';
@@ -22,8 +23,10 @@ afterEach(() => {
 
 describe('the folder for temporary files', () => {
   it('is reported with advice if it is a file', () => {
-    vi.stubEnv('TMPDIR', join(folder, 'file'));
-    expect(() => privateFolder()).toThrow(/cannot be created \(not a directory\): set TMPDIR to a writable folder/);
+    vi.stubEnv(temporaryFolderVariable, join(folder, 'file'));
+    expect(() => privateFolder()).toThrow(
+      new RegExp(`cannot be created \\(.+\\): set ${temporaryFolderVariable} to a writable folder`),
+    );
   });
 
   it('may contain files of other versions', () => {
@@ -33,9 +36,9 @@ describe('the folder for temporary files', () => {
     expect(findRuns(folder)).toEqual([]);
   });
 
-  it('is named after the user id, so a user needs no name', () => {
-    vi.stubEnv('TMPDIR', folder);
-    const uid = process.getuid?.() ?? 0;
+  it.runIf(process.getuid !== undefined)('is named after the user id, so a user needs no name', () => {
+    vi.stubEnv(temporaryFolderVariable, folder);
+    const uid = process.getuid?.();
     expect(privateFolder()).toBe(join(folder, `lockstep-${uid}`));
   });
 });
@@ -50,7 +53,7 @@ describe('an output file', () => {
 
   it.each([
     ['in a folder that is missing', 'missing/file', 'no such file or directory'],
-    ['that is a folder', '.', 'illegal operation on a directory'],
+    ['that is a folder', '.', 'it is a folder'],
   ])('%s is rejected before anything runs', async (_, path, reason) => {
     const output: string[] = [];
     const log = vi.spyOn(console, 'log');

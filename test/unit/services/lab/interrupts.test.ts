@@ -1,6 +1,10 @@
 /** Handling of Ctrl-C, which arrives once from the terminal and often a second time from npm. */
 import { spawn } from 'node:child_process';
-import { expect, it } from 'vitest';
+import { expect, test } from 'vitest';
+import { hasSignals } from '../../../../services/common/platform.ts';
+
+/** On Windows, one process cannot send a signal to another: it would end that process at once. */
+const it = test.runIf(hasSignals);
 
 const interrupts = new URL('../../../../services/lab/interrupts.ts', import.meta.url);
 

@@ -2,9 +2,11 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { hasSignals } from '../../../../services/common/platform.ts';
+import { hasSymbolicLinks } from '../../../platform.ts';
 
 const entry = fileURLToPath(new URL('../../../../services/lab/lockstep.cjs', import.meta.url));
 
@@ -15,7 +17,7 @@ beforeEach(() => {
   copyFileSync(entry, join(checkout, 'services/lab/lockstep.cjs'));
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.stdout.write("runs");');
 });
-afterEach(() => rmSync(checkout, { recursive: true }));
+afterEach(() => rmSync(checkout, { recursive: true, maxRetries: 5 }));
 
 /** Installs these package files, and returns the arguments that run the script as if on this version of Node. */
 function commandOn(node: string, ...installed: readonly string[]): readonly string[] {
@@ -26,6 +28,15 @@ function commandOn(node: string, ...installed: readonly string[]): readonly stri
   const other = join(checkout, 'other.cjs');
   writeFileSync(other, `Object.defineProperty(process.versions, 'node', { value: '${node}' });`);
   return ['--require', other, join(checkout, 'services/lab/lockstep.cjs')];
+}
+
+const nodeName = basename(process.execPath);
+/** A hard link cannot lead to another drive, and Windows cannot delete one to a running program. */
+const linkNode = hasSymbolicLinks ? 'symlinkSync' : 'copyFileSync';
+
+function installNode(): void {
+  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
+  ({ symlinkSync, copyFileSync })[linkNode](process.execPath, join(checkout, 'node_modules/node/bin', nodeName));
 }
 
 function start(...on: Parameters<typeof commandOn>): { readonly status: number | null; readonly output: string } {
@@ -43,14 +54,12 @@ it.each<[string, string, string[], string]>([
 });
 
 it('hands over to the Node in node_modules', () => {
-  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
-  symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
+  installNode();
   expect(start('8.17.0', 'commander/x')).toEqual({ status: 0, output: 'runs' });
 });
 
-it('exits with code 130 if the Node in node_modules is interrupted', () => {
-  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
-  symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
+it.runIf(hasSignals)('exits with code 130 if the Node in node_modules is interrupted', () => {
+  installNode();
   writeFileSync(join(checkout, 'services/lab/main.ts'), 'process.kill(process.pid, "SIGINT");');
   expect(start('8.17.0', 'commander/x')).toEqual({ status: 130, output: '' });
 });
@@ -75,7 +84,7 @@ it('announces the download of Node once, and asks npm again only if the record o
   rmSync(join(checkout, 'services/lab/main.ts'));
   mkdirSync(join(checkout, 'dist/program/services/lab'), { recursive: true });
   writeFileSync(join(checkout, 'dist/program/services/lab/main.js'), 'process.stdout.write("runs");');
-  const [npm, calls, fetched] = ['npm.cjs', 'calls', 'node'].map((name) => join(checkout, name)) as [
+  const [npm, calls, fetched] = ['npm.cjs', 'calls', nodeName].map((name) => join(checkout, name)) as [
     string,
     string,
     string,
@@ -85,7 +94,7 @@ it('announces the download of Node once, and asks npm again only if the record o
     if (!process.argv.some((arg) => /^--package=node-[a-z-]+-\\w+@24$/.test(arg))) process.exit(1);
     const isOffline = process.argv.includes('--offline');
     fs.appendFileSync(${JSON.stringify(calls)}, isOffline ? 'offline ' : 'online ');
-    if (!isOffline) fs.symlinkSync(process.execPath, ${JSON.stringify(fetched)});
+    if (!isOffline) fs.${linkNode}(process.execPath, ${JSON.stringify(fetched)});
     if (!fs.existsSync(${JSON.stringify(fetched)})) process.exit(1);
     console.log(${JSON.stringify(fetched)});`;
   writeFileSync(npm, fakeNpm);
@@ -105,9 +114,8 @@ it('announces the download of Node once, and asks npm again only if the record o
   expect(readFileSync(calls, 'utf8')).toBe('offline online offline ');
 });
 
-it.each(['8.17.0', '24.0.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
-  mkdirSync(join(checkout, 'node_modules/node/bin'), { recursive: true });
-  symlinkSync(process.execPath, join(checkout, 'node_modules/node/bin/node'));
+it.runIf(hasSignals).each(['8.17.0', '24.0.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
+  installNode();
   const trace = join(checkout, 'trace');
   const main = [
     `const record = (what) => require('node:fs').appendFileSync(${JSON.stringify(trace)}, what);`,

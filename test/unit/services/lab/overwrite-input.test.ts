@@ -3,6 +3,7 @@ import { closeSync, linkSync, openSync, readFileSync, symlinkSync, writeFileSync
 import { join, relative } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { refuseToOverwrite } from '../../../../services/lab/output.ts';
+import { hasSymbolicLinks } from '../../../platform.ts';
 import { lockstep, temporaryFolder } from '../../../run-command.ts';
 
 const history = readFileSync(
@@ -28,7 +29,7 @@ describe.each([
   it.each([
     ['the same path', (path) => path],
     ['a relative path', (path) => relative('.', path)],
-    ['a symbolic link', linkedBy(symlinkSync)],
+    ...(hasSymbolicLinks ? [['a symbolic link', linkedBy(symlinkSync)] as const] : []),
     ['a hard link', linkedBy(linkSync)],
   ])('refuses to write to its input by %s', async (_, alias) => {
     const path = fileWith(text);

@@ -1,5 +1,5 @@
 /** Answers are separated from debug text, however the pipe divides the output. */
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { ProgramOutput } from '../../../../../services/common/program/output.ts';
 
 function readReplies(text, chunkLength) {
@@ -74,3 +74,30 @@ test.each([input, JSON.stringify(JSON.parse(input), null, 2), 'step: 1', 'to do:
     expect(mistakeIn(text)).toBeUndefined();
   },
 );
+
+describe('the stack that the Python library writes during a slow step', () => {
+  const dump = [
+    'Timeout (0:00:00.500000)!',
+    'Thread 0x00000024 (most recent call first):',
+    '  File "C:\\my lab\\bully.py", line 7 in on_elect',
+    '  File "C:\\my lab\\lockstep.py", line 209 in dispatch',
+    '  File "C:\\my lab\\bully.py", line 9 in <module>',
+    '',
+  ].join('\r\n');
+
+  test('is left out if the answer comes', () => {
+    const output = new ProgramOutput();
+    output.addErrors(`before\n${dump}after\n`);
+    expect(output.takeReply({}).printed).toEqual(['before', 'after']);
+  });
+
+  test('becomes a traceback after a time-out', () => {
+    const output = new ProgramOutput();
+    output.addErrors(dump);
+    expect(output.excerptWithStack().split('\n')).toEqual([
+      'Traceback (most recent call last):',
+      '  File "C:\\my lab\\bully.py", line 9, in <module>',
+      '  File "C:\\my lab\\bully.py", line 7, in on_elect',
+    ]);
+  });
+});

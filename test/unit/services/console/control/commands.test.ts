@@ -97,7 +97,7 @@ describe('a process command', () => {
       error: 'run: docker compose restart mit',
     });
     expect(await execute(command('pause', 'kmc', '5s'))).toMatchObject({ ok: true });
-    const line = "run: docker compose exec kmc sh -c 'kill $(cat /tmp/paused)'";
+    const line = 'run: docker compose exec kmc sh -c "xargs -a /tmp/paused echo kill | sh"';
     expect(await execute(command('resume', 'kmc'))).toMatchObject({ ok: false, error: line });
     expect(await execute(command('kill', 'kmc'))).toMatchObject({
       ok: false,

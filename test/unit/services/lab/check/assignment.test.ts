@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../../services/lab/check/assignment.ts';
 import { assignmentNames } from '../../../../../shared/assignments/types.ts';
+import { hasSymbolicLinks } from '../../../../platform.ts';
 import { lockstep, temporaryFolder } from '../../../../run-command.ts';
 
 it.each(assignmentNames)('reads the printed folder of %s as the same assignment', async (name) => {
@@ -27,7 +28,7 @@ it('gives students no hidden stage, in the copy or in the task', async () => {
   });
 });
 
-it('follows a link only inside the folder, and reads only regular files', () => {
+it.runIf(hasSymbolicLinks)('follows a link only inside the folder, and reads only regular files', () => {
   const [folder, outside] = [temporaryFolder(), temporaryFolder()];
   for (const each of [folder, outside]) writeFileSync(join(each, 'task.md'), 'The task.');
   symlinkSync('task.md', join(folder, 'inside.md'));

@@ -17,6 +17,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { locateReportFile, writeReportFile } from '../../../../../services/lab/check/report-file.ts';
 import { formatGradescope, formatJunit, formatTextReport } from '../../../../../services/lab/check/reports.ts';
 import { formatCsvHeader, formatCsvRow } from '../../../../../services/lab/grade/scores.ts';
+import { hasFileModes, hasSymbolicLinks } from '../../../../platform.ts';
 
 const stages = ['easy', 'hard', 'last'].map((name) => ({
   name,
@@ -95,20 +96,23 @@ test.runIf(process.platform === 'linux')('a folder that cannot be created is an 
   expect(() => writeReportFile('/proc/missing/report', '')).toThrow('cannot be written');
 });
 
-test('a report replaces the target of the user’s link, leaves no other file, and replaces no folder', () => {
-  const folder = temporaryFolder();
-  writeReportFile(join(folder, 'new', 'report'), 'old');
-  symlinkSync('new/report', join(folder, 'link'));
-  writeReportFile(locateReportFile(join(folder, 'link'), join(folder, 'class')), 'new');
-  expect([readlinkSync(join(folder, 'link')), readFileSync(join(folder, 'link'), 'utf8')]).toEqual([
-    'new/report',
-    'new',
-  ]);
-  expect(readdirSync(join(folder, 'new'))).toEqual(['report']);
-  expect(() => writeReportFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
-});
+test.runIf(hasSymbolicLinks)(
+  'a report replaces the target of the user’s link, leaves no other file, and replaces no folder',
+  () => {
+    const folder = temporaryFolder();
+    writeReportFile(join(folder, 'new', 'report'), 'old');
+    symlinkSync('new/report', join(folder, 'link'));
+    writeReportFile(locateReportFile(join(folder, 'link'), join(folder, 'class')), 'new');
+    expect([readlinkSync(join(folder, 'link')), readFileSync(join(folder, 'link'), 'utf8')]).toEqual([
+      join('new', 'report'),
+      'new',
+    ]);
+    expect(readdirSync(join(folder, 'new'))).toEqual(['report']);
+    expect(() => writeReportFile(join(folder, 'new'), '')).toThrow('cannot be written: it is not a regular file');
+  },
+);
 
-test('a report is not written into a folder that has become a link', () => {
+test.runIf(hasSymbolicLinks)('a report is not written into a folder that has become a link', () => {
   const [folder, other] = [temporaryFolder(), temporaryFolder()];
   const path = locateReportFile(join(folder, 'feedback', 'new', 'report'), join(folder, 'class'));
   symlinkSync(other, join(folder, 'feedback'));
@@ -116,18 +120,15 @@ test('a report is not written into a folder that has become a link', () => {
   expect(readdirSync(other)).toEqual([]);
 });
 
-test.skipIf(process.platform === 'win32')(
-  'a report keeps the mode of the old file, and a new one has the usual mode',
-  () => {
-    const [secret, usual, created] = ['secret', 'usual', 'created'].map((name) => join(temporaryFolder(), name));
-    writeFileSync(secret, 'old', { mode: 0o600 });
-    writeFileSync(usual, '');
-    for (const path of [secret, created]) writeReportFile(path, 'new');
-    expect([statSync(secret).mode & 0o777, statSync(created).mode]).toEqual([0o600, statSync(usual).mode]);
-  },
-);
+test.runIf(hasFileModes)('a report keeps the mode of the old file, and a new one has the usual mode', () => {
+  const [secret, usual, created] = ['secret', 'usual', 'created'].map((name) => join(temporaryFolder(), name));
+  writeFileSync(secret, 'old', { mode: 0o600 });
+  writeFileSync(usual, '');
+  for (const path of [secret, created]) writeReportFile(path, 'new');
+  expect([statSync(secret).mode & 0o777, statSync(created).mode]).toEqual([0o600, statSync(usual).mode]);
+});
 
-test.skipIf(process.platform === 'win32')('a report is written in place if its folder is read-only', () => {
+test.runIf(hasFileModes)('a report is written in place if its folder is read-only', () => {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'report'), 'longer');
   chmodSync(folder, 0o500);

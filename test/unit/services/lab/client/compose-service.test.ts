@@ -12,6 +12,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { writeTokenFile } from '../../../../../services/console/server/token-file.ts';
 import { clusterOfService } from '../../../../../services/lab/client/compose-service.ts';
 import { seconds } from '../../../../../shared/time.ts';
+import { hasFileModes } from '../../../../platform.ts';
 
 function environment(LOCKSTEP_CONSOLE) {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-token-'));
@@ -37,7 +38,7 @@ it('sends a timed fault to the console with the token, which only its owner can 
   onTestFinished(() => void server.close());
   const env = environment(`http://127.0.0.1:${(server.address() as { port }).port}`);
   expect(writeTokenFile(env, 'sixteen-characters')).toBeUndefined();
-  expect(statSync(env.TOKEN_FILE).mode & 0o777).toBe(0o600);
+  if (hasFileModes) expect(statSync(env.TOKEN_FILE).mode & 0o777).toBe(0o600);
   const cluster = clusterOfService(env);
   expect([cluster?.nameOf('KMC'), cluster?.nameOf('2')]).toEqual(['kmc', 'mit']);
   expect(() => cluster?.nameOf('sols')).toThrow('there is no node sols: use one of kmc, mit, console');

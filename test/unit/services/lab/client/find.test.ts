@@ -9,6 +9,7 @@ import { type Container, parseContainers } from '../../../../../services/lab/cli
 import { type Candidates, type ClusterSelector, selectCluster } from '../../../../../services/lab/client/find.ts';
 import { findRuns, type RunFile, writeRunFile } from '../../../../../services/lab/client/run-file.ts';
 import { requireNodeView } from '../../../../../services/lab/commands/live.ts';
+import { hasSymbolicLinks } from '../../../../platform.ts';
 
 const run = (checkout: string, port: number): RunFile => ({
   pid: process.pid,
@@ -77,7 +78,7 @@ describe('a command selects', () => {
     );
   });
 
-  it('the cluster of this folder also through a symbolic link', () => {
+  it.runIf(hasSymbolicLinks)('the cluster of this folder also through a symbolic link', () => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-find-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     mkdirSync(join(folder, 'real'));

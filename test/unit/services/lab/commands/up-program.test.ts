@@ -28,7 +28,7 @@ it('names the variables if the settings come from the environment', async () => 
 });
 
 it('shows the output of a program that fails at its start', async () => {
-  expect(await lockstep('up', '--mutex', 'program', '--program', 'echo SyntaxError >&2; exit 1')).toMatchObject({
+  expect(await lockstep('up', '--mutex', 'program', '--program', '>&2 echo SyntaxError&& exit 1')).toMatchObject({
     code: 1,
     err: expect.stringMatching(/exited with code 1\n {2}\| SyntaxError/),
   });

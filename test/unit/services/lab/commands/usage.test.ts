@@ -1,4 +1,6 @@
 /** Usage errors and help of the command line. */
+
+import { devNull } from 'node:os';
 import { Command } from 'commander';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandSources } from '../../../../../services/lab/commands/index.ts';
@@ -81,7 +83,7 @@ describe('a usage error has exit code 2 and explains the correct usage', () => {
       ['replay', 'README.md'],
       'README.md, line 1: this is not a history event as written by run --history (it is not JSON)',
     ],
-    [['diff', '/dev/null', '/dev/null'], '/dev/null is empty'],
+    [['diff', devNull, devNull], `${devNull} is empty`],
     [['lose', 'kmc/mit', '0.1', '--nth', '2'], '--nth needs the kind of message to count, as in --message bully.ok'],
   ])('%o', async (args, expected) => {
     const { code, out, err } = await lockstep(args);
@@ -123,12 +125,14 @@ describe('help', () => {
     ['simulate'],
     ['bench'],
     ['bench', 'failover'],
-  ])('of "%s" begins with three examples', async (...command) => {
+  ])('of "%s" begins with examples', async (...command) => {
     const { code, out } = await lockstep([...command.flat(), '--help']);
     expect(code).toBe(0);
     const [heading, ...lines] = out.trim().split('\n');
     expect(heading).toBe('Examples:');
-    expect(lines.slice(0, 3).every((line) => /^ {2}\S/.test(line))).toBe(true);
+    // These two have only the option --json, so there is no third way to call them.
+    const count = ['demo', 'doctor'].includes(command.flat().join()) ? 2 : 3;
+    expect(lines.slice(0, count).every((line) => /^ {2}\S/.test(line))).toBe(true);
     expect(out).toContain('Usage: lockstep');
   });
 });

@@ -11,9 +11,11 @@ import {
 } from 'node:fs';
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { quoteArgument } from '../../../../../services/common/program/command.ts';
 import { type CopyLimits, copyLimits, copySubmission } from '../../../../../services/lab/grade/copy.ts';
 import { type Commands, findProgram, resolveOuterPaths } from '../../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../../services/lab/grade/submissions.ts';
+import { hasSymbolicLinks } from '../../../../platform.ts';
 import {
   createClass,
   type Files,
@@ -150,7 +152,8 @@ describe('the list of submissions', () => {
   test('has every entry but hidden ones, those of the system and the outputs', async () => {
     const ignored = { '.git/a': '', '__MACOSX/a': '', 'Thumbs.db': '', 'scores.csv': '', 'feedback/a.txt': '' };
     const folder = asFolder({ ...ignored, 'amal/': '', 'amal.zip': '', 'bea.py': '', 'bea.pdf': '', 'chen.rar': '' });
-    symlinkSync('loop', join(folder, 'loop'));
+    if (hasSymbolicLinks) symlinkSync('loop', join(folder, 'loop'));
+    else writeFileSync(join(folder, 'loop'), '');
     const { submissions } = await openSubmissions(folder, [join(folder, 'scores.csv'), join(folder, 'feedback')]);
     expect(submissions.map(({ name }) => name)).toEqual(['amal', 'amal.zip', 'bea.pdf', 'bea.py', 'chen', 'loop']);
   });
@@ -344,7 +347,7 @@ test.each<[Commands, readonly string[], string, string]>([
     Object.fromEntries(names.map((name) => [`a/${name}`, `${name} uses lockstep`])),
     commands,
   );
-  expect([relative(root, cwd), existsSync(join(cwd, file))]).toEqual([folder, true]);
+  expect([relative(root, cwd), existsSync(join(cwd, file))]).toEqual([folder && join(folder), true]);
 });
 
 test('a Python file that declares its encoding is not converted, and a Java file loses its byte order mark', async () => {
@@ -358,6 +361,6 @@ test('a path that leaves the submission means a file beside the original', () =>
   const [student, script] = [join(folder, 'class/a'), join(folder, 'start.sh')];
   expect(resolveOuterPaths(['sh', '../../start.sh'], student)).toEqual(['sh', script]);
   expect(resolveOuterPaths('cd src && sh ../../start.sh ../bully.py', student)).toBe(
-    `cd src && sh ${script} ../bully.py`,
+    `cd src && sh ${quoteArgument(script)} ../bully.py`,
   );
 });

@@ -25,9 +25,9 @@ describe('an unavailable port is reported with the reason and a value that works
   async function expectAdviceWorks(ports: Ports, expected: RegExp): Promise<void> {
     const [problem = ''] = await findPortProblems(nodes, ports);
     expect(problem).toMatch(expected);
-    const [, variable, value] = /set (\w+)=(\d+)$/.exec(problem) ?? [];
+    const [, option, value] = /up (\S+) (\d+)$/.exec(problem) ?? [];
     const advised =
-      variable === 'CONSOLE_PORT' ? { ...ports, console: Number(value) } : { ...ports, base: Number(value) };
+      option === '--console-port' ? { ...ports, console: Number(value) } : { ...ports, base: Number(value) };
     expect(await findPortProblems(nodes, advised)).toEqual([]);
   }
 
@@ -38,7 +38,7 @@ describe('an unavailable port is reported with the reason and a value that works
     await occupy(base + 201);
     await expectAdviceWorks(
       { base, console: 0 },
-      new RegExp(`^port ${base + 2} \\(mit\\) is in use: set LOCKSTEP_PORT_BASE=`),
+      new RegExp(`^port ${base + 2} \\(mit\\) is in use: run npx lockstep up --port-base `),
     );
   });
 
@@ -54,7 +54,7 @@ describe('an unavailable port is reported with the reason and a value that works
     const { base } = await choosePorts(nodes, { base: 0, console: 0 });
     await expectAdviceWorks(
       { base, console: base + 1 },
-      /\(the console\) is needed for kmc \(LOCKSTEP_PORT_BASE plus 1\): set CONSOLE_PORT=/,
+      /\(the console\) is needed for kmc \(LOCKSTEP_PORT_BASE plus 1\): run npx lockstep up --console-port /,
     );
   });
 

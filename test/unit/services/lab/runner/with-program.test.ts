@@ -1,5 +1,6 @@
 /** A scenario or a flag says which part a program fills. Its command comes from `--program` alone. */
 import { globSync, readFileSync } from 'node:fs';
+import { normalize } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parseCommand } from '../../../../../services/console/control/commands.ts';
 import { applyProgramFlags } from '../../../../../services/lab/runner/with-program.ts';
@@ -69,7 +70,7 @@ describe('a command never comes from', () => {
     const sources = globSync(['shared/**/*.ts', 'services/{console,web}/**/*.{ts,tsx}'], {
       exclude: ['**/vite.config.ts'],
     });
-    expect(sources).toContain('services/console/server/http.ts');
+    expect(sources).toContain(normalize('services/console/server/http.ts'));
     expect(
       sources.filter((path) =>
         /from '(?:node:child_process|.*\/common\/program\/.*)'/.test(readFileSync(path, 'utf8')),

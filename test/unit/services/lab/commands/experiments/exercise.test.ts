@@ -35,7 +35,7 @@ it('writes a report with the command that repeats it', async () => {
   const path = join(temporaryFolder(), 'ring.html');
   expect(await lockstep('exercise', 'Ring', '--down', '7', '--report', path)).toMatchObject({ code: 0, err: '' });
   expect(readFileSync(path, 'utf8')).toContain(
-    'npx lockstep exercise ring --order 1,2,3,4,5,6,7,8 --down 7 --initiator 5',
+    'npx lockstep exercise ring --order &#34;1,2,3,4,5,6,7,8&#34; --down 7 --initiator 5',
   );
 });
 

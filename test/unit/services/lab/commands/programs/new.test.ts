@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { quoteArgument } from '../../../../../../services/common/program/command.ts';
 import { languages, skeletonOf } from '../../../../../../services/starter/kit.ts';
 import { assignments } from '../../../../../../shared/assignments/index.ts';
 import { assignmentInvariants } from '../../../../../../shared/assignments/invariants.ts';
@@ -18,7 +19,7 @@ describe.each(languages)('the task in %s', (language) => {
     const program = skeletonOf(name, language).name;
     const interpreter = language === 'python' ? 'python3' : 'node';
     expect(code).toBe(0);
-    expect(out).toContain(`check ${name} -- ${interpreter} ${join(folder, program)}\n`);
+    expect(out).toContain(`check ${name} -- ${interpreter} ${quoteArgument(join(folder, program))}\n`);
     const task = read(folder, 'TASK.md');
     expect(task).toContain(`check ${name} -- ${interpreter} ${program}\n`);
     for (const stage of assignments[name].stages)
@@ -48,7 +49,7 @@ it('creates the folder, and writes Python by default', async () => {
   const folder = join(temporaryFolder(), 'my labs', 'one');
   const { out } = await lockstep('new', 'ricart-agrawala', folder);
   expect(filesIn(folder)).toEqual(['TASK.md', 'lockstep.py', 'ricart_agrawala.py']);
-  expect(out).toContain(`python3 '${folder}/ricart_agrawala.py'`);
+  expect(out).toContain(`python3 "${join(folder, 'ricart_agrawala.py')}"`);
 });
 
 it('never overwrites a file, and writes only the missing ones', async () => {

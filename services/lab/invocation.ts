@@ -1,0 +1,45 @@
+/**
+ * Finds the command that starts this copy of Lockstep from a given folder, so that the user can paste a printed command.
+ * Where Lockstep is not installed, `npx lockstep` would download another package of that name.
+ */
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { packageFolder } from '../common/package.ts';
+import { formatCommand } from '../common/program/command.ts';
+
+const script = join(packageFolder, 'services', 'lab', 'lockstep.cjs');
+
+/** Follows links in the part of the path that exists. */
+function realPath(path: string): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    return dirname(path) === path ? path : join(realPath(dirname(path)), basename(path));
+  }
+}
+
+const isSameFile = (a: string, b: string): boolean => realPath(a) === realPath(b);
+
+/** npm puts a link to the script into `bin`. On Windows it writes a batch file, which starts the package in `modules`. */
+const hasCommand = (bin: string, modules: string): boolean =>
+  isSameFile(join(bin, 'lockstep'), script) ||
+  (existsSync(join(bin, 'lockstep.cmd')) && isSameFile(join(modules, 'lockstep'), packageFolder));
+
+/** npx looks in the nearest folder that has a package.json or node_modules. */
+function isFoundByNpx(folder: string): boolean {
+  const modules = join(folder, 'node_modules');
+  if (isSameFile(folder, packageFolder) || hasCommand(join(modules, '.bin'), modules)) return true;
+  const isProject = existsSync(join(folder, 'package.json')) || existsSync(modules);
+  return !isProject && dirname(folder) !== folder && isFoundByNpx(dirname(folder));
+}
+
+export function findInvocation(folder: string = '.'): readonly string[] {
+  if (isFoundByNpx(realPath(resolve(folder)))) return ['npx', 'lockstep'];
+  // npx adds a folder of its own to the PATH, which the user's shell does not have.
+  const folders = (process.env.PATH ?? '').split(delimiter).filter((each) => !each.includes('node_modules'));
+  return folders.some((each) => hasCommand(each, join(each, 'node_modules'))) ? ['lockstep'] : ['node', script];
+}
+
+/** Replaces each `npx lockstep` in a message with the command that works in the current folder. */
+export const adaptCommands = (text: string): string =>
+  text.replaceAll(/\bnpx lockstep\b/g, () => formatCommand(findInvocation()));
