@@ -8,6 +8,7 @@
 import { TaskQueue } from '../../shared/host/task-queue.ts';
 import type { TrueTime } from '../../shared/time.ts';
 import { trueNow } from './clock.ts';
+import { timerTickUs } from './platform.ts';
 
 const maxTimeoutMs = 2 ** 31 - 1;
 
@@ -29,6 +30,18 @@ export class Alarms {
   at(due: TrueTime, run: () => void): void {
     this.#queue.at(due, run);
     if (!this.#isFiring && due < this.#armedFor) this.#arm();
+  }
+
+  /**
+   * Like `at`, but on time even if the system's timers fire only every `tickUs`. The event loop then stays awake for the
+   * last tick before `due`, which costs processor time.
+   */
+  exactlyAt(due: TrueTime, run: () => void, tickUs: number = timerTickUs): void {
+    this.at(due, run);
+    const stayAwake = (): void => {
+      if (trueNow() < due) this.at(trueNow(), stayAwake);
+    };
+    if (tickUs > 0) this.at(Math.max(trueNow(), due - tickUs - 1_000) as TrueTime, stayAwake);
   }
 
   stop(): void {

@@ -22,6 +22,9 @@ export const hasSignals = !isWindows;
 export const listPythonCommands = (name: string): readonly string[] =>
   isWindows && /^python3?$/.test(name) ? [...new Set([name, 'python', 'py', 'python3'])] : [name];
 
+/** Windows runs timers only on a tick of this length. Elsewhere they are precise to a millisecond. */
+export const timerTickUs = isWindows ? 15_625 : 0;
+
 /** The variable that names the folder for temporary files. */
 export const temporaryFolderVariable = isWindows ? 'TEMP' : 'TMPDIR';
 

@@ -131,10 +131,10 @@ function handOver() {
     env: env,
   });
   // The terminal signals the child directly, but a signal sent only to this process must be forwarded. This process
-  // exits when the child does.
+  // exits when the child does. On Windows, only the terminal sends signals, and `kill` would end the child at once.
   ['SIGINT', 'SIGTERM', 'SIGHUP'].forEach(function (signal) {
     process.on(signal, function () {
-      child.kill(signal);
+      if (process.platform !== 'win32') child.kill(signal);
     });
   });
   onShellExit(function () {

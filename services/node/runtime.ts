@@ -25,6 +25,7 @@ import { trueNow } from '../common/clock.ts';
 import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
 import { LocalFaultInjector, responseDelayMs } from '../common/control/local-faults.ts';
+import { needsExactDelay, needsExactTimer } from './exact-timers.ts';
 import { Pacer } from './mesh/pacer.ts';
 
 /** The interface that the runtime needs from the mesh (the connections to the other nodes). */
@@ -94,7 +95,8 @@ export class NodeRuntime implements Ports {
   }
 
   wakeAt(at: TrueTime, wake: () => void): void {
-    this.#alarms.at(this.#pacer.scheduleTimer(at, trueNow()), wake);
+    const now = trueNow();
+    this.#alarms[needsExactTimer(elapsed(now, at)) ? 'exactlyAt' : 'at'](this.#pacer.scheduleTimer(at, now), wake);
   }
 
   /**
@@ -123,7 +125,7 @@ export class NodeRuntime implements Ports {
     // A message must not overtake a held message that is already due.
     if (at > trueNow() || (this.#held > 0 && this.#alarms.isLate)) {
       this.#held += 1;
-      this.#alarms.at(at, () => {
+      this.#alarms[needsExactDelay(envelope) ? 'exactlyAt' : 'at'](at, () => {
         this.#held -= 1;
         if (sender.isStillInTransit(envelope)) sender.reportDelivery(envelope, send());
       });

@@ -1,5 +1,5 @@
 /** Alarms in true time never fire early, fire in order, and do not fire after they are stopped. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Alarms } from '../../../../services/common/alarm.ts';
 import { trueNow } from '../../../../services/common/clock.ts';
 import { later, microseconds, type TrueTime } from '../../../../shared/time.ts';
@@ -48,6 +48,14 @@ describe('an alarm', () => {
     repeat();
     await expect(new Promise((resolve) => setTimeout(resolve, 0, 'ran'))).resolves.toBe('ran');
     alarms.stop();
+  });
+
+  it('that must be exact needs no timer during the last tick, and is not early', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const due = fromNow(5_000);
+    const firedAt = await new Promise<number>((resolve) => new Alarms().exactlyAt(due, () => resolve(trueNow()), 15_625));
+    expect(firedAt).toBeGreaterThanOrEqual(due);
   });
 
   it('does not fire after stop()', async () => {
