@@ -41,7 +41,7 @@ export class Alarms {
     const stayAwake = (): void => {
       if (trueNow() < due) this.at(trueNow(), stayAwake);
     };
-    if (tickUs > 0) this.at(Math.max(trueNow(), due - tickUs - 1_000) as TrueTime, stayAwake);
+    if (tickUs > 0) this.at((due - tickUs - 1_000) as TrueTime, stayAwake);
   }
 
   stop(): void {

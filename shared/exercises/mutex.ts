@@ -80,7 +80,7 @@ export const mutex: Exercise = {
       },
       ...(timestamps !== undefined && {
         adaptProtocol: (protocol) => withTimestamps(protocol, timestamps),
-        programError: `your program has its own Lamport clock, so it cannot be given timestamps: use --requests ${requesters.join()}`,
+        programError: `your program has its own Lamport clock, so it cannot be given timestamps: use --requests "${requesters.join()}"`,
       }),
       answer: (run) => answerOf(algorithm, requests, run),
     };

@@ -29,7 +29,7 @@ export function parseRequests(algorithm: BuiltInLock, { nodes, requests }: Input
   if (ids.length > maxNodes)
     throw new InputError(
       'requests',
-      `the processes ${first} to ${ids.at(-1)} are more than ${maxNodes}: list the ones that exist, as in --nodes ${[...new Set([first, ...requesters])].join()}`,
+      `the processes ${first} to ${ids.at(-1)} are more than ${maxNodes}: list the ones that exist, as in --nodes "${[...new Set([first, ...requesters])].join()}"`,
     );
   return { ids, requesters: requireKnown('requests', requesters, ids, 'nodes'), timestamps };
 }

@@ -12,7 +12,8 @@ const seeds = Array.from({ length: 12 }, (_, index) => index + 1);
 const liveScenarios = scenarios.filter((scenario) => simulatorOnlySettings(scenario).length === 0);
 
 it.each(liveScenarios.map((scenario) => [scenario.name, scenario] as const))('%s ends as expected', (_, scenario) => {
-  for (const seed of [scenario.seed, scenario.seed + 1]) expect(listSurprises(runWithTicks(scenario, seed))).toEqual([]);
+  for (const seed of [scenario.seed, scenario.seed + 1])
+    expect(listSurprises(runWithTicks(scenario, seed))).toEqual([]);
 });
 
 it.each(seeds)('the random cluster %i has the same verdicts as with exact timers, if it has no faults', (seed) => {

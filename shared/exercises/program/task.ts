@@ -112,7 +112,7 @@ function requireRingOfIds(ring: readonly NodeId[]): void {
   if (descents.length > 1)
     throw new InputError(
       'order',
-      `a program's ring is in the order of the ids: use --order ${ring.toSorted((a, b) => a - b).join()}`,
+      `a program's ring is in the order of the ids: use --order "${ring.toSorted((a, b) => a - b).join()}"`,
     );
 }
 

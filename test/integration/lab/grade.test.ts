@@ -157,7 +157,7 @@ describe.skipIf(process.platform === 'win32')('with a shell', () => {
     });
     expect(read('junit.xml')).toContain('<system-out>The output of the build:\n  &lt;no&gt;</system-out>');
     expect((await lockstep(...first, '--build', 'touch built', '--', 'true')).out).toContain(
-      "--seeds 1 --build 'touch built' -- true\n",
+      '--seeds 1 --build "touch built" -- true\n',
     );
   });
 

@@ -75,7 +75,7 @@ export function registerCompare(program: Command): void {
         );
       const names = election ?? mutex;
       if (names === undefined)
-        throw usageFailure('choose what to compare: --election bully,ring or --mutex maekawa,raymond');
+        throw usageFailure('choose what to compare: --election "bully,ring" or --mutex "maekawa,raymond"');
       const base = scenarioOf(flags);
       if (base.timeline.length === 0)
         throw usageFailure(

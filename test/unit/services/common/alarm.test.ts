@@ -54,7 +54,9 @@ describe('an alarm', () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     onTestFinished(() => void vi.useRealTimers());
     const due = fromNow(5_000);
-    const firedAt = await new Promise<number>((resolve) => new Alarms().exactlyAt(due, () => resolve(trueNow()), 15_625));
+    const firedAt = await new Promise<number>((resolve) =>
+      new Alarms().exactlyAt(due, () => resolve(trueNow()), 15_625),
+    );
     expect(firedAt).toBeGreaterThanOrEqual(due);
   });
 

@@ -23,7 +23,7 @@ it.each([
   ['mutex', { algorithm: 'program' }, '--algorithm: found "program"'],
   ['ring', { order: '0-50' }, '--order: found 51 processes'],
   ['ring', { algorithm: 'chang' }, 'expected ring or chang-roberts'],
-  ['mutex', { requests: '51' }, 'list the ones that exist, as in --nodes 1,51'],
+  ['mutex', { requests: '51' }, 'list the ones that exist, as in --nodes "1,51"'],
   ['mutex', { nodes: '3', requests: '4' }, '--requests: there is no process 4: the processes are 1 to 3'],
   ['mutex', { requests: '1=8,2' }, 'found "2", expected a timestamp for every request or for none'],
   ['mutex', { requests: '1:8,2:12' }, 'ID=TIMESTAMP such as 0=8,2=12'],

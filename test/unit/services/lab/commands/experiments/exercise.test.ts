@@ -45,7 +45,7 @@ it.each([
   ['berkeley --clocks 3:00 PM,3:25 PM', /^PM belongs to no flag, because a space ends a value/],
   ['cristian --server-time 3:00 --round-trip 20 ms', /^ms belongs to no flag/],
   ['cristian --server-time 3:00 --round-trip 20ms --program true', /cannot be given a question's times/],
-  ['mutex --requests 1=8,2=3 --program true', /cannot be given timestamps: use --requests 1,2/],
+  ['mutex --requests 1=8,2=3 --program true', /cannot be given timestamps: use --requests "1,2"/],
   ['berkeley --limit 1h --program true', /cannot be given a limit/],
   ['--min-delay 5ms', /^--min-delay needs an exercise/],
   ['buly', /Did you mean bully/],
