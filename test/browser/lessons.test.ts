@@ -1,4 +1,5 @@
 /** The lesson player, on a live cluster and in a browser tab. lessons.long.test.ts opens every step of every lesson. */
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
 import { seriousViolationsOn } from './accessibility.ts';
@@ -86,6 +87,8 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
   await page.keyboard.press('Enter');
   await said('npx lockstep new election');
   expect(await page.locator('.lesson a').getAttribute('href')).toBe('#view=code&assignment=election');
+  const [sheet] = await Promise.all([page.waitForEvent('download'), button('Save the sheet').click()]);
+  expect(readFileSync(await sheet.path(), 'utf8')).toContain('Answer: <strong>13 to 24</strong>');
 });
 
 it('ends if another run is opened', async () => {
