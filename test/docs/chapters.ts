@@ -70,7 +70,9 @@ function readFailureDiagram(output: string, folder: string): string {
     /<svg x="(\d+)" width="(\d+)" height="(\d+)">/.exec(svg) ?? expect.fail('no plot');
   const [, total] = /viewBox="\S+ \S+ (\d+)/.exec(svg);
   const half = Number(width) / 2;
+  const isLeftOfHalf = (x) => Number(x) < half;
   return svg
+    .replaceAll(/<text x="([\d.]+)"[^>]*"middle".*?<\/text>/g, (text, x) => (isLeftOfHalf(x) ? '' : text))
     .replace(plot, `<svg x="${left}" width="${half}" height="${height}" viewBox="${half} 0 ${half} ${height}">`)
     .replace(` ${total} `, ` ${Number(total) - half} `);
 }

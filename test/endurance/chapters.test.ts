@@ -64,7 +64,8 @@ function createReader(): Reader & { readonly outputs: string[] } {
     let out = '';
     cluster = spawn(command, { cwd, env, shell: true, detached: true });
     for (const stream of [cluster.stdout, cluster.stderr]) stream.on('data', (text) => (out += text));
-    await expect.poll(() => out).toMatch(/Web UI.*every running clock is in sync/s);
+    await expect.poll(() => out).toContain('Web UI');
+    await waitForLeader();
     return { code: 0, out };
   }
 
