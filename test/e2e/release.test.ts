@@ -85,6 +85,10 @@ test('the Compose file alone synchronises, elects, and brings a node back withou
   expect(JSON.parse(await compose('run', '--rm', '-T', 'lockstep', 'status', '--json'))).toMatchObject({
     leader: 'sols',
   });
+  const { stderr: advice } = await compose('run', '--rm', '-T', 'lockstep', 'wipe', 'master').catch((error) => error);
+  expect(advice).not.toContain('npx');
+  await compose(.../and then: docker compose (.*)/.exec(advice)[1].split(' '));
+  expect(await compose('run', '--rm', '-T', '--no-deps', 'master', 'ls', '-A', '/var/lib/lockstep')).toBe('');
   await compose('up', '--detach');
   await until('master leads again', (state) => state.leader === 'master');
   expect(await startOfKmc()).toBe(started);

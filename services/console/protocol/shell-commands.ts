@@ -17,14 +17,15 @@ export const podControlScript = '/etc/lockstep/control.sh';
 /** A pod's DNS name starts with the name of the pod, as in `node-4.nodes`. */
 export const podOf = (host: string): string => host.replace(/\..*/, '');
 
-/** Compose has no equivalent of `wipe`. */
-const composeCommands: Readonly<Record<Command, string>> = {
-  kill: 'docker compose kill',
-  wipe: 'npx lockstep wipe',
-  stop: 'docker compose stop',
-  restart: 'docker compose restart',
-  pause: 'docker compose pause',
-  resume: 'docker compose unpause',
+/** These do not use `npx lockstep`, because a Compose cluster may have come without the package. */
+const composeCommands: Readonly<Record<Command, (node: string) => string>> = {
+  kill: (node) => `docker compose kill ${node}`,
+  wipe: (node) =>
+    `docker compose kill ${node}, and then: docker compose run --rm --no-deps ${node} find /var/lib/lockstep -mindepth 1 -delete`,
+  stop: (node) => `docker compose stop ${node}`,
+  restart: (node) => `docker compose restart ${node}`,
+  pause: (node) => `docker compose pause ${node}`,
+  resume: (node) => `docker compose unpause ${node}`,
 };
 
 /** The container of a Swarm service, for a command on the host that runs it. */
@@ -42,7 +43,7 @@ const swarmCommands: Readonly<Record<Command, (service: string) => string>> = {
 };
 
 export function containerCommand(orchestrator: Orchestrator | undefined, command: Command, node: string): string {
-  if (orchestrator === undefined) return `${composeCommands[command]} ${node}`;
+  if (orchestrator === undefined) return composeCommands[command](node);
   if (orchestrator.name === 'swarm') return swarmCommands[command](`${orchestrator.stack}_${node}`);
   return `kubectl -n ${orchestrator.namespace} exec ${orchestrator.pods[node]} -- ${podControlScript} ${command}`;
 }

@@ -8,7 +8,12 @@ const kubernetes = { name: 'kubernetes', namespace: 'lab', pods: { master: 'node
 
 it.each([
   [{ world: 'processes' }, 'npx lockstep kill master', 'npx lockstep restart master', 'npx lockstep elect'],
-  [{ world: 'docker' }, 'docker compose kill master', 'docker compose start master', 'npx lockstep elect'],
+  [
+    { world: 'docker' },
+    'docker compose kill master',
+    'docker compose start master',
+    'docker compose run --rm lockstep elect',
+  ],
   [
     { world: 'docker', orchestrator: swarm },
     'docker service scale lab_master=0',
