@@ -9,14 +9,10 @@ const isPortable = (line) =>
   !/^(?:\w+=|(?:export|cat|tail|head|jq|curl) )|[$`\\]/.test(line) &&
   !/['<>&|;,@*(){}#~]/.test(line.replaceAll(/"[^"]*"/g, ''));
 
-const pagesForBash = ['docs/benchmarks.md', 'docs/deploy/docker.md'];
-
 const commandsIn = (page) => [...page.matchAll(/^```sh\n(.*?)\n```/gms)].flatMap(([, block]) => block.split('\n'));
 
 it('has no syntax of one shell in the commands of the manual', () => {
-  const pages = filesUnder('.').filter(
-    (path) => /^(?:docs\/.*|README|CONTRIBUTING)\.md$/.test(path) && !pagesForBash.includes(path),
-  );
+  const pages = filesUnder('.').filter((path) => /^(?:docs\/.*|README|CONTRIBUTING)\.md$/.test(path));
   const commands = pages.flatMap((path) => commandsIn(readFileSync(path, 'utf8')).map((line) => ({ path, line })));
   expect(commands.length).toBeGreaterThan(50);
   expect(commands.filter(({ line }) => !isPortable(line))).toEqual([]);

@@ -3,19 +3,25 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { dockerFolder, isInstalled } from '../../../common/package.ts';
-import { formatClusterVariable, generateComposeFile, withAbsolutePaths, withImage } from '../../compose/compose-file.ts';
+import {
+  formatClusterVariable,
+  generateComposeFile,
+  withAbsolutePaths,
+  withImage,
+} from '../../compose/compose-file.ts';
 import { generateStackFile } from '../../compose/stack-file.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { clusterOf, maxLabMembers } from '../../launcher/cluster.ts';
 import { integerIn } from '../../options.ts';
+import { openOutput } from '../../output.ts';
 
 const examples = `
 Examples:
-  npx lockstep compose > compose.yml                   from the installed package; then: docker compose up
-  npx lockstep compose --nodes 9 > compose.nine.yml
+  npx lockstep compose --to compose.yml                from the installed package; then: docker compose up
+  npx lockstep compose --nodes 9 --to compose.nine.yml
   docker compose -f compose.nine.yml up
   npx lockstep compose --nodes 10 --env                the CLUSTER of ten members, as in ten.env
-  npx lockstep compose --for swarm --nodes 9 --hosts 3 > stack.yml
+  npx lockstep compose --for swarm --nodes 9 --hosts 3 --to stack.yml
 `;
 
 interface Flags {
@@ -24,6 +30,7 @@ interface Flags {
   readonly hosts: number;
   readonly env?: boolean;
   readonly image?: string;
+  readonly to?: string;
 }
 
 export function registerCompose(program: Command): void {
@@ -48,7 +55,8 @@ export function registerCompose(program: Command): void {
     )
     .option('--image <name>', 'use this published image, and build none', parseImageName)
     .option('--env', 'print only CLUSTER, the list of all nodes, as a line of an env file')
-    .action(({ nodes: members, for: engine, hosts, env, image }: Flags) => {
+    .option('--to <file>', 'write to this file (default: standard output)')
+    .action(({ nodes: members, for: engine, hosts, env, image, to }: Flags) => {
       if (engine === 'swarm' && image !== undefined)
         throw usageFailure('--image is not for a stack file, which reads the variable LOCKSTEP_IMAGE');
       const generateFile = (): string => {
@@ -56,7 +64,12 @@ export function registerCompose(program: Command): void {
         const text = generateComposeFile(readTemplate('docker-compose.yml'), { members });
         return image === undefined ? text : withImage(text, image);
       };
-      process.stdout.write(env === true ? `CLUSTER=${formatClusterVariable(clusterOf(members))}\n` : generateFile());
+      const text = env === true ? `CLUSTER=${formatClusterVariable(clusterOf(members))}\n` : generateFile();
+      if (to === undefined) process.stdout.write(text);
+      else {
+        const error = openOutput(to).write([text]);
+        if (error !== undefined) throw new Failure(error);
+      }
     });
 }
 
