@@ -99,11 +99,14 @@ export class DiagramCanvas {
    * Shows `wanted`, and repaints the parts that have changed. `utcOffset` is the viewer's offset from UTC, in minutes.
    */
   draw(wanted: Viewport, atUs: number, utcOffset: number, cone: Cone | undefined): void {
-    const { sheet, playhead } = this.#layers;
+    const { playhead } = this.#layers;
     const view = snapToPixel(wanted, this.#ratio);
-    for (const layer of [sheet, playhead]) layer.toggleAttribute('hidden', this.isLogical);
+    playhead.toggleAttribute('hidden', this.isLogical);
     this.#drawOverlay(view, atUs, cone);
-    if (this.isLogical) return;
+    if (this.isLogical) {
+      this.#sheet?.hide();
+      return;
+    }
     this.#sheet?.show(view, {
       source: this.#source(),
       atUs,

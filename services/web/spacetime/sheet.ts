@@ -44,6 +44,17 @@ export interface FrameContext {
   readonly hasLabels: boolean;
 }
 
+/**
+ * WebKit shows a canvas as blank after it was hidden or moved in the document, until something is drawn on it. So this
+ * function draws one invisible pixel.
+ */
+function redisplay(canvas: HTMLCanvasElement): void {
+  const ctx = canvas.getContext('2d') as CanvasRenderingContext2D;
+  ctx.globalAlpha = 0;
+  ctx.fillRect(0, 0, 1, 1);
+  ctx.globalAlpha = 1;
+}
+
 export class Sheet {
   readonly #element: HTMLElement;
   readonly #rows: readonly Row[];
@@ -61,13 +72,21 @@ export class Sheet {
     this.#height = height;
   }
 
+  /** Hides the sheet until the next call of `show`. */
+  hide(): void {
+    this.#element.hidden = true;
+    this.#shown = [];
+  }
+
   /** Positions the tiles of `view`, and paints those that need it. */
   show(view: Viewport, frame: FrameContext): void {
     this.#hasRepainted = false;
     const tiles = tilesOf(view);
     const canvases = tiles.map((tile) => this.#updateTile(tile, frame));
     if (canvases.some((canvas, i) => canvas !== this.#shown[i])) {
+      this.#element.hidden = false;
       this.#element.replaceChildren(...canvases);
+      for (const canvas of canvases) redisplay(canvas);
       this.#shown = canvases;
     }
     this.#element.style.transform = `translateX(${Math.round((tiles[0]?.x ?? 0) * this.#ratio) / this.#ratio}px)`;
