@@ -51,12 +51,12 @@ const strictHeaders = helmet({
 });
 
 /**
- * The Code view of the web UI runs the user's program in a web worker, which must evaluate text and compile
- * WebAssembly. A worker takes its Content Security Policy from the response that delivers its script. So only that
- * response gets the weaker policy, and the page's policy stays strict.
+ * The Code view of the web UI runs the user's program in a web worker, which must evaluate text (in WebKit as a
+ * blob) and compile WebAssembly. A worker takes its Content Security Policy from the response that delivers its script.
+ * So only that response gets the weaker policy, and the page's policy stays strict.
  */
 const programWorker = /\/assets\/program-worker-[\w-]+\.js$/;
-const programWorkerPolicy = "default-src 'none';script-src 'self' 'unsafe-eval';connect-src 'self'";
+const programWorkerPolicy = "default-src 'none';script-src 'self' 'unsafe-eval' blob:;connect-src 'self'";
 
 export const securityHeaders: RequestHandler = (request, response, next) =>
   strictHeaders(request, response, (error) => {

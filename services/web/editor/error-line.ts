@@ -7,6 +7,6 @@
 export function errorLineOf(output: string, fileName: string): number | undefined {
   const file = fileName.replaceAll('.', '\\.');
   const inPython = [...output.matchAll(new RegExp(`^ *File "${file}", line (\\d+)`, 'gm'))].at(-1);
-  const [, line] = inPython ?? new RegExp(`[ (@]${file}:(\\d+)`).exec(output) ?? [];
+  const [, line] = inPython ?? new RegExp(`[ (]${file}:(\\d+)`).exec(output) ?? [];
   return line === undefined ? undefined : Number(line);
 }

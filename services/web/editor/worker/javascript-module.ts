@@ -16,6 +16,67 @@ type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 
 /** Throws a `SyntaxError` whose stack names the line. */
 export function compileModule({ name, text }: SourceFile): Module {
+  const source = `${translateModule(text)}\n//# sourceURL=${name}`;
+  try {
+    return evaluate(source);
+  } catch (error) {
+    const errorLine =
+      syntaxErrorLine(source) ??
+      text.slice(0, firstErrorIn(parser.parse(text).topNode) ?? text.length).split('\n').length;
+    throw Object.assign(error as Error, {
+      stack: `    at ${name}:${Math.min(errorLine, text.trimEnd().split('\n').length)}`,
+    });
+  }
+}
+
+/** A module that the browser has loaded from a URL. Its stack traces have that URL in place of the file's name. */
+export interface ImportedModule {
+  readonly module: Module;
+  readonly url: string;
+}
+
+/** WebKit's stack traces have neither a file nor a line for code that comes from `eval`. */
+const tracesEvaluatedCode = (): boolean => evaluate('new Error().stack\n//# sourceURL=probe.js').includes('probe.js:');
+
+/**
+ * Loads the module from a URL, in a browser that gives no line numbers otherwise. Returns `undefined` in other
+ * browsers, and if the module has a syntax error, which `compileModule` reports.
+ */
+export async function importForLineNumbers({ text }: SourceFile): Promise<ImportedModule | undefined> {
+  if (tracesEvaluatedCode()) return undefined;
+  const source = `export default ${translateModule(withoutTailCalls(text))}`;
+  const url = URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));
+  try {
+    return { module: (await import(/* @vite-ignore */ url)).default, url };
+  } catch {
+    return undefined;
+  } finally {
+    URL.revokeObjectURL(url);
+  }
+}
+
+/**
+ * In WebKit, `return f()` removes the calling function from the stack, and so its line from a stack trace. That does
+ * not happen inside `try`.
+ */
+export function withoutTailCalls(text: string): string {
+  const { topNode } = parser.parse(text);
+  if (hasError(topNode)) return text;
+  let result = '';
+  let position = 0;
+  const insert = (at: number, insertion: string): void => {
+    result += text.slice(position, at) + insertion;
+    position = at;
+  };
+  topNode.cursor().iterate(
+    ({ name, from }) => void (name === 'ReturnStatement' && insert(from, 'try{')),
+    ({ name, to }) => name === 'ReturnStatement' && insert(to, '}finally{}'),
+  );
+  return result + text.slice(position);
+}
+
+/** Returns the source of a `Module`. */
+function translateModule(text: string): string {
   const tree = parser.parse(text);
   const textOf = (node: SyntaxNode | null): string => (node === null ? '' : text.slice(node.from, node.to));
   const exported: string[] = [];
@@ -36,17 +97,7 @@ export function compileModule({ name, text }: SourceFile): Module {
     replace(node.from, declaration?.from ?? node.to);
   }
   body += text.slice(position);
-
-  const source = `(function (importModule) {'use strict';${body}\n;return {${exported.join()}}})\n//# sourceURL=${name}`;
-  try {
-    return evaluate(source);
-  } catch (error) {
-    const errorLine =
-      syntaxErrorLine(source) ?? text.slice(0, firstErrorIn(tree.topNode) ?? text.length).split('\n').length;
-    throw Object.assign(error as Error, {
-      stack: `    at ${name}:${Math.min(errorLine, text.trimEnd().split('\n').length)}`,
-    });
-  }
+  return `(function (importModule) {'use strict';${body}\n;return {${exported.join()}}})`;
 }
 
 function translateImport(node: SyntaxNode, textOf: (node: SyntaxNode | null) => string): string {
@@ -72,11 +123,28 @@ function firstErrorIn(node: SyntaxNode): number | undefined {
 
 const hasError = (node: SyntaxNode): boolean => firstErrorIn(node) !== undefined;
 
+/** Returns the line of the syntax error in `source`. */
+const syntaxErrorLine = (source: string): number | undefined =>
+  tracesEvaluatedCode() ? uncaughtErrorLine(source) : webKitErrorLine(source);
+
+/** WebKit reports the line only for `Function`. That adds lines at the start, which an error in line 1 reveals. */
+function webKitErrorLine(source: string): number | undefined {
+  const lineOf = (body: string): number => {
+    try {
+      Function(body);
+      return Number.NaN;
+    } catch (error) {
+      return Number((error as { readonly line?: number }).line);
+    }
+  };
+  return lineOf(source) - lineOf(')') + 1 || undefined;
+}
+
 /**
- * Returns the line of the syntax error in `source`. A browser reports that line only for an uncaught error. So `source`
- * is evaluated in an event listener, where an error counts as uncaught and is reported at once.
+ * Chromium reports the line only for an uncaught error. So `source` is evaluated in an event listener, where an error
+ * counts as uncaught and is reported at once.
  */
-function syntaxErrorLine(source: string): number | undefined {
+function uncaughtErrorLine(source: string): number | undefined {
   if (typeof addEventListener !== 'function') return undefined;
   let line: number | undefined;
   const handleError = (event: ErrorEvent): void => {

@@ -4,7 +4,7 @@
  */
 import type { Launch, ProgramProcess } from '../../../../shared/program/process.ts';
 import { crashed, neverRan, toReply } from './in-process.ts';
-import { compileModule, type Exports, type Module } from './javascript-module.ts';
+import { compileModule, type Exports, type ImportedModule, type Module } from './javascript-module.ts';
 import type { Program } from './messages.ts';
 
 /** The library's object for one node. */
@@ -13,17 +13,22 @@ interface Served {
   describe(error: unknown): string;
 }
 
-export function launchJavaScript({ library, main }: Program): Launch {
+/** `imported` is the user's file, if the caller has already loaded it. */
+export function launchJavaScript({ library, main }: Program, imported?: ImportedModule): Launch {
   const createLibrary = compileModule(library);
-  let createMain: Module | undefined;
+  let createMain: Module | undefined = imported?.module;
 
   /**
-   * Returns the error and the lines of its stack that are in the user's file. Browsers differ in whether the stack
-   * starts with the message.
+   * Returns the error and the lines of its stack that are in the user's file, in the format of Node.js. Browsers differ
+   * in whether the stack starts with the message.
    */
   function describeError(error: unknown): string {
-    const stack = error instanceof Error ? (error.stack ?? '').split('\n') : [];
-    return [String(error), ...stack.filter((line) => line.includes(`${main.name}:`)).slice(0, 10)].join('\n');
+    const stack = error instanceof Error ? (error.stack ?? '') : '';
+    const calls = stack
+      .replaceAll(imported?.url ?? main.name, main.name)
+      .split('\n')
+      .filter((line) => line.includes(`${main.name}:`));
+    return [String(error), ...calls.slice(0, 10).map(formatCall)].join('\n');
   }
 
   function start(): Served | undefined {
@@ -57,6 +62,10 @@ export function launchJavaScript({ library, main }: Program): Launch {
     };
   };
 }
+
+/** Firefox and WebKit write a call as `onInit@bully.mjs:4:9`. */
+const formatCall = (line: string): string =>
+  line.replace(/^([^@]*)@(.*)/, (_, name, place) => (name === '' ? `    at ${place}` : `    at ${name} (${place})`));
 
 function importLibrary(libraryName: string, exports: Exports, specifier: string, names: readonly string[]): Exports {
   if (specifier !== `./${libraryName}`)

@@ -8,6 +8,7 @@
 import type { Launch } from '../../../../shared/program/process.ts';
 import { checkProgram } from './check.ts';
 import { launchJavaScript } from './javascript.ts';
+import { importForLineNumbers } from './javascript-module.ts';
 import { loadPython } from './load-python.ts';
 import type { CheckRequest, FromProgramWorker, Program } from './messages.ts';
 import { launchPython } from './python.ts';
@@ -34,16 +35,19 @@ function removeOutsideWorld(): void {
 let python: ReturnType<typeof loadPython> | undefined;
 
 async function prepare(program: Program): Promise<Launch> {
-  if (program.language === 'javascript') return launchJavaScript(program);
+  if (program.language === 'javascript') {
+    removeOutsideWorld();
+    return launchJavaScript(program, await importForLineNumbers(program.main));
+  }
   python ??= loadPython((bytes) => send({ is: 'loading', bytes }));
-  return launchPython(await python, program);
+  const launch = launchPython(await python, program);
+  removeOutsideWorld();
+  return launch;
 }
 
 async function handleRequest({ program, ...request }: CheckRequest): Promise<void> {
   try {
-    const launch = await prepare(program);
-    removeOutsideWorld();
-    checkProgram(request, launch, send);
+    checkProgram(request, await prepare(program), send);
   } catch (error) {
     send({ is: 'error', message: error instanceof Error ? error.message : String(error) });
   }

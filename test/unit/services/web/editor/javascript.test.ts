@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { errorLineOf } from '../../../../../services/web/editor/error-line.ts';
 import { launchJavaScript } from '../../../../../services/web/editor/worker/javascript.ts';
+import { withoutTailCalls } from '../../../../../services/web/editor/worker/javascript-module.ts';
 
 const library = { name: 'lockstep.mjs', text: readFileSync('services/starter/javascript/lockstep.mjs', 'utf8') };
 const header = "import { Node, run } from './lockstep.mjs';";
@@ -98,6 +99,20 @@ it.each([
   const { output } = errorOf(text);
   expect(output).toContain(message);
   expect(errorLineOf(output, 'a.mjs')).toBe(line);
+});
+
+it.each([
+  'if (a) return f(1); else return f(2);',
+  'if (!a) return\nreturn f(3) // comment',
+  'return [1].map((x) => { return f(x) })[0]',
+  'switch (a) { case true: return "return " + f(4); default: return }',
+])('keeps the result and the lines of a function when it removes tail calls: %s', (body) => {
+  const text = `function g(a, f) {\n${body}\n}`;
+  const resultsOf = (source) => [true, false].map((a) => Function(`return ${source}`)()(a, (x) => 10 * x));
+  const changed = withoutTailCalls(text);
+  expect(changed).toContain('try{return');
+  expect(changed.split('\n')).toHaveLength(text.split('\n').length);
+  expect(resultsOf(changed)).toEqual(resultsOf(text));
 });
 
 it('says that a program never called run', () => expect(errorOf(header).reason).toContain('never called run()'));
