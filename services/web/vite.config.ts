@@ -7,6 +7,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { pyodideFiles } from './pyodide-files.ts';
+import { browserCheck, buildTarget } from './supported-browsers.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -77,6 +78,7 @@ export default defineConfig(({ mode }) => ({
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
     outDir: fileURLToPath(new URL(`../../dist/${mode === 'site' ? 'site' : 'page'}`, import.meta.url)),
+    target: buildTarget,
     emptyOutDir: true,
     assetsInlineLimit: 0,
     cssCodeSplit: false,
@@ -108,5 +110,5 @@ export default defineConfig(({ mode }) => ({
   },
   // Without `comments: false`, bundler annotations would stay in the worker's files.
   worker: { format: 'es', plugins: () => [forbidZod()], rolldownOptions: { output: { comments: false } } },
-  plugins: [pyodideFiles, ...(mode === 'site' ? [site, openingFirst] : [])],
+  plugins: [pyodideFiles, browserCheck, ...(mode === 'site' ? [site, openingFirst] : [])],
 }));

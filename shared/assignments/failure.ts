@@ -75,7 +75,7 @@ export function addWarnings(initActions: readonly ProgramAction[], hint: string 
   const warnings = new Set(
     initActions.filter(isWarning).map(({ text }) => shorten(text.slice(warningPrefix.length), maxWarningLength)),
   );
-  return [...warnings.values().take(maxWarnings), ...(hint === undefined ? [] : [hint])].join(' ') || undefined;
+  return [...[...warnings].slice(0, maxWarnings), ...(hint === undefined ? [] : [hint])].join(' ') || undefined;
 }
 
 const withoutWarnings = (step: TimedExchange): TimedExchange =>

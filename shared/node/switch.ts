@@ -178,7 +178,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
       return unchanged(state);
     if ((generation - setup.since.mutex || compareTerms(highest.term, issuedTerm)) <= 0) return unchanged(state);
     if (leader !== member.self) return sendTo(state, leader, { kind: 'node.outrun', generation, highest });
-    const missing = suspects.union(election.awaited);
+    const missing = new Set([...suspects, ...election.awaited]);
     if (2 * missing.size >= member.members.length || switchProgress.due !== undefined || !switchProgress.open)
       return unchanged(state);
     const number = Math.max(setup.number, generation) + 1;

@@ -637,10 +637,15 @@ export const architecture: Architecture = {
   'services/web/topology/': { description: 'The layout and drawing of nodes and messages.' },
   'services/web/vite.config.ts': {
     description: 'The build.',
-    imports: ['services/web/pyodide-files.ts'],
+    imports: ['services/web/pyodide-files.ts', 'services/web/supported-browsers.ts'],
     packages: 'any',
   },
   'services/web/pyodide-files.ts': { description: 'Copies Pyodide into the build.', imports: [], packages: 'any' },
+  'services/web/supported-browsers.ts': {
+    description: 'The oldest supported browsers, and the message in older ones.',
+    imports: [],
+    packages: 'any',
+  },
   'services/lab/': {
     description: 'The `lockstep` command.',
     imports: [
@@ -710,6 +715,7 @@ export const architecture: Architecture = {
   'test/docs/': { description: 'Generates the reference tables, and the outputs and diagrams of the chapters.' },
   'test/e2e/': { description: 'The cluster in containers.' },
   'test/endurance/': { description: 'Long tests on real processes.' },
+  'test/engines/': { description: 'The web UI in Firefox and WebKit.' },
   'test/fuzz/': { description: 'The fuzzer for a running cluster.' },
   'test/golden/': { description: 'Output that is compared byte by byte.' },
   'test/golden/program-protocol/': { description: 'Recorded conversations of each version of the line protocol.' },

@@ -45,7 +45,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
     if (typeof text !== 'string') return text;
     const { fileLength, totalLength } = assignmentLimits;
     if (text.length > fileLength) return fileTooLarge;
-    if (!used.has(name) && used.values().reduce((total, { length }) => total + length, text.length) > totalLength)
+    if (!used.has(name) && [...used.values()].reduce((total, { length }) => total + length, text.length) > totalLength)
       return { refused: `the folder is too large: its files may have up to ${totalLength} characters together` };
     used.set(name, text);
     return text;
