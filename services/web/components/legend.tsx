@@ -2,6 +2,7 @@
 
 import { Fragment } from 'preact';
 import { operatorCapabilities } from '../control/operator.ts';
+import { keyNames } from '../text/platform.ts';
 import { stateWords } from '../text/states.ts';
 import { definitions } from '../text/terms.ts';
 import { Crown, Padlock, statusIcons } from './widgets/icons.tsx';
@@ -12,13 +13,13 @@ const shortcuts = [
   [', /', 'previous or next event'],
   ['← →', 'move back or forward; further with Shift'],
   ['< >', 'slower, faster'],
-  ['Home End', 'oldest snapshot; live'],
+  [`${keyNames.home} ${keyNames.end}`, 'oldest snapshot; live'],
   ['+ −', 'zoom the space-time diagram in or out'],
   ['z', 'zoom to the last election'],
   ['1 … 9', 'select a node'],
   ['[ ]', 'previous or next view'],
   ['y', 'show or hide explanations'],
-  ['PgDn PgUp', 'next or previous step of a lesson'],
+  [`${keyNames.pageDown} ${keyNames.pageUp}`, 'next or previous step of a lesson'],
   ['w', 'run the current algorithm’s worst case'],
   ['q', 'choose a lesson'],
   ['l', 'lecture mode (larger text)'],
@@ -76,9 +77,9 @@ export const Legend = () => (
     </ul>
     <h3>Keys</h3>
     <ul class="keys">
-      {shortcuts.map(([keyNames, description]) => (
+      {shortcuts.map(([keys, description]) => (
         <li key={description}>
-          {keyNames.split(' ').map((key) => (
+          {keys.split(' ').map((key) => (
             <kbd key={key}>{key}</kbd>
           ))}{' '}
           {description}

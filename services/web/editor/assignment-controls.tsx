@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { groupDigits, maxAssignmentUrlLength } from '../../../shared/formats/limits.ts';
+import { copyText } from '../input/clipboard.ts';
 import { maxUrlLength } from '../simulation/experiment/shared-run.ts';
 import { formatUrlState } from '../state/url-state.ts';
 import type { ChosenFiles } from './assignment/chosen-files.ts';
@@ -119,13 +120,9 @@ export function Sharing({ shown: { opened, value } }: { readonly shown: Shown })
   const url = location.origin + location.pathname + formatUrlState({ view: 'code', assignment: value });
 
   async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(url);
-      copyResult.value = 'The URL is copied.';
-    } catch {
-      // The Clipboard API is available only on loopback or over TLS.
-      copyResult.value = 'This page cannot use the clipboard, so copy the URL below.';
-    }
+    copyResult.value = (await copyText(url))
+      ? 'The URL is copied.'
+      : 'This page cannot use the clipboard, so copy the URL below.';
   }
 
   return (

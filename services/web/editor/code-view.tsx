@@ -3,6 +3,7 @@ import { signal, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { download } from '../input/download.ts';
 import { assignment as assignmentInUrl } from '../state/model.ts';
+import { keyNames } from '../text/platform.ts';
 import { argumentOf, writeArchive } from './archive.ts';
 import type { Opened } from './assignment/opened.ts';
 import { createChoice } from './assignment-choice.ts';
@@ -118,7 +119,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
   const reset = (): void => {
     if (
       confirm(
-        `Replace your ${main.name} with the skeleton? Until you leave the editor, Ctrl+Z in it brings your text back.`,
+        `Replace your ${main.name} with the skeleton? Until you leave the editor, ${keyNames.modifier}+Z in it brings your text back.`,
       )
     )
       editor.current?.replaceText(main.text);
@@ -147,7 +148,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
             type="button"
             class="primary"
             onClick={isBusy ? checker.stop : startCheck}
-            title={isBusy ? undefined : 'Ctrl+Enter'}
+            title={isBusy ? undefined : `${keyNames.modifier}+Enter`}
           >
             {isBusy ? 'Stop' : 'Check'}
           </button>
@@ -189,7 +190,8 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
         />
         {isSaved.value ? (
           <p class="code-note">
-            Your text is saved in this browser. Ctrl+Enter checks it. Escape and then Tab leaves the editor.
+            Your text is saved in this browser. {keyNames.modifier}+Enter checks it. Escape and then Tab leaves the
+            editor.
           </p>
         ) : (
           <p class="error-box warn" role="alert">

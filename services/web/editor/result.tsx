@@ -2,6 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import type { Assignment } from '../../../shared/assignments/types.ts';
 import type { Position } from '../../../shared/program/process.ts';
+import { inLockstepFolder } from '../text/commands.ts';
+import { pythonCommand } from '../text/platform.ts';
 import type { Check } from './checker.ts';
 import { errorLineOf } from './error-line.ts';
 import { FailureDetails, PassedRuns } from './runs.tsx';
@@ -116,9 +118,12 @@ function summarise(
           <p>
             <b>Your program passed all {stages.reduce((sum, { seeds }) => sum + seeds, 0)} runs.</b>
           </p>
-          <p class="soft">To check it on your computer, press Download, unpack the file, and run:</p>
+          <p class="soft">
+            To check it on your computer, first install Lockstep. Press Download, and unpack the file {inLockstepFolder}
+            . Then go to the folder with {main.name}, and type:
+          </p>
           <code>
-            lockstep check {argument} -- {language === 'python' ? 'python3' : 'node'} {main.name}
+            npx lockstep check {argument} -- {language === 'python' ? pythonCommand : 'node'} {main.name}
           </code>
         </>,
       ];

@@ -2,5 +2,6 @@
 export function download(content: BlobPart, name: string, type: string): void {
   const url = URL.createObjectURL(new Blob([content], { type }));
   Object.assign(document.createElement('a'), { href: url, download: name }).click();
-  URL.revokeObjectURL(url);
+  // Safari may first ask the user for permission, and reads the URL only afterwards.
+  setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

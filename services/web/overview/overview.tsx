@@ -7,7 +7,7 @@ import { operatorCapabilities } from '../control/operator.ts';
 import { recording } from '../playback/run-progress.ts';
 import { openView, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
-import { shellCommandFor } from '../text/commands.ts';
+import { placeOf, shellCommandFor } from '../text/commands.ts';
 import { ClockPicture } from './clocks.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
@@ -62,14 +62,15 @@ function Note() {
     );
   if (operatorCapabilities.value !== null) return null;
   const leader = store.shown.value?.leader;
+  const command = leader && shellCommandFor(hello, 'kill', leader);
   return note(
     <>
       The buttons are off, because this page has no token. To use them, open the URL with <code>#token=</code> that the
       terminal printed.
-      {leader && (
+      {command && (
         <>
           {' '}
-          Or type <code>{shellCommandFor(hello, 'kill', leader)}</code>
+          Or type <code>{command}</code> {placeOf(command)}.
         </>
       )}
     </>,

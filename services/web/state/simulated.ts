@@ -6,9 +6,7 @@
 import { parseUrlState } from './url-state.ts';
 
 const query = new URLSearchParams(location.search);
-export const hasServedHistory = import.meta.env.MODE !== 'site' && query.has('history');
+export const isStaticSite = import.meta.env.MODE === 'site';
+export const hasServedHistory = !isStaticSite && query.has('history');
 export const isSimulated =
-  import.meta.env.MODE === 'site' ||
-  hasServedHistory ||
-  query.has('simulated') ||
-  parseUrlState(location.hash).run !== undefined;
+  isStaticSite || hasServedHistory || query.has('simulated') || parseUrlState(location.hash).run !== undefined;

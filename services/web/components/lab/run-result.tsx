@@ -3,6 +3,8 @@
  * also shows whether the run matches the original.
  */
 import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { copyText } from '../../input/clipboard.ts';
 import { recording, runProgress } from '../../playback/run-progress.ts';
 import { comparisons } from '../../simulation/experiment/presets.ts';
 import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../../simulation/experiment/shared-run.ts';
@@ -81,14 +83,25 @@ function Share({ digest }: { readonly digest: string }) {
   const shared = { ...experiment.value, recorded: provenanceOf(digest) };
   const isTooLong = urlOf(runText.value).length > maxUrlLength;
 
+  // The run is encoded before the click, because `copyText` cannot wait for it.
+  const encoded = useSignal<string | undefined>(undefined);
+  useEffect(() => {
+    let isStale = false;
+    void encodeSharedRun(shared).then((text) => {
+      if (!isStale) encoded.value = text;
+    });
+    return () => {
+      isStale = true;
+      encoded.value = undefined;
+    };
+  }, [experiment.value, digest]);
+
   async function copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(urlOf(await encodeSharedRun(shared)));
-      copied.value = { run: digest, text: 'URL copied' };
-    } catch {
-      // The Clipboard API is available only on loopback or over TLS.
-      copied.value = { run: digest, text: 'No clipboard access: copy the URL from the address bar' };
-    }
+    const isCopied = await copyText(urlOf(encoded.peek()));
+    copied.value = {
+      run: digest,
+      text: isCopied ? 'URL copied' : 'No clipboard access: copy the URL from the address bar',
+    };
   }
 
   return (
@@ -98,7 +111,7 @@ function Share({ digest }: { readonly digest: string }) {
           Save this run: it is too long for a URL
         </a>
       ) : (
-        <button type="button" onClick={() => void copy()}>
+        <button type="button" disabled={encoded.value === undefined} onClick={() => void copy()}>
           {copied.value?.run === digest ? copied.value.text : 'Copy the URL of this run'}
         </button>
       )}{' '}

@@ -2,9 +2,11 @@
  * Notices, which report the results of the last commands, and the log of earlier notices. A notice has its own space on
  * the page and covers nothing.
  */
+
 import { dismissNotice, type Notice, noticeLog, notices } from '../../control/notices.ts';
 import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
 import { utcOffsetMinutes } from '../../state/model.ts';
+import { placeOf } from '../../text/commands.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
@@ -31,7 +33,7 @@ const NoticeText = ({ text, shellCommand }: Notice) => (
       text
     ) : (
       <>
-        The console cannot do this. Run in a terminal: <code>{shellCommand}</code>
+        The console cannot do this. Type {placeOf(shellCommand)}: <code>{shellCommand}</code>
       </>
     )}
   </span>

@@ -3,6 +3,7 @@
  * the band. The leader's clock is the reference, so the leader's bound is 0. A gap in the band means that the node
  * reported no bound.
  */
+
 import { useEffect, useRef } from 'preact/hooks';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { isLeading } from '../../analysis/activity.ts';
@@ -11,6 +12,7 @@ import { redrawOnChange } from '../../charts/redraw.ts';
 import { samplesSince } from '../../history/ring.ts';
 import { everyFrame } from '../../state/animation.ts';
 import { clocks, store } from '../../state/model.ts';
+import { isSimulated } from '../../state/simulated.ts';
 import * as format from '../../text/format.ts';
 import { absenceOf, stateWords } from '../../text/states.ts';
 import { CopyCommand } from '../widgets/copy-command.tsx';
@@ -61,7 +63,7 @@ export function ErrorBoundPanel() {
         aria-label={`Chart of the estimated minus the true offset of ${selected ?? 'the node'}, with its error bound as a band.`}
       />
       <p class="sentence">{view === undefined ? '' : describeBound(view)}</p>
-      {selected !== undefined && <CopyCommand node={selected} up={view?.up ?? true} />}
+      {selected !== undefined && !isSimulated && <CopyCommand node={selected} up={view?.up ?? true} />}
     </section>
   );
 }

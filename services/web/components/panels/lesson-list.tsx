@@ -1,4 +1,5 @@
 /** The list of lessons, in a dialog. Each lesson is a link. */
+
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { lessons } from '../../lessons/index.ts';
@@ -6,6 +7,7 @@ import { type Lesson, obstacleOf } from '../../lessons/lesson.ts';
 import { isLessonListOpen } from '../../lessons/progress.ts';
 import { store } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
+import { keyNames } from '../../text/platform.ts';
 
 const topics = { clock: 'Clocks', election: 'Elections', lock: 'Mutual exclusion' } as const;
 
@@ -71,8 +73,8 @@ export function LessonDialog() {
       <h2 id="lessons-title">Choose a lesson</h2>
       {isOpen && <LessonList />}
       <p class="soft">
-        <kbd>Page down</kbd> goes to the next step and <kbd>Page up</kbd> to the previous one, so a presentation remote
-        works too.
+        <kbd>{keyNames.pageDown}</kbd> goes to the next step and <kbd>{keyNames.pageUp}</kbd> to the previous one, so a
+        presentation remote works too.
       </p>
       <form method="dialog">
         <button type="submit">Close</button>

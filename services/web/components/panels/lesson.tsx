@@ -1,4 +1,5 @@
 /** The screen of the running lesson: one rule, one picture that shows it acting, and buttons that never move. */
+
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { isOperating, operatorCapabilities, setOperating } from '../../control/operator.ts';
@@ -9,7 +10,9 @@ import { endLesson, nextStep, predict, previousStep, repeatCommands, requestedLe
 import { type LessonProgress, lessonProgress } from '../../lessons/progress.ts';
 import { everyInterval } from '../../state/animation.ts';
 import { lessonName, store } from '../../state/model.ts';
-import { isSimulated } from '../../state/simulated.ts';
+import { isSimulated, isStaticSite } from '../../state/simulated.ts';
+import { inLockstepFolder } from '../../text/commands.ts';
+import { keyNames } from '../../text/platform.ts';
 import { Notices } from '../operate/notices.tsx';
 import { statusIcons } from '../widgets/icons.tsx';
 import { SimulationLink } from './lesson-list.tsx';
@@ -50,10 +53,16 @@ const Frame = ({ title, position, canGoBack = false, nextLabel, children }: Fram
     {children}
     {!isSimulated && <Notices />}
     <div class="ways">
-      <button type="button" onClick={previousStep} disabled={!canGoBack} aria-keyshortcuts="PageUp" title="Page up">
+      <button
+        type="button"
+        onClick={previousStep}
+        disabled={!canGoBack}
+        aria-keyshortcuts="PageUp"
+        title={keyNames.pageUp}
+      >
         Back
       </button>
-      <button type="button" class="onwards" onClick={nextStep} aria-keyshortcuts="PageDown" title="Page down">
+      <button type="button" class="onwards" onClick={nextStep} aria-keyshortcuts="PageDown" title={keyNames.pageDown}>
         {nextLabel}
       </button>
       <button type="button" class="leave" onClick={endLesson}>
@@ -214,9 +223,11 @@ const Summary = ({ lesson, lesson: { assignment }, steps }: LessonProgress) => (
       Write the algorithm yourself:{' '}
       <a href={`#view=code&assignment=${assignment}`}>open the assignment “{assignment}” in the editor</a>.
     </p>
-    <p>
-      Or start it in a terminal: <code>npx lockstep new {assignment}</code>
-    </p>
+    {!isStaticSite && (
+      <p>
+        Or type <code>npx lockstep new {assignment}</code> {inLockstepFolder}.
+      </p>
+    )}
     <p>
       <button type="button" onClick={() => void saveSheet(lesson, steps)}>
         Save the sheet

@@ -1,4 +1,5 @@
 /** The playback controls: pause, step, speed, and the displayed time. */
+
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { stepToEvent } from '../../input/actions.ts';
@@ -7,6 +8,7 @@ import { recording } from '../../playback/run-progress.ts';
 import { everyFrame } from '../../state/animation.ts';
 import { isLecture, store, utcOffsetMinutes } from '../../state/model.ts';
 import * as format from '../../text/format.ts';
+import { keyNames } from '../../text/platform.ts';
 import { Choice } from '../widgets/choice.tsx';
 
 /** Formats a speed as `1/50`, `1` or `10`. */
@@ -35,6 +37,7 @@ export function PlaybackControls() {
       </button>
       <Choice
         label="Speed"
+        showsLabel
         options={options}
         chosen={playback.speed.value}
         choose={(speed) => playback.setSpeed(speed, performance.now())}
@@ -94,7 +97,7 @@ function PlayheadTime() {
       ) : playback.motion.value === 'live' || behindUs < minLagUs ? (
         <span class="soft">{playback.motion.value === 'still' ? 'paused' : isRecording ? 'playing' : 'live'}</span>
       ) : (
-        <button type="button" class="to-live" onClick={() => playback.toLive()} title="End">
+        <button type="button" class="to-live" onClick={() => playback.toLive()} title={keyNames.end}>
           {isRecording ? `skip ${lag} ahead` : `${lag} behind · go live`}
         </button>
       )}

@@ -2,7 +2,8 @@
  * The space-time diagram below the picture of the nodes.
  *
  * It scrolls with the playhead (the displayed instant), and dragging moves the playhead. Clicking a message shows its
- * causal past and future. The mouse wheel scrolls, and zooms with Ctrl. The History view has the same data as a table.
+ * causal past and future. The mouse wheel scrolls, and zooms with Ctrl or Cmd. The History view has the same data as
+ * a table.
  */
 import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 
@@ -289,13 +290,13 @@ function attachDiagram(
     hover.value = undefined;
   });
   listen('wheel', (event) => {
+    const zooms = event.ctrlKey || event.metaKey;
     // In a view that scrolls, the wheel moves the page.
-    if (!event.ctrlKey && event.deltaX === 0 && diagram.closest('main') !== null) return;
+    if (!zooms && event.deltaX === 0 && diagram.closest('main') !== null) return;
     event.preventDefault();
     hover.value = undefined;
     releaseScale();
-    if (event.ctrlKey)
-      diagramState.view = zoomViewport(diagramState.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
+    if (zooms) diagramState.view = zoomViewport(diagramState.view, Math.exp(event.deltaY / 200), positionOf(event)[0]);
     else {
       if (playback.motion.peek() !== 'still') playback.toggle(performance.now());
       shownUs = playback.at(0);

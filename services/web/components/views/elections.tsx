@@ -6,9 +6,10 @@ import type { ElectionView } from '../../../console/protocol/live-frames.ts';
 import { replaySlowly } from '../../input/actions.ts';
 import { LastElection } from '../../overview/last-election.tsx';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
+import { isSimulated } from '../../state/simulated.ts';
 import { useInstant } from '../../state/use-playhead.ts';
 import { withMessageNames } from '../../text/algorithms.ts';
-import { electCommandFor } from '../../text/commands.ts';
+import { electCommandFor, inLockstepFolder } from '../../text/commands.ts';
 import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
 import { EventLog } from '../panels/event-log.tsx';
 import { SpaceTimeDiagram } from '../panels/space-time-diagram.tsx';
@@ -21,8 +22,10 @@ import { verdictStyles } from './verdicts.tsx';
 const maxElections = 10;
 
 function howToElect(): string {
-  const command = electCommandFor(store.hello.value);
-  return command === undefined ? 'Kill the leader to start one.' : `Kill the leader, or start an election: ${command}.`;
+  const command = isSimulated ? undefined : electCommandFor(store.hello.value);
+  return command === undefined
+    ? 'Kill the leader to start one.'
+    : `Kill the leader, or type “${command}” ${inLockstepFolder}.`;
 }
 
 export const Elections = () => (

@@ -2,12 +2,14 @@
  * Reads a scenario file for the Scenarios view, and refuses one that a browser tab cannot run. This module loads zod
  * and yaml, so import it on demand.
  */
+
 import { groupDigits, maxHistoryLines, maxRunLength, maxRunNodes } from '../../../../shared/formats/limits.ts';
 import { workloadOf } from '../../../../shared/program/member.ts';
 import { estimateRunSize } from '../../../../shared/scenario/file/size.ts';
 import { readScenarioSource } from '../../../../shared/scenario/file/source.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import { seconds } from '../../../../shared/time.ts';
+import { inLockstepFolder } from '../../text/commands.ts';
 import type { SharedRunResult } from './shared-run.ts';
 
 /**
@@ -40,13 +42,13 @@ export function readScenarioRun(bytes: Uint8Array, source: string): SharedRunRes
   if (workloadOf(scenario) !== undefined)
     return {
       ok: false,
-      error: `${source} needs your own program. Run it with: npx lockstep run FILE --program "COMMAND"`,
+      error: `${source} needs your own program. Run it ${inLockstepFolder}: npx lockstep run FILE --program "COMMAND"`,
     };
   const obstacle = findObstacle(scenario, text);
   if (obstacle !== undefined)
     return {
       ok: false,
-      error: `${source} is too large for a browser tab: ${obstacle}. Run it with: npx lockstep run FILE`,
+      error: `${source} is too large for a browser tab: ${obstacle}. Run it ${inLockstepFolder}: npx lockstep run FILE`,
     };
   // Expectations contain functions, which cannot be sent to the worker. The worker builds the expectations again from
   // `expected`.
