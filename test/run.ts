@@ -1,10 +1,10 @@
 /**
- * Starts a suite that needs more than npm: `node test/run.ts browser`, `e2e`, `matrix`, `package` or `kubernetes`. It
- * first reports any missing tool and how to get it, because a silently skipped suite looks like one that passed.
+ * Starts a suite that needs more than npm: `node test/run.ts SUITE`. It first reports any missing tool and how to get
+ * it, because a silently skipped suite looks like one that passed.
  */
 import { spawnSync } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { isExecutable, missingPrograms } from './engines/programs.ts';
 
 interface Suite {
   /** One sentence for each missing tool. Empty if the suite can run. */
@@ -16,14 +16,24 @@ interface Suite {
   readonly env?: Readonly<Record<string, string>>;
 }
 
+const webBuilds = [[], ['--mode', 'site']].map((mode) => [
+  'vite',
+  'build',
+  'services/web',
+  ...mode,
+  '--logLevel',
+  'warn',
+]);
+
 const suites: Readonly<Record<string, Suite>> = {
   browser: {
     missing: () =>
       findChromium() === undefined
         ? ['chromium: install it (Debian: apt-get install chromium), or set CHROMIUM to its path.']
         : [],
-    prepare: [[], ['--mode', 'site']].map((mode) => ['vite', 'build', 'services/web', ...mode, '--logLevel', 'warn']),
+    prepare: webBuilds,
   },
+  engines: { missing: missingPrograms, prepare: webBuilds },
   e2e: { missing: missingForContainers, prepare: [] },
   matrix: {
     missing: missingForContainers,
@@ -48,15 +58,6 @@ function findChromium(): string | undefined {
     .concat('/usr/bin', '/snap/bin', '/Applications/Chromium.app/Contents/MacOS');
   const names = ['chromium', 'chromium-browser', 'google-chrome', 'Chromium'];
   return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(isExecutable);
-}
-
-function isExecutable(path: string): boolean {
-  try {
-    accessSync(path, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 function missingForContainers(): readonly string[] {

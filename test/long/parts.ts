@@ -67,6 +67,11 @@ export const parts: readonly Part[] = [
     commands: [['test:browser', ...testsIn('test/browser', []).filter((path) => path.endsWith('.long.test.ts'))]],
   },
   {
+    name: 'browsers',
+    description: 'the Overview, a lesson, the editor and the clipboard in Firefox and WebKit',
+    commands: [['test:engines']],
+  },
+  {
     name: 'package',
     description: 'the package, installed from its tarball and its git URL with npm 11 and 12',
     commands: [['test:package']],

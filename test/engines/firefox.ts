@@ -1,0 +1,28 @@
+/** Starts the system's Firefox with Puppeteer. Playwright works only with its own build of Firefox. */
+import { type ElementHandle, type KeyInput, launch } from 'puppeteer-core';
+import { findProgram, programs } from './programs.ts';
+import { type Driver, viewport } from './window.ts';
+
+export async function startFirefox(): Promise<Driver> {
+  const browser = await launch({
+    browser: 'firefox',
+    executablePath: findProgram(programs.firefox),
+    // Without name resolution, Firefox cannot contact its update and telemetry services.
+    extraPrefsFirefox: { 'network.dns.disabled': true },
+    defaultViewport: viewport,
+    timeout: 120_000,
+  });
+  const page = await browser.newPage();
+  return {
+    goto: (url) => page.goto(url),
+    evaluate: (expression) => page.evaluate(expression),
+    click: async (expression) => ((await page.evaluateHandle(expression)) as ElementHandle).click(),
+    async pressWithControl(letter) {
+      await page.keyboard.down('Control');
+      await page.keyboard.press(letter as KeyInput);
+      await page.keyboard.up('Control');
+    },
+    screenshot: () => page.screenshot({ encoding: 'base64' }),
+    close: () => browser.close(),
+  };
+}
