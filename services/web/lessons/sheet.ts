@@ -53,7 +53,7 @@ ${paragraph(`In Lockstep’s web UI, press Lessons and choose “${title}”. Ma
 ${list(predictions.map(({ question }) => writeQuestion(question)))}
 <h2>To think about</h2>
 <div class="space">${list(questions.map(([question]) => paragraph(question)))}</div>
-${paragraph(`Then write the algorithm yourself: \`npx lockstep new ${assignment}\``)}
+${paragraph(`Then write the algorithm yourself: open the assignment “${assignment}” in the Code view.`)}
 <section class="key">
 <h1>Key: ${escapeXml(title)}</h1>
 <h2>Predict</h2>
