@@ -54,6 +54,12 @@ export function joinSentences(...sentences: readonly (string | undefined)[]): st
   return given.length > 1 ? `${given.join('. ')}.` : given.join('');
 }
 
+/** The inverse of `joinSentences`: what a verdict's `detail` found, and the sentences that explain it. */
+export function splitDetail(detail: string): { readonly finding: string; readonly explanation: string } {
+  const [finding = '', ...rest] = detail.split('. ');
+  return { finding, explanation: rest.join('. ') };
+}
+
 const proofSentence = 'Every assumption held';
 /** The text of a `bug` without its claim that this is proved. It ends with a full stop. */
 export const withoutProof = (detail: string): string => detail.replace(` ${proofSentence}.`, '').replace(/\.?$/, '.');

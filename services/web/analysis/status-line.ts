@@ -2,6 +2,7 @@
  * The status line: one sentence about the cluster. It reports the most serious condition: a violated invariant, several
  * holders of the lock, a missing leader, an active fault, a long wait for the lock, or that all is well.
  */
+import { splitDetail } from '../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
 import type { Tone } from '../text/event-sentences.ts';
@@ -32,7 +33,7 @@ export function statusLineOf(
 ): StatusLine {
   const bug = state.verdicts.find(({ verdict }) => verdict === 'bug');
   if (bug !== undefined)
-    return { text: `The invariant ${bug.rule} is violated: ${bug.detail.split('. ')[0]}.`, tone: 'bad' };
+    return { text: `The invariant ${bug.rule} is violated: ${splitDetail(bug.detail).finding}.`, tone: 'bad' };
   const problem = problemOf(state, sinceUs, atUs);
   // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say
   // `bug` if a fault explains the violation. So look for several holders here. `problem` is shown too, because it is

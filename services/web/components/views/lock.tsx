@@ -1,5 +1,6 @@
 /** The Lock view: the lock's messages, each member's state, the wait-for graph, and the order of critical sections. */
 
+import { splitDetail } from '../../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { tokenPathOf } from '../../analysis/token-path.ts';
 import { withLockStateAt } from '../../analysis/waits.ts';
@@ -19,8 +20,9 @@ import { MessageCounts } from './messages.tsx';
  * The measured and the predicted cost of an entry, from the `mutex.counts` verdict. `undefined` before the first entry.
  */
 function describeLockCost({ verdicts }: Pick<StateView, 'verdicts'>): string | undefined {
-  const [summary] = verdicts.find(({ rule }) => rule === 'mutex.counts')?.detail.split(/;|\. /) ?? [];
-  return summary === undefined ? undefined : `${summary}.`;
+  const verdict = verdicts.find(({ rule }) => rule === 'mutex.counts');
+  // The part after a semicolon counts the entries that were not checked. The Verdicts view shows it.
+  return verdict && `${splitDetail(verdict.detail).finding.replace(/;.*/, '')}.`;
 }
 
 const maxHolders = 12;
