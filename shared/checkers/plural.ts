@@ -1,4 +1,4 @@
-/** Formats counts with the correct singular or plural, for the sentences of verdicts. */
+/** Formats counts and lists for sentences, with the correct singular or plural. */
 
 /**
  * `1 round`, `2 rounds`. For an irregular noun, or a noun with its verb, pass both forms:
@@ -13,3 +13,7 @@ export const formatTimes = (n: number): string => (n === 1 ? 'once' : `${n} time
 /** `1 of 4 readings was`, `3 of 4 readings were`. */
 export const formatPartWithVerb = (part: number, total: number, singular: string, plural?: string): string =>
   `${part} of ${pluralise(total, singular, plural)} ${part === 1 ? 'was' : 'were'}`;
+
+/** `A`, `A and B` or `A, B and C`. */
+export const formatAll = (items: readonly (string | number)[]): string =>
+  items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : items.join();

@@ -3,10 +3,12 @@
  * that are within the limit of each other. Some courses measure the limit from the master's clock instead, so the
  * student is told when that gives another answer.
  */
+
+import { formatAll } from '../checkers/plural.ts';
 import { largestSubset } from '../clocks/agreement.ts';
 import { type Duration, magnitude, mean, microseconds, seconds } from '../time.ts';
 import type { Clock } from './clock-input.ts';
-import { formatAll, formatLength, formatMean } from './format.ts';
+import { formatLength, formatMean } from './format.ts';
 import { InputError, parseLength } from './input.ts';
 
 type Reading = Pick<Clock, 'name' | 'offset'>;

@@ -6,6 +6,8 @@
  * last reply, whereas a question leaves pauses between them. No clock drifts, so the pauses change nothing: each
  * exchange is only shown with the question's times.
  */
+
+import { formatAll } from '../checkers/plural.ts';
 import { constantDelay } from '../faults/delay.ts';
 import type { EventOf } from '../history.ts';
 import { nodeId } from '../protocol.ts';
@@ -15,15 +17,7 @@ import { formatTable } from '../table.ts';
 import { type ClockTime, type Duration, half, minus, none, ppm, seconds, sum } from '../time.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
 import { parseQuestion, type Question } from './exchange-input.ts';
-import {
-  dayUs,
-  formatAll,
-  formatClock,
-  formatLength,
-  formatOperand,
-  formatSigned,
-  formatTwelveHourClock,
-} from './format.ts';
+import { dayUs, formatClock, formatLength, formatOperand, formatSigned, formatTwelveHourClock } from './format.ts';
 import { halfDay, maxRealOffset } from './input.ts';
 import type { Answer, Flag, Input, Task } from './types.ts';
 

@@ -56,10 +56,6 @@ const sinceMidnight = (us: number): number => ((us % dayUs) + dayUs) % dayUs;
 export const formatTwelveHourClock = (us: number, decimals?: number): string =>
   `${formatClock(us, decimals).replace(/^\d+/, (hour) => `${Number(hour) % 12 || 12}`)} ${sinceMidnight(us) < dayUs / 2 ? 'AM' : 'PM'}`;
 
-/** `A`, `A and B` or `A, B and C`. */
-export const formatAll = (items: readonly (string | number)[]): string =>
-  items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : items.join();
-
 /** `4 + 3 + 2 = 9`, or the total alone if there is nothing to add. */
 export function formatSum(terms: readonly number[]): string {
   const total = terms.reduce((a, b) => a + b, 0);

@@ -1,5 +1,5 @@
 /** Mutual exclusion: some processes request the critical section at the same time, and take turns. */
-import { pluralise } from '../checkers/plural.ts';
+import { formatAll, pluralise } from '../checkers/plural.ts';
 import type { EventOf } from '../history.ts';
 import { type BuiltInLock, kindsOf, lockNames, locks } from '../locks/index.ts';
 import { didYouMean, listChoices, matchName } from '../names.ts';
@@ -10,7 +10,7 @@ import type { Run } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
 import { milliseconds, seconds, sum } from '../time.ts';
 import { baseScenario, deliveriesOf, eventsOf, messageEventsOf, processName, processNode } from './cluster.ts';
-import { formatAll, formatLength, formatTotal, messageName } from './format.ts';
+import { formatLength, formatTotal, messageName } from './format.ts';
 import { mismatch } from './input.ts';
 import { describeIds, formatNodes, refuseConsoleId } from './process-input.ts';
 import { parseRequests, type Requests } from './request-input.ts';

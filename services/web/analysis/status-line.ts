@@ -2,13 +2,14 @@
  * The status line: one sentence about the cluster. It reports the most serious condition: a violated invariant, several
  * holders of the lock, a missing leader, an active fault, a long wait for the lock, or that all is well.
  */
+
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import { splitDetail } from '../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { describeFault, isPaused } from '../text/faults.ts';
 import { formatRoughDuration, formatTimeSpan } from '../text/format.ts';
-import { formatNames } from '../text/nodes.ts';
 import { isLeading } from './activity.ts';
 import { convergenceOf } from './spread.ts';
 import { deadlockedNodes } from './waits.ts';
@@ -40,7 +41,7 @@ export function statusLineOf(
   // often the cause.
   const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
   if (holders.length > 1)
-    return { text: `${formatNames(holders)} hold the lock at the same time. ${problem ?? ''}`.trimEnd(), tone: 'bad' };
+    return { text: `${formatAll(holders)} hold the lock at the same time. ${problem ?? ''}`.trimEnd(), tone: 'bad' };
   if (problem !== undefined) return { text: problem, tone: 'warn' };
   const { leader, spreadUs } = state;
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
@@ -60,7 +61,7 @@ function problemOf(state: StateView, sinceUs: (id: number) => number | undefined
   const { nodes, leader, faults } = state;
   const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
   const clause = (names: readonly string[], singular: string, plural: string): readonly string[] =>
-    names.length === 0 ? [] : [`${formatNames(names)} ${names.length === 1 ? singular : plural}`];
+    names.length === 0 ? [] : [`${formatAll(names)} ${names.length === 1 ? singular : plural}`];
   const paused = down.filter((name) => isPaused(state, name));
   const crashed = down.filter((name) => !paused.includes(name));
   const unavailable = [...clause(crashed, 'is down', 'are down'), ...clause(paused, 'is paused', 'are paused')].join(
@@ -68,7 +69,7 @@ function problemOf(state: StateView, sinceUs: (id: number) => number | undefined
   );
   if (leader === null) return unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`;
   const others = [...new Set(nodes.flatMap((n) => (isLeading(n) && n.name !== leader ? [n.name] : [])))];
-  if (others.length > 0) return `${formatNames([leader, ...others])} each believe that they are the leader.`;
+  if (others.length > 0) return `${formatAll([leader, ...others])} each believe that they are the leader.`;
   if (unavailable !== '') return `${unavailable}. ${leader} is the leader.`;
   // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still
   // up.
@@ -79,10 +80,10 @@ function problemOf(state: StateView, sinceUs: (id: number) => number | undefined
     ({ mutex }) => mutex?.state === 'wanted' && mutex.waitingFor.some((name) => down.includes(name)),
   );
   if (blocked !== undefined)
-    return `${blocked.name} cannot get the lock: it is waiting for ${formatNames(blocked.mutex?.waitingFor ?? [])}.`;
+    return `${blocked.name} cannot get the lock: it is waiting for ${formatAll(blocked.mutex?.waitingFor ?? [])}.`;
   const deadlocked = [...deadlockedNodes(nodes, sinceUs, atUs)];
   if (deadlocked.length > 0)
-    return `Deadlock: ${formatNames(deadlocked)} are waiting for each other, so none gets the lock.`;
+    return `Deadlock: ${formatAll(deadlocked)} are waiting for each other, so none gets the lock.`;
   const starving = nodes.find(({ id }) => atUs - (sinceUs(id) ?? atUs) > longWaitUs);
   if (starving !== undefined)
     return `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`;

@@ -5,6 +5,7 @@
  */
 
 import type { AssignmentName } from '../../../shared/assignments/types.ts';
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
 import type { OperatorCommand } from '../control/commands.ts';
@@ -14,7 +15,7 @@ import type { Experiment } from '../simulation/experiment/experiment.ts';
 import type { Store } from '../state/store.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../text/algorithms.ts';
-import { formatNames, nameWithId } from '../text/nodes.ts';
+import { nameWithId } from '../text/nodes.ts';
 import type { LessonNode, Picture } from './pictures.ts';
 
 /** The nodes that a lesson refers to. They are chosen at its start and do not change. */
@@ -199,7 +200,7 @@ export const messagesOf = ({ messages }: Context, algorithm: string | null, purp
 
 export const isDelivered = ({ outcome }: Message): boolean => outcome === 'received';
 
-export const labelsOf = (nodes: readonly LessonNode[]): string => formatNames(nodes.map(({ label }) => label));
+export const labelsOf = (nodes: readonly LessonNode[]): string => formatAll(nodes.map(({ label }) => label));
 
 /** A time in milliseconds as a term of a calculation: `8`, `−0.25`. */
 export const inMs = (us: number): string => `${Math.round(us) / 1_000}`.replace('-', '−');

@@ -1,4 +1,6 @@
 /** The Overview's picture of the clocks: one line for each clock's error. Lengths are in pixels. */
+
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import { textWidth } from '../../../shared/diagram/labels.ts';
 import {
   type ChangeView,
@@ -12,7 +14,6 @@ import { scrambleCommand } from '../control/commands.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { describeRule } from '../text/algorithms.ts';
 import { formatRoughDuration, formatShortDuration, formatShortOffset } from '../text/format.ts';
-import { formatNames } from '../text/nodes.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples, spreadOut } from './clock-curves.ts';
 import { describeChange } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
@@ -22,7 +23,7 @@ function describePast({ cause, nodes, fromUs }: ConvergenceView, peakUs: number,
   const [apart, age] = [`${formatShortDuration(peakUs)} apart`, formatAge(atUs - fromUs)];
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'jump' && nodes.length > 1) return `They were scrambled ${age}, to ${apart}.`;
-  return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatNames(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
+  return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
 }
 
 export function ClockPicture() {

@@ -3,13 +3,13 @@
  * user's program too.
  */
 
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import type { Step } from '../../../shared/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
 import { reasonKindOf } from '../../../shared/model/election-reasons.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../console/protocol/highlights.ts';
 import { findAlgorithm, messageNameOf, purposeOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
-import { formatNames } from '../text/nodes.ts';
 
 type NameOf = (id: number) => string;
 
@@ -148,8 +148,8 @@ export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameO
   const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node));
   const isOne = subjects.length === 1;
   if (kind !== 'send')
-    return `${formatNames(subjects)} ${markPhrases[label]?.[isOne ? 0 : 1] ?? (isOne ? label : label.replace(/^waits/, 'wait'))}.`;
+    return `${formatAll(subjects)} ${markPhrases[label]?.[isOne ? 0 : 1] ?? (isOne ? label : label.replace(/^waits/, 'wait'))}.`;
   const unreached = namesOf(arrows.filter(({ outcome }) => outcome !== 'received').map(({ to }) => to));
-  const sentence = `${formatNames(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${formatNames(namesOf(arrows.map(({ to }) => to)))}.`;
-  return unreached.length === 0 ? sentence : `${sentence} It does not reach ${formatNames(unreached)}.`;
+  const sentence = `${formatAll(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${formatAll(namesOf(arrows.map(({ to }) => to)))}.`;
+  return unreached.length === 0 ? sentence : `${sentence} It does not reach ${formatAll(unreached)}.`;
 }

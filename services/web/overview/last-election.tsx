@@ -1,6 +1,7 @@
 /** The last election as a textbook diagram. It can be played one step at a time, which does not move the playhead. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import { namesWidthOf } from '../../../shared/diagram/draw.ts';
 import { layOutInGroups, stepsFor } from '../../../shared/diagram/in-groups.ts';
 import type { ElectionSteps } from '../../console/protocol/highlights.ts';
@@ -9,7 +10,6 @@ import { useSize } from '../components/widgets/use-size.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { describeRule } from '../text/algorithms.ts';
 import { formatCount, formatShortDuration } from '../text/format.ts';
-import { formatNames } from '../text/nodes.ts';
 import { describeStep, electionDiagramOf, electionUpTo, winnersOf } from './election-diagram.ts';
 import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
@@ -43,7 +43,7 @@ function titleOf(election: ElectionSteps, atUs: number): string {
   const outcome =
     winners.length === 0
       ? `nobody won, after ${messages}`
-      : `${formatNames(winners)} won in ${formatShortDuration(toUs - fromUs)}, with ${messages}`;
+      : `${formatAll(winners)} won in ${formatShortDuration(toUs - fromUs)}, with ${messages}`;
   return `The last election, ${formatAge(atUs - toUs)}: ${outcome}`;
 }
 

@@ -1,8 +1,9 @@
 /** Places the members in the Overview's picture of the leader, and writes its sentences. Lengths are in pixels. */
+
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import type { ChangeView } from '../../console/protocol/highlights.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { isLeading } from '../analysis/activity.ts';
-import { formatNames } from '../text/nodes.ts';
 
 export interface Place {
   readonly node: NodeView;
@@ -76,7 +77,7 @@ export function layOutMembers(sides: readonly (readonly NodeView[])[], width: nu
 }
 
 export function describeLeaders(leaders: readonly NodeView[]): string {
-  const names = formatNames(leaders.map(({ name }) => name));
+  const names = formatAll(leaders.map(({ name }) => name));
   if (leaders.length === 0) return 'There is no leader';
   return leaders.length === 1
     ? `${names} is the leader`
@@ -90,6 +91,6 @@ export function describeChange({ kind, nodes }: ChangeView, nameOf: (id: number)
   if (kind === 'partitioned') return 'The network was split';
   if (kind === 'healed') return 'The network was healed';
   if (kind === 'started' && nodes.length > 1) return 'The cluster started';
-  const subject = nodes.length > maxNames ? `${nodes.length} nodes` : formatNames(nodes.map(nameOf));
+  const subject = nodes.length > maxNames ? `${nodes.length} nodes` : formatAll(nodes.map(nameOf));
   return `${subject} ${kind === 'silent' ? 'stopped answering' : kind}`;
 }

@@ -1,6 +1,7 @@
 /** The Overview's one line about the lock, and its one line about the verdicts. */
+
+import { formatAll } from '../../../shared/checkers/plural.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { formatNames } from '../text/nodes.ts';
 
 export interface SummaryLine {
   readonly text: string;
@@ -13,8 +14,7 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
     nodes.filter((node) => node.mutex?.state === state).map(({ name }) => name);
   const [holders, waiting] = [namesIn('held'), namesIn('wanted').length];
   const queue = waiting === 0 ? '' : `, and ${waiting === 1 ? '1 node waits' : `${waiting} nodes wait`} for it`;
-  if (holders.length > 1)
-    return { text: `${formatNames(holders)} hold the lock at the same time${queue}.`, tone: 'bad' };
+  if (holders.length > 1) return { text: `${formatAll(holders)} hold the lock at the same time${queue}.`, tone: 'bad' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }
 

@@ -6,7 +6,3 @@
  */
 export const nameWithId = ({ name, id }: { readonly name: string; readonly id: number }): string =>
   name === `p${id}` ? name : `${name}\u00a0(id\u00a0${id})`;
-
-/** `kmc, mit and sols`. */
-export const formatNames = (names: readonly string[]): string =>
-  names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
