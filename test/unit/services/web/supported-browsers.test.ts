@@ -1,4 +1,4 @@
-/** The script that tells the user of an old browser. test/browser/other-systems.test.ts runs it in the built pages. */
+/** The script that warns in an old browser. test/browser/other-systems.long.test.ts runs it in the built pages. */
 import { runInNewContext } from 'node:vm';
 import { expect, it, vi } from 'vitest';
 import { checkScript } from '../../../../services/web/supported-browsers.ts';

@@ -27,7 +27,7 @@ it.each([
   ['the console', 'cannot parse', () => lab.url],
   ['the console', 'can parse', () => lab.url],
 ])('%s shows only a message in an old browser that %s its scripts', async (_, ability, urlOf) => {
-  const page = await newPage('delete Element.prototype.checkVisibility');
+  const page = await newPage('delete HTMLElement.prototype.showPopover');
   if (ability === 'cannot parse')
     await page.route(/\/assets\/(?!browser-check).*\.js$/, (route) =>
       route.fulfill({ contentType: 'text/javascript', body: 'new syntax )' }),
@@ -43,6 +43,6 @@ it('names the keys of a Mac', async () => {
   await page.goto(`${lab.url}&view=code&assignment=bully`);
   await page.getByText('Cmd+Enter checks it').waitFor();
   await page.getByRole('button', { name: 'Help', exact: true }).click();
-  await page.locator('kbd', { hasText: 'fn+↓' }).waitFor();
+  await page.getByRole('dialog').getByText('fn+↓').waitFor();
   expect(await page.locator('body').innerHTML()).not.toContain('Ctrl');
 });
