@@ -77,6 +77,12 @@ describe.each([
     expect(style).toEqual(['underline', 'dotted']);
   });
 
+  it('draws the space-time diagram of a live cluster in the Lock view', async () => {
+    await page.goto(`${lab.url}&view=lock`);
+    await page.textOf('.sheet canvas');
+    await expect.poll(() => blankColumnsOfDiagram(page)).toBeLessThan(150);
+  });
+
   it('keeps the space-time diagram visible as it scrolls, and after Lamport time', async () => {
     await page.goto(`${site.url}#view=cluster&at=25000000`);
     await page.textOf('.sheet canvas');
