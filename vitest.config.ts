@@ -2,8 +2,8 @@
  * The test suites. `npm test` runs three, and needs only npm: unit (one function or formula), golden (transcripts, byte
  * for byte) and sim (whole clusters in the simulator). slow has the files of unit and sim that take seconds.
  * integration runs real processes and sockets on loopback, swarm runs random clusters for a given time, and endurance
- * runs real processes for a long time. browser needs Chromium, engines needs Firefox and WebKit, e2e a Docker engine
- * and kubernetes a cluster; `test/run.ts` checks for them first.
+ * runs real processes for a long time. browser needs Chromium, engines needs Firefox and WebKit, e2e a Docker engine,
+ * kubernetes a cluster, and windows needs Windows or Wine; `test/run.ts` checks for them first.
  *
  * A test that lacks CPU time gives unreliable results. So the pure suites share at most two workers, and suites that
  * start their own processes run afterwards, one file at a time.
@@ -54,6 +54,7 @@ const suites: readonly Suite[] = [
   { name: 'engines', workers: 1, group: 4, limit: 240 },
   { name: 'e2e', workers: 1, group: 5, limit: 300 },
   { name: 'kubernetes', workers: 1, group: 6, limit: 900 },
+  { name: 'windows', workers: 1, group: 7, limit: 900 },
 ];
 
 export default defineConfig({

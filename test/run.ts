@@ -5,6 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 import { isExecutable, missingPrograms } from './engines/programs.ts';
+import { findWindowsRunner } from './windows/runner.ts';
 
 interface Suite {
   /** One sentence for each missing tool. Empty if the suite can run. */
@@ -47,6 +48,15 @@ const suites: Readonly<Record<string, Suite>> = {
     part: ['endurance', 'test/endurance/installed.test.ts'],
   },
   kubernetes: { missing: missingForKubernetes, prepare: [] },
+  windows: {
+    missing: () =>
+      findWindowsRunner() === undefined
+        ? [
+            'Windows, or in WINDOWS_RUNNER the path of a script that runs its arguments under Wine, with Node, npm and Python.',
+          ]
+        : [],
+    prepare: [],
+  },
 };
 
 /** The path of Chromium: the value of CHROMIUM if that is set, and otherwise the first match on the path. */

@@ -749,6 +749,7 @@ export const architecture: Architecture = {
   'test/sim/web/': { description: 'The lessons of the web UI.' },
   'test/swarm/': { description: 'Random simulated clusters.' },
   'test/types/': { description: 'Code that must not compile.' },
+  'test/windows/': { description: 'A fresh clone on Windows or under Wine.' },
   'test/unit/': { description: 'Unit tests. Its folders mirror those of the source, and need no row here.' },
   'test/unit/docs/': { description: 'The reference tables are current, and links and paths exist.' },
   'test/unit/paper/': { description: 'Numbers from the papers and textbooks.' },

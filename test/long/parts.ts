@@ -100,6 +100,11 @@ export const parts: readonly Part[] = [
     commands: [['test:kubernetes']],
   },
   {
+    name: 'windows',
+    description: 'a fresh clone on Windows or under Wine: the cluster, own programs, the printed commands and npm test',
+    commands: [['test:windows']],
+  },
+  {
     name: 'hours',
     description: '300 simulated cluster-hours with random faults, on all cores',
     background: true,

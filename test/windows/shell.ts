@@ -1,0 +1,79 @@
+/** Runs lines in cmd.exe, on Windows or under Wine, in a temporary folder whose path has a space. */
+import { spawn } from 'node:child_process';
+import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { findWindowsRunner } from './runner.ts';
+
+export const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'lockstep on windows-')));
+
+/**
+ * The variables of the npm and the vitest that run these tests are left out. NODE asks the runner for the oldest Node
+ * that Lockstep supports.
+ */
+const env = {
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITEST|INIT_CWD$)/.test(name))),
+  NODE: '20',
+  NO_COLOR: '1',
+};
+
+export interface Result {
+  readonly code: number | null;
+  /** Standard output and standard error, with line feeds. */
+  readonly out: string;
+}
+
+let lineCount = 0;
+
+/** The line goes into a batch file, so that only cmd.exe parses it. `folder` is relative to `root`. */
+export function start(folder: string, line: string): { out(): string; readonly result: Promise<Result> } {
+  const batch = `line-${++lineCount}.cmd`;
+  writeFileSync(join(root, batch), `@echo off\r\ncd /d "%~dp0${folder}"\r\n${line.replaceAll('%', '%%')}\r\n`);
+  const [program, ...args] = [...findWindowsRunner(), 'cmd', '/c', batch];
+  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] });
+  let text = '';
+  for (const pipe of [child.stdout, child.stderr]) pipe.setEncoding('utf8').on('data', (more) => (text += more));
+  const out = () => text.replaceAll('\r\n', '\n');
+  return {
+    out,
+    result: new Promise((resolve, reject) =>
+      child.once('error', reject).once('close', (code) => resolve({ code, out: out() })),
+    ),
+  };
+}
+
+export const run = (folder: string, line: string): Promise<Result> => start(folder, line).result;
+
+/** Like `start`, but in a console of its own, so that `pressControlC` reaches no other process. */
+export function startInConsole(folder: string, line: string): ReturnType<typeof start> {
+  const script = `console-${lineCount}.py`;
+  writeFileSync(
+    join(root, folder, script),
+    [
+      'import os, subprocess, sys',
+      `child = subprocess.Popen(${JSON.stringify(line)}, shell=True, creationflags=subprocess.CREATE_NO_WINDOW,`,
+      '    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)',
+      'for line in child.stdout: os.write(1, line)',
+      'sys.exit(child.wait())',
+    ].join('\n'),
+  );
+  return start(folder, `python ${script}`);
+}
+
+/** Sends Ctrl-C to all processes in the console of the process `pid`, as the keyboard does. */
+export function pressControlC(pid: number): Promise<Result> {
+  const steps = [
+    'FreeConsole()',
+    `AttachConsole(${pid})`,
+    'SetConsoleCtrlHandler(None, 1)',
+    'GenerateConsoleCtrlEvent(0, 0)',
+  ];
+  const calls = steps.map((step) => `ctypes.windll.kernel32.${step}`).join(', ');
+  return run('.', `python -c "import ctypes, sys; sys.exit(not all([${calls}][1:]))"`);
+}
+
+/** Those of the Windows process ids whose processes are running. */
+export async function listRunning(pids: readonly number[]): Promise<readonly number[]> {
+  const isRunning = '(pid) => { try { return process.kill(pid, 0); } catch { return false; } }';
+  return JSON.parse((await run('.', `node -p "JSON.stringify(${JSON.stringify(pids)}.filter(${isRunning}))"`)).out);
+}
