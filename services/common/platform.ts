@@ -61,11 +61,11 @@ export function spawnProgram(
   return crossSpawn(local ?? file, args, options);
 }
 
-/** Kills a running process and its descendants on a system without process groups. */
-export function killWithoutSignals(pid: number): void {
-  const taskkill = resolve(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe');
-  spawnSync(taskkill, ['/pid', `${pid}`, '/t', '/f'], { stdio: 'ignore', windowsHide: true });
-}
+/** The command that kills running processes and their descendants on Windows, which has no process groups. */
+export const formatKillCommand = (pids: readonly number[]): readonly [program: string, args: string[]] => [
+  resolve(process.env.SystemRoot ?? 'C:\\Windows', 'System32', 'taskkill.exe'),
+  [...pids.flatMap((pid) => ['/pid', `${pid}`]), '/t', '/f'],
+];
 
 /** Whether the shell has exited because it could not run its command. */
 export const isCommandError = (code: number | null, output: string): boolean =>

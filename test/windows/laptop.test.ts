@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { filesUnder } from '../architecture/sources.ts';
-import { listRunning, pressControlC, root, run, startInConsole } from './shell.ts';
+import { keepWineRunning, listRunning, pressControlC, root, run, startInConsole } from './shell.ts';
 
 const project = join(import.meta.dirname, '..', '..');
 const [clone, work] = ['my clone', 'my work'];
@@ -24,11 +24,16 @@ const commandAfter = (heading: string, text: string): string => new RegExp(`${he
 const succeeded = (text: string) => ({ code: 0, out: expect.stringContaining(text) });
 const failed = (code: number, text: string) => ({ code, out: expect.stringContaining(text) });
 
-beforeAll(() => {
+let releaseWine: () => Promise<unknown>;
+beforeAll(async () => {
   for (const path of filesUnder(project)) cpSync(join(project, path), join(root, clone, path));
   mkdirSync(join(root, work));
+  releaseWine = await keepWineRunning();
 });
-afterAll(() => rmSync(root, { recursive: true, maxRetries: 20 }));
+afterAll(async () => {
+  await releaseWine();
+  rmSync(root, { recursive: true, maxRetries: 20 });
+});
 
 describe('a cluster', () => {
   let up: ReturnType<typeof startInConsole>;
@@ -49,7 +54,7 @@ describe('a cluster', () => {
     let hasEnded = false;
     void up.result.then(() => (hasEnded = true));
     await expect.poll(() => hasEnded || /^\{.*\n/m.test(up.out()), { timeout: 600_000 }).toBe(true);
-    expect(up.out()).toMatch(/they are not installed yet[\s\S]*\n\{"ok":true/);
+    expect(up.out(), up.out()).toMatch(/they are not installed yet[\s\S]*\n\{"ok":true/);
     expect(up.out()).not.toContain('EBADENGINE');
     cluster = JSON.parse(/^\{.*/m.exec(up.out())[0]);
     await expect.poll(async () => (await status()).leaders, polling).toEqual(['tapmi']);
@@ -65,7 +70,7 @@ describe('a cluster', () => {
   it('stops a node gracefully', async () => {
     expect(await lockstep('stop kmc')).toMatchObject({ code: 0 });
     await expect.poll(() => isUp('kmc'), polling).toBe(false);
-    expect((await run(work, `type "${cluster.folder}\\kmc.log"`)).out).toMatch(/"left"/);
+    expect((await run(work, `type "${cluster.folder}\\kmc.log"`)).out).toContain('"node.stopped"');
   });
 
   it('ends all its processes and removes its files after Ctrl-C', async () => {
@@ -105,7 +110,7 @@ describe.each([
   it('the command in the task passes with a solution', async () => {
     write(`${folder}/${file}`, readProgram(solution).replace(/from '.*lockstep.mjs'/, "from './lockstep.mjs'"));
     if (language === 'python') write(`${folder}/lockstep.py`, readProgram('prototype/lockstep.py'));
-    const command = commandAfter('```sh', read(`${folder}/TASK.md`)).replace(' -- ', ' --seeds 1 -- ');
+    const command = commandAfter('```sh', read(`${folder}/TASK.md`)).replace(' -- ', ' --stage start --seeds 1 -- ');
     expect(await run(`${work}\\${folder}`, command)).toEqual(succeeded('ok    start'));
   });
 });
@@ -113,7 +118,9 @@ describe.each([
 it('grades a class', async () => {
   for (const name of ['bully.py', 'lockstep.py']) write(`my class/amal/${name}`, read(`my python/${name}`));
   write('my class/bea/bully.py', 'syntax error');
-  const graded = await lockstep('grade bully "my class" --seeds 1 --seed 1 --csv scores.csv -- python3 bully.py');
+  // One stage is enough, and Wine starts a process slowly.
+  write('lab.yaml', 'lockstep-assignment: 1\nname: lab\nworkload: election\nstages: [built-in: bully/start]');
+  const graded = await lockstep('grade .\\lab.yaml "my class" --seeds 1 --seed 1 --csv scores.csv -- python3 bully.py');
   expect(graded).toMatchObject({ code: 0 });
   expect(read('scores.csv')).toMatch(/^amal,(\d+),\1,.*\r?\nbea,0,/m);
 });

@@ -1,8 +1,9 @@
 /** Runs lines in cmd.exe, on Windows or under Wine, in a temporary folder whose path has a space. */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { vi } from 'vitest';
 import { findWindowsRunner } from './runner.ts';
 
 export const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'lockstep on windows-')));
@@ -12,7 +13,7 @@ export const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'lockstep on 
  * that Lockstep supports.
  */
 const env = {
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITEST|INIT_CWD$)/.test(name))),
+  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITEST|(?:INIT_CWD|MODE|NODE_ENV|TEST)$)/.test(name))),
   NODE: '20',
   NO_COLOR: '1',
 };
@@ -43,6 +44,18 @@ export function start(folder: string, line: string): { out(): string; readonly r
 }
 
 export const run = (folder: string, line: string): Promise<Result> => start(folder, line).result;
+
+/** Wine shuts down when its last program ends, and needs seconds to start again. Returns a function that lets it end. */
+export async function keepWineRunning(): Promise<() => Promise<Result>> {
+  writeFileSync(join(root, 'running'), '');
+  const script = "console.log('ready'); setInterval(() => fs.existsSync('running') || process.exit(), 500)";
+  const { out, result } = start('.', `node -e "${script}"`);
+  await vi.waitUntil(() => out().includes('ready'), { timeout: 800_000 });
+  return () => {
+    rmSync(join(root, 'running'));
+    return result;
+  };
+}
 
 /** Like `start`, but in a console of its own, so that `pressControlC` reaches no other process. */
 export function startInConsole(folder: string, line: string): ReturnType<typeof start> {

@@ -7,10 +7,10 @@ import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promis
 import { explainDeepNesting } from '../../../shared/program/answer.ts';
 import type { Reply } from '../../../shared/program/process.ts';
 import { programLimits } from '../../../shared/program/protocol.ts';
-import { ownGroup, spawnProgram } from '../platform.ts';
+import { hasSignals, ownGroup, spawnProgram } from '../platform.ts';
 import type { SpawnPlan } from './command.ts';
 import { ProgramOutput } from './output.ts';
-import { type Guard, killTree, sendSignal } from './process-group.ts';
+import { type Guard, killTree, killTreeSoon, sendSignal } from './process-group.ts';
 import { explainEarlyExit, explainSpawnError } from './start-failure.ts';
 
 /** The fields of a `ProgramError`. The error object itself cannot be sent to another thread. */
@@ -100,10 +100,18 @@ export class Child {
   end(): void {
     const child = this.#process;
     this.#failure ??= { reason: 'the program has been ended', output: '' };
-    if (this.#isRunning && child?.pid !== undefined) killTree(child.pid);
+    if (this.#isRunning && child?.pid !== undefined) {
+      if (hasSignals) killTree(child.pid);
+      else killTreeSoon(child);
+    }
     this.#isRunning = false;
     this.#copy?.end();
-    for (const pipe of [child?.stdin, child?.stdout, child?.stderr]) pipe?.destroy();
+    for (const pipe of [child?.stdout, child?.stderr]) pipe?.pause();
+    const closePipes = (): void => {
+      for (const pipe of [child?.stdin, child?.stdout, child?.stderr]) pipe?.destroy();
+    };
+    if (hasSignals) closePipes();
+    else void this.#exit.promise.then(closePipes);
   }
 
   #watch(child: ChildProcess, guard: Guard): void {

@@ -1,9 +1,9 @@
 /** Ends a program together with the processes that it started. Each program leads a process group of its own. */
 
-import { spawn } from 'node:child_process';
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { hasSignals, killWithoutSignals, ownGroup } from '../platform.ts';
+import { formatKillCommand, hasSignals, ownGroup } from '../platform.ts';
 
 /** A negative `pid` names a process group. It does nothing on a system without signals. */
 export function sendSignal(pid: number, signal: NodeJS.Signals): void {
@@ -26,10 +26,35 @@ export function listDescendants(pid: number): readonly number[] {
   }
 }
 
+const killOptions = { stdio: 'ignore', windowsHide: true } as const;
+
 /** Kills the process group of a running process. Also kills the descendants of the process that have left the group. */
 export function killTree(pid: number): void {
-  if (!hasSignals) killWithoutSignals(pid);
+  if (!hasSignals) spawnSync(...formatKillCommand([pid]), killOptions);
   else for (const target of [-pid, ...listDescendants(pid)]) sendSignal(target, 'SIGKILL');
+}
+
+const killAfterMs = 200;
+const waitingForKill: ChildProcess[] = [];
+
+/**
+ * Like `killTree`, for a system without signals. There, killing takes a program of its own, and `lockstep check` ends
+ * hundreds of processes. So they are collected and killed together. The input of `child` must stay open until it exits:
+ * if it ended by itself, its descendants could not be found.
+ */
+export function killTreeSoon(child: ChildProcess): void {
+  if (waitingForKill.push(child) > 1) return;
+  setTimeout(() => {
+    // The id of a process that has ended may already belong to another.
+    const running = waitingForKill.splice(0).filter(({ exitCode, signalCode }) => (exitCode ?? signalCode) === null);
+    if (running.length === 0) return;
+    const killRest = (): void => {
+      for (const each of running) each.kill('SIGKILL');
+    };
+    spawn(...formatKillCommand(running.flatMap(({ pid }) => pid ?? [])), killOptions)
+      .once('error', killRest)
+      .once('exit', killRest);
+  }, killAfterMs);
 }
 
 /**
