@@ -52,13 +52,15 @@ export function spawnProgram(
   options: SpawnOptions & { readonly cwd: string },
 ): ChildProcess {
   if (!isWindows || options.shell || !/^(?:|\.cmd|\.bat)$/i.test(extname(file))) return spawn(file, args, options);
-  const require = createRequire(import.meta.url);
-  const crossSpawn: typeof spawn = require('cross-spawn');
   // In a worker thread, cross-spawn does not search `cwd`.
   const local = (extname(file) === '' ? ['.exe', '.bat', '.cmd'] : [''])
     .map((extension) => resolve(options.cwd, file + extension))
     .find((path) => existsSync(path));
-  return crossSpawn(local ?? file, args, options);
+  if (local?.endsWith('.exe')) return spawn(local, args, options);
+  if (local !== undefined) return spawn([local, ...args].map(quoteForShell).join(' '), { ...options, shell: true });
+  const require = createRequire(import.meta.url);
+  const crossSpawn: typeof spawn = require('cross-spawn');
+  return crossSpawn(file, args, options);
 }
 
 /** The command that kills running processes and their descendants on Windows, which has no process groups. */

@@ -140,7 +140,7 @@ describe('a program', () => {
     });
   });
 
-  it.each(['no-such-command', '"no-such-command & exit"'])('that is missing is reported: %s', async (command) => {
+  it.each(['no-such-command', '"no-such-command a=1"'])('that is missing is reported: %s', async (command) => {
     expect(await check(command)).toEqual(failed(2, 'no-such-command'));
   });
 
