@@ -13,7 +13,9 @@ export const root = realpathSync.native(mkdtempSync(join(tmpdir(), 'lockstep on 
  * that Lockstep supports.
  */
 const env = {
-  ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITEST|(?:INIT_CWD|MODE|NODE_ENV|TEST)$)/.test(name))),
+  ...Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => !/^(?:npm_|VITEST|(?:INIT_CWD|MODE|NODE_ENV|TEST)$)/.test(name)),
+  ),
   NODE: '20',
   NO_COLOR: '1',
 };

@@ -45,6 +45,9 @@ export function explainEarlyExit(plan: SpawnPlan, code: number | null, output: s
   if (missing !== undefined) return `${prefix}there is no file ${missing}`;
   const isShellError =
     isCommandError(code, output) || (plan.shell && code === 2 && /sh: .*(?:syntax error|unexpected EOF)/i.test(output));
+  // On Windows, cmd.exe searches for a command that is not an .exe file.
+  if (isShellError && !plan.shell && output.includes(`'${plan.file}`))
+    return `${prefix}there is no command ${plan.file}`;
   // The message of cmd.exe has two lines.
   const message = output
     .replace(/(?<=external command,)\n/, ' ')
