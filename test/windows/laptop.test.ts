@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { filesUnder } from '../architecture/sources.ts';
-import { keepWineRunning, listRunning, pressControlC, root, run, startInConsole } from './shell.ts';
+import { keepWineRunning, listRunning, root, run, startInConsole } from './shell.ts';
 
 const project = join(import.meta.dirname, '..', '..');
 const [clone, work] = ['my clone', 'my work'];
@@ -74,9 +74,9 @@ describe('a cluster', () => {
   });
 
   it('ends all its processes and removes its files after Ctrl-C', async () => {
-    expect(await pressControlC(launcherPid())).toMatchObject({ code: 0 });
+    up.pressControlC();
+    await expect.poll(up.out, polling).toContain('stopping the cluster');
     const { out } = await up.result;
-    expect(out).toContain('stopping the cluster');
     expect(out).not.toMatch(/^ +at |could not be built/m);
     expect(await listRunning([launcherPid(), ...cluster.nodes.map(({ pid }) => pid)])).toEqual([]);
     expect((await run(work, `if exist "${cluster.folder}" echo it exists`)).out).toBe('');

@@ -1,6 +1,6 @@
 /** Runs lines in cmd.exe, on Windows or under Wine, in a temporary folder whose path has a space. */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
@@ -60,31 +60,13 @@ export async function keepWineRunning(): Promise<() => Promise<Result>> {
 }
 
 /** Like `start`, but in a console of its own, so that `pressControlC` reaches no other process. */
-export function startInConsole(folder: string, line: string): ReturnType<typeof start> {
-  const script = `console-${lineCount}.py`;
-  writeFileSync(
-    join(root, folder, script),
-    [
-      'import os, subprocess, sys',
-      `child = subprocess.Popen(${JSON.stringify(line)}, shell=True, creationflags=subprocess.CREATE_NO_WINDOW,`,
-      '    stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)',
-      'for line in child.stdout: os.write(1, line)',
-      'sys.exit(child.wait())',
-    ].join('\n'),
-  );
-  return start(folder, `python ${script}`);
-}
-
-/** Sends Ctrl-C to all processes in the console of the process `pid`, as the keyboard does. */
-export function pressControlC(pid: number): Promise<Result> {
-  const steps = [
-    'FreeConsole()',
-    `AttachConsole(${pid})`,
-    'SetConsoleCtrlHandler(None, 1)',
-    'GenerateConsoleCtrlEvent(0, 0)',
-  ];
-  const calls = steps.map((step) => `ctypes.windll.kernel32.${step}`).join(', ');
-  return run('.', `python -c "import ctypes, sys; sys.exit(not all([${calls}][1:]))"`);
+export function startInConsole(folder: string, line: string): ReturnType<typeof start> & { pressControlC(): void } {
+  copyFileSync(join(import.meta.dirname, 'console.py'), join(root, folder, 'console.py'));
+  writeFileSync(join(root, folder, 'console-line.txt'), line);
+  return {
+    ...start(folder, 'python console.py'),
+    pressControlC: () => writeFileSync(join(root, folder, 'console-control-c'), ''),
+  };
 }
 
 /** Those of the Windows process ids whose processes are running. */
