@@ -141,6 +141,14 @@ function explainTimestamps(
   ];
 }
 
+/** The ring's token travels before the requests too, so the order of entry depends on where it is by then. */
+function locateToken([turn]: readonly Turn[], [pass]: readonly { node: NodeId; trueUs: number }[]): readonly string[] {
+  if (turn === undefined) return [];
+  return pass === undefined || turn.entered.trueUs < pass.trueUs
+    ? [`When the processes request, process ${turn.entered.node} has the token.`]
+    : [`The token is always travelling. After the requests, it first reaches process ${pass.node}.`];
+}
+
 function answerOf(algorithm: BuiltInLock, { ids, requesters, timestamps }: Requests, run: Run): Answer | undefined {
   const turns = turnsIn(run);
   if (turns.length < requesters.length) return undefined;
@@ -164,6 +172,12 @@ function answerOf(algorithm: BuiltInLock, { ids, requesters, timestamps }: Reque
     working: [
       `Order of entry: ${order.join(', ')}${hasTimestamps && turns.length > 1 ? `, by (Lamport time, id) of the requests: ${stamps}` : ''}`,
       ...(timestamps === undefined ? [] : explainTimestamps(turns, timestamps, run)),
+      ...(algorithm === 'token-ring'
+        ? locateToken(
+            turns,
+            kindsOf(algorithm).flatMap((kind) => deliveriesOf(events, kind)),
+          )
+        : []),
       `${locks[algorithm].title} with n = ${ids.length} processes: an entry costs ${cost}.`,
       ...formatTable(counts.map(([kind, count]) => [messageName(kind), `${count}`])),
       `Delivered: ${formatTotal(counts.map(([, count]) => count))} for ${pluralise(turns.length, 'entry', 'entries')}`,
