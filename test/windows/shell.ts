@@ -48,14 +48,15 @@ export function start(folder: string, line: string): { out(): string; readonly r
 export const run = (folder: string, line: string): Promise<Result> => start(folder, line).result;
 
 /** Wine shuts down when its last program ends, and needs seconds to start again. Returns a function that lets it end. */
-export async function keepWineRunning(): Promise<() => Promise<Result>> {
+export async function keepWineRunning(): Promise<() => Promise<unknown>> {
   writeFileSync(join(root, 'running'), '');
   const script = "console.log('ready'); setInterval(() => fs.existsSync('running') || process.exit(), 500)";
-  const { out, result } = start('.', `node -e "${script}"`);
+  const { out } = start('.', `node -e "${script}" & echo ended`);
   await vi.waitUntil(() => out().includes('ready'), { timeout: 800_000 });
   return () => {
     rmSync(join(root, 'running'));
-    return result;
+    // The services of Wine keep the pipes of its first program open.
+    return vi.waitUntil(() => out().includes('ended'), { timeout: 60_000 });
   };
 }
 
