@@ -101,7 +101,8 @@ it('announces the download of Node once, and asks npm again only if the record o
   const run = () => {
     const { stdout, stderr } = spawnSync(process.execPath, commandOn('20.20.2'), {
       encoding: 'utf8',
-      env: { ...process.env, npm_execpath: npm },
+      // Windows ignores the case of a variable's name, so a copy of process.env could override this value.
+      env: { npm_execpath: npm },
     });
     return stderr + stdout;
   };
