@@ -41,6 +41,12 @@ describe('the lockfile', () => {
     expect(wanted.filter(({ path, name }) => resolvePackage(path, name) === undefined)).toEqual([]);
   });
 
+  // The package `node` fetches a package for each system, and many versions lack the one for a kind of Mac.
+  it('pins a Node that exists for Windows, Linux and both kinds of Mac, and the image has the same', () => {
+    expect(versionsOf('node')).toEqual(['24.18.1']);
+    expect(readFileSync('Dockerfile', 'utf8')).toContain('node:24.18.1-');
+  });
+
   it('has no download URLs', () => {
     expect(Object.entries(packages).filter(([, { resolved }]) => resolved !== undefined)).toEqual([]);
   });
