@@ -256,11 +256,11 @@ describe('the repository', () => {
     expect([...load(root, texts)].filter(([, text]) => workplace.test(text)).map(([path]) => path)).toEqual([]);
   });
 
-  it('pins every dependency to one version, except Node itself', () => {
+  it('pins every dependency to one version', () => {
     const { dependencies, devDependencies } = JSON.parse(load(root, ['package.json']).get('package.json') ?? '{}');
     const loose = Object.entries<string>({ ...dependencies, ...devDependencies }).filter(
       ([, version]) => !/^(?:npm:[@\w/.-]+@)?\d+\.\d+\.\d+$/.test(version),
     );
-    expect(loose).toEqual([['node', '24.x']]);
+    expect(loose).toEqual([]);
   });
 });
