@@ -200,7 +200,8 @@ describe('an exercise of 0.2.0', () => {
     // The paragraphs are the lab sheet's lines, the table and the average. A remark follows them.
     for (const paragraph of textOf('6ff4177/exercise/berkeley.txt').split('\n\n').slice(0, 3))
       expect(out).toContain(paragraph);
-    expect(readFileSync(report, 'utf8')).toContain(line);
+    // The new report quotes the list, which PowerShell would split.
+    expect(readFileSync(report, 'utf8').replaceAll('&#34;', '"')).toContain(line.replace(/\S+$/, '"$&"'));
   });
 });
 
