@@ -52,7 +52,9 @@ export async function runOnCluster(
       json === true ? JSON.stringify({ ok: true, ...fields, world, cluster: cluster.name }) : `${text} ${clusterLabel}`,
     );
   } catch (error) {
-    throw error instanceof Failure ? new Failure(`${error.message} ${clusterLabel}`, error.exitCode) : error;
+    // The console's `run:` is followed by a command to copy, so nothing may come after it.
+    if (!(error instanceof Failure) || error.message.startsWith('run: ')) throw error;
+    throw new Failure(`${error.message} ${clusterLabel}`, error.exitCode);
   }
 }
 
