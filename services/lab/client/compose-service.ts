@@ -11,6 +11,7 @@ import { type ConsoleEndpoint, sendCommand } from './console-client.ts';
 interface ServiceCluster {
   readonly runtime: 'docker';
   readonly name: string;
+  readonly isOnlyCluster: true;
   readonly console: ConsoleEndpoint;
   nameOf(nameOrId: string): string;
   readonly control: RunProcessCommand;
@@ -30,6 +31,7 @@ export function clusterOfService(env: NodeJS.ProcessEnv): ServiceCluster | undef
   return {
     runtime: 'docker',
     name: 'this Compose project',
+    isOnlyCluster: true,
     console: endpoint,
     nameOf(nameOrId) {
       const found = nodes.find(({ id, name }) => name === nameOrId.toLowerCase() || `${id}` === nameOrId);

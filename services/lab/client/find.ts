@@ -24,6 +24,8 @@ export interface RunningCluster {
   readonly runtime: 'processes' | 'docker' | 'kubernetes';
   /** The name shown to the user: the console's URL, the Compose project, or the Kubernetes context and namespace. */
   readonly name: string;
+  /** The command can reach no other cluster, so an error need not name this one. It may end in a command to copy. */
+  readonly isOnlyCluster?: boolean;
   readonly console: ConsoleEndpoint;
   /** Resolves an id or a name, in any letter case (the lab sheet writes KMC), to a node's name. */
   nameOf(nameOrId: string): string;

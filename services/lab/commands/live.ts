@@ -52,8 +52,7 @@ export async function runOnCluster(
       json === true ? JSON.stringify({ ok: true, ...fields, world, cluster: cluster.name }) : `${text} ${clusterLabel}`,
     );
   } catch (error) {
-    // The console's `run:` is followed by a command to copy, so nothing may come after it.
-    if (!(error instanceof Failure) || error.message.startsWith('run: ')) throw error;
+    if (!(error instanceof Failure) || cluster.isOnlyCluster === true) throw error;
     throw new Failure(`${error.message} ${clusterLabel}`, error.exitCode);
   }
 }
