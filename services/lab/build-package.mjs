@@ -29,7 +29,7 @@ const isDependency = realpathSync(process.env.npm_config_local_prefix ?? root) !
 /** npm runs this script on the Node that it has just installed, so only its user agent tells the user's version. */
 const [, usersNode = '24'] = / node\/v(\d+)/.exec(process.env.npm_config_user_agent ?? '') ?? [];
 if (
-  process.env.npm_lifecycle_event === 'prepare' &&
+  ['ci', 'install'].includes(process.env.npm_command ?? '') &&
   Number(usersNode) < 24 &&
   process.env.npm_config_loglevel !== 'error'
 )
