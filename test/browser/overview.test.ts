@@ -70,3 +70,14 @@ it.each(['bully', 'ring'])(
     await expectOneScreen(page);
   },
 );
+
+it('needs no scroll bar while a member at the edge moves up to lead', async () => {
+  const { page } = await visit({ members: 10, timeline: [{ at: 5e6, verb: 'kill', node: 'p10' }] });
+  await heading(page, 'p9 is the leader');
+  await page.evaluate(
+    `new MutationObserver(() => (globalThis.widest_ = Math.max(globalThis.widest_ ?? 0, document.documentElement.scrollWidth))).observe(document.body, { childList: true, subtree: true })`,
+  );
+  await press(page, 'Restart p10');
+  await heading(page, 'p10 is the leader');
+  expect(await page.evaluate('widest_')).toBe(page.viewportSize().width);
+});

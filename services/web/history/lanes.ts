@@ -66,6 +66,11 @@ export class Lanes {
     this.#firstLiveSeq = seq;
   }
 
+  /** Whether the backlog is still arriving. Until it has arrived, the newest bars describe the past. */
+  get isCatchingUp(): boolean {
+    return this.#lastSeq < this.#firstLiveSeq;
+  }
+
   bars(node: number, kind: BarKind): readonly Bar[] {
     return this.#bars.get(node)?.get(kind) ?? [];
   }
@@ -89,7 +94,7 @@ export class Lanes {
   /** While the backlog is still arriving, an open bar is known to last only until the newest event. */
   #clipToKnown(bar: Bar): Bar {
     const isOpen = bar.toUs === Number.POSITIVE_INFINITY && !kindsInSnapshots.has(bar.kind);
-    return isOpen && this.#lastSeq < this.#firstLiveSeq ? { ...bar, toUs: this.uptoUs } : bar;
+    return isOpen && this.isCatchingUp ? { ...bar, toUs: this.uptoUs } : bar;
   }
 
   clear(): void {

@@ -30,6 +30,7 @@ const unknownClock: ClockView = {
 
 /** Returns the snapshot's own state object if it needs no correction. */
 export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedState, atUs: number): StateView {
+  if (source.lanes.isCatchingUp) return state;
   const elected = source.events.between(snapshotUs + 1, atUs).filter(({ kind }) => kind === 'election.elected');
   const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
   // Many nodes can believe that they lead. The cluster's leader is the one with the highest term.

@@ -161,3 +161,26 @@ describe('the span of the last election', () => {
     expect(store.highlights.elections.at(-1)).toBeUndefined();
   });
 });
+
+it('shows a late viewer the present nodes and leader, while the earlier events are still arriving', () => {
+  const timeline = [
+    { at: 1e6, verb: 'kill', node: 'master' },
+    { at: 3e6, verb: 'kill', node: 'kmc' },
+    { at: 4e6, verb: 'restart', node: 'kmc' },
+  ];
+  const { monitor, hello, advance } = createSimulatedConsole({ timeline });
+  advance(6);
+  const events = eventsForViewers(monitor.history.after(0, 100_000).events);
+  const { atUs, state } = monitor.snapshot;
+  const store = createStore();
+  store.apply({ type: 'hello', ...hello, wallUs: 0, can: null }, 0);
+  store.apply({ type: 'state', atUs, state }, 0);
+  store.lanes.catchUp(events.at(-1).seq);
+  const outlineOf = ({ nodes }) => nodes.map(({ name, up, leader }) => `${name} ${up} ${leader === name}`);
+  expect(state.leader).toBe('sols');
+  for (const event of events) {
+    store.apply({ type: 'events', events: [event] }, 0);
+    store.updateDisplay(0);
+    expect(outlineOf(store.shown.value), `after ${event.kind}`).toEqual(outlineOf(state));
+  }
+});
