@@ -21,7 +21,8 @@ test('a failure opens in the space-time diagram with one command', async () => {
   const { page, errors } = await openPage(browser, { viewport: { width: 1440, height: 900 } });
   await page.goto(url);
   await expect.poll(() => page.url()).toContain(`#view=cluster&at=${new URL(url).searchParams.get('until')}`);
-  await expect.poll(() => page.locator('body').textContent()).toMatch(/history\.jsonl/);
+  await page.locator('.now', { hasText: 'n1 follows no leader, but the leader should be n2' }).waitFor();
+  expect(await page.locator('.strip .lanes li').allTextContents()).toEqual(['id 1n1', 'id 2n2']);
   expect(errors).toEqual([]);
 
   const statusFor = (host) =>
