@@ -139,7 +139,7 @@ it('a tenth lock works everywhere that the other nine do', () => {
  * a nemesis.
  */
 const verdictScript = `
-  const { Checkers } = require('./shared/scenario/scenario.ts');
+  const { checkerOf } = require('./shared/scenario/scenario.ts');
   const { randomCluster } = require('./shared/sim/random-cluster.ts');
   const { createScenarioSimulator } = require('./shared/sim/run-scenario.ts');
   JSON.stringify(JSON.parse(process.argv[1]).map(([seed, mutex, election]) => {
