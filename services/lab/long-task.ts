@@ -95,7 +95,8 @@ export async function runLongTask<T>(
         progress = { text, fraction };
       },
       print(text) {
-        clear();
+        // The terminal echoes `^C` before the signal's handler runs, so the line may hold it already.
+        drawLine('');
         console.log(text);
       },
       shouldPause: () => performance.now() - lastPauseMs >= pauseEveryMs,
