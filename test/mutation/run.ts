@@ -10,8 +10,8 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { join, relative } from 'node:path';
+import { inspect, parseArgs } from 'node:util';
 import { createVitest } from 'vitest/node';
 import { areas, drawSample, findStale, type Mutation, readMutations } from './list.ts';
 
@@ -83,7 +83,13 @@ const sampled = selected
   .filter(({ mutations }) => mutations.length > 0);
 
 const copy = copyProject();
-process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
+// Tests read files by relative paths, and the hints of a command depend on the working directory.
+process.chdir(copy);
+process.on('exit', () => {
+  // Windows cannot remove the working directory.
+  process.chdir(root);
+  rmSync(copy, { recursive: true, force: true });
+});
 const vitest = await createVitest({
   root: copy,
   project: suites,
@@ -94,11 +100,20 @@ const vitest = await createVitest({
 });
 await vitest.standalone();
 
-async function closeTestsPass(area: string): Promise<boolean> {
+/** Runs the closest tests of an area, and describes what failed. The list is empty if all pass. */
+async function findCloseFailures(area: string): Promise<readonly string[]> {
   const tests = await vitest.globTestSpecifications([...(close[area] ?? [])]);
   const { unhandledErrors } = await vitest.runTestSpecifications(tests);
   // The run's own result also lists the test files of earlier areas, in the state of their last mutation.
-  return unhandledErrors.length === 0 && tests.every(({ testModule }) => testModule?.state() === 'passed');
+  const unpassed = tests.filter(({ testModule }) => testModule?.state() !== 'passed');
+  // The run stops at the first failure, so the later files have no result.
+  const first = unpassed.find(({ testModule }) => testModule?.state() === 'failed') ?? unpassed[0];
+  const failedTests = [...(first?.testModule?.children.allTests('failed') ?? [])];
+  return [
+    ...(first === undefined ? [] : [`${relative(copy, first.moduleId)} did not pass`]),
+    ...failedTests.map((test) => `${test.fullName}: ${test.result().errors?.[0]?.message}`),
+    ...unhandledErrors.map((error) => inspect(error)),
+  ];
 }
 
 /** Whether all tests pass that load any of these sources. */
@@ -126,7 +141,7 @@ async function isNoticed(area: string, { file, original, replacement }: Mutation
     vitest.invalidateFile(path);
   };
   write(source.replace(original, () => replacement));
-  const noticed = !(await closeTestsPass(area)) || (!isQuick && !relatedTestsPass([file]));
+  const noticed = (await findCloseFailures(area)).length > 0 || (!isQuick && !relatedTestsPass([file]));
   write(source);
   return noticed;
 }
@@ -135,8 +150,9 @@ async function isNoticed(area: string, { file, original, replacement }: Mutation
  * Runs before and after the mutations of an area, because a test that always fails would seem to detect all of them.
  */
 async function requirePassingTests(area: string): Promise<void> {
-  if (await closeTestsPass(area)) return;
-  console.error(`the tests of ${area} fail without any mutation: fix them first`);
+  const failures = await findCloseFailures(area);
+  if (failures.length === 0) return;
+  console.error([...failures, `the tests of ${area} fail without any mutation: fix them first`].join('\n'));
   process.exit(1);
 }
 
