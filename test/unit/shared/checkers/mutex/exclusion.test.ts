@@ -173,6 +173,17 @@ describe("a reordered message of Lamport's lock", () => {
     return sent.sends(from, to, ack).receives(to, from, ack, sent.seq).receives(to, from, request, first);
   };
 
+  it('leaves a later overlap inconclusive if other faults gave the cluster no time to recover', () => {
+    const minuteLater = (fault?: Fault): string => {
+      const history = overtaken(2, 3).enters(1).leaves(1).after(1).enters(2).leaves(2);
+      for (let second = 0; second < 60; second += 1) {
+        history.after(1_000).runsSection(3, second + 1);
+        if (fault) history.emit(...fault);
+      }
+      return verdictOf(history.requests(1, 2).requests(2, 2).enters(1, 2).enters(2, 2));
+    };
+    expect([minuteLater(), minuteLater(stalls(4, 500))]).toEqual(['bug', 'inconclusive']);
+  });
   it('explains an overlap between the two ends of the link, for a limited time', () => {
     expect(overtaken(2, 1).enters(1).enters(2).verdict('mutex.exclusion')).toMatchObject({
       verdict: 'expected-violation',
