@@ -1,5 +1,5 @@
 /** `new`, `check` and `grade` with the folder of an assignment, as a lecturer uses them. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { assignmentNames } from '../../shared/assignments/types.ts';
@@ -20,7 +20,10 @@ test.each(assignmentNames)('%s and its printed folder give the same reports', { 
   await lockstep('new', name, 'class/amal');
   await lockstep('new', name, 'printed', '--copy-for', 'lecturer');
 
-  async function reportsOf(assignment, out) {
+  /** A saved failure names its own path, so both sets of reports are written to the same folder. */
+  async function reportsOf(assignment) {
+    const out = 'reports';
+    rmSync(join(folder, out), { recursive: true, force: true });
     const options = ['--seed', '7', '--seeds', '1', '--reveal', '--timeout', '60s', '--', 'python3'];
     const files = ['--junit', `${out}/junit.xml`, '--gradescope', `${out}/results.json`, '--failures', out];
     await lockstep('check', assignment, ...files, ...options, `class/amal/${program}`);
@@ -29,10 +32,10 @@ test.each(assignmentNames)('%s and its printed folder give the same reports', { 
     return Object.fromEntries(paths.map((path) => [path, read(`${out}/${path}`)]));
   }
 
-  const builtIn = await reportsOf(name, 'first');
+  const builtIn = await reportsOf(name);
   expect(Object.keys(builtIn)).toEqual(expect.arrayContaining(['junit.xml', 'results.json', 'scores.csv', 'amal.txt']));
   expect(builtIn['amal.txt']).not.toContain('not run');
-  expect(await reportsOf('printed', 'second')).toEqual(builtIn);
+  expect(await reportsOf('printed')).toEqual(builtIn);
 });
 
 test('the assignment on the page for lecturers grades three submissions', { timeout }, async () => {
