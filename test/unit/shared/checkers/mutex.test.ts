@@ -169,6 +169,13 @@ describe('mutex.progress', () => {
       ),
     });
   });
+  it('is explained by a crash if no coordinator has been elected since', () => {
+    const history = settled({ algorithm: 'central' }).emit(3, crash).requests(1);
+    expect(history.after(60_000).verdict('mutex.progress')).toMatchObject({
+      verdict: 'expected-violation',
+      detail: expect.stringContaining('Cause: p3 is down'),
+    });
+  });
   it('allows for long critical sections and for all nodes ahead in the queue', () => {
     const workload = { think: seconds(1), shortest: seconds(5), longest: seconds(20) };
     const history = settled({ algorithm: 'ricart-agrawala', workload }).requests(1).after(130_000);

@@ -50,6 +50,15 @@ describe('a postponed election', () => {
       why: lowerLeaderReason(two),
     });
   });
+  it('starts if a lower node became the leader during the wait, before a switch to Bully', () => {
+    const backoff = { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed: undefined } };
+    const bully = createNode();
+    bully.state = election({ ...electionDefaults, algorithm: 'bully' }).takeOver(
+      { ...withLeaderTwo().state, backoff },
+      reading(600_000),
+    ).state;
+    expect(bully.fireTimer('election.retry', 9_000_000).event('election.started')).toMatchObject({ why: 'a call' });
+  });
   it('is cancelled if a higher node leads by then', () => {
     const objecting = postponedElection().receive(
       four,
@@ -57,6 +66,16 @@ describe('a postponed election', () => {
       700_000,
     );
     expect(objecting.fireTimer('election.retry', 9_000_000).event('election.started')).toBeUndefined();
+  });
+  it('starts if the higher leader is still the one that this node followed when it postponed the election', () => {
+    const followed = term(four, 1, 10);
+    const bully = createNode().trust(four).receive(four, { kind: 'bully.coordinator', term: followed }, 500_000);
+    expect(bully.state.leadership.leader).toBe(four);
+    bully.state = {
+      ...bully.state,
+      backoff: { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed } },
+    };
+    expect(bully.fireTimer('election.retry', 9_000_000).event('election.started')).toMatchObject({ why: 'a call' });
   });
   it('is cancelled if there is a leader and the algorithm lets any node lead', () => {
     const timed = withLeaderTwo();

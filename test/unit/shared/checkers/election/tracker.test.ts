@@ -49,6 +49,38 @@ describe('an election', () => {
     history.emit(300, 1, { kind: 'message.sent', to, message: { kind: 'bully.election', number: 2 } });
     expect(history.lastElection(9_000)?.verdict).toMatchObject({ verdict });
   });
+  it('without a winner lasts until the detectors can have noticed a crash', () => {
+    const history = new ElectionHistory()
+      .emit(200, 3, { kind: 'node.stopped', how: 'crashed' })
+      .startsElection(300, 1, 2);
+    expect([500, 9_000].map((ms) => history.lastElection(ms)?.began)).toEqual([at(10), at(300)]);
+  });
+  it('is not held to the formulas if a message arrived twice', () => {
+    const message = { kind: 'bully.election', number: 1 };
+    const history = new ElectionHistory().emit(10, 1, { kind: 'message.sent', to: 2, message });
+    for (const ms of [11, 12]) history.emit(ms, 2, { kind: 'message.received', from: 1, message, delayUs: 0 });
+    expect(history.lastElection(500)?.verdict.detail).toContain('messages arrived twice');
+  });
+  it.each([
+    ['bully', 'classic', 'bug'],
+    ['bully', 'safe', 'expected-violation'],
+    ['ring', 'classic', 'expected-violation'],
+  ])('of %s in %s mode, with too few messages and a false suspicion, ends as %s', (election, mode, verdict) => {
+    const history = new ElectionHistory()
+      .emit(20, 1, { kind: 'node.switched', number: 1, election, mode })
+      .startsElection(60_000, 1, 2)
+      .emit(60_000, 1, { kind: 'heartbeat.suspected', peer: 2 });
+    expect(history.lastElection(61_000)?.verdict).toMatchObject({ verdict });
+  });
+  it('on a ring is not held to the formulas if it skips a node that has restarted', () => {
+    const history = new ElectionHistory()
+      .emit(20, 1, { kind: 'node.switched', number: 1, election: 'ring', mode: 'classic' })
+      .emit(200, 2, { kind: 'node.stopped', how: 'crashed' })
+      .emit(300, 1, { kind: 'heartbeat.suspected', peer: 2 })
+      .emit(400, 2, { kind: 'node.started', name: 'p2', role: 'member', incarnation: 2 })
+      .startsElection(60_000, 1, 2);
+    expect(history.lastElection(61_000)?.verdict.detail).toContain('p2 was up, but was believed to be down');
+  });
   it('is not held to the formulas if a node started it twice', () => {
     expect(new ElectionHistory().lastElection(500)?.verdict.verdict).toBe('bug');
     expect(new ElectionHistory().startsElection(20, 1, 1).lastElection(500)?.verdict).toMatchObject({

@@ -255,6 +255,14 @@ describe('a Berkeley coordinator', () => {
     expect(sentAdjustments().map(([to]) => to)).toEqual([two]);
   });
 
+  it('keeps the fastest way back if a later probe is slower', () => {
+    start({ probes: 3 }, [one, five]);
+    round();
+    report(one, 4);
+    report(one, 0, { probe: 1 });
+    expect(coordinator.state.gathering?.probed.get(one)).toMatchObject({ forth: 10_000, back: 6_000 });
+  });
+
   it('keeps the fastest probe in each direction', () => {
     start({ probes: 2 }, [one, five]);
     round();
