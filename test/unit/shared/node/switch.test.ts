@@ -9,9 +9,12 @@ import type { MonoTime } from '../../../../shared/time.ts';
 import { Bench, member, one, term, three, two } from '../bench.ts';
 
 /** The highest of three nodes. There is no election, so it is the leader from the start. */
-const leaderBench = (): Bench<Node> => {
-  const mutex = { ...mutexDefaults, algorithm: 'central' as const };
-  return new Bench<Node>(node({ role: 'member', clock: 'berkeley', cristian, berkeley, mutex }), member(three));
+const leaderBench = (algorithm = 'central', members = [one, two, three]): Bench<Node> => {
+  const mutex = { ...mutexDefaults, algorithm };
+  return new Bench<Node>(
+    node({ role: 'member', clock: 'berkeley', cristian, berkeley, mutex }),
+    member(three, members),
+  );
 };
 const switched = (): Bench<Node> =>
   leaderBench().step({ kind: 'command', command: { kind: 'node.switch', mutex: 'lamport' } }, 1);
@@ -70,6 +73,23 @@ describe('a new lock', () => {
   it('is used once all nodes have left the old one', () => {
     const bench = switched();
     expect(state(confirmSwitch(bench, ordered(bench))).switchProgress.open).toBe(true);
+  });
+  it('waits for the last node to leave the old one', () => {
+    const bench = switched();
+    bench.receive(one, { kind: 'node.switched', number: 1, term: ordered(bench), open: false }, 2);
+    expect(state(bench).switchProgress.open).toBe(false);
+  });
+  it('is not adopted by a node that is inside the critical section of the old one', () => {
+    const bench = leaderBench('ricart-agrawala', [three]).step(
+      { kind: 'command', command: { kind: 'mutex.enter' } },
+      1,
+    );
+    expect(state(bench).mutex?.contender.phase).toBe('held');
+    bench.step({ kind: 'command', command: { kind: 'node.switch', mutex: 'lamport' } }, 2);
+    expect(state(bench)).toMatchObject({
+      setup: { mutex: 'ricart-agrawala' },
+      switchProgress: { due: { mutex: 'lamport' } },
+    });
   });
   it('is not opened by confirmations of another switch with the same number', () => {
     expect(state(confirmSwitch(switched(), term(two, 1, 9))).switchProgress.open).toBe(false);
