@@ -26,7 +26,7 @@ const close: Readonly<Record<string, readonly string[]>> = {
   elections: [...shared('detector/', 'elections/', 'node/', 'model-check/'), 'unit/paper/elections', 'timed.test'],
   locks: [...shared('locks/', 'links/', 'register/', 'model-check/'), 'unit/paper/locks'],
   cluster: shared('links/', 'detector/', 'node/', 'host/', 'faults/', 'logical/', 'oracle', 'wire'),
-  services: ['common', 'node', 'console', 'lab'].map((name) => `unit/services/${name}/`),
+  services: [...shared('backoff'), ...['common', 'node', 'console', 'lab'].map((name) => `unit/services/${name}/`)],
 };
 
 function copyProject(): string {

@@ -173,7 +173,7 @@ describe('mutex.progress', () => {
     const history = settled({ algorithm: 'central' }).emit(3, crash).requests(1);
     expect(history.after(60_000).verdict('mutex.progress')).toMatchObject({
       verdict: 'expected-violation',
-      detail: expect.stringContaining('Cause: p3 is down'),
+      detail: expect.stringContaining('Cause: p3 is down. The algorithm assumes that every required node is up.'),
     });
   });
   it('allows for long critical sections and for all nodes ahead in the queue', () => {
