@@ -19,3 +19,19 @@ describe('a node that was paused', () => {
     expect(faults.isPaused('kmc')).toBe(isPaused);
   });
 });
+
+it('a new fault replaces only the one with the same command and target', () => {
+  const faults = new ActiveFaults();
+  for (const [verb, ...args] of [
+    ['slow', 'kmc', 2],
+    ['slow', 'mit', 2],
+    ['pause', 'kmc'],
+    ['slow', 'kmc', 5],
+  ])
+    faults.begin({ verb, args, untilUs: null });
+  expect(faults.at(0).map(({ verb, args }) => [verb, ...args].join(' '))).toEqual([
+    'slow mit 2',
+    'pause kmc',
+    'slow kmc 5',
+  ]);
+});
