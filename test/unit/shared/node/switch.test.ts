@@ -8,7 +8,7 @@ import type { NodeId, Term } from '../../../../shared/protocol.ts';
 import type { MonoTime } from '../../../../shared/time.ts';
 import { Bench, member, one, term, three, two } from '../bench.ts';
 
-/** The highest of three nodes. There is no election, so it is the leader from the start. */
+/** Node `three`, the highest of `members`. There is no election, so it is the leader from the start. */
 const leaderBench = (algorithm = 'central', members = [one, two, three]): Bench<Node> => {
   const mutex = { ...mutexDefaults, algorithm };
   return new Bench<Node>(
