@@ -42,12 +42,19 @@ const waitForLeader = (leader: string) =>
 test('the program elects a new leader when the container of the old one is killed, and the dashboards show its messages', async () => {
   const { here } = running;
   await waitForLeader('master');
+  const prometheus = prometheusAt(here.prometheus);
+  // An election that ends before the first scrape shows no increase on a dashboard.
+  await eventually(
+    'Prometheus scrapes every node and the console',
+    60 * SECOND,
+    () => prometheus.query('up{job="lockstep"} == 1'),
+    (targets) => targets.length === SERVICES.filter((name) => name !== 'prometheus').length,
+  );
   const killedAt = Date.now() / SECOND;
   await here.compose('kill', 'master');
   await waitForLeader('sols');
   expect(await here.compose('logs', 'sols')).toContain('sends coordinator to kmc, mit, tapmi, master');
 
-  const prometheus = prometheusAt(here.prometheus);
   const queriesOf = (dashboard: string) =>
     panelQueries.filter(
       ({ panel, expr, legend }) =>
