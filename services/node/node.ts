@@ -202,7 +202,7 @@ export function startNode(
   const { meters } = nodeMetrics;
   const counts = new MessageCounter(nodeMetrics.kinds, nodeMetrics.countMessage);
   const nodeConfig = restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node);
-  const program = config.program && startLiveProgram(nodeConfig, config.program, log);
+  const program = config.program && startLiveProgram(nodeConfig, config.program, log, (peer) => transport.isUp(peer));
   void program?.failed.then(() => firstSamples.stop());
 
   const runtime = new NodeRuntime({
