@@ -488,8 +488,11 @@ describe('in the end', () => {
 
   it('an unexpected exit is reported, and the cluster stops on SIGTERM', async ({ cluster }) => {
     const laptop = cluster.nodes.find(({ name }) => name === 'laptop') ?? expect.fail();
+    await cluster.until((state) => nodeOf('laptop', state).up);
     process.kill(laptop.pid, 'SIGKILL');
     await cluster.until((state) => !nodeOf('laptop', state).up && nodeOf('kmc', state).up);
+    // The process exists until the launcher has seen its exit. A launcher that is stopping reports no more exits.
+    await vi.waitUntil(() => !isAlive(laptop.pid), { timeout: 60_000 });
     cluster.signal('SIGTERM');
     expect(await cluster.finished).toMatchObject({
       code: 0,
