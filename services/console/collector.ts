@@ -26,7 +26,7 @@ import { deliveryErrorsOf } from './control/process-control.ts';
 import type { Monitor } from './monitor/monitor.ts';
 import type { NodeRecord } from './monitor/node-record.ts';
 import type { Unreadable } from './monitor/types.ts';
-import { createNodeDialler } from './node-dialler.ts';
+import { createNodeDialler, type NodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
 export interface CollectorOptions {
@@ -43,6 +43,8 @@ export interface CollectorOptions {
   readonly pingMs: number;
   /** Frames are decoded on its ticks. Without it, they are decoded at once. */
   readonly ticker?: Pick<Ticker, 'onTick'>;
+  /** Opens the connections. Default: real WebSockets. */
+  readonly dialler?: NodeDialler;
   warn(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Logs a routine warning: a connection to a node has closed. */
   logLostConnection?(fields: Readonly<Record<string, unknown>>, message: string): void;
@@ -93,7 +95,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
   const { nowUs, bootId, usesHostClocks, wallUs, random, pingMs, ticker, warn, logLostConnection, onConnected } =
     options;
   const identity: Identity = { key, cluster: fingerprint(cluster), id: consoleId, incarnation: Math.round(nowUs()) };
-  const dialler = createNodeDialler(cluster, identity, pingMs);
+  const dialler = options.dialler ?? createNodeDialler(cluster, identity, pingMs);
   const roles = rolesOf(cluster);
   const backlogPerNode = Math.floor(maxBacklogChars / cluster.length);
   /**
