@@ -9,7 +9,7 @@
  * At the start, each node sends its backlog: its events from before the console connected. The backlogs arrive one
  * after another, so nothing is delivered until all have arrived or a timeout expires. Nodes drop their oldest events,
  * so the backlogs begin at different times. The period for which some node's events are missing is delivered only as a
- * summary (`services/console/monitor/history-summary.ts`).
+ * summary (`shared/replay/history-summary.ts`).
  *
  * A killed node cannot report its own crash. The console detects that the node is gone, and inserts a crash event after
  * the node's last event. If a node's events arrive too late or are lost, the history is incomplete.
@@ -28,8 +28,8 @@ import {
 } from '../../../shared/history.ts';
 import type { ClockSegment } from '../../../shared/oracle.ts';
 import { type NodeId, parseTerm } from '../../../shared/protocol.ts';
+import { summariseHistory } from '../../../shared/replay/history-summary.ts';
 import type { TrueTime } from '../../../shared/time.ts';
-import { summariseHistory } from './history-summary.ts';
 import { clockSegmentAt, type NodeRecord } from './node-record.ts';
 import { clockSegmentOf } from './types.ts';
 

@@ -5,7 +5,7 @@
  * A checker that starts in the middle of a run needs only the resulting state: which nodes are up, which leader each
  * follows, which peers each suspects, and which algorithms run.
  */
-import type { HistoryEvent } from '../../../shared/history.ts';
+import type { HistoryEvent } from '../history.ts';
 
 class HistorySummary {
   /**
