@@ -28,6 +28,7 @@ import type { TrueTimeSource } from '../common/host-clock.ts';
 import { type LogFormat, sanitise } from '../common/log.ts';
 import { type Orchestrator, podOf } from './protocol/shell-commands.ts';
 import { type Access, loopbackHosts } from './server/access.ts';
+import { readTokenFile } from './server/token-file.ts';
 
 z.config({ jitless: true });
 
@@ -163,7 +164,8 @@ export function readConfig(env: NodeJS.ProcessEnv): ConsoleConfigResult {
   if (typeof key === 'string') errors.push(`KEY_FILE=${keyFile} ${key}`);
   if (!parsed.ok || typeof key === 'string' || typeof links === 'string' || errors.length > 0)
     return { ok: false, errors };
-  return { ok: true, config: buildConfig(values, parsed.cluster, key, links) };
+  const OPERATOR_TOKEN = values.OPERATOR_TOKEN ?? token.safeParse(readTokenFile(env)).data;
+  return { ok: true, config: buildConfig({ ...values, OPERATOR_TOKEN }, parsed.cluster, key, links) };
 }
 
 function buildConfig(

@@ -1,4 +1,7 @@
-/** Passes the operator token from the console to the command line, through a file that no node can read. */
+/**
+ * Keeps the operator token in a file that no node can read. The command line gets it from there, and so does a console
+ * that restarts, so that an open page keeps its buttons.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 
 /** Writes `token` to TOKEN_FILE, if that is set. Returns a warning if it cannot: the console works without the file. */

@@ -38,11 +38,22 @@ it('passes the clock period to the checkers', () =>
     config: { clocks: { period: 60_000_000 } },
   }));
 
-it('makes a new token for each start', () => {
+it('makes a new token for each start without a token file', () => {
   const tokens = [1, 2]
     .map(() => readConfig({ CLUSTER, KEY_FILE }))
     .map((read) => (read.ok ? read.config.access.operatorToken : ''));
   expect(tokens[0]).not.toBe(tokens[1]);
+});
+
+it('keeps the token of its file, unless that is damaged or another is set', () => {
+  const TOKEN_FILE = join(folder, 'token');
+  const tokenWith = (text, more) => {
+    writeFileSync(TOKEN_FILE, text);
+    return configWith({ TOKEN_FILE, ...more }).access.operatorToken;
+  };
+  expect(tokenWith('the-earlier-token\n')).toBe('the-earlier-token');
+  expect(tokenWith('the-earlier-token\n', { OPERATOR_TOKEN: 'the-configured-token' })).toBe('the-configured-token');
+  expect(tokenWith('the-ear')).toMatch(/^[0-9a-f]{32}$/);
 });
 
 it('allows the configured host names', () => {
