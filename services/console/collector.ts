@@ -25,7 +25,7 @@ import type { Result, SendCommand } from './control/process-control.ts';
 import { deliveryErrorsOf } from './control/process-control.ts';
 import type { Monitor } from './monitor/monitor.ts';
 import type { NodeRecord } from './monitor/node-record.ts';
-import type { Unreadable } from './monitor/types.ts';
+import type { LinkCommand, Unreadable } from './monitor/types.ts';
 import { createNodeDialler, type NodeDialler } from './node-dialler.ts';
 import { decodeNodeFrame } from './protocol/node-frames.ts';
 
@@ -35,6 +35,11 @@ export interface CollectorOptions {
   readonly bootId: string;
   /** Whether true time is taken from the hosts' wall clocks. A cluster on several hosts needs this. */
   readonly usesHostClocks: boolean;
+  /**
+   * Whether a node's name leads to its process as soon as that starts. A failed connection then proves that the node was
+   * down. On Swarm and Kubernetes the name server can be seconds behind.
+   */
+  readonly namesAreCurrent?: boolean;
   /** The host's wall clock, in microseconds since 1970. */
   wallUs(): number;
   /** Uniform in [0, 1). */
@@ -50,6 +55,8 @@ export interface CollectorOptions {
   logLostConnection?(fields: Readonly<Record<string, unknown>>, message: string): void;
   /** Called when a node has connected or reconnected and can receive commands. */
   onConnected?(node: NodeRecord): void;
+  /** Called when a node that has connected reports that its links have faults. */
+  onLinkCommands?(commands: readonly LinkCommand[]): void;
 }
 
 export interface Collector {
@@ -132,9 +139,11 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
     sockets.add(socket);
     let failures = attempt + 1;
     let closeReason: string | undefined;
+    const absentUntilUs = options.namesAreCurrent ? nowUs() : undefined;
     runHandshake(socket, createDialler(identity, peer.id, 'console'), handleHandshake, connectTimeoutMs(pingMs));
     socket.on('error', ({ code }: NodeJS.ErrnoException) => {
-      if (!connections.has(node) && code !== undefined && unreachableCodes.has(code)) monitor.handleDisconnect(node);
+      if (!connections.has(node) && code !== undefined && unreachableCodes.has(code))
+        monitor.handleDisconnect(node, true, absentUntilUs);
     });
     function handleHandshake(outcome: HandshakeOutcome): void {
       if (!outcome.ok) {
@@ -168,7 +177,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
             { peer: node.name, code },
             `lost the connection to ${node.name}: ${sanitise(closeReason ?? String(reason)) || 'it was closed'}`,
           );
-        monitor.handleDisconnect(node, false);
+        monitor.handleDisconnect(node, false, node.absentUntilUs && Math.min(node.absentUntilUs, nowUs()));
       }
       if (!isClosed)
         scheduleReconnect(() => connect(peer, node, failures), backoffMs(failures, random, clusterBackoff));
@@ -244,6 +253,7 @@ export function startCollector(cluster: Cluster, key: Buffer, monitor: Monitor, 
           frame.type === 'hello' ? { ...frame, trueUs: frame.trueUs - aheadUs } : frame,
           arrivedUs,
         );
+        if (frame.type === 'hello' && frame.linkCommands !== undefined) options.onLinkCommands?.(frame.linkCommands);
       }
     }
   }

@@ -64,6 +64,7 @@ async function run(config: Config): Promise<void> {
     nowUs,
     bootId: bootId(),
     usesHostClocks: config.trueTime !== 'counter',
+    namesAreCurrent: orchestrator === undefined,
     wallUs: wallNow,
     random: Math.random,
     pingMs: config.pingMs,
@@ -71,6 +72,7 @@ async function run(config: Config): Promise<void> {
     warn: (fields, message) => log.warn(fields, message),
     logLostConnection: (fields, message) => log[routineLevel(config.logFormat, 'warn')](fields, message),
     onConnected: (node) => void links.syncNode(node),
+    onLinkCommands: (commands) => links.adopt(commands),
   });
   const links = new LinkFaults(monitor, collector.sendCommand, nowUs);
   const launcher = connectToLauncher(

@@ -18,7 +18,7 @@ import { oneLease } from './election/one-lease.ts';
 import { ringInvariants } from './election/rings.ts';
 import { detectorInvariant } from './election/suspicions.ts';
 import { termInvariants } from './election/terms.ts';
-import { type FinishedElection, type Setting, trackElections } from './election/tracker.ts';
+import { type FinishedElection, type LatestElection, type Setting, trackElections } from './election/tracker.ts';
 import {
   combineCheckers,
   type InvariantChecker,
@@ -94,6 +94,10 @@ export class ElectionChecker {
   /** The last election that has finished by `at`. */
   last(at: TrueTime): FinishedElection | undefined {
     return this.#elections?.last(at);
+  }
+
+  latest(at: TrueTime): LatestElection | undefined {
+    return this.#elections?.latest(at);
   }
 
   #invariantsOf(config: ElectionConfig): readonly [InvariantGroup, Route] {

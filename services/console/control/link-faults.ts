@@ -3,7 +3,7 @@
  *
  * Each node applies link faults to the messages that it sends, so every node must receive every fault. A node that is
  * down or restarts receives the active faults when it reconnects. Each node ends a fault by itself after at most ten
- * minutes, even if the console is gone by then.
+ * minutes, even if the console is gone by then. A console that restarts learns the active faults from the nodes.
  */
 
 import { formatLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
@@ -20,6 +20,7 @@ import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts'
 import { messageKinds } from '../../../shared/wire.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
+import type { LinkCommand } from '../monitor/types.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
 import { type CommandOutcome, deliveryErrorsOf, type Result, type SendCommand } from './process-control.ts';
 
@@ -44,6 +45,8 @@ export class LinkFaults {
   readonly #nowUs: () => number;
   /** The nodes that may have missed a command, and so may still apply a fault that was healed. */
   readonly #outOfDate = new Set<NodeRecord>();
+  /** Whether this console has sent or adopted a command, so that its list of faults is the one that counts. */
+  #knowsFaults = false;
 
   constructor(monitor: Monitor, sendCommand: SendCommand, nowUs: () => number) {
     this.#monitor = monitor;
@@ -53,7 +56,7 @@ export class LinkFaults {
 
   /** `heal 3` reverts the active fault number 3, and `heal` reverts all link faults. */
   async execute(verb: LinkCommandName | 'drop', args: readonly (string | number)[]): Promise<CommandOutcome> {
-    const { activeFaults, nodes } = this.#monitor;
+    const { activeFaults } = this.#monitor;
     const [number] = args;
     if (verb === 'heal' && args.length === 1) {
       if (!this.#activeLinkFaults().some(({ id }) => `${id}` === `${number}`))
@@ -62,29 +65,41 @@ export class LinkFaults {
       activeFaults.end((fault) => `${fault.id}` === `${number}` || isNth(fault));
       return this.#broadcast(verb, args, (node) => this.#resetNode(node));
     }
-    const [program] = programPartsOf(this.#monitor.snapshot.state.setup);
-    const parsed = parseClusterCommand([verb, ...args.map(String)], {
-      nodes,
-      seed: 0,
-      messages: messageKinds,
-      program,
-    });
+    const parsed = this.#parse(verb, args);
     if (!parsed.ok) return { ...parsed, understood: false };
     const linkFault = parsed.command as LinkFault<string>;
     const send = (node: NodeRecord): ReturnType<SendCommand> =>
       this.#sendCommand(node, linkFault.verb, formatLinkFaultArguments(linkFault));
     if (linkFault.verb === 'heal') activeFaults.end(({ verb }) => isLinkCommandName(verb));
     if (!isTimed(linkFault)) return this.#broadcast(verb, args, send);
-    const { lasts = maxFaultDuration, ...withoutDuration } = linkFault;
-    const fault = activeFaults.begin(
-      {
-        verb: linkFault.verb,
-        args: formatLinkFaultArguments(withoutDuration as LastingLinkFault<string>),
-        untilUs: this.#nowUs() + lasts,
-      },
-      overlapOf(linkFault),
-    );
+    const fault = this.#begin(linkFault, this.#nowUs());
     return { ...(await this.#broadcast(verb, args, send)), fault };
+  }
+
+  /** Takes over the faults that an earlier console injected, from the first node that reports any. */
+  adopt(commands: readonly LinkCommand[]): void {
+    if (this.#knowsFaults) return;
+    this.#knowsFaults = true;
+    for (const { verb, args, agoUs } of commands) {
+      const parsed = this.#parse(verb, args);
+      const fault = parsed.ok ? (parsed.command as LinkFault<string>) : undefined;
+      if (fault !== undefined && isTimed(fault)) this.#begin(fault, this.#nowUs() - agoUs);
+    }
+    // A node that restarted while no console ran has lost them.
+    for (const node of this.#monitor.nodes) void this.#resendFaults(node);
+  }
+
+  #parse(verb: string, args: readonly (string | number)[]): ReturnType<typeof parseClusterCommand> {
+    const { nodes, snapshot } = this.#monitor;
+    const [program] = programPartsOf(snapshot.state.setup);
+    return parseClusterCommand([verb, ...args.map(String)], { nodes, seed: 0, messages: messageKinds, program });
+  }
+
+  /** Returns the fault's number. */
+  #begin(fault: LastingLinkFault<string>, sinceUs: number): number {
+    const { lasts = maxFaultDuration, ...withoutDuration } = fault;
+    const args = formatLinkFaultArguments(withoutDuration as LastingLinkFault<string>);
+    return this.#monitor.activeFaults.begin({ verb: fault.verb, args, untilUs: sinceUs + lasts }, overlapOf(fault));
   }
 
   /** Sends the active faults to a node that has connected or reconnected. */
@@ -98,6 +113,7 @@ export class LinkFaults {
     args: readonly (string | number)[],
     send: (node: NodeRecord) => ReturnType<SendCommand>,
   ): Promise<CommandOutcome> {
+    this.#knowsFaults = true;
     const { nodes, snapshot } = this.#monitor;
     const up = new Set(snapshot.state.nodes.flatMap(({ name, up }) => (up ? [name] : [])));
     const replies = nodes.map(async (node) => {

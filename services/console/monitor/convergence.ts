@@ -1,6 +1,7 @@
 /** Records the last time that the clocks came together. */
 import { type ClockSample, type ConvergenceView, maxAgreeingSpreadUs, spreadOf } from '../protocol/highlights.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
+import { isRecentStart } from './last-change.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Recording ends when the clocks have agreed for this long. */
@@ -20,10 +21,12 @@ export class ConvergenceRecorder {
   view: ConvergenceView | null = null;
   #previous: ClockSample | undefined;
   #peakUs = 0;
+  readonly #startedUs = new Map<number, number>();
   /** The injected steps of clocks that no snapshot has shown yet. */
   #steps: readonly { readonly node: number; readonly atUs: number }[] = [];
 
   addEvent({ kind, fault, node, trueUs }: ConsoleEvent): void {
+    if (kind === 'node.started') this.#startedUs.set(node, trueUs);
     if (kind === 'clock.fault' && fault === 'step') this.#steps = [...this.#steps, { node, atUs: trueUs }];
   }
 
@@ -42,8 +45,10 @@ export class ConvergenceRecorder {
     const { view } = this;
     const isApart = spreadOf(errorsUs) > maxAgreeingSpreadUs;
     const isSettled = view?.togetherUs != null && atUs - view.togetherUs > settledUs;
-    if (view === null || previous === undefined) this.#begin('start', [], sample);
-    else if (isApart && stepped.length > 0) {
+    if (view === null || previous === undefined) {
+      const isStart = nodes.every(({ id, up }) => !up || isRecentStart(this.#startedUs.get(id), atUs));
+      this.#begin(isStart ? 'start' : 'console', [], sample);
+    } else if (isApart && stepped.length > 0) {
       const same = view.cause === 'jump' && atUs - view.fromUs < sameJumpUs ? view : undefined;
       this.#begin('jump', [...new Set([...(same?.nodes ?? []), ...stepped])], sample, same?.fromUs);
     } else if (!isSettled) {

@@ -1,192 +1,142 @@
 /**
- * Records the steps of the last election. The checkers' view of an election (`ElectionView`) has only counts, and it is
- * known only after a long silence.
+ * Describes the steps of the newest election, for a diagram. The checker decides which events belong to an election
+ * (`shared/checkers/election/tracker.ts`). This file adds what led to it: suspicions, and members that were down.
  */
-import { programFamilyOf } from '../../../shared/model/message-names.ts';
-import { catalogue } from '../../../shared/node/catalogue.ts';
+import type { LatestElection } from '../../../shared/checkers/election/tracker.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
+import { fullNameOf } from '../../../shared/model/message-names.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../protocol/highlights.ts';
-import type { ConsoleEvent } from '../protocol/live-frames.ts';
-import { inFlightAfterUs } from './message-rows.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { NodeRecord } from './node-record.ts';
 
-/** The longest pause inside an election, such as the wait for an answer that never comes. */
-const maxPauseUs = 2_500_000;
-/**
- * A message in transit can make a node start an election after another node has won. Within this time, such a start
- * belongs to the same election. A later start begins a new election.
- */
-const lateStartUs = 150_000;
-/** What happened up to this long before an election may be its cause. */
+/** A member that went down or came up this long before an election may be its cause. */
 const causeUs = 5_000_000;
-/** Limits for an election that never ends, and for the size of a frame. */
-const [maxRetained, maxSent] = [10_000, 500];
+/** Limits the size of a frame. */
+const maxSent = 500;
+const maxAbsences = 3;
 
-const electionKinds = new Set(
-  Object.values(catalogue).flatMap(({ family, purposes }) => (family === 'election' ? Object.keys(purposes) : [])),
-);
-const recordedKinds = new Set(['election.started', 'election.elected', 'heartbeat.suspected']);
-/** Whether the node is up after an event of this kind. */
-const presenceKinds: Readonly<Record<string, boolean>> = {
-  'node.started': true,
-  'node.heard': true,
-  'node.silent': false,
-  'node.stopped': false,
-};
-
-interface Span {
-  readonly fromUs: number;
-  toUs: number;
-  winner?: unknown;
-  /** A crash or a restart after the win ends the election. */
-  isClosed?: boolean;
-}
-
-/** `events` are in order of true time. */
-function findLastElection(events: readonly ConsoleEvent[]): Span | undefined {
-  let last: Span | undefined;
-  for (const { kind, node, leader, trueUs } of events) {
-    const open = last !== undefined && !last.isClosed && trueUs - last.toUs <= maxPauseUs ? last : undefined;
-    const isWin = kind === 'election.elected' && leader === node;
-    if (isWin || kind === 'election.started') {
-      last =
-        open && (open.winner === undefined || trueUs - open.toUs <= lateStartUs)
-          ? open
-          : { fromUs: trueUs, toUs: trueUs };
-      last.toUs = trueUs;
-      if (isWin) last.winner = node;
-    } else if (open !== undefined && kind === 'election.elected' && leader === (open.winner ?? leader))
-      open.toUs = trueUs;
-    else if (open?.winner !== undefined && kind !== 'node.heard' && kind in presenceKinds) open.isClosed = true;
-  }
-  return last;
-}
-
-interface Presence {
-  readonly atUs: number;
-  readonly isUp: boolean;
-  readonly isCrash: boolean;
-}
+type Absence = { -readonly [K in keyof ElectionSteps['absences'][number]]: ElectionSteps['absences'][number][K] };
 
 export class ElectionRecorder {
-  /** A new object after each change. */
-  view: ElectionSteps | null = null;
-  readonly #members: ReadonlySet<number>;
-  #events: ConsoleEvent[] = [];
-  #messages: ElectionMessage[] = [];
-  /** The last few times at which each member went down or came up. */
-  readonly #presence = new Map<number, readonly Presence[]>();
+  #view: ElectionSteps | null = null;
+  /** What `#view` was made from. */
+  #source = '';
+  /** The last few periods in which each member was down or silent. A member is down until it starts. */
+  readonly #absences: ReadonlyMap<number, Absence[]>;
+  /** The suspicion from which each node may start an election next. */
+  readonly #lastSuspicions = new Map<string, EventOf<'heartbeat.suspected'>>();
+  readonly #causes = new WeakMap<HistoryEvent, EventOf<'heartbeat.suspected'>>();
 
-  constructor(members: readonly number[]) {
-    this.#members = new Set(members);
+  constructor(nodes: readonly Pick<NodeRecord, 'id' | 'role'>[]) {
+    const members = nodes.filter(({ role }) => role === 'member');
+    this.#absences = new Map(members.map(({ id }) => [id, [{ node: id, fromUs: null, toUs: null, isCrash: false }]]));
   }
 
-  /** `isGone` tells a process that has closed its connection from one that is only silent. */
-  addEvent(event: ConsoleEvent, isGone = false): void {
-    const { kind, node, trueUs: atUs } = event;
-    const isUp = presenceKinds[kind];
-    if (!this.#members.has(node) || (isUp === undefined && !recordedKinds.has(kind))) return;
-    this.#events.push(event);
-    const before = this.#presence.get(node) ?? [];
-    if (isUp !== undefined && isUp !== before.at(-1)?.isUp)
-      this.#presence.set(node, [...before.slice(-5), { atUs, isUp, isCrash: isGone || kind === 'node.stopped' }]);
-  }
-
-  /** A message that was reported as in flight is replaced when its outcome is known. */
-  addMessage({ kind, from, to, sentUs, delayUs, outcome }: ElectionMessage): void {
-    if (!electionKinds.has(kind) && programFamilyOf(kind) !== 'election') return;
-    // Only a message that took long can have been reported before, so most messages need no search.
-    const isSame = (other: ElectionMessage): boolean =>
-      other.outcome === 'flying' && other.from === from && other.to === to && other.kind === kind;
-    const index = outcome === 'unanswered' || delayUs >= inFlightAfterUs ? this.#messages.findIndex(isSame) : -1;
-    const flying = index === -1 ? undefined : this.#messages[index];
-    if (flying !== undefined && (outcome === 'unanswered' || flying.sentUs === sentUs))
-      this.#messages[index] = { ...flying, delayUs: sentUs + delayUs - flying.sentUs, outcome };
-    else this.#messages.push({ kind, from, to, sentUs, delayUs, outcome });
-    if (this.#messages.length > 2 * maxRetained) this.#messages = this.#messages.slice(-maxRetained);
-  }
-
-  /** All running nodes have reported their events up to the snapshot's time. */
-  addSnapshot(snapshot: Snapshot): void {
-    const { atUs } = snapshot;
-    if (this.#events.length === 0 && this.#messages.length === 0) return;
-    const events = this.#events.filter(({ trueUs }) => trueUs <= atUs).toSorted((a, b) => a.trueUs - b.trueUs);
-    const span = findLastElection(events);
-    if (span !== undefined && span.toUs >= (this.view?.fromUs ?? 0)) {
-      const view = this.#describe(span, events, snapshot);
-      // A leader that was stalled confirms its term without an election.
-      const isElection = view.starts.length > 0 || view.messageCount > 0;
-      if (isElection && JSON.stringify(view) !== JSON.stringify(this.view)) this.view = view;
+  /** Takes the events that the checker has received, in the same order. */
+  addEvent(event: HistoryEvent): void {
+    const { node, trueUs } = event;
+    if (event.kind === 'heartbeat.suspected') this.#lastSuspicions.set(`${node}: ${event.peer} is suspected`, event);
+    else if (event.kind === 'election.started') {
+      const cause = this.#lastSuspicions.get(`${node}: ${event.why}`);
+      if (cause !== undefined) this.#causes.set(event, cause);
     }
-    // An election is dropped whole, so that its rest is not taken for another election.
-    const isOver = span === undefined || atUs - span.toUs > causeUs;
-    const keptUs = (isOver ? atUs : span.fromUs) - causeUs;
-    this.#events = this.#events.filter(({ trueUs }) => trueUs >= keptUs).slice(-maxRetained);
-    this.#messages = this.#messages.filter(({ sentUs }) => sentUs >= keptUs).slice(-maxRetained);
+    // Incarnation 0 stands for a member that the console has never seen.
+    else if (event.incarnation === 0) return;
+    else if (event.kind === 'node.stopped') this.#beginAbsence(node, trueUs, true);
+    else if (event.kind === 'node.started') {
+      // An inferred start does not say that the member was down before, only that the console did not see it.
+      if (event.seq === 0) this.#absences.get(node)?.pop();
+      else this.#endAbsence(node, trueUs);
+    }
   }
 
-  #describe(
-    { fromUs, toUs: lastEventUs, winner }: Span,
-    events: readonly ConsoleEvent[],
-    { up, state: { setup } }: Snapshot,
-  ): ElectionSteps {
-    // Messages can still arrive after the election's last event: answers, and an announcement that is completing its
-    // way round a ring.
-    const limitUs = lastEventUs + (winner === undefined ? maxPauseUs : lateStartUs);
-    const messages: ElectionMessage[] = [];
-    let toUs = lastEventUs;
-    for (const message of this.#messages.toSorted((a, b) => a.sentUs - b.sentUs)) {
-      if (message.sentUs < fromUs || message.sentUs > (winner === undefined ? limitUs : Math.min(toUs, limitUs)))
-        continue;
-      messages.push(message);
-      toUs = Math.max(toUs, message.sentUs + (message.outcome === 'received' ? message.delayUs : 0));
-    }
-    const own = events.filter(({ trueUs }) => trueUs >= fromUs && trueUs <= lastEventUs);
-    const startOf = ({ node, trueUs: atUs, why }: ConsoleEvent): ElectionStart => {
-      const cause = events.findLast(
-        (e) =>
-          e.kind === 'heartbeat.suspected' && e.node === node && e.trueUs <= atUs && why === `${e.peer} is suspected`,
-      );
-      return {
-        node,
-        atUs,
-        why: String(why),
-        ...(cause && { suspicion: { atUs: cause.trueUs, why: String(cause.why) } }),
-      };
-    };
-    const same = this.view?.fromUs === fromUs ? this.view : undefined;
-    return {
+  recordSilence(node: number, isSilent: boolean, atUs: number): void {
+    if (isSilent) this.#beginAbsence(node, atUs, false);
+    else if (this.#absences.get(node)?.at(-1)?.isCrash === false) this.#endAbsence(node, atUs);
+  }
+
+  /** Returns the same object until the election changes. */
+  describe(election: LatestElection | undefined): ElectionSteps | null {
+    if (election === undefined) return null;
+    const { config, began: fromUs, events, sent, isOver, isPartial } = election;
+    const source = [fromUs, events.length, sent, isOver, isPartial].join();
+    if (source === this.#source) return this.#view;
+    this.#source = source;
+    const toUs = events.at(-1)?.trueUs ?? fromUs;
+    this.#view = {
       fromUs,
       toUs,
-      algorithm: same?.algorithm ?? setup?.election ?? '',
-      mode: same?.mode ?? setup?.mode ?? '',
-      starts: own
-        .filter(({ kind }) => kind === 'election.started')
-        .map(startOf)
-        .slice(0, maxSent),
-      results: own
-        .flatMap(({ kind, node, leader, trueUs }) =>
-          kind === 'election.elected' ? [{ node, leader: Number(leader), atUs: trueUs }] : [],
-        )
+      algorithm: config.algorithm,
+      mode: config.mode,
+      starts: events.flatMap((e) => (e.kind === 'election.started' ? [this.#startOf(e)] : [])).slice(0, maxSent),
+      results: events
+        .flatMap((e) => (e.kind === 'election.elected' ? [{ node: e.node, leader: e.leader, atUs: e.trueUs }] : []))
         .slice(-maxSent),
-      absences: [...this.#members].flatMap((node) =>
-        this.#absencesOf(node, fromUs, toUs, (up as ReadonlySet<number>).has(node)),
-      ),
-      messages: messages.slice(0, maxSent),
-      messageCount: messages.length,
+      absences: [...this.#absences.values()].flat().flatMap((absence) => clip(absence, fromUs - causeUs, toUs)),
+      messages: messagesIn(events),
+      messageCount: sent,
+      isOver,
+      isPartial,
     };
+    return this.#view;
   }
 
-  #absencesOf(node: number, fromUs: number, toUs: number, isUpNow: boolean): ElectionSteps['absences'] {
-    const changes = this.#presence.get(node) ?? [];
-    const wasDownAtFirst = changes[0]?.isUp ?? !isUpNow;
-    const all = [
-      ...(wasDownAtFirst ? [{ atUs: Number.NEGATIVE_INFINITY, isUp: false, isCrash: false }] : []),
-      ...changes,
-    ];
-    return all.flatMap(({ atUs, isUp, isCrash }, i) => {
-      const endUs = all[i + 1]?.atUs ?? Number.POSITIVE_INFINITY;
-      if (isUp || atUs > toUs || endUs < fromUs - causeUs) return [];
-      return [{ node, fromUs: atUs < fromUs - causeUs ? null : atUs, toUs: endUs > toUs ? null : endUs, isCrash }];
-    });
+  #startOf(start: EventOf<'election.started'>): ElectionStart {
+    const cause = this.#causes.get(start);
+    const suspicion = cause && { suspicion: { atUs: cause.trueUs, why: cause.why } };
+    return { node: start.node, atUs: start.trueUs, why: start.why, ...suspicion };
   }
+
+  /** The silence of a crashed member and its crash are reported separately, in either order. */
+  #beginAbsence(node: number, fromUs: number, isCrash: boolean): void {
+    const absences = this.#absences.get(node) ?? [];
+    const last = absences.at(-1);
+    if (last !== undefined && (last.toUs === null || last.toUs > fromUs)) {
+      if (isCrash) Object.assign(last, { isCrash, toUs: null });
+    } else if (absences.push({ node, fromUs, toUs: null, isCrash }) > maxAbsences) absences.shift();
+  }
+
+  #endAbsence(node: number, atUs: number): void {
+    const last = this.#absences.get(node)?.at(-1);
+    if (last?.toUs === null) last.toUs = atUs;
+  }
+}
+
+/** Returns the part of an absence that lies in the period, if any does. */
+function clip({ fromUs, toUs, ...absence }: Absence, sinceUs: number, untilUs: number): readonly Absence[] {
+  if ((fromUs ?? sinceUs) > untilUs || (toUs ?? untilUs) < sinceUs) return [];
+  const within = (us: number | null): number | null => (us !== null && us >= sinceUs && us <= untilUs ? us : null);
+  return [{ ...absence, fromUs: within(fromUs), toUs: within(toUs) }];
+}
+
+/** Returns the first messages that were sent, each with its outcome. */
+function messagesIn(events: readonly HistoryEvent[]): readonly ElectionMessage[] {
+  const messages: ElectionMessage[] = [];
+  /** The messages without an outcome, with their position in `messages`. */
+  const flying = new Map<EventOf<'message.sent'>, number>();
+  function settle(sent: EventOf<'message.sent'> | undefined, atUs: number, outcome: ElectionMessage['outcome']): void {
+    const index = sent && flying.get(sent);
+    if (sent === undefined || index === undefined) return;
+    flying.delete(sent);
+    messages[index] = { ...(messages[index] as ElectionMessage), delayUs: atUs - sent.trueUs, outcome };
+  }
+  for (const event of events) {
+    const { node, trueUs } = event;
+    if (event.kind === 'message.sent' && messages.length < maxSent) {
+      flying.set(event, messages.length);
+      const kind = fullNameOf(event.message);
+      messages.push({ kind, from: node, to: event.to, sentUs: trueUs, delayUs: 0, outcome: 'flying' });
+    } else if (event.kind === 'message.received') {
+      const isIt = (sent: EventOf<'message.sent'>): boolean =>
+        sent.node === event.from && sent.to === node && sent.lamport === event.sentLamport;
+      settle([...flying.keys()].find(isIt), trueUs, 'received');
+    } else if (event.kind === 'message.dropped' || event.kind === 'message.unanswered') {
+      const candidates = [...flying.keys()].filter(
+        (sent) => sent.node === node && sent.to === event.to && fullNameOf(sent.message) === fullNameOf(event.message),
+      );
+      // A link drops a message in the step in which it is sent. An unanswered one is the oldest that is under way.
+      if (event.kind === 'message.unanswered') settle(candidates[0], trueUs, 'unanswered');
+      else settle(candidates.at(-1), trueUs, event.why === 'cut' ? 'cut' : 'lost');
+    }
+  }
+  return messages;
 }

@@ -9,6 +9,10 @@ const sameChangeUs = 2_000_000;
 /** A busy machine stalls nodes while they start. A stall that ends this soon after the start counts as part of it. */
 const startUs = 10_000_000;
 
+/** Whether a node that the console first sees at `atUs` has just started. Otherwise only the console has. */
+export const isRecentStart = (startedUs: number | undefined, atUs: number): boolean =>
+  startedUs !== undefined && atUs - startedUs < startUs;
+
 export class ChangeRecorder {
   /** A new object after each change. */
   view: ChangeView | null = null;
@@ -16,9 +20,12 @@ export class ChangeRecorder {
   readonly #incarnations = new Map<number, number | undefined>();
   /** The nodes that have announced a graceful stop. */
   readonly #left = new Set<number>();
+  /** When each node last started, if the console has that event. */
+  readonly #startedUs = new Map<number, number>();
   #start: ChangeView | undefined;
 
-  addEvent({ kind, how, node }: ConsoleEvent): void {
+  addEvent({ kind, how, node, trueUs }: ConsoleEvent): void {
+    if (kind === 'node.started') this.#startedUs.set(node, trueUs);
     if (kind === 'node.stopped' && how === 'left') this.#left.add(node);
   }
 
@@ -26,8 +33,9 @@ export class ChangeRecorder {
     for (const { id, incarnation, connected, watermark } of nodes) {
       const isKnown = this.#incarnations.has(id);
       const isSame = this.#incarnations.get(id) === incarnation;
-      if (up.has(id) && !(isSame && before.up.has(id)))
-        this.#add(!isKnown ? 'started' : isSame ? 'resumed' : 'restarted', atUs, id);
+      if (up.has(id) && !isKnown) {
+        if (isRecentStart(this.#startedUs.get(id), atUs)) this.#add('started', atUs, id);
+      } else if (up.has(id) && !(isSame && before.up.has(id))) this.#add(isSame ? 'resumed' : 'restarted', atUs, id);
       else if (!up.has(id) && before.up.has(id))
         this.#add(connected ? 'silent' : this.#left.delete(id) ? 'stopped' : 'crashed', watermark ?? atUs, id);
       if (up.has(id)) this.#incarnations.set(id, incarnation);

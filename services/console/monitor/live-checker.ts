@@ -15,30 +15,27 @@ import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Assumption } from '../../../shared/model/assumptions.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
-import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
+import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
+import type { ElectionSteps } from '../protocol/highlights.ts';
 import type { ElectionView } from '../protocol/live-frames.ts';
+import { ElectionRecorder } from './election-steps.ts';
 import { EventMerger } from './event-merger.ts';
 import { toElectionView } from './last-election.ts';
-import { type NodeRecord, segmentEventAt } from './node-record.ts';
+import type { NodeRecord } from './node-record.ts';
 import { trueTimeScopeOf } from './snapshot.ts';
+import type { HelloFrame } from './types.ts';
 
 const forever = Number.POSITIVE_INFINITY as TrueTime;
 /** After a stall, the console waits this long for the nodes that disconnected in the meantime. */
 const catchUpTimeoutUs = 5_000_000;
-const crashDetectionUs = 500_000;
 
 export class LiveChecker {
   readonly #checker: RunChecker;
   readonly #clocks: ClockChecker;
   readonly #merger: EventMerger;
-  /**
-   * The nodes that were up in the last snapshot. `#silent` holds the nodes that have stopped reporting; their error
-   * bounds are not checked.
-   */
+  readonly #elections: ElectionRecorder;
+  /** The nodes that were up in the last snapshot. */
   #up: ReadonlySet<NodeId> = new Set();
-  readonly #silent: Set<NodeId>;
-  /** The nodes that are silent but not known to have crashed. */
-  readonly #presumedPaused = new Set<NodeId>();
   /** When the console's last stall ended; `undefined` once it has caught up. */
   #stallEndedAt: TrueTime | undefined;
   #severalHosts = false;
@@ -54,18 +51,32 @@ export class LiveChecker {
     nodes: readonly NodeRecord[],
     isOrdered: boolean,
   ) {
+    this.#elections = new ElectionRecorder(nodes);
     this.#orderedUpTo = isOrdered ? (0 as TrueTime) : undefined;
-    // Devices count as silent at first. The console does not wait for them to start, so their first clock segments
-    // arrive late.
-    this.#silent = new Set(nodes.flatMap(({ id, role }) => (role === 'device' ? [id] : [])));
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     this.#checker = new RunChecker({ ...cluster, counting: { equalDelays: false, members } });
     this.#clocks = this.#checker.clocks as ClockChecker;
     for (const { id, name } of nodes) this.#checker.cluster.setName(id, name);
-    this.#merger = new EventMerger(
-      (event) => this.#observe(event),
-      (assumption, of, why, from, until) => this.#reportBrokenAssumption(assumption, of, why, from, until),
-    );
+    this.#merger = new EventMerger(nodes, {
+      onEvent: (event) => this.#observe(event),
+      onLateBeginning: (at) =>
+        this.#reportBrokenAssumption('awake-observer', [], 'the console started after the cluster', 0 as TrueTime, at),
+      // Each node gets its own report, because a checker accepts a report as the cause of a violation only if the
+      // violation involves every node of the report.
+      onMissed: ({ id }, assumption, why, from, until) => {
+        this.#clocks.bound.forget(id);
+        this.#reportBrokenAssumption(assumption, [id], why, from, until);
+      },
+      // A crash ends a critical section, but a pause does not. So a silent node counts as paused. When it is back, its
+      // own events show whether it really was.
+      onSilent: ({ id, name, role }, since) => {
+        this.#clocks.bound.forget(id);
+        if (role !== 'device') this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, since, forever);
+      },
+      onSilenceEnded: ({ id }, at) => {
+        for (const { brokenAssumptions } of this.#checker.observers) brokenAssumptions.end('no-long-pause', [id], at);
+      },
+    });
   }
 
   /** The number of critical sections that overlapped another. */
@@ -91,9 +102,18 @@ export class LiveChecker {
     this.#checker.schedule(entries);
   }
 
+  addHello(node: NodeRecord, hello: HelloFrame): void {
+    this.#merger.addHello(node, hello);
+  }
+
   addEvent(event: HistoryEvent): void {
-    if (this.#orderedUpTo === undefined) this.#merger.add(event);
-    else this.#checker.observe(event);
+    if (this.#orderedUpTo === undefined) this.#merger.addEvent(event);
+    else this.#observe(event);
+  }
+
+  /** Records that a node has stopped reporting, or reports again. */
+  recordSilence(node: NodeId, isSilent: boolean, atUs: number): void {
+    this.#elections.recordSilence(node, isSilent, atUs);
   }
 
   /** The console stalled for `gapUs`. Missing events from that time say nothing about the cluster. */
@@ -120,21 +140,7 @@ export class LiveChecker {
     }
     this.#trackHosts(nodes, at);
     if (this.#stallEndedAt !== undefined && !this.#hasCaughtUp(nodes, at, up)) return;
-    for (const id of this.#up)
-      if (!up.has(id)) {
-        this.#silent.add(id);
-        this.#clocks.bound.forget(id);
-      }
-    const returned = nodes.filter(({ id }) => up.has(id) && this.#silent.has(id));
-    // A crash ends a critical section, but a pause does not. So a silent node counts as alive until it is known to be
-    // gone.
-    const living = new Set([...up, ...nodes.flatMap(({ id, gone }) => (gone ? [] : [id]))]);
-    this.#trackSilence(nodes, at, up, living);
-    for (const node of returned) {
-      const segment = segmentEventAt(node, at);
-      if (segment !== undefined) this.#merger.insert(segment);
-    }
-    this.#merger.advanceTo(nodes, at, up, living);
+    this.#merger.advanceTo(at, up);
     this.#up = up;
   }
 
@@ -149,14 +155,14 @@ export class LiveChecker {
     return election === undefined ? null : toElectionView(election, nodes, election.verdict);
   }
 
+  /** Returns the steps of the newest election. It is the same object until they change. */
+  electionSteps(): ElectionSteps | null {
+    return this.#elections.describe(this.#checker.elections?.latest(this.#orderedUpTo ?? this.#merger.at));
+  }
+
   #observe(event: HistoryEvent): void {
-    // Skip the late clock segments of a silent node. When the node reports again, `checkUpTo` inserts one segment (with
-    // `seq` 0) in their place.
-    if (event.kind === 'clock.line' && this.#silent.has(event.node)) {
-      if (event.seq !== 0) return;
-      this.#silent.delete(event.node);
-    }
     this.#checker.observe(event);
+    this.#elections.addEvent(event);
   }
 
   /** Whether the console has caught up after a stall: every node that was up is up again, or the wait has timed out. */
@@ -167,33 +173,6 @@ export class LiveChecker {
     for (const { brokenAssumptions } of this.#checker.observers) brokenAssumptions.end('awake-observer', [], at);
     this.#stallEndedAt = undefined;
     return true;
-  }
-
-  /**
-   * A node that is alive but silent counts as paused. When it is back, its own events show whether it really was
-   * paused.
-   */
-  #trackSilence(
-    nodes: readonly NodeRecord[],
-    at: TrueTime,
-    up: ReadonlySet<NodeId>,
-    living: ReadonlySet<NodeId>,
-  ): void {
-    for (const { id, name, role, watermark } of nodes) {
-      const isSilent = role !== 'device' && watermark !== undefined && living.has(id) && !up.has(id);
-      // Wait briefly before assuming a pause. The node may have crashed, and the console detects a crash only a moment
-      // after the node falls silent.
-      const isPaused = isSilent && (this.#presumedPaused.has(id) || elapsed(watermark, at) > crashDetectionUs);
-      if (isPaused === this.#presumedPaused.has(id)) continue;
-      if (isPaused) {
-        this.#presumedPaused.add(id);
-        this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, watermark, forever);
-      } else {
-        this.#presumedPaused.delete(id);
-        for (const { brokenAssumptions } of this.#checker.observers)
-          brokenAssumptions.end('no-long-pause', [id], this.#merger.at);
-      }
-    }
   }
 
   #trackHosts(nodes: readonly NodeRecord[], at: TrueTime): void {

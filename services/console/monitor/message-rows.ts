@@ -32,7 +32,7 @@ interface Batch {
 }
 
 /** A message without an outcome for this long is reported as in flight. */
-export const inFlightAfterUs = 200_000;
+const inFlightAfterUs = 200_000;
 /**
  * The maximum number of messages that are reported per second. It is both the rate and the capacity of a token bucket.
  * The capacity is enough for all messages of an election, even if they are sent in one tick.
@@ -55,17 +55,6 @@ export class MessageRows {
   #reported: ReportedMessage[] = [];
   #batches: Batch[] = [];
   #budget = maxPerSecond;
-  readonly #onReport: ((message: ReportedMessage) => void) | undefined;
-
-  /** `onReport` gets every message, including those that are omitted from the frames. */
-  constructor(onReport?: (message: ReportedMessage) => void) {
-    this.#onReport = onReport;
-  }
-
-  #report(message: ReportedMessage): void {
-    this.#reported.push(message);
-    this.#onReport?.(message);
-  }
 
   /** `id` is the event's number in the console's history. */
   addEvent(event: ConsoleEvent, id: number): void {
@@ -76,7 +65,7 @@ export class MessageRows {
     if (eventKind === 'message.received') {
       const from = Number(event.from);
       const delayUs = Number(event.delayUs);
-      this.#report({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
+      this.#reported.push({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
       const key = `${from}/${node}/${event.sentLamport}`;
       if (!this.#inFlight.delete(key)) this.#earlyArrivals.set(key, trueUs);
       return;
@@ -90,7 +79,7 @@ export class MessageRows {
       // A link drops a message in the same step in which it is sent, so the dropped message is the last one that the
       // node sent.
       this.#inFlight.delete(this.#lastSent.get(node) ?? '');
-      this.#report({
+      this.#reported.push({
         id,
         kind,
         from: node,
@@ -104,7 +93,7 @@ export class MessageRows {
         [...this.#inFlight].find(([, open]) => open.from === node && open.to === to && open.kind === kind) ?? [];
       if (found !== undefined) this.#inFlight.delete(found);
       const sentUs = sent?.sentUs ?? trueUs;
-      this.#report({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, outcome: 'unanswered' });
+      this.#reported.push({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, outcome: 'unanswered' });
     }
   }
 
@@ -113,7 +102,7 @@ export class MessageRows {
     for (const [key, message] of this.#inFlight) {
       if (message.sentUs > atUs - inFlightAfterUs) break;
       this.#inFlight.delete(key);
-      this.#report({ ...message, delayUs: 0, outcome: 'flying' });
+      this.#reported.push({ ...message, delayUs: 0, outcome: 'flying' });
     }
     for (const [key, arrivedUs] of this.#earlyArrivals)
       if (arrivedUs < atUs - retentionUs) this.#earlyArrivals.delete(key);

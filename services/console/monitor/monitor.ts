@@ -22,12 +22,18 @@ import type { Highlights } from '../protocol/highlights.ts';
 import type { Role, RuntimeName, SetupView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import { ActiveFaults } from './active-faults.ts';
 import { ConvergenceRecorder } from './convergence.ts';
-import { ElectionRecorder } from './election-steps.ts';
 import { HistoryRing, type HistoryStore } from './history-ring.ts';
 import { ChangeRecorder } from './last-change.ts';
 import { LiveChecker } from './live-checker.ts';
 import { MessageRows } from './message-rows.ts';
-import { createNodeRecord, type NodeRecord, recordEvent, recordHello, recordWatermark } from './node-record.ts';
+import {
+  createNodeRecord,
+  type NodeRecord,
+  recordEvent,
+  recordHello,
+  recordSegment,
+  recordWatermark,
+} from './node-record.ts';
 import { RecentCurves } from './recent-curves.ts';
 import { sectionStateAt } from './sections.ts';
 import { type Snapshot, takeSnapshot } from './snapshot.ts';
@@ -56,7 +62,7 @@ const overdueUs = 300_000;
 export class Monitor {
   readonly history: HistoryStore;
   readonly recentCurves = new RecentCurves();
-  readonly messages = new MessageRows((message) => this.#elections.addMessage(message));
+  readonly messages = new MessageRows();
   readonly suspicions = new Suspicions();
   readonly activeFaults = new ActiveFaults();
   readonly runtime: RuntimeName;
@@ -72,7 +78,7 @@ export class Monitor {
   readonly #origin: Options['origin'];
   readonly #switches = new SwitchLog();
   readonly #convergence = new ConvergenceRecorder();
-  readonly #elections: ElectionRecorder;
+  #election: Highlights['election'] = null;
   readonly #changes = new ChangeRecorder();
   readonly #timeoutUs: number | null;
   #overdue: Highlights['overdue'] = [];
@@ -92,7 +98,6 @@ export class Monitor {
     this.history = history;
     this.runtime = runtime;
     this.nodes = cluster.map(({ id, name, role }) => createNodeRecord(id, name, role));
-    this.#elections = new ElectionRecorder(cluster.flatMap(({ id, role }) => (role === 'member' ? [id] : [])));
     this.#timeoutUs = election === undefined ? null : heartbeatTimeoutOf(election);
     this.ring = election?.ring;
     this.lock = mutex ?? mutexConfigOf({});
@@ -108,7 +113,7 @@ export class Monitor {
 
   /** Each part stays the same object until it changes. */
   get highlights(): Highlights {
-    const [convergence, election, change] = [this.#convergence.view, this.#elections.view, this.#changes.view];
+    const [convergence, election, change] = [this.#convergence.view, this.#election, this.#changes.view];
     return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue };
   }
 
@@ -133,6 +138,8 @@ export class Monitor {
       case 'hello': {
         const previousIncarnation = node.incarnation;
         recordHello(node, frame.bootId, frame.incarnation as Incarnation);
+        for (const event of frame.summary ?? []) recordSegment(node, event);
+        this.#checker.addHello(node, frame);
         node.setup = frame.setup ?? node.setup;
         if (frame.setup !== undefined && frame.generation !== undefined)
           this.#switches.announce({ ...frame.setup, generation: frame.generation });
@@ -152,7 +159,6 @@ export class Monitor {
           this.history.append(event);
           this.#convergence.addEvent(event);
           this.#changes.addEvent(event);
-          this.#elections.addEvent(event);
           this.messages.addEvent(event, this.history.newest);
         }
         break;
@@ -162,6 +168,7 @@ export class Monitor {
         this.activeFaults.handleWatermark(node.name, frame.trueUs);
         break;
       case 'down':
+        this.handleDisconnect(node, true, Number.POSITIVE_INFINITY);
         this.activeFaults.begin({
           verb: 'kill',
           args: [node.name],
@@ -170,16 +177,20 @@ export class Monitor {
         });
         break;
       case 'failed':
-        this.handleDisconnect(node);
+        this.handleDisconnect(node, true, Number.POSITIVE_INFINITY);
         node.failure = { summary: frame.summary, output: frame.output };
         break;
     }
   }
 
-  /** Records that the connection to a node closed. `isGone` is `false` if the process may still exist. */
-  handleDisconnect(node: NodeRecord, isGone = true): void {
+  /**
+   * Records that the console has no connection to a running node. `isGone` is `false` if the process may still exist.
+   * `absentUntilUs` is a time at which it certainly did not.
+   */
+  handleDisconnect(node: NodeRecord, isGone = true, absentUntilUs = node.absentUntilUs): void {
     node.connected = false;
-    node.gone = isGone;
+    node.gone ||= isGone;
+    node.absentUntilUs = absentUntilUs;
   }
 
   /**
@@ -204,7 +215,7 @@ export class Monitor {
       kind,
     };
     this.history.append(note);
-    this.#elections.addEvent(note, !node.connected);
+    if (kind !== 'command.result') this.#checker.recordSilence(node.id, kind === 'node.silent', atUs);
   }
 
   /** Adds entries to the timeline of a simulated cluster. */
@@ -252,7 +263,7 @@ export class Monitor {
     this.recentCurves.addSnapshot(this.#snapshot);
     this.messages.tick(this.#snapshot.atUs);
     this.#convergence.addSnapshot(this.#snapshot);
-    this.#elections.addSnapshot(this.#snapshot);
+    this.#election = this.#checker.electionSteps();
     this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
     this.#updateOverdue();
     return this.#snapshot;

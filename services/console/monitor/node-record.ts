@@ -8,7 +8,7 @@
 
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { countedNameOf } from '../../../shared/model/message-names.ts';
-import { type ClockSegment, clockAt, pendingAt } from '../../../shared/oracle.ts';
+import type { ClockSegment } from '../../../shared/oracle.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, Role, SetupView } from '../protocol/live-frames.ts';
@@ -21,7 +21,7 @@ import {
   type SectionLog,
   sectionLogAfterRestart,
 } from './sections.ts';
-import { clockSegmentOf, maxCountedKinds, setupOf, type Watermark } from './types.ts';
+import { maxCountedKinds, setupOf, type Watermark } from './types.ts';
 
 export interface NodeRecord {
   readonly id: NodeId;
@@ -33,6 +33,11 @@ export interface NodeRecord {
    * only be paused or busy.
    */
   gone: boolean;
+  /**
+   * The latest time at which the node is known not to have run, on the console's clock. It is infinite while the node's
+   * port says that the node is down, and `undefined` once the node reports again.
+   */
+  absentUntilUs: number | undefined;
   /** The failure of the user's program that ended the node. The next start clears it. */
   failure: ProgramFailureView | undefined;
   bootId: string | undefined;
@@ -77,6 +82,7 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   role,
   connected: false,
   gone: true,
+  absentUntilUs: undefined,
   failure: undefined,
   bootId: undefined,
   host: undefined,
@@ -141,8 +147,7 @@ export function recordEvent(node: NodeRecord, event: HistoryEvent): boolean {
   if (event.incarnation !== node.incarnation || event.seq <= node.seq) return false;
   if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
   node.seq = event.seq;
-  const segment = event.kind === 'clock.line' ? clockSegmentOf(event) : undefined;
-  if (segment !== undefined) node.segments = [...node.segments.slice(-maxSegments), segment];
+  recordSegment(node, event);
   node.setup = setupOf(event) ?? node.setup;
   recordSectionEvent(node.sections, event);
   node.ledger = applyLedgerEvent(node.ledger, event);
@@ -150,9 +155,15 @@ export function recordEvent(node: NodeRecord, event: HistoryEvent): boolean {
   return true;
 }
 
+/** Records the event if it is a clock segment. */
+export function recordSegment(node: NodeRecord, event: HistoryEvent): void {
+  if (event.kind === 'clock.line') node.segments = [...node.segments.slice(-maxSegments), event];
+}
+
 export function recordWatermark(node: NodeRecord, { trueUs, messages, awaits, host }: Watermark, nowUs: number): void {
   const upto = trueUs as TrueTime;
   node.watermark = upto;
+  node.absentUntilUs = undefined;
   node.minLagUs = Math.min(nowUs - upto, node.minLagUs + (nowUs - node.watermarkReceivedUs) * maxRelativeDrift);
   node.watermarkReceivedUs = nowUs;
   if (messages !== undefined) node.messages = updateMessageCounts(node.messages, messages);
@@ -176,34 +187,6 @@ export const isUp = (node: NodeRecord, at: number, nowUs: number): boolean =>
 /** Returns the clock segment that applies at `at`. If several begin at the same instant, the last one applies. */
 export const clockSegmentAt = (node: NodeRecord, at: TrueTime): ClockSegment | undefined =>
   node.segments.findLast((segment) => segment.trueUs <= at);
-
-/**
- * Returns the clock segment at `at` as an event that begins there. It has `seq` 0, because the node did not emit it.
- */
-export function segmentEventAt(node: NodeRecord, at: TrueTime): HistoryEvent | undefined {
-  const segment = clockSegmentAt(node, at);
-  if (segment === undefined) return undefined;
-  const { trueOffsetUs: _, ...now } = clockAt(segment, undefined, at);
-  // The node recorded no logical time for this event, so true time is used as its hybrid logical clock.
-  const hybrid: { readonly l: number; readonly c: number } = { l: at, c: 0 };
-  const header = {
-    seq: 0,
-    node: node.id,
-    incarnation: node.incarnation,
-    clockUs: at + now.errorUs,
-    lamport: 0,
-    vector: {},
-    hybrid,
-  };
-  return {
-    ...segment,
-    ...header,
-    kind: 'clock.line',
-    trueUs: at,
-    ...now,
-    pendingUs: pendingAt(segment, at),
-  } as HistoryEvent;
-}
 
 /** Replaces the counts of the kinds in `changed`. A faulty node cannot add message types without end. */
 function updateMessageCounts(counts: MessageCounts, changed: MessageCounts): MessageCounts {

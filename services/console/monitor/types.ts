@@ -1,23 +1,34 @@
 /** The frames that nodes send to the monitor, independent of the transport, and helpers that read single events. */
 import type { HistoryEvent } from '../../../shared/history.ts';
-import type { ClockSegment } from '../../../shared/oracle.ts';
 import type { EventRead } from '../../../shared/wire/events.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, SetupView } from '../protocol/live-frames.ts';
 
+export interface HelloFrame {
+  readonly type: 'hello';
+  readonly version?: string;
+  readonly wire?: number;
+  readonly host?: HostClockView;
+  readonly bootId: string;
+  readonly name: string;
+  readonly role: string;
+  readonly incarnation: number;
+  readonly trueUs: number;
+  readonly setup?: SetupView;
+  readonly generation?: number;
+  /** The node's state at `trueUs`, if the node will leave out events that the console lacks. */
+  readonly summary?: readonly HistoryEvent[];
+  /** The commands that have shaped the node's links since they were last healed, oldest first. */
+  readonly linkCommands?: readonly LinkCommand[];
+}
+
+export interface LinkCommand {
+  readonly verb: string;
+  readonly args: readonly (string | number)[];
+  readonly agoUs: number;
+}
+
 export type NodeFrame =
-  | {
-      readonly type: 'hello';
-      readonly version?: string;
-      readonly wire?: number;
-      readonly host?: HostClockView;
-      readonly bootId: string;
-      readonly name: string;
-      readonly role: string;
-      readonly incarnation: number;
-      readonly trueUs: number;
-      readonly setup?: SetupView;
-      readonly generation?: number;
-    }
+  | HelloFrame
   | { readonly type: 'events'; readonly events: readonly HistoryEvent[]; readonly unreadable?: readonly Unreadable[] }
   | ({ readonly type: 'upto' } & Watermark)
   | { readonly type: 'down'; readonly forUs: number }
@@ -44,9 +55,4 @@ export function setupOf(event: HistoryEvent): SetupView | undefined {
   if (event.kind !== 'node.switched') return undefined;
   const { number, election, mode, clock, discipline, mutex } = event;
   return { number, election, mode, clock, discipline, mutex };
-}
-
-/** Returns the clock segment of a `clock.line` event. The event itself has all fields of a segment. */
-export function clockSegmentOf(event: HistoryEvent): ClockSegment | undefined {
-  return event.kind === 'clock.line' ? event : undefined;
 }

@@ -24,10 +24,10 @@ export interface ClockSample {
 export interface ConvergenceView {
   readonly fromUs: number;
   /**
-   * `start` is the console's first snapshot. `jump` is an injected step of clocks, such as a scramble. `restart`
-   * brought back a node's own error.
+   * `start` is the start of the cluster, and `console` that of a console which found it running. `jump` is an injected
+   * step of clocks, such as a scramble. `restart` brought back a node's own error.
    */
-  readonly cause: 'start' | 'jump' | 'restart';
+  readonly cause: 'start' | 'console' | 'jump' | 'restart';
   /** The nodes that jumped or restarted. */
   readonly nodes: readonly number[];
   /** Since when the clocks have agreed; `null` if they do not agree yet. */
@@ -74,6 +74,10 @@ export interface ElectionSteps {
   /** In order of sending. Of a very long election, these are only the first of `messageCount`. */
   readonly messages: readonly ElectionMessage[];
   readonly messageCount: number;
+  /** Whether its nodes have been silent for longer than any of the algorithm's timeouts. */
+  readonly isOver: boolean;
+  /** Whether the console may have missed some of its steps. */
+  readonly isPartial: boolean;
 }
 
 export interface ChangeView {

@@ -62,6 +62,10 @@ const frameSchema = z.discriminatedUnion('type', [
     trueUs: count,
     setup: z.object({ number: count, ...setup }).optional(),
     generation: count.optional(),
+    summary: z.array(z.unknown()).optional(),
+    linkCommands: z
+      .array(z.object({ verb: text, args: z.array(z.union([z.string().max(256), z.number()])).max(16), agoUs: count }))
+      .optional(),
   }),
   /** The node was killed by a command, and stays down for `forUs` microseconds. */
   z.object({ type: z.literal('down'), forUs: count }),
@@ -101,6 +105,10 @@ export function decodeNodeFrame(raw: string, sender: FrameSender): NodeFrame | u
   }
   if (parsed === undefined || findImplausibleNumber(parsed, maxPlausibleNumber(sender.wallUs)) !== undefined)
     return undefined;
+  if (parsed.type === 'hello' && parsed.summary !== undefined) {
+    const summary = parsed.summary.map((event) => readEvent(event, sender)).flatMap((r) => (r.ok ? [r.event] : []));
+    return { ...parsed, summary } as NodeFrame;
+  }
   if (parsed.type !== 'upto') return parsed as NodeFrame;
   const trueUs = parsed.trueUs - sender.aheadUs;
   if (trueUs > sender.nowUs + toleranceUs(sender)) return undefined;

@@ -5,12 +5,15 @@
  */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { LineBuffer, type LinePage } from '../../../shared/line-buffer.ts';
+import { HistorySummary } from '../../../shared/replay/history-summary.ts';
 
 /** About ten minutes of a typical cluster's events, which is more than a console requests when it connects late. */
 const maxRetainedCharacters = 4 * 1024 * 1024;
 
 export class History {
   readonly #lines = new LineBuffer(maxRetainedCharacters);
+  readonly #summary = new HistorySummary();
+  #segment: HistoryEvent | undefined;
   #listener: (event: HistoryEvent) => void = () => undefined;
 
   /** The number of the newest event; 0 before the first. */
@@ -25,6 +28,8 @@ export class History {
 
   record(event: HistoryEvent): void {
     this.#lines.push(JSON.stringify(event));
+    this.#summary.observe(event);
+    if (event.kind === 'clock.line') this.#segment = event;
     this.#listener(event);
   }
 
@@ -34,6 +39,11 @@ export class History {
    */
   after(since: number, maxCharacters: number): LinePage {
     return this.#lines.after(since, maxCharacters);
+  }
+
+  /** Summarises the whole incarnation, also the events that are no longer retained, and adds its last clock segment. */
+  summarise(nowUs: number): readonly HistoryEvent[] {
+    return this.#summary.eventsAt(nowUs).concat(this.#segment ?? []);
   }
 
   /** Returns the event number after which all remaining events fit into `characters`. */

@@ -9,6 +9,7 @@
  */
 import type { WebSocket } from 'ws';
 import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
+import { isLinkCommandName } from '../../../shared/faults/types.ts';
 import type { MessageCount } from '../../../shared/history.ts';
 import type { Choice } from '../../../shared/node.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
@@ -80,6 +81,7 @@ interface Watcher {
 const maxBatchCharacters = 60 * 1024;
 const maxQueueBytes = 1024 * 1024;
 const maxTicksBehind = 30;
+const maxLinkCommands = 200;
 
 const isSameHostClock = (a: HostClock, b: HostClock | undefined): boolean =>
   a.source === b?.source && a.estimatedUs === b.estimatedUs && a.maximumUs === b.maximumUs;
@@ -90,6 +92,8 @@ export class Watchers {
   /** Shared by all consoles, so that reconnecting does not reset the rate limit. */
   readonly #rateLimit = new TokenBucket(trueNow());
   #pendingFlush: NodeJS.Immediate | undefined;
+  /** The link commands since the last `heal`. A console that has restarted learns the active faults from them. */
+  #linkCommands: readonly { readonly verb: string; readonly args: readonly unknown[]; readonly atUs: TrueTime }[] = [];
 
   constructor(node: WatchedNode) {
     this.#node = node;
@@ -119,6 +123,7 @@ export class Watchers {
       else if (frame.type === 'resume') this.#resume(watcher, frame.since, frame.most ?? Number.POSITIVE_INFINITY);
       else {
         const { afterwards, ...result } = this.#node.handleCommand(frame.verb, frame.args);
+        if (result.ok && isLinkCommandName(frame.verb)) this.#recordLinkCommand(frame.verb, frame.args);
         // `afterwards` may kill or pause this process, so events that wait for the tick must leave first.
         if (afterwards !== undefined) this.#flush();
         socket.send(JSON.stringify({ type: 'result', id: frame.id, ...result }), () => afterwards?.());
@@ -135,18 +140,29 @@ export class Watchers {
     }
   }
 
+  #recordLinkCommand(verb: string, args: readonly unknown[]): void {
+    const added = [...this.#linkCommands, { verb, args, atUs: this.#node.recordedUpTo() }];
+    this.#linkCommands = verb === 'heal' ? [] : added.slice(-maxLinkCommands);
+  }
+
   #resume(watcher: Watcher, since: number, maxCharacters: number): void {
     const { history } = this.#node;
+    const trueUs = this.#node.recordedUpTo();
+    // A position beyond the last event belongs to an earlier incarnation of this node.
+    const position = since > history.last ? 0 : since;
+    watcher.sent = Math.max(position, history.before(maxCharacters));
     watcher.socket.send(
       JSON.stringify({
         type: 'hello',
         ...this.#node.hello(),
         host: this.#node.host(),
-        trueUs: this.#node.recordedUpTo(),
+        trueUs,
+        ...(watcher.sent > position && { summary: history.summarise(trueUs) }),
+        ...(this.#linkCommands.length > 0 && {
+          linkCommands: this.#linkCommands.map(({ atUs, ...command }) => ({ ...command, agoUs: trueUs - atUs })),
+        }),
       }),
     );
-    // A position beyond the last event belongs to an earlier incarnation of this node.
-    watcher.sent = Math.max(since > history.last ? 0 : since, history.before(maxCharacters));
     this.#sendEvents(watcher);
   }
 

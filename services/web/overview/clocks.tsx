@@ -22,6 +22,7 @@ function describePast({ cause, nodes, fromUs }: ConvergenceView, peakUs: number,
   if (peakUs <= maxAgreeingSpreadUs) return '';
   const [apart, age] = [`${formatShortDuration(peakUs)} apart`, formatAge(atUs - fromUs)];
   if (cause === 'start') return `They started ${apart}.`;
+  if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
   if (cause === 'jump' && nodes.length > 1) return `They were scrambled ${age}, to ${apart}.`;
   return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
 }
@@ -80,7 +81,7 @@ const fontSize = 13;
 const labelHeight = fontSize + 3;
 /** Clocks that agree are drawn as one line, so the axis covers at least this range, in microseconds. */
 const minRangeUs = 20_000;
-const originTexts = { start: 'start', jump: 'jump', restart: 'restart' } as const;
+const originTexts = { start: 'start', console: 'console started', jump: 'jump', restart: 'restart' } as const;
 
 interface ChartProps {
   readonly convergence: ConvergenceView;

@@ -17,15 +17,13 @@ import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
 const stepMs = 2_200;
 /** On a narrower screen the diagram scrolls. In pixels. */
 const minWidth = 760;
-/** An election without a winner counts as still running for this long after its last step. */
-const undecidedUs = 2_500_000;
 
 export function LastElection() {
   const atUs = useCoarseInstant();
   const election = store.highlights.elections.at(atUs);
   if (election !== undefined) return <Election key={election.fromUs} election={election} atUs={atUs} />;
   return (
-    <Picture name="election" title="No election yet">
+    <Picture name="election" title="No election seen yet">
       <p class="waiting">
         {store.hello.value?.hasFixedLeader
           ? 'This run has a fixed leader.'
@@ -36,9 +34,10 @@ export function LastElection() {
 }
 
 function titleOf(election: ElectionSteps, atUs: number): string {
-  const { fromUs, toUs, messageCount } = election;
+  const { fromUs, toUs, messageCount, isOver, isPartial } = election;
   const winners = winnersOf(election).map(({ node }) => nameOf(node));
-  if (atUs < toUs + (winners.length === 0 ? undecidedUs : 0)) return 'An election is running';
+  if (atUs < toUs || (winners.length === 0 && !isOver)) return 'An election is running';
+  if (isPartial) return `The last election, ${formatAge(atUs - toUs)}: the console saw only a part of it`;
   const messages = `${formatCount(messageCount)} ${messageCount === 1 ? 'message' : 'messages'}`;
   const outcome =
     winners.length === 0

@@ -3,19 +3,20 @@
  * algorithm's formula gives the expected number of messages.
  *
  * An election begins with the first `election.started`, and ends after a silence longer than any of the election's
- * timeouts. The formulas assume no faults and one election at a time. If that did not hold, the verdict gives the
- * reason.
+ * timeouts. Once it is decided, it also ends at the cause of the next one. The formulas assume no faults and one
+ * election at a time. If that did not hold, the verdict gives the reason.
  */
 
-import { detectorTimeout, maxDetectorTimeout } from '../../detector/heartbeat.ts';
+import { detectorTimeout } from '../../detector/heartbeat.ts';
 import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts';
 import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
-import type { EventOf, MessageCount } from '../../history.ts';
+import type { EventOf, HistoryEvent, MessageCount } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { lowerLeaderReason } from '../../model/election-reasons.ts';
 import { countedNameOf, fullNameOf } from '../../model/message-names.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
+import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
@@ -44,6 +45,19 @@ export interface FinishedElection {
   readonly verdict: Verdict;
 }
 
+/** The newest election, which may still be running. */
+export interface LatestElection {
+  readonly config: ElectionConfig;
+  readonly began: TrueTime;
+  /** Its starts, results and messages, in order. Of a very long election, these are only the first. */
+  readonly events: readonly HistoryEvent[];
+  /** The number of messages that were sent. */
+  readonly sent: number;
+  readonly isOver: boolean;
+  /** Whether the observer may have missed some of its events. */
+  readonly isPartial: boolean;
+}
+
 export interface Setting {
   readonly equalDelays: boolean;
   /** The configured members. The default is every member that ever started. */
@@ -60,6 +74,8 @@ const formulaAssumptions: readonly Assumption[] = [
   'bounded-delay',
   'stable-membership',
 ];
+
+const maxRetainedEvents = 5_000;
 
 /** An election in progress. */
 interface RunningElection {
@@ -79,14 +95,19 @@ interface RunningElection {
   readonly starts: { readonly node: NodeId; readonly number: number; readonly hasJoined: boolean }[];
   /** The participants, including those whose start is not in the history. */
   readonly present: Set<NodeId>;
+  /** The nodes that have accepted no leader since they last started the election. */
+  readonly candidates: Set<NodeId>;
   readonly messages: Map<string, MessageCount>;
   /** Messages sent to running nodes minus those that have arrived. Negative if links duplicated some. */
   outstanding: number;
+  readonly events: HistoryEvent[];
+  sent: number;
+  isPartial: boolean;
 }
 
 /** `configOf` returns the current configuration, which changes if the cluster switches to another algorithm. */
 export function trackElections(
-  { cluster, brokenAssumptions, calm, limits }: Observer,
+  { cluster, brokenAssumptions, calm, faults, limits }: Observer,
   { equalDelays, quiet }: Setting,
   configOf: () => ElectionConfig,
 ) {
@@ -96,32 +117,61 @@ export function trackElections(
    */
   const invitedAt = new Map<NodeId, TrueTime>();
   let newest: Term | null = null;
+  let missedUntil = Number.NEGATIVE_INFINITY;
   let running: RunningElection | undefined;
   let finished: FinishedElection | undefined;
+  let newestElection: RunningElection | undefined;
 
   /** The last election that has finished by `at`. */
   const last = (at: TrueTime): FinishedElection | undefined =>
     running !== undefined && isOver(running, at) ? summarise(running) : finished;
 
+  function latest(at: TrueTime): LatestElection | undefined {
+    if (newestElection === undefined) return undefined;
+    const { config, began, events, sent, isPartial } = newestElection;
+    return { config, began, events, sent, isPartial, isOver: running === undefined || isOver(running, at) };
+  }
+
+  function noteMissedEvents({ assumption, from, until }: BrokenAssumption): void {
+    if (assumption !== 'awake-observer' && assumption !== 'complete-history') return;
+    if (until !== forever) missedUntil = Math.max(missedUntil, until);
+    if (newestElection !== undefined && from < newestElection.last && until > newestElection.began)
+      newestElection.isPartial = true;
+  }
+  brokenAssumptions.listen(noteMissedEvents);
+
+  function retain(event: HistoryEvent): void {
+    if (running !== undefined && running.events.length < maxRetainedEvents) running.events.push(event);
+  }
+
+  const isDecided = ({ candidates }: RunningElection): boolean => cluster.live.every((id) => !candidates.has(id));
+
   const isOver = (election: RunningElection, at: TrueTime): boolean =>
     elapsed(election.last, at) >= (quiet ?? silenceLimit(election.config)) && !awaitsDetector(election, at);
 
-  function advanceTo(at: TrueTime): void {
+  /** Whether the election is decided, no message is under way, and the event begins something new. */
+  function isFollowedBy(election: RunningElection, event: HistoryEvent): boolean {
+    const { config, outstanding, last: since } = election;
+    const isCause =
+      event.kind === 'node.started' || event.kind === 'node.stopped'
+        ? cluster.members.has(event.node)
+        : event.kind === 'election.started' && elapsed(since, event.trueUs) > config.answerWithin;
+    return isCause && quiet === undefined && outstanding === 0 && isDecided(election);
+  }
+
+  function advanceTo(event: HistoryEvent, at: TrueTime): void {
     if (running === undefined) return;
-    const isFinished = isOver(running, at);
+    const isFinished = isOver(running, at) || isFollowedBy(running, event);
     if (isFinished) finished = summarise(running);
     // An election during which the algorithm was switched is discarded: neither algorithm's formula applies.
     if (isFinished || running.config !== configOf()) running = undefined;
   }
 
-  /**
-   * Whether there is no leader yet, and the future winner may still be waiting for its detector to suspect the higher
-   * nodes.
-   */
-  function awaitsDetector({ config, down, followed, last: since }: RunningElection, at: TrueTime): boolean {
-    const isOpen =
-      config.begins === 'by-itself' && down.length > 0 && followed === undefined && cluster.leaders.length === 0;
-    return isOpen && elapsed(since, at) < maxDetectorTimeout(config.detector);
+  /** Whether the future winner may still be waiting for its detector to suspect the higher nodes. */
+  function awaitsDetector(election: RunningElection, at: TrueTime): boolean {
+    const { config, down, last: since } = election;
+    const isOpen = config.begins === 'by-itself' && down.length > 0 && !isDecided(election);
+    return isOpen && elapsed(since, at) < faults.detectionTime + config.answerWithin;
   }
 
   /** Longer than any node stays silent during an election. */
@@ -138,7 +188,8 @@ export function trackElections(
     return (answerWithin + coordinatorWithin + laps * cluster.members.size * answerWithin + grants) as Duration;
   }
 
-  function recordStart({ node, trueUs: at, number, why }: EventOf<'election.started'>): void {
+  function recordStart(event: EventOf<'election.started'>): void {
+    const { node, trueUs: at, number, why } = event;
     running ??= {
       config: configOf(),
       began: at,
@@ -150,18 +201,28 @@ export function trackElections(
       isChallenged: false,
       starts: [],
       present: new Set(),
+      candidates: new Set(),
       messages: new Map(),
       outstanding: 0,
+      events: [],
+      sent: 0,
+      isPartial: at < missedUntil + configOf().answerWithin,
     };
+    newestElection = running;
+    retain(event);
     running.last = at;
     running.present.add(node);
+    running.candidates.add(node);
     running.starts.push({ node, number, hasJoined: invitedAt.get(node) === at });
     running.isChallenged ||=
       running.followed !== undefined && newest !== null && why === lowerLeaderReason(newest.node);
   }
 
-  function recordElected({ node, term, trueUs: at }: EventOf<'election.elected'>): void {
+  function recordElected(event: EventOf<'election.elected'>): void {
+    const { node, term, trueUs: at } = event;
     if (!cluster.members.has(node)) return;
+    if (event.seq !== 0) retain(event);
+    running?.candidates.delete(node);
     const isNew = term.number !== newest?.number || term.node !== newest.node;
     if (newest === null || compareTerms(term, newest) > 0) newest = term;
     if (running !== undefined)
@@ -177,7 +238,11 @@ export function trackElections(
       if (!running.down.includes('to' in event ? event.to : node))
         running.outstanding += outcome === 'attempted' ? 1 : -1;
       running.last = trueUs;
-      if (outcome === 'attempted') running.present.add(node);
+      retain(event);
+      if (outcome === 'attempted') {
+        running.present.add(node);
+        running.sent += 1;
+      }
       if (outcome === 'delivered' && isJoinKind(kind)) invitedAt.set(node, trueUs);
       const name = countedNameOf(fullNameOf(event.message), running.messages.keys());
       const before = running.messages.get(name) ?? zeroCounts;
@@ -194,6 +259,7 @@ export function trackElections(
     const descriptor = electionDescriptorOf(algorithm, mode);
     const purposes = [...messages.keys()].map((kind) => descriptor.purposes[kind]);
     if (purposes.includes(undefined)) return ['the nodes ran different election algorithms'];
+    if (election.isPartial) return ['some events of the election may be missing', 'awake-observer'];
     // A fault that ended before the election began did not affect it.
     const when = { since: later(began, limits.aftermath), at: election.last };
     // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's
@@ -276,7 +342,7 @@ export function trackElections(
   }
 
   const on: EventHandlers = {
-    each: (_event, _node, at) => advanceTo(at),
+    each: (event, _node, at) => advanceTo(event, at),
     'election.started': recordStart,
     'election.elected': recordElected,
     'message.sent': count('attempted'),
@@ -284,7 +350,7 @@ export function trackElections(
     'message.dropped': count('dropped'),
     'message.unanswered': count('unanswered'),
   };
-  return { on, last };
+  return { on, last, latest };
 }
 
 const zeroCounts: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };

@@ -225,7 +225,13 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   return {
     on: {
       each: settleArrivals,
-      'node.started': dropTokens,
+      'node.started': (event) => {
+        dropTokens(event);
+        if (event.seq !== 0) return;
+        // An inferred start follows missing events, in which any token may have moved.
+        locations.clear();
+        newestLocation = undefined;
+      },
       'node.stopped': dropTokens,
       readsMessage: (kind) => purposeOf(kind) === 'token',
       'message.sent': handleSent,

@@ -73,10 +73,13 @@ export class AssumptionTracker {
     const findLastingDamage = (at: TrueTime): BrokenAssumption | undefined => {
       const lasting = limits.lastingFor?.(invariant) ?? [];
       const ever = { since: 0 as TrueTime, at };
-      // A history does not record every lost frame.
+      // A history does not record every lost frame, and the damage may have been done while events were missed.
       return (
         brokenAssumptions.findExplanation(lasting, ever) ??
-        (lasting.includes('no-loss') ? faults.findLoss(ever) : undefined)
+        (lasting.includes('no-loss') ? faults.findLoss(ever) : undefined) ??
+        (lasting.length > 0
+          ? brokenAssumptions.findExplanation(['awake-observer', 'complete-history'], ever)
+          : undefined)
       );
     };
     return new Findings(invariant, assumptions, {

@@ -15,6 +15,7 @@ import { SimulatedCluster } from '../../../services/web/simulation/worker/cluste
 import { createStore } from '../../../services/web/state/store.ts';
 import { layOutInGroups, stepsFor } from '../../../shared/diagram/in-groups.ts';
 import { switchable } from '../../../shared/node/switch-arguments.ts';
+import { readScenario } from '../../../shared/scenario/file/reader.ts';
 
 /** The page's store after it has received the run up to `untilS`. */
 function storeAfter(untilS, edits = [], more = {}) {
@@ -146,6 +147,29 @@ describe('the last election', () => {
           if (next.from === cause.to && next.sentUs > cause.endUs) expect(next.fromX).toBeGreaterThan(cause.toX);
     },
   );
+
+  it.each([
+    ['slow links', { delay: '1500ms', election: { begins: 'manual' } }],
+    ['long timeouts', { election: { begins: 'manual', answerWithin: '3s', coordinatorWithin: '9s' } }],
+  ])('with %s is the one that the checker counts', (_, settings) => {
+    const file = {
+      lockstep: 1,
+      name: 'slow',
+      nodes: 5,
+      span: '60s',
+      timeline: ['10s kill 5', '11s elect 1'],
+      ...settings,
+    };
+    const { scenario } = readScenario(file);
+    const cluster = new SimulatedCluster(prepareExperiment({ scenario: 'slow', edits: [] }, [scenario]));
+    const store = createStore();
+    store.apply(cluster.hello(1, 0), 0);
+    while (cluster.uptoUs < 60e6) for (const frame of cluster.tick()) store.apply(frame, 0);
+    const { beganUs, messages } = store.snapshots.last.state.elections.last;
+    const election = store.highlights.elections.at(60e6);
+    expect(election).toMatchObject({ fromUs: beganUs, messageCount: 20, isOver: true, isPartial: false });
+    expect(Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0)).toBe(20);
+  });
 
   it('of a user’s program has the program’s names, and its wait', () => {
     const message = (type, from, to, sentUs, outcome = 'received') => ({

@@ -9,9 +9,9 @@ import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import { type MutexAlgorithm, mutexDefaults } from '../../../../shared/locks/config.ts';
 import { node } from '../../../../shared/node.ts';
-import { type Incarnation, type NodeId, nodeId } from '../../../../shared/protocol.ts';
+import { type Incarnation, nodeId } from '../../../../shared/protocol.ts';
 import { Simulator } from '../../../../shared/sim/simulator.ts';
-import { microseconds, milliseconds, ppm } from '../../../../shared/time.ts';
+import { milliseconds, ppm } from '../../../../shared/time.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const nodes = [
@@ -19,13 +19,9 @@ const nodes = [
   { id: nodeId(103), name: 'ledger', role: 'ledger' as const },
 ];
 const delay = uniformDelay(milliseconds(2), milliseconds(8));
-/** A longer gap between ticks counts as a stall, as in the console. */
-const stallThresholdUs = 1_000_000;
 
 export class MonitoredCluster {
   readonly monitor: Monitor;
-  /** The `bug` verdicts that appeared during `overload`. */
-  readonly bugsUnderLoad: string[] = [];
   readonly #sim: Simulator;
   #unreported: HistoryEvent[] = [];
   /** The last sequence number of each node. */
@@ -47,7 +43,7 @@ export class MonitoredCluster {
         drift: ppm(0),
       })),
       observe: (event) => {
-        const seq = (this.#lastSeq.get(event.node) ?? 0) + 1;
+        const seq = event.kind === 'node.started' ? 1 : (this.#lastSeq.get(event.node) ?? 0) + 1;
         this.#lastSeq.set(event.node, seq);
         this.#unreported.push({ ...event, seq });
       },
@@ -149,48 +145,6 @@ export class MonitoredCluster {
       this.#report(new Set([name]));
     }
     return this;
-  }
-
-  /**
-   * Overloads the console for `s` seconds: it stalls at random, its connections close and reopen, and reports arrive
-   * late. The cluster itself has no fault.
-   */
-  overload(s: number, random: () => number): this {
-    const until = this.#sim.now() + 1e6 * s;
-    const delayedUntil = new Map<NodeId, number>();
-    while (this.#sim.now() < until) {
-      const gap = random() < 0.1 ? 8e6 * random() : 1e5;
-      this.#sim.run(microseconds(Math.round(gap)));
-      const now = this.#sim.now();
-      if (gap > stallThresholdUs) this.monitor.handleStall(gap);
-      for (const record of this.monitor.nodes) {
-        if (random() < 0.02) {
-          if (random() < 0.7) this.monitor.handleDisconnect(record, random() < 0.2);
-          delayedUntil.set(record.id, now + 8e6 * random());
-        }
-        if ((delayedUntil.get(record.id) ?? 0) <= now)
-          this.#reportUpTo(record, now - (random() < 0.1 ? 2e6 * random() : 1e3));
-      }
-      this.monitor.tick(now);
-      this.bugsUnderLoad.push(...this.bugs());
-    }
-    return this;
-  }
-
-  #reportUpTo(record: Monitor['nodes'][number], upto: number): void {
-    const now = this.#sim.now();
-    const { incarnation } = this.#sim.process(record.id);
-    const events = this.#unreported.filter((event) => event.node === record.id && event.trueUs <= upto);
-    this.#unreported = this.#unreported.filter((event) => event.node !== record.id || event.trueUs > upto);
-    if (!record.connected)
-      this.monitor.handleFrame(
-        record,
-        { type: 'hello', bootId: 'b', name: record.name, role: record.role, incarnation, trueUs: now },
-        now,
-      );
-    this.monitor.handleFrame(record, { type: 'events', events: events as unknown as readonly ConsoleEvent[] }, now);
-    if (upto >= (record.watermark ?? 0))
-      this.monitor.handleFrame(record, { type: 'upto', trueUs: upto, messages: {}, awaits: [] }, now);
   }
 
   #report(only?: ReadonlySet<string>): void {

@@ -99,3 +99,16 @@ it('an --nth fault is listed, is not resent, and ends when another fault is heal
   await links.execute('heal', [other.fault ?? 0]);
   expect(monitor.activeFaults.at(0)).toEqual([]);
 });
+
+it('a console that restarts takes over the faults of the first node that reports any', async () => {
+  const [restarted, sent] = [createMonitor(), []];
+  const send = async (node, verb, args) => ({ ok: sent.push([node.name, verb, ...args].join(' ')) > 0 });
+  const links = new LinkFaults(restarted, send, () => 50e6);
+  links.adopt([
+    { verb: 'lose', args: ['kmc/mit', '0.1', '10s'], agoUs: 12e6 },
+    { verb: 'partition', args: ['kmc/mit', '30s'], agoUs: 12e6 },
+  ]);
+  links.adopt([{ verb: 'partition', args: ['kmc/master', '30s'], agoUs: 0 }]);
+  expect(restarted.activeFaults.at(50e6)).toMatchObject([{ verb: 'partition', args: ['kmc/mit'], untilUs: 68e6 }]);
+  expect(sent).toContain('mit partition kmc/mit 18000000us');
+});

@@ -100,16 +100,25 @@ describe('a node that is paused between two ticks', () => {
     const nodes = [createNodeRecord(1, 'kmc', role), createNodeRecord(2, 'mit', 'member')];
     const checker = new MutexChecker({ ...mutexConfigOf({ algorithm: 'central' }), fencing: true });
     const [delivered, missed, lastSeq] = [[], [], { 1: 0, 2: 0 }];
-    const merger = new EventMerger(
-      (event) => {
+    const merger = new EventMerger(nodes, {
+      onEvent(event) {
         checker.observe(event);
         if (event.node === 1 && event.trueUs > 0) delivered.push(event.kind);
       },
-      (assumption) => missed.push(assumption),
-    );
+      onMissed: (_, assumption) => missed.push(assumption),
+      onSilent: () => undefined,
+      onSilenceEnded: () => undefined,
+    });
+    function advanceTo(at, up, alive = up) {
+      for (const node of nodes) {
+        Object.assign(node, { connected: alive.includes(node.id), gone: !alive.includes(node.id) });
+        if (up.includes(node.id)) node.watermark = at;
+      }
+      merger.advanceTo(at, new Set(up));
+    }
     function add(node, trueUs, body) {
       const seq = ++lastSeq[node];
-      merger.add({
+      merger.addEvent({
         seq,
         node,
         incarnation: 1,
@@ -128,16 +137,15 @@ describe('a node that is paused between two ticks', () => {
     for (const node of nodes) {
       recordHello(node, 'b', 1);
       node.setup = { mode };
-      node.segments = [{ trueUs: 0, leader: null, term: null }];
       add(node.id, 0, { kind: 'node.started', name: node.name, role: node.role });
     }
     if (role === 'member') enter(1, 0.9e6);
-    merger.advanceTo(nodes, 1e6, new Set([1, 2]));
+    advanceTo(1e6, [1, 2]);
     delivered.length = 0;
     enter(2, 2e6);
-    merger.advanceTo(nodes, 3.2e6, new Set([2]), new Set(living));
+    advanceTo(3.2e6, [2], living);
     for (const body of withheld) add(1, 1.05e6, body);
-    merger.advanceTo(nodes, 3.3e6, new Set([1, 2]));
+    advanceTo(3.3e6, [1, 2]);
     return { delivered, missed, overlaps: checker.overlaps };
   }
 

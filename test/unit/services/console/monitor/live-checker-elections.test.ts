@@ -60,6 +60,29 @@ describe('a cluster with one leader', () => {
     expect(verdictOf(monitor, 'election.one-leader')).toMatchObject({ verdict: 'holds' });
   });
 
+  it.each([
+    [
+      'its port says that it is down',
+      (monitor, { node }) => monitor.handleFrame(node, { type: 'down', forUs: 6e8 }, 5e6),
+    ],
+    ['only its connection closes', (monitor, { node }) => monitor.handleDisconnect(node, false)],
+  ])('counts a killed leader as running after its restart, if %s', (_, kill) => {
+    const monitor = createMonitor();
+    const { kmc, mit, master } = startMembers(monitor);
+    kill(monitor, master);
+    advance(monitor, [kmc, mit], 13_000_000);
+    master.hello(2);
+    master.event('node.started', { trueUs: 12_900_000, name: 'master', role: 'member' });
+    master.sendSegment({ trueUs: 12_900_000 });
+    for (const member of [master, kmc, mit])
+      member.event('election.elected', { trueUs: 13_050_000, leader: 5, term: { number: 2, node: 5, incarnation: 2 } });
+    for (const at of [13_100_000, 30_000_000]) advance(monitor, [kmc, mit, master], at);
+    expect(verdictOf(monitor, 'election.agreement')).toMatchObject({
+      verdict: 'holds',
+      detail: 'all 3 running nodes follow master',
+    });
+  });
+
   it('has a bug if a second leader appears without a broken assumption', () => {
     const monitor = createMonitor();
     const { kmc, mit, master } = startMembers(monitor);
@@ -97,8 +120,8 @@ describe('a cluster with one leader', () => {
     kmc.node.connected = true;
     advance(monitor, [kmc, mit, master], 5_500_000);
     expect(verdictOf(monitor, 'election.agreement')).toMatchObject({
-      verdict: 'at-risk',
-      detail: expect.stringContaining('all 3 running nodes follow master'),
+      verdict: 'inconclusive',
+      detail: expect.stringMatching(/all 3 running nodes follow master.*could not reach kmc/),
     });
     advance(monitor, [kmc, mit, master], 18_000_000);
     expect(verdictOf(monitor, 'election.agreement')).toMatchObject({ verdict: 'holds' });

@@ -134,7 +134,7 @@ describe('clock.bound of a node that was silent for a while', () => {
   it('is a bug if its bound has become wrong', () => {
     expect(paused(0)).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('kmc reports an offset of +0.000ms ±1.000ms, but the true offset is -1.700ms'),
+      detail: expect.stringContaining('kmc reports an offset of +0.000ms ±1.000ms, but the true offset is -1.250ms'),
     });
   });
 });

@@ -127,6 +127,19 @@ const leaderRestart: readonly TimelineEntry[] = [
   { at: seconds(5), verb: 'restart', node: 'master' },
 ];
 
+it('claims no start, and draws no election, that it has not seen', () => {
+  const { retained, endUs } = retainedEvents('central', leaderRestart, (name) => (name === 'kmc' ? 200 : 1e9));
+  const { highlights } = connectMonitor('central', retained, endUs + 10e6);
+  expect(highlights).toMatchObject({ change: null, election: null, convergence: { cause: 'console' } });
+});
+
+it('draws the last election if it has all its events', () => {
+  const { retained, endUs } = retainedEvents('central', leaderRestart, () => Number.POSITIVE_INFINITY);
+  const { election } = connectMonitor('central', retained, endUs).highlights;
+  expect(election.results.map(({ leader }) => leader)).toEqual([5, 5, 5, 5, 5]);
+  expect(election.absences).toMatchObject([{ node: 5, fromUs: null, toUs: 5e6 }]);
+});
+
 describe.each(lockNames)('a running cluster with the lock %s', (algorithm) => {
   it('is checked from its start if all events are retained', () => {
     const { retained, endUs } = retainedEvents(algorithm, [], () => Number.POSITIVE_INFINITY);

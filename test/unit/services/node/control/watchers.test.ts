@@ -31,7 +31,10 @@ beforeEach(() => {
     counts: () => counter.byKind,
     awaits: () => awaits,
     pingMs: 500,
-    handleCommand: (verb) => (verb === 'kill' ? { ok: true, afterwards: () => undefined } : { ok: verb === 'step' }),
+    handleCommand: (verb) =>
+      verb === 'kill'
+        ? { ok: true, afterwards: () => undefined }
+        : { ok: ['step', 'partition', 'heal'].includes(verb) },
   });
   setInterval(() => watchers.tick(), 100);
 });
@@ -59,6 +62,24 @@ describe('a console', () => {
     watchers.add(socket.socket, 2);
     vi.advanceTimersByTime(1_000);
     expect(socket.sent).toEqual([]);
+  });
+
+  it('receives a summary with the hello, only if it will miss events', () => {
+    history.record({ seq: 1, node: 1, trueUs: 1, kind: 'heartbeat.suspected', peer: 5 });
+    history.record({ seq: 2, node: 1, trueUs: 2, kind: 'clock.line' });
+    record(3, 9);
+    expect(connect().frames[0].summary).toBeUndefined();
+    const late = new FakeSocket();
+    watchers.add(late.socket, 2);
+    late.receive({ type: 'resume', since: 0, most: 50 });
+    expect(late.frames[0].summary).toMatchObject([{ kind: 'heartbeat.suspected', seq: 0 }, { kind: 'clock.line' }]);
+  });
+
+  it('learns the link commands that the node has executed since the last heal', () => {
+    const earlier = connect();
+    for (const [verb, ...args] of [['partition', 'a/b'], ['heal'], ['partition', 'b/c'], ['lose'], ['step']])
+      earlier.receive({ type: 'command', id: verb, verb, args });
+    expect(connect().frames[0].linkCommands).toEqual([{ verb: 'partition', args: ['b/c'], agoUs: 0 }]);
   });
 
   it('receives a hello, the missed events, the new events, and then a watermark', () => {
