@@ -3,7 +3,7 @@
  * cluster and depend on their order, because starting it is slow.
  */
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { deviations } from '../unit/posture.ts';
 import {
   type Cluster,
@@ -22,6 +22,7 @@ import {
   type Watch,
   whileDisconnected,
 } from './cluster.ts';
+import { Owner } from './owner.ts';
 
 const NODES = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;
@@ -254,6 +255,13 @@ describe('the console, without access to the engine', () => {
       observed.latest,
       (state) => state.leader === 'master' && inStep(state),
     );
+  });
+
+  test('tells the truth through three rounds of Kill the leader and Restart', async () => {
+    const owner = await Owner.of({ here, observed });
+    onTestFinished(() => owner.close());
+    for (let round = 0; round < 3; round += 1) await owner.killAndRestartLeader();
+    await owner.expectRecovery();
   });
 
   test('partitions the network: each side has a leader, the verdict names the cut, and healing leaves one leader', async () => {

@@ -18,6 +18,7 @@ export interface Part {
 
 /** `.ci/run` runs these. */
 const mainContainerTests = ['test/e2e/containers.test.ts'];
+const owner = 'test/e2e/owner.test.ts';
 const matrix = 'test/e2e/matrix.test.ts';
 const released = ['histories', 'programs'].map((name) => `test/endurance/released-${name}.test.ts`);
 const installed = 'test/endurance/installed.test.ts';
@@ -92,7 +93,12 @@ export const parts: readonly Part[] = [
   {
     name: 'containers',
     description: 'the container tests that are in neither .ci/run nor another part',
-    commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, matrix, upgrade])]],
+    commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, owner, matrix, upgrade])]],
+  },
+  {
+    name: 'owner',
+    description: 'random sequences of Docker commands and buttons, on the cluster in containers',
+    commands: [['test:e2e', owner]],
   },
   {
     name: 'kubernetes',
