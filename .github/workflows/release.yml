@@ -1,4 +1,4 @@
-# Publishes a release for a tag such as v0.3.0, after all tests of ci.yml have passed. .ci/release has the steps.
+# Publishes a release for a tag such as v0.4.0, after all tests of ci.yml have passed. .ci/release has the steps.
 # In the repository's settings, the environment github-pages must accept these tags. After the first release, make the image public.
 name: release
 on:
