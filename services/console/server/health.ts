@@ -6,10 +6,10 @@
  * The liveness check passes whenever the console responds. The readiness check passes once at least one node is up,
  * because before that the console has nothing to show.
  */
-import type { Cluster } from '../../common/cluster.ts';
 import { createHostCheck, namespaceSuffixOf } from '../../common/net/host-header.ts';
 import { createRoutes, type Scrape, type Target } from '../../common/net/http.ts';
 import { openPort, type Port } from '../../common/net/port.ts';
+import { targetsOf } from '../../common/scrape-targets.ts';
 import type { Config } from '../config.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 
@@ -35,13 +35,3 @@ export function createHealthPort(
   const answers = { missing, readiness, errorFields: { ok: false }, metrics, targets };
   return openPort(createRoutes(createHostCheck(cluster, namespace), answers), maxAnonymousConnections);
 }
-
-/**
- * Prometheus takes a node's name from this list and never from the node's own metrics, so no node can report under
- * another node's name.
- */
-const targetsOf = (cluster: Cluster, suffix: string): readonly Target[] =>
-  cluster.map(({ name, role, host, port }) => ({
-    targets: [`${host}${suffix}:${port}`],
-    labels: { node: name, role },
-  }));
