@@ -93,8 +93,8 @@ x-clock: &clock
   SERVERS:
 
 services:
-  # Writes the cluster key once, copies the configuration of Prometheus and Grafana to volumes, and exits. No host directory is
-  # mounted anywhere, so the host's file modes, labels and users do not matter.
+  # Writes the cluster key once, puts the configuration of Prometheus and Grafana and the list of nodes into a volume, and exits.
+  # No host directory is mounted anywhere, so the host's file modes, labels and users do not matter.
   key:
     <<: [*hardened, *program]
     # This service builds the image for all the others.
@@ -105,8 +105,9 @@ services:
     # reject that key, and newer ones ignore it.
     pull_policy: build
     restart: "no"
-    command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep"]
+    command: ["bash", "-c", "node services/node/key.ts && cp -r grafana/. /etc/lockstep && node services/node/targets.ts /etc/lockstep/prometheus/targets.json"]
     environment:
+      CLUSTER: *cluster
       LOG_FORMAT: "${LOG_FORMAT:-text}"
     volumes: ["cluster-key:/run/lockstep", "monitoring:/etc/lockstep"]
     network_mode: none
@@ -220,8 +221,6 @@ services:
     <<: *hardened
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
-    # Waits for the console, which lists the targets.
-    entrypoint: ["sh", "/etc/lockstep/prometheus/start.sh"]
     command:
       # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. Prometheus reads it when it starts.
       - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-prometheus}.yml

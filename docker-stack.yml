@@ -113,11 +113,9 @@ services:
     <<: *hardened
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
-    entrypoint: ["sh", "/etc/prometheus/start.sh"]
     command: ["--config.file=/etc/prometheus/lockstep.yml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=6h"]
     configs:
-      - {source: prometheus, target: /etc/prometheus/lockstep.yml}
-      - {source: prometheus-start, target: /etc/prometheus/start.sh}
+      - {source: scrape, target: /etc/prometheus/lockstep.yml}
       - {source: recording, target: /etc/prometheus/recording.yml}
       - {source: alerts, target: /etc/prometheus/alerts.yml}
     volumes: [*tmp, {type: volume, source: prometheus-data, target: /prometheus}]
@@ -135,8 +133,7 @@ secrets:
   cluster-key: {external: true, name: lockstep-key}
 
 configs:
-  prometheus: {file: ./grafana/prometheus/prometheus.yml}
-  prometheus-start: {file: ./grafana/prometheus/start.sh}
+  scrape: {file: ./grafana/prometheus/swarm.yml}
   recording: {file: ./grafana/prometheus/recording.yml}
   alerts: {file: ./grafana/prometheus/alerts.yml}
 

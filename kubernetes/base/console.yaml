@@ -1,4 +1,4 @@
-# The console. It is not published: use `kubectl port-forward`. Prometheus finds all nodes at http://console:4100/targets.
+# The console. It is not published: use `kubectl port-forward`. It lists all nodes for your own Prometheus at http://console:4100/targets.
 apiVersion: v1
 kind: Service
 metadata: {name: console}

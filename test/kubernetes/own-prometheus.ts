@@ -29,8 +29,6 @@ export function ownPrometheus(pods: readonly { readonly name: string; readonly a
   const { initContainers, ...pod } = parseAllDocuments(
     read('kubernetes/components/monitoring/prometheus.yaml'),
   )[1].toJS().spec.template.spec;
-  // The script that waits for the console is in Lockstep's image, which a user's own Prometheus does not have.
-  pod.containers[0].command = undefined;
   pod.volumes[0] = {
     name: 'configuration',
     configMap: { name: 'prometheus', items: [{ key: 'config', path: 'prometheus/prometheus.yml' }] },

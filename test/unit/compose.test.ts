@@ -204,7 +204,7 @@ describe('one cluster', () => {
   const defaultNodes = nodes.filter(([, { profiles }]) => profiles === undefined);
 
   test('has the same CLUSTER in every service', () => {
-    const values = [...nodes.map(([, node]) => node), compose.services.console].map(
+    const values = [...nodes.map(([, node]) => node), compose.services.console, compose.services.key].map(
       (service) => service?.environment?.CLUSTER,
     );
     expect(new Set(values).size).toBe(1);

@@ -1,13 +1,14 @@
-/** Tests the key generator and the health check, which only containers run, as real processes. */
+/** Tests the programs that only containers run, as real processes: the key, the scrape targets and the health check. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { hasFileModes } from '../platform.ts';
+import { temporaryFolder } from '../run-command.ts';
 
 interface Run {
   readonly code: number;
@@ -15,8 +16,8 @@ interface Run {
   readonly error: string;
 }
 
-async function run(program: string, file: string, env: Record<string, string>): Promise<Run> {
-  const child = spawn(program, [`services/node/${file}`], {
+async function run(program: string, file: string, env: Record<string, string>, ...args: string[]): Promise<Run> {
+  const child = spawn(program, [`services/node/${file}`, ...args], {
     env: { PATH: process.env.PATH ?? '', ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
@@ -31,6 +32,38 @@ async function run(program: string, file: string, env: Record<string, string>): 
   const [code] = await once(child, 'close');
   return { code, out, error };
 }
+
+describe('the scrape targets', () => {
+  const write = (CLUSTER: string, file: string) => run(process.execPath, 'targets.ts', { CLUSTER }, file);
+
+  test('are the nodes of CLUSTER, and replace those of an earlier start', async () => {
+    const folder = temporaryFolder();
+    const file = join(folder, 'targets.json');
+    writeFileSync(file, '[{"targets":["old:4100"]}]');
+    expect(await write('7=phone:device@[::1]:4200, 1=a@node-0.nodes:4100', file)).toEqual({
+      code: 0,
+      out: '',
+      error: '',
+    });
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual([
+      { targets: ['node-0.nodes:4100'], labels: { node: 'a', role: 'member' } },
+      { targets: ['[::1]:4200'], labels: { node: 'phone', role: 'device' } },
+    ]);
+    expect(readdirSync(folder)).toEqual(['targets.json']);
+  });
+
+  test('are not written if CLUSTER is invalid', async () => {
+    const folder = temporaryFolder();
+    const error = 'CLUSTER id 1 is used by more than one node\n';
+    expect(await write('1=a@a:1,1=b@b:1', join(folder, 'targets.json'))).toEqual({ code: 78, out: '', error });
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  test('name the file that cannot be written', async () => {
+    const file = join(temporaryFolder(), 'missing', 'targets.json');
+    expect(await write('1=a@a:1', file)).toMatchObject({ code: 78, error: expect.stringContaining(file) });
+  });
+});
 
 describe('the key', () => {
   const directory = mkdtempSync(join(tmpdir(), 'lockstep-key-'));

@@ -87,9 +87,15 @@ describe('monitoring', () => {
         command: command.map((word) => word.replace(/\$\{\w+:-(\w+)\}/, '$1')),
         environment,
       });
-      expect(services.key.command.at(-1)).toContain(initContainers[0].command.join(' '));
+      expect(services.key.command.at(-1)).toContain(initContainers[0].command.join(' ').replace(/^bash -c /, ''));
     },
   );
+
+  test('the list of targets is written from the CLUSTER of the nodes', () => {
+    const [{ command, envFrom }] = podOf('prometheus').initContainers;
+    expect(command.at(-1)).toContain('services/node/targets.ts');
+    expect(envFrom).toEqual(podOf('node').containers[0].envFrom);
+  });
 
   test('the rules for a job that reads annotations give each pod the labels that /targets gives it', () => {
     const rules = parse(read('kubernetes/relabel-configs.yml'));

@@ -24,14 +24,14 @@ spec:
       initContainers:
         - name: configuration
           image: lockstep/node
-          command: [cp, -r, grafana/., /etc/lockstep]
-          resources: {requests: {cpu: 10m, memory: 16Mi}, limits: {cpu: 500m, memory: 64Mi}}
+          command: [bash, -c, "cp -r grafana/. /etc/lockstep && node services/node/targets.ts /etc/lockstep/prometheus/targets.json"]
+          envFrom: [{configMapRef: {name: cluster}}]
+          resources: {requests: {cpu: 10m, memory: 64Mi}, limits: {cpu: 500m, memory: 192Mi}}
           securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}
           volumeMounts: [{name: configuration, mountPath: /etc/lockstep}]
       containers:
         - name: prometheus
           image: prom/prometheus:v3.13.2
-          command: [sh, /etc/lockstep/prometheus/start.sh]
           args:
             - --config.file=/etc/lockstep/prometheus/prometheus.yml
             - --storage.tsdb.path=/prometheus

@@ -211,7 +211,7 @@ describe('provisioning', () => {
 
   test('mounts its files, opens a dashboard that exists, and allows no edits', () => {
     const { volumes, environment } = services.grafana;
-    const [folder] = /cp -r grafana\/\. (\S+)$/.exec(services.key.command.at(-1))?.slice(1) ?? [];
+    const [folder] = /cp -r grafana\/\. (\S+)/.exec(services.key.command.at(-1))?.slice(1) ?? [];
     const [{ options, allowUiUpdates, disableDeletion }] = providers;
     expect(volumes).toEqual([`monitoring:${folder}:ro`]);
     expect([environment.GF_PATHS_PROVISIONING, options.path]).toEqual([
@@ -252,10 +252,9 @@ describe('provisioning', () => {
     }
   });
 
-  test('starts Prometheus through a script that waits for the list of targets', () => {
-    expect(services.prometheus.entrypoint).toEqual(['sh', '/etc/lockstep/prometheus/start.sh']);
-    const script = readFileSync(new URL('../../../grafana/prometheus/start.sh', import.meta.url), 'utf8');
-    expect(script).toContain(`\ntargets=${prometheus.scrape_configs[0].http_sd_configs[0].url}\n`);
+  test('starts Prometheus itself, after only the job that writes its files', () => {
+    expect(services.prometheus.entrypoint).toBeUndefined();
+    expect(services.prometheus.depends_on).toEqual({ key: { condition: 'service_completed_successfully' } });
   });
 
   test('reads the file that PROMETHEUS_CONFIG names, and prometheus.yml by default', () => {
@@ -267,14 +266,23 @@ describe('provisioning', () => {
   test('gives PROMETHEUS_CONFIG=ten the default configuration', () =>
     expect(yaml('grafana/prometheus/ten.yml')).toEqual(prometheus));
 
-  test('scrapes the console, and the targets that the console lists', () => {
-    const { METRICS_PORT } = services.console.environment;
-    expect(prometheus.scrape_configs).toEqual([
-      {
-        job_name: 'lockstep',
-        http_sd_configs: [{ url: `http://console:${METRICS_PORT}/targets`, refresh_interval: '2s' }],
-        static_configs: [{ targets: [`console:${METRICS_PORT}`], labels: { node: 'console', role: 'console' } }],
-      },
-    ]);
+  const consoleAddress = `console:${services.console.environment.METRICS_PORT}`;
+  const job = {
+    job_name: 'lockstep',
+    static_configs: [{ targets: [consoleAddress], labels: { node: 'console', role: 'console' } }],
+  };
+
+  test('scrapes the console, and the targets that the service `key` writes beside the configuration', () => {
+    const [, file] = /targets\.ts \/etc\/lockstep\/prometheus\/(\S+)$/.exec(services.key.command.at(-1)) ?? [];
+    expect(prometheus.scrape_configs).toEqual([{ ...job, file_sd_configs: [{ files: [file] }] }]);
+  });
+
+  test('on Swarm, differs only in that the console lists the targets', () => {
+    const { services: stack, configs } = yaml('docker-stack.yml');
+    const { source } = stack.prometheus.configs.find(({ target }) =>
+      stack.prometheus.command.includes(`--config.file=${target}`),
+    );
+    const http_sd_configs = [{ url: `http://${consoleAddress}/targets`, refresh_interval: '2s' }];
+    expect(yaml(configs[source].file)).toEqual({ ...prometheus, scrape_configs: [{ ...job, http_sd_configs }] });
   });
 });

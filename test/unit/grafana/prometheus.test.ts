@@ -71,7 +71,9 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     return promtool('check', 'rules', path);
   }
 
-  test('accepts prometheus.yml', () => expect(promtool('check', 'config', 'prometheus.yml')).toBe('ok'));
+  test.each(['prometheus.yml', 'swarm.yml'])('accepts %s', (file) =>
+    expect(promtool('check', 'config', file)).toBe('ok'),
+  );
   test.each(['recording.yml', 'alerts.yml'])('accepts %s', (file) =>
     expect(promtool('check', 'rules', file)).toBe('ok'),
   );

@@ -1,0 +1,15 @@
+# prometheus.yml for Docker Swarm. Swarm cannot run a program before Prometheus, so the console lists the targets. Prometheus logs an
+# error for each request that it makes before the console has started. A test keeps the rest of the two files equal.
+global:
+  scrape_interval: 1s
+  scrape_timeout: 900ms
+  evaluation_interval: 1s
+
+rule_files: [recording.yml, alerts.yml]
+
+scrape_configs:
+  - job_name: lockstep
+    http_sd_configs:
+      - {url: "http://console:4100/targets", refresh_interval: 2s}
+    static_configs:
+      - {targets: ["console:4100"], labels: {node: console, role: console}}
