@@ -235,7 +235,8 @@ services:
     deploy: {resources: {limits: {memory: 512M, cpus: "1.0", pids: 256}}}
     networks: [cluster, edge]
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
-    healthcheck: {test: ["CMD", "wget", "-qO-", "http://127.0.0.1:9090/-/ready"], interval: 5s, timeout: 3s, retries: 6, start_period: 30s}
+    # Docker passes its client's proxy settings to every container. BusyBox's wget ignores no_proxy, so `-Y off` turns the proxy off.
+    healthcheck: {test: ["CMD", "wget", "-Y", "off", "-qO-", "http://127.0.0.1:9090/-/ready"], interval: 5s, timeout: 3s, retries: 6, start_period: 30s}
 
   grafana:
     <<: *hardened
@@ -264,6 +265,9 @@ services:
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_NEWS_NEWS_FEED_ENABLED: "false"
+      # Docker passes its client's proxy settings to every container. The data source and the health check must not use that proxy.
+      NO_PROXY: &direct "prometheus,127.0.0.1"
+      no_proxy: *direct
     deploy: {resources: {limits: {memory: 1G, cpus: "1.0", pids: 256}}}
     networks: [edge]
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]

@@ -49,6 +49,8 @@ spec:
             - {name: GF_ANALYTICS_CHECK_FOR_UPDATES, value: "false"}
             - {name: GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES, value: "false"}
             - {name: GF_NEWS_NEWS_FEED_ENABLED, value: "false"}
+            - {name: NO_PROXY, value: "prometheus,127.0.0.1"}
+            - {name: no_proxy, value: "prometheus,127.0.0.1"}
           ports: [{name: http, containerPort: 3000}]
           startupProbe: {httpGet: {path: /api/health, port: http}, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 300}
           readinessProbe: {httpGet: {path: /api/health, port: http}, periodSeconds: 10, timeoutSeconds: 5}

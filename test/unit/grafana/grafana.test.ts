@@ -257,6 +257,15 @@ describe('provisioning', () => {
     expect(services.prometheus.depends_on).toEqual({ key: { condition: 'service_completed_successfully' } });
   });
 
+  test.each(['NO_PROXY', 'no_proxy'])("keeps Grafana's data source and health check from a proxy with %s", (name) => {
+    const { environment, healthcheck } = services.grafana;
+    const hosts = [datasources[0].url, healthcheck.test.at(-1)].map((url) => new URL(url).hostname);
+    expect(environment[name].split(',')).toEqual(hosts);
+  });
+
+  test("keeps Prometheus's health check from a proxy, although BusyBox's wget ignores no_proxy", () =>
+    expect(services.prometheus.healthcheck.test.join(' ')).toMatch(/^CMD wget -Y off /));
+
   test('reads the file that PROMETHEUS_CONFIG names, and prometheus.yml by default', () => {
     expect(services.prometheus.command).toContain(
       `--config.file=/etc/lockstep/prometheus/\${PROMETHEUS_CONFIG:-prometheus}.yml`,
