@@ -29,6 +29,8 @@ export function eventLogger(
   format: LogFormat,
 ): (event: HistoryEvent) => void {
   let wasCorrected = false;
+  let wasCorrectedInTerm = false;
+  let isReportedUnsynchronised = false;
   const suspects = new Set<number>();
   const explainFirstRound = firstRoundExplainer(nameOf);
   let pending: Broadcast | undefined;
@@ -55,8 +57,11 @@ export function eventLogger(
     // Three in four events are messages, and they have no other line above level debug.
     if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
     if (!wasCorrected) for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
-    const { level, text } = lineOf(event, { nameOf, average, format, wasCorrected, suspects });
+    const context = { nameOf, average, format, wasCorrected, wasCorrectedInTerm, isReportedUnsynchronised, suspects };
+    const { level, text } = lineOf(event, context);
     wasCorrected ||= isCorrection(event);
+    wasCorrectedInTerm = event.kind !== 'election.elected' && (wasCorrectedInTerm || isCorrection(event));
+    if (event.kind === 'clock.status' && level !== 'debug') isReportedUnsynchronised = event.status !== 'synchronized';
     if (event.kind === 'heartbeat.suspected') suspects.add(event.peer);
     if (event.kind === 'heartbeat.trusted') suspects.delete(event.peer);
     if (level === 'debug') {

@@ -26,6 +26,10 @@ export interface LineContext {
   readonly format: LogFormat;
   /** Whether the clock has been corrected since this process started. */
   readonly wasCorrected: boolean;
+  /** Whether the clock has been corrected since this node last accepted a leader. */
+  readonly wasCorrectedInTerm: boolean;
+  /** Whether the last status of the clock that was logged above level debug is another than `synchronized`. */
+  readonly isReportedUnsynchronised: boolean;
   /** The peers that this node suspected before the event. */
   readonly suspects: ReadonlySet<number>;
 }
@@ -130,14 +134,12 @@ const readingFailures = {
   'server-not-synchronized': 'that clock is not synchronised yet',
 } as const;
 
-function clockLine(event: HistoryEvent, { nameOf, average, format, wasCorrected }: LineContext): LogLine | undefined {
+function clockLine(event: HistoryEvent, context: LineContext): LogLine | undefined {
+  const { nameOf, average, format, wasCorrected, wasCorrectedInTerm } = context;
   if (isCorrection(event)) return correctionLine(event, wasCorrected);
   switch (event.kind) {
-    case 'clock.status': {
-      if (event.status === 'synchronized') return info('clock is synchronized');
-      const text = `clock is ${event.status === 'unknown' ? 'not synchronized' : event.status}: ${describeReason(event.why, nameOf)}`;
-      return isLeaderChange(event.why) ? { level: routineLevel(format, 'info'), text } : info(text);
-    }
+    case 'clock.status':
+      return statusLine(event, context);
     case 'berkeley.round-finished':
       if (event.rule !== 'median' || event.rule === average) return undefined;
       return info(
@@ -152,8 +154,8 @@ function clockLine(event: HistoryEvent, { nameOf, average, format, wasCorrected 
     case 'berkeley.readmitted':
       return info(`includes ${nameOf(event.of)} in the average again`);
     case 'cristian.failed': {
-      // In a healthy start, a device may ask the leader just before the first Berkeley round.
-      const isEarly = event.reason === 'server-not-synchronized' && !wasCorrected;
+      // In a healthy cluster, a device may ask a new leader just before that leader's first Berkeley round.
+      const isEarly = event.reason === 'server-not-synchronized' && !wasCorrectedInTerm;
       const text = `could not read the clock of ${nameOf(event.of)}: ${readingFailures[event.reason]}`;
       return isEarly && format === 'text' ? info(text) : warn(text);
     }
@@ -164,6 +166,18 @@ function clockLine(event: HistoryEvent, { nameOf, average, format, wasCorrected 
     default:
       return undefined;
   }
+}
+
+/** The text format leaves out the changes that every election causes, and the end of a problem that it did not show. */
+function statusLine(
+  { status, why }: EventOf<'clock.status'>,
+  { nameOf, format, isReportedUnsynchronised }: LineContext,
+): LogLine {
+  const routine = routineLevel(format, 'info');
+  if (status === 'synchronized')
+    return { level: isReportedUnsynchronised ? 'info' : routine, text: 'clock is synchronised' };
+  const text = `clock is ${status === 'unknown' ? 'not synchronised' : status}: ${describeReason(why, nameOf)}`;
+  return { level: isLeaderChange(why) ? routine : 'info', text };
 }
 
 const algorithmOf = {

@@ -10,6 +10,7 @@ export type NameOf = (id: number) => string;
 const leaderChanges: ReadonlySet<string> = new Set([
   'the leader has changed or restarted',
   'this node stepped down and knows no other leader',
+  "this node is the new leader, and first reads the group's time",
 ]);
 
 export const isLeaderChange = (reason: string): boolean => leaderChanges.has(reason);

@@ -59,6 +59,14 @@ it.each([
     'debug clock is free-running: the leader has changed or restarted',
   ],
   [
+    {
+      kind: 'clock.status',
+      status: 'free-running',
+      why: "this node is the new leader, and first reads the group's time",
+    },
+    "debug clock is free-running: this node is the new leader, and first reads the group's time",
+  ],
+  [
     { kind: 'berkeley.round-refused', round: 3, reason: 'no majority' },
     'warn Berkeley round 3 corrected no clock: no majority',
   ],
@@ -92,12 +100,13 @@ it.each([
   ],
 ])('logs %o', async (event, expected) => expect(await sentences([event], { level: 'debug' })).toEqual([expected]));
 
-it('does not warn a reader of the text format that the leader is not synchronised before the first correction', async () => {
+it('does not warn a reader of the text format that the leader is not synchronised before its first correction of the term', async () => {
   const refused = { kind: 'cristian.failed', of: 5, reason: 'server-not-synchronized' };
-  const events = [refused, { kind: 'cristian.read', by: 1_000, how: 'step' }, refused];
+  const read = { kind: 'cristian.read', by: 1_000, how: 'step' };
+  const events = [refused, read, refused, { kind: 'election.elected', leader: 5, term }, refused, read, refused];
   const levels = async (format) => (await logOf(events, { format })).map(({ level }) => level);
-  expect(await levels('text')).toEqual(['info', 'info', 'warn']);
-  expect(await levels('json')).toEqual(['warn', 'info', 'warn']);
+  expect(await levels('text')).toEqual(['info', 'info', 'warn', 'info', 'info', 'info', 'warn']);
+  expect(await levels('json')).toEqual(['warn', 'info', 'warn', 'info', 'warn', 'info', 'warn']);
 });
 
 it('logs the status of a clock after a change of leader at level info in JSON, and not in text', async () => {
@@ -108,6 +117,21 @@ it('logs the status of a clock after a change of leader at level info in JSON, a
   };
   expect(await logOf([event], { format: 'json' })).toMatchObject([{ level: 'info', event: 'clock.status' }]);
   expect(await logOf([event], { format: 'text' })).toEqual([]);
+});
+
+it('says in text that a clock is synchronised only after it has said otherwise, and in JSON always', async () => {
+  const status = (status, why = '') => ({ kind: 'clock.status', status, why });
+  const synchronised = status('synchronized');
+  const afterElection = status('free-running', withLeader(initialSyncState, 5 as never, term as never, 1 as never).why);
+  const events = [
+    ...[synchronised, afterElection, synchronised],
+    ...[status('unknown', 'no reading'), afterElection, synchronised],
+    ...[afterElection, synchronised],
+  ];
+  expect(await sentences(events)).toEqual(['info clock is not synchronised: no reading', 'info clock is synchronised']);
+  expect(await logOf(events, { format: 'json' })).toMatchObject(
+    events.map(() => ({ level: 'info', event: 'clock.status' })),
+  );
 });
 
 it('puts the kind in the key `event`, and at level debug the whole event', async () => {
