@@ -3,9 +3,9 @@
  * to scrape five seconds or more after its own start, so no fixed delay is both short and safe. Instead, the node asks
  * Prometheus how many samples it has.
  *
- * Only the timers that begin a clock reading are delayed. Elections and locks run as usual. The wait ends early if a
- * peer's clock has been corrected already, so a node that returns to a running cluster does not wait. It also ends if
- * Prometheus makes no progress.
+ * Only the timers that begin a clock reading are delayed. Elections and locks run as usual. The wait ends early if this
+ * node's clock or a peer's has been corrected already, so a node that returns to a running cluster does not wait. It
+ * also ends if Prometheus makes no progress. The ledger corrects no clock, so it does not wait.
  */
 import { Agent, get } from 'node:http';
 import { json } from 'node:stream/consumers';
@@ -19,8 +19,8 @@ import type { Cluster } from './cluster.ts';
 const samplesNeeded = 5;
 const pollMs = 500;
 /**
- * Longer than Prometheus needs to find the nodes. It takes up to 2 s to fetch their list from the console, 5 s to apply
- * it and 1 s to scrape them.
+ * Longer than Prometheus needs to find the nodes, even if it asks the console for them. It then takes up to 2 s to fetch
+ * their list, 5 s to apply it and 1 s to scrape them.
  */
 const defaultProgressTimeoutMs = 15_000;
 /**
@@ -61,11 +61,20 @@ export class FirstSamples {
   /** Returns `protocol` with its clock readings postponed for as long as the wait lasts. */
   hold(protocol: Protocol<Node>): Protocol<Node> {
     return {
-      start: (member, now, stored) => protocol.start(member, now, stored),
-      step: (state, input, now) =>
-        input.kind === 'timer' && this.isWaiting && heldTimers.has(input.timer)
-          ? { state, effects: [{ kind: 'set-timer', timer: input.timer, after: retryAfter }] }
-          : protocol.step(state, input, now),
+      start: (member, now, stored) => {
+        if (this.#options.cluster.some(({ id, role }) => id === member.self && role === 'ledger')) this.stop();
+        return protocol.start(member, now, stored);
+      },
+      step: (state, input, now) => {
+        if (!this.isWaiting) return protocol.step(state, input, now);
+        if (input.kind === 'timer' && heldTimers.has(input.timer))
+          return { state, effects: [{ kind: 'set-timer', timer: input.timer, after: retryAfter }] };
+        const next = protocol.step(state, input, now);
+        // Only under Berkeley's algorithm can another node correct a clock whose own timers are held.
+        if (next.effects.some((effect) => effect.kind === 'emit' && effect.event.kind === 'berkeley.adjusted'))
+          this.stop();
+        return next;
+      },
     };
   }
 

@@ -98,11 +98,33 @@ it.each([
   expect(wait.isWaiting).toBe(isWaiting);
 });
 
+it.each([
+  ['kmc', 1, true],
+  ['mobile', 101, true],
+  ['ledger', 103, false],
+])('after its start, %s (id %i) waits: %s', async (_, self, isWaiting) => {
+  const { wait } = waitFor((await prometheus(() => 503)).url);
+  const held: { start } = wait.hold({ start: vi.fn(), step: vi.fn() });
+  held.start({ self });
+  expect(wait.isWaiting).toBe(isWaiting);
+});
+
+it.each([
+  ['election.elected', true],
+  ['berkeley.adjusted', false],
+])('after its own event %s, a node waits: %s', async (kind, isWaiting) => {
+  const { wait } = waitFor((await prometheus(() => 503)).url);
+  const next = { state: 'next', effects: [{ kind: 'emit', event: { kind } }] };
+  const held: { step } = wait.hold({ start: vi.fn(), step: vi.fn().mockReturnValue(next) });
+  expect(held.step('state', { kind: 'message' })).toBe(next);
+  expect(wait.isWaiting).toBe(isWaiting);
+});
+
 it.each(['berkeley.round', 'cristian.reading', 'marzullo.survey'])(
   'postpones the timer %s during the wait, and no other input',
   async (timer) => {
     const { wait } = waitFor((await prometheus(() => 503)).url);
-    const step = vi.fn();
+    const step = vi.fn((state, _) => ({ state, effects: [] }));
     const held: { step } = wait.hold({ start: vi.fn(), step });
     expect(held.step('state', { kind: 'timer', timer })).toMatchObject({
       state: 'state',
