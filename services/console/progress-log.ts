@@ -53,9 +53,6 @@ export function progressLogger(
     const election = state.elections.last;
     if (election !== null && election.beganUs !== electionBeganUs) {
       logElection(log, election);
-      // The log lines of an election push the URL off the screen, so log it again. The first election is an exception,
-      // because `start-report.ts` prints the URL after it.
-      if (electionBeganUs !== undefined) urlDueMs = now;
       electionBeganUs = election.beganUs;
     }
 
@@ -84,7 +81,7 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
         ? 'there is no leader'
         : `the leader is ${leader}`,
     ...(spreadUs === null ? [] : [`the clocks are ${formatMilliseconds(spreadUs)} apart (spread)`]),
-    ...(down.length === 0 ? [] : [`down: ${down.join(', ')}`]),
+    ...(down.length === 0 ? [] : [`${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} down`]),
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
 }

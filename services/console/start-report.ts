@@ -3,13 +3,13 @@
  * all nodes start. The report is printed once, when all nodes are up, one leads and every clock is synchronised. The
  * ledger's clock does not count.
  *
- * If that takes long, the URLs are printed before the report. This matters when the console restarts while a node is
- * down: the console then has a new token, and the CLI reads the token from the printed URL.
+ * If that takes long, the URLs are printed before the report, so that the user can watch the clocks come together or
+ * see which node is down. The CLI also reads the token from the printed URL.
  */
 import type { Config } from './config.ts';
 import type { StateView } from './protocol/live-frames.ts';
 import { containerCommand } from './protocol/shell-commands.ts';
-import { formatLeaderLine, formatReadyLine, formatUrlLines } from './report.ts';
+import { formatLeaderLine, formatUrlLines } from './report.ts';
 
 const timeoutMs = 5_000;
 
@@ -20,13 +20,11 @@ export function startReport(
   nowMs: () => number = () => performance.now(),
 ): (state: StateView) => void {
   const startMs = nowMs();
-  const ready = new Map<string, number>();
   let printedReport = false;
   let printedUrls = false;
 
   return (state) => {
     if (printedReport) return;
-    for (const { name, up } of state.nodes) if (up && !ready.has(name)) ready.set(name, nowMs() - startMs);
     const { publicUrl: consoleUrl, grafanaUrl, prometheusUrl } = config;
     const urlLines = formatUrlLines({ consoleUrl, token: config.access.operatorToken, grafanaUrl, prometheusUrl });
     const missing = state.nodes.filter(
@@ -38,7 +36,7 @@ export function startReport(
       const down = missing.filter(({ up }) => !up).map(({ name }) => name);
       const awaited = state.leader === null ? 'a leader' : 'their clocks to synchronise';
       const waiting =
-        down.length > 0 ? `Not ready yet: ${down.join(', ')}` : `All nodes are up. Waiting for ${awaited}.`;
+        down.length > 0 ? `Waiting for ${down.join(', ')} to start.` : `All nodes are up. Waiting for ${awaited}.`;
       for (const line of ['', `  ${waiting}`, ...urlLines, '']) print(line);
       return;
     }
@@ -46,7 +44,7 @@ export function startReport(
     const suggestion = containerCommand(config.orchestrator, 'kill', state.leader);
     for (const line of [
       '',
-      formatReadyLine([...ready], nowMs() - startMs),
+      '  Ready: all nodes are up, and their clocks are synchronised.',
       ...urlLines,
       formatLeaderLine(state, state.spreadUs, suggestion),
       '',

@@ -67,7 +67,7 @@ describe('the console', () => {
     const last = await program.waitForLine(/Leader/);
     const report = program.lines.filter((line) => line !== '' && !line.startsWith('{'));
     expect(report).toEqual([
-      expect.stringMatching(/^ {2}Ready in [\d.]+ s: (?:(?:kmc|mobile|laptop|ledger) [\d.]+ s(?:, )?){4}$/),
+      '  Ready: all nodes are up, and their clocks are synchronised.',
       '  Web UI        http://classroom:9000/#token=token-token-token',
       '  Grafana       http://localhost:3000     Prometheus  http://localhost:9090',
       last,

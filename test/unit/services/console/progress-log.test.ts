@@ -51,7 +51,7 @@ it('logs the status as soon as every member is seen, and then every ten seconds'
 
 it('logs the status also if a member never starts', () => {
   const state = { ...healthy, leader: 'kmc', spreadUs: null, nodes: [up('kmc'), down('mit')] };
-  expect(start(url)(10_000, state)).toEqual(['the leader is kmc; down: mit']);
+  expect(start(url)(10_000, state)).toEqual(['the leader is kmc; mit is down']);
 });
 
 it('logs once that a node is down, and that it is up again', () => {
@@ -61,17 +61,14 @@ it('logs once that a node is down, and that it is up again', () => {
   expect([at(1, without), at(2, without), at(3, healthy)]).toEqual([['kmc is down'], [], ['kmc is up again']]);
 });
 
-it('logs each election once, and the URL after all but the first', () => {
+it('logs each election once', () => {
   const at = start(url);
   at(0, healthy);
   expect(at(1, afterElection(5, 'mit'))).toEqual([
     'mit won the bully election (term 2); it took 112 ms and 5 messages',
   ]);
   expect(at(2, afterElection(5, 'mit'))).toEqual([]);
-  expect(at(3, afterElection(9, null))).toEqual([
-    'the bully election had no winner; it took 112 ms and 5 messages',
-    `open the web UI at ${url}`,
-  ]);
+  expect(at(3, afterElection(9, null))).toEqual(['the bully election had no winner; it took 112 ms and 5 messages']);
 });
 
 it('repeats the URL every minute, unless a launcher shows it', () => {

@@ -32,7 +32,7 @@ it('is printed once, when all nodes are ready', () => {
   report(allUp);
   report(allUp);
   expect(links()).toBe(1);
-  expect(lines[1]).toContain('Ready in');
+  expect(lines[1]).toBe('  Ready: all nodes are up, and their clocks are synchronised.');
 });
 
 it('prints the URL even while a node is down', () => {
@@ -42,7 +42,7 @@ it('prints the URL even while a node is down', () => {
   report(oneDown);
   report(oneDown);
   expect(links()).toBe(1);
-  expect(lines[1]).toBe('  Not ready yet: mit');
+  expect(lines[1]).toBe('  Waiting for mit to start.');
   report(allUp);
   expect(lines.at(-3)).toContain('#token=secret');
 });
