@@ -75,10 +75,13 @@ it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
   expect(saved).toMatchObject({ format: 'lockstep-run', version: 2, scenario, edits });
 });
 
-it('opens a URL of 0.2.0 with its changes', async () => {
-  const page = await open(site.url + readFileSync(released('6ff4177/share-address.txt'), 'utf8').trim());
+it.each([
+  ['0.2.0', '6ff4177'],
+  ['0.3.0', '9d941c63'],
+])('opens a URL of %s with its changes', async (version, commit) => {
+  const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
-  await page.locator('.share .soft', { hasText: /the same run|recorded with 0\.2\.0/ }).waitFor();
+  await page.locator('.share .soft', { hasText: new RegExp(`the same run|recorded with ${version}`) }).waitFor();
 });
 
 it('opens the text that the editor of 0.2.0 saved, which still passes', async () => {
@@ -98,6 +101,18 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
     const read = () => page.evaluate((names) => names.map((name) => localStorage.getItem(name)), keys);
     await expect.poll(read).toEqual(['ring', 'python', 'pass']);
   }
+});
+
+it('opens the URL of an assignment of 0.3.0 with the text that its editor saved, which still passes', async () => {
+  const stored = JSON.parse(readFileSync(released('9d941c63/editor-local-storage.json'), 'utf8'));
+  const page = await open('about:blank');
+  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+  await page.goto(site.url + readFileSync(released('9d941c63/assignment-address.txt'), 'utf8').trim());
+  const code = codeViewOf(page);
+  await page.getByLabel('Language').selectOption('JavaScript');
+  const draft = stored[`lockstep.code.${stored['lockstep.code.last.lock-lab.javascript']}`];
+  expect(await code.download('lock-lab.mjs')).toBe(draft);
+  expect(await code.check()).toContain('Your program passed all');
 });
 
 it('explains a URL of a later version, and leaves it in the address bar', async () => {

@@ -8,7 +8,7 @@ import { createPool } from '../../services/lab/check/pool.ts';
 import { checkStages, countPassed } from '../../services/lab/check/stages.ts';
 import { assignments, runTrial } from '../../shared/assignments/index.ts';
 import { formatTable } from '../../shared/table.ts';
-import { copyReleased, releasedSolutions } from '../programs/released.ts';
+import { copySolution, releasedSolutions } from '../programs/released.ts';
 import { solutions } from '../programs/solutions.ts';
 import { answerMs, correctSubmissions, hasJava, prepareSubmission } from '../programs/submissions.ts';
 import { variants } from '../unit/shared/assignments/variants.ts';
@@ -65,12 +65,12 @@ describe.each(Object.values(assignments))('$name', (assignment) => {
       expectProgramToPass(prepareSubmission(name)),
     );
 
-  for (const { language, command } of releasedSolutions.filter((released) => released.assignment === assignment.name))
-    it(`passes the released solution in ${language}`, { timeout }, () =>
+  for (const solution of releasedSolutions.filter((released) => released.assignment === assignment.name))
+    it(`passes the solution of ${solution.version} in ${solution.language}`, { timeout }, () =>
       expectProgramToPass({
-        name: `0.2.0: ${command}`,
-        command: command.split(' '),
-        cwd: copyReleased(`programs/${language}`),
+        name: `${solution.version}: ${solution.command}`,
+        command: solution.command.split(' '),
+        cwd: copySolution(solution),
       }),
     );
 

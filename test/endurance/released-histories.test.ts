@@ -30,6 +30,7 @@ const releases = [
   { commit: '0913cc4', scenarios: 46, hasTodaysEvents: false },
   { commit: '86be207', scenarios: 57, hasTodaysEvents: true },
   { commit: '6ff4177', scenarios: 57, hasTodaysEvents: true },
+  { commit: '9d941c63', scenarios: 57, hasTodaysEvents: true },
 ];
 
 it.for(releases)(

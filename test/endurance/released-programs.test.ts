@@ -1,78 +1,156 @@
 /**
- * The solutions, skeletons and submissions of release 0.2.0 get the same results from this build. Never edit a fixture
- * to make a test pass.
+ * The solutions, skeletons, assignments and submissions of each release get the same results from this build. Never edit
+ * a fixture to make a test pass.
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname, join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../interface/cli.ts';
-import { root } from '../interface/records.ts';
-import { copyReleased, readReleased, releasedSolutions } from '../programs/released.ts';
+import { releasedPath, root } from '../interface/records.ts';
+import { copyReleased, copySolution, readReleased, releasedSolutions } from '../programs/released.ts';
 import { python } from '../programs/solutions.ts';
-import { lockstep } from '../run-command.ts';
+import { lockstep, temporaryFolder } from '../run-command.ts';
 
 const readJson = (name) => JSON.parse(readReleased(name));
 /** The wording of a failure may improve. Its seed and its invariant decide the score. */
 const outcomesOf = (stages) =>
   stages.map(({ name, status, failure }) => [name, status, failure?.seed, failure?.invariant]);
 
-describe.for(releasedSolutions)('in $language', ({ language, assignment, command }) => {
-  const check = async (folder) => JSON.parse((await run(`check ${assignment} --json -- ${command}`, {}, folder)).out);
-  const expectToPass = async (folder) => {
-    const { ok, stages } = await check(folder);
+/** `line` is what follows `lockstep check`. */
+const check = async (line: string, folder: string) =>
+  JSON.parse((await run(`check ${line.replace(' -- ', ' --json -- ')}`, {}, folder)).out);
+
+const failsOnAlgorithm = {
+  status: 'failed',
+  failure: { invariant: expect.stringMatching(/^(?:clock|election|mutex)\./) },
+};
+
+describe.for(releasedSolutions)('$version in $language', (solution) => {
+  const { commit, language, assignment, command } = solution;
+  const line = `${assignment} -- ${command}`;
+  const expectToPass = async (folder: string): Promise<void> => {
+    const { ok, stages } = await check(line, folder);
     expect(outcomesOf(stages)).toEqual(
-      expect.arrayContaining(outcomesOf(readJson(`check/passed-${language}.json`).stages)),
+      expect.arrayContaining(outcomesOf(readJson(`${commit}/check/passed-${language}.json`).stages)),
     );
     expect(ok).toBe(true);
   };
 
-  it('the solution passes with its own library', () => expectToPass(copyReleased(`programs/${language}`)));
+  it('the solution passes with its own library', () => expectToPass(copySolution(solution)));
 
   it('the solution passes with the current library', () => {
-    const folder = copyReleased(`programs/${language}`);
+    const folder = copySolution(solution);
     for (const { source, name } of libraryOf(language))
       cpSync(join(root, 'services/starter', source), join(folder, name));
     return expectToPass(folder);
   });
 
+  it('the solution passes with the command in its TASK.md', async () => {
+    const [, typed] = /^npx lockstep check (.*)$/m.exec(readReleased(`${commit}/programs/${language}/TASK.md`));
+    expect(await check(`--seeds 1 ${typed}`, copySolution(solution))).toMatchObject({ ok: true });
+  });
+
   it('the skeleton runs, and fails on an invariant of the algorithm', async () => {
-    const { stages } = await check(copyReleased(`skeletons/${language}`, copyReleased(`programs/${language}`)));
-    expect(stages[0]).toMatchObject({
-      status: 'failed',
-      failure: { invariant: expect.stringMatching(/^(?:clock|election|mutex)\./) },
-    });
+    const folder = copySolution(solution);
+    cpSync(releasedPath(`${commit}/skeletons/${language}`), folder, { recursive: true });
+    expect((await check(line, folder)).stages[0]).toMatchObject(failsOnAlgorithm);
   });
 });
 
-describe('a program with a bug', () => {
-  it('fails the same stages, in JSON, JUnit XML and the results for Gradescope', async () => {
-    const folder = copyReleased('check');
+describe('an assignment folder', () => {
+  it.each([
+    ['9d941c63/assignments/copy-of-bully', '6ff4177', 'python', 'python3 bully.py', 6],
+    ['9d941c63/assignments/copy-of-majority-election', '9d941c63', 'javascript', 'node majority-election.mjs', 10],
+    ['9d941c63/assignments/clock-lab', '6ff4177', 'javascript', 'node cristian.mjs', 4],
+  ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
+    const folder = copyReleased(commit, `programs/${language}`);
+    cpSync(releasedPath(name), join(folder, 'assignment'), { recursive: true });
+    expect(await check(`./assignment -- ${command}`, folder)).toMatchObject({ score: points, maxScore: points });
+  });
+
+  const skeletons = globSync('*/assignments/*/*.{py,mjs,mts}', { cwd: releasedPath('') }).toSorted();
+  const languages = { '.py': 'python', '.mjs': 'javascript', '.mts': 'typescript' };
+
+  it.each(skeletons)('starts a student with its skeleton, which fails on an invariant: %s', async (name) => {
+    const [folder, assignment] = [temporaryFolder(), releasedPath(dirname(name))];
+    await lockstep('new', assignment, folder, '--language', languages[extname(name)]);
+    expect(readFileSync(join(folder, basename(name)), 'utf8')).toBe(readReleased(name));
+    cpSync(assignment, join(folder, 'assignment'), { recursive: true });
+    const command = `${name.endsWith('.py') ? 'python3' : 'node'} ${basename(name)}`;
+    expect((await check(`./assignment -- ${command}`, folder)).stages[0]).toMatchObject(failsOnAlgorithm);
+  });
+});
+
+it("a download of the editor passes its own copy of the assignment, and the lecturer's", async () => {
+  const folder = copyReleased('9d941c63', 'download');
+  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(releasedPath('9d941c63/editor-download.zip'))))) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), bytes);
+  }
+  expect(await check('./assignment -- node lock-lab.mjs', folder)).toMatchObject({ score: 6, maxScore: 6 });
+  expect(await check('../assignments/lock-lab -- node lock-lab.mjs', folder)).toMatchObject({
+    score: 10,
+    maxScore: 10,
+  });
+});
+
+it('an exercise with a program has the result that 0.3.0 gave', async () => {
+  const { exercise, runtime, input, ok, result, assignment } = readJson('9d941c63/exercise/own-program.json');
+  const line = `exercise ${exercise} --clients ${input.clients} --json -- node cristian.mjs`;
+  const { out } = await run(line, {}, copyReleased('6ff4177', 'programs/javascript'));
+  expect(JSON.parse(out)).toMatchObject({ exercise, runtime, input, ok, result, assignment });
+});
+
+/** The paths start at the release's folders `check` and `grade`. `leader` is the one that a node of a failure follows. */
+const classes = [
+  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', submissions: '../submissions', leader: 2 },
+  {
+    commit: '9d941c63',
+    assignment: '../assignments/lowest',
+    file: 'lowest.py',
+    submissions: '../submissions/moodle.zip',
+    leader: 1,
+  },
+];
+
+describe.for(classes)('a program of $commit with a bug', ({ commit, assignment, file, leader }) => {
+  const found = (pattern: string): readonly string[] =>
+    globSync(pattern, { cwd: releasedPath(`${commit}/check`) }).toSorted();
+  const readRecorded = (name: string): string => readReleased(`${commit}/check/${name}`);
+
+  it('fails the same stages, in JSON, JUnit XML, the results for Gradescope and the files of each failure', async () => {
+    const folder = copyReleased(commit, 'check');
+    rmSync(join(folder, 'failures'), { recursive: true });
+    const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
     const { code, out } = await run(
-      'check bully --seeds 1 --junit new.xml --gradescope new.json --json -- python3 bully.py',
+      `check ${assignment} --seeds 1 --junit new.xml --gradescope new.json --json -- python3 ${file}`,
       {},
       folder,
     );
-    expect([code, outcomesOf(JSON.parse(out).stages)]).toEqual([1, outcomesOf(readJson('check/failed.json').stages)]);
+    const recorded = JSON.parse(readRecorded('failed.json'));
+    expect([code, outcomesOf(JSON.parse(out).stages)]).toEqual([1, outcomesOf(recorded.stages)]);
     const tagsOf = (xml) => xml.match(/<test[^>]*>|<failure type="[^"]*"/g);
-    expect(tagsOf(readFileSync(join(folder, 'new.xml'), 'utf8'))).toEqual(tagsOf(readReleased('check/junit.xml')));
-    const scoresOf = ({ tests }) => tests.map(({ output: _, ...test }) => test);
-    expect(scoresOf(JSON.parse(readFileSync(join(folder, 'new.json'), 'utf8')))).toEqual(
-      scoresOf(readJson('check/results.json')),
-    );
+    expect(tagsOf(read('new.xml'))).toEqual(tagsOf(readRecorded('junit.xml')));
+    const scoresOf = (text) => JSON.parse(text).tests.map(({ output: _, ...test }) => test);
+    expect(scoresOf(read('new.json'))).toEqual(scoresOf(readRecorded('results.json')));
+    expect(globSync('failures/*/*', { cwd: folder })).toEqual(expect.arrayContaining(found('failures/*/*')));
+    // The look of a diagram may change, but it still names each node, and the two ends of each arrow.
+    const labelsOf = (svg) => svg.match(/(?<=>)n\d+(?: → n\d+)?/g);
+    for (const name of found('failures/*/diagram.svg'))
+      expect(labelsOf(read(name)), name).toEqual(expect.arrayContaining([...labelsOf(readRecorded(name))]));
   });
 
-  const failure = 'failures/bully-leader-dies';
-
-  it('is played again from the scenario of its failure', async () => {
-    const folder = copyReleased('check');
+  it.each(found('failures/*'))('is played again from the scenario in %s', async (failure) => {
+    const folder = copyReleased(commit, 'check');
     const history = join(folder, 'again.jsonl');
     await lockstep(
       'run',
       join(folder, failure, 'scenario.yaml'),
       '--program',
-      `python3 '${join(folder, 'bully.py')}'`,
+      `python3 '${join(folder, file)}'`,
       '--history',
       history,
     );
@@ -83,34 +161,37 @@ describe('a program with a bug', () => {
         .flatMap(({ kind, node, leader, peer }) =>
           /^election\.elected|^heartbeat\.suspected/.test(kind) ? [[node, kind, leader ?? peer]] : [],
         );
-    const recorded = storyOf(readReleased(`check/${failure}/history.jsonl`));
-    expect(recorded.at(-1)).toEqual([1, 'heartbeat.suspected', 2]);
+    const recorded = storyOf(readRecorded(`${failure}/history.jsonl`));
+    expect(recorded).toContainEqual([2, 'election.elected', leader]);
     expect(storyOf(readFileSync(history, 'utf8'))).toEqual(recorded);
   });
 
-  it.each(['n1', 'n2'])('answers the saved input of %s with the current library', (node) => {
-    const folder = copyReleased('check');
+  it.each(found('failures/*/input-*.jsonl'))('answers %s with the current library', (name) => {
+    const folder = copyReleased(commit, 'check');
     cpSync(join(root, 'services/starter/python/lockstep.py'), join(folder, 'lockstep.py'));
-    const input = readReleased(`check/${failure}/input-${node}.jsonl`);
-    const { status, stdout } = spawnSync(python, ['bully.py'], { cwd: folder, input, encoding: 'utf8' });
+    const input = readRecorded(name);
+    const { status, stdout } = spawnSync(python, [file], { cwd: folder, input, encoding: 'utf8' });
     expect([status, stdout.match(/"step":\d+/g)]).toEqual([0, input.match(/"step":\d+/g)]);
-    expect(stdout).toContain('{"type":"leader","id":2}');
+    expect(stdout).toContain(`{"type":"leader","id":${leader}}`);
   });
 });
 
-it('a class gets the same scores', async () => {
-  const folder = copyReleased('submissions');
-  const results = copyReleased('grade');
-  const line = `grade bully ${folder} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 bully.py`;
-  const { submissions } = JSON.parse((await run(line, {}, results)).out);
-  const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
-  expect(submissions.map(scoreOf)).toEqual(readJson('grade/grade.json').submissions.map(scoreOf));
+it.for(classes)(
+  'a class of $commit gets the same scores',
+  async ({ commit, assignment, file, submissions: source }) => {
+    const results = copyReleased(commit, 'grade');
+    const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;
+    const { submissions } = JSON.parse((await run(line, {}, results)).out);
+    const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
+    expect(submissions.map(scoreOf)).toEqual(readJson(`${commit}/grade/grade.json`).submissions.map(scoreOf));
 
-  const read = (name) => readFileSync(join(results, name), 'utf8');
-  // The column after these ten is a note for people.
-  const columnsOf = (csv) => csv.match(/.+/g).map((row) => row.split(',').slice(0, 10));
-  expect(columnsOf(read('new.csv'))).toEqual(columnsOf(read('scores.csv')));
-  const headingsOf = (report) => report.match(/^== .*/gm);
-  for (const { submission } of submissions)
-    expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
-});
+    const read = (name) => readFileSync(join(results, name), 'utf8');
+    // The last column is a note for people.
+    const scoreColumns = read('scores.csv').split(/\r?\n/)[0].split(',').indexOf('note');
+    const columnsOf = (csv) => csv.match(/.+/g).map((row) => row.split(',').slice(0, scoreColumns));
+    expect(columnsOf(read('new.csv'))).toEqual(columnsOf(read('scores.csv')));
+    const headingsOf = (report) => report.match(/^== .*/gm);
+    for (const { submission } of submissions)
+      expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
+  },
+);

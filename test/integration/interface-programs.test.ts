@@ -7,27 +7,27 @@ import { probeCheckAndGrade } from '../interface/check-and-grade.ts';
 import { run } from '../interface/cli.ts';
 import { assertNothingMissing, missingFrom, missingFromEach, recordsOf } from '../interface/records.ts';
 import { missingFromLibrary } from '../interface/starter-libraries.ts';
-import { copyReleased, hasPython, readReleased, releasedSolutions } from '../programs/released.ts';
+import { copySolution, hasPython, readReleased, releasedSolutions } from '../programs/released.ts';
 
-describe.for(releasedSolutions)('in $language', ({ language, assignment, command }) => {
-  const test = it.runIf(hasPython || language !== 'python');
+const testIn = (language: string) => it.runIf(hasPython || language !== 'python');
 
-  test(`the solution of ${assignment} from 0.2.0 passes with its own library`, async () => {
-    const { code, out } = await run(
-      `check ${assignment} --seeds 1 --json -- ${command}`,
-      {},
-      copyReleased(`programs/${language}`),
-    );
-    const stages = JSON.parse(readReleased(`check/passed-${language}.json`)).stages.map((stage) => ({
+describe.for(releasedSolutions)('$version in $language', (solution) => {
+  const { commit, language, assignment, command } = solution;
+
+  testIn(language)(`the solution of ${assignment} passes with its own library`, async () => {
+    const { code, out } = await run(`check ${assignment} --seeds 1 --json -- ${command}`, {}, copySolution(solution));
+    const stages = JSON.parse(readReleased(`${commit}/check/passed-${language}.json`)).stages.map((stage) => ({
       ...stage,
       seeds: 1,
     }));
     expect(JSON.parse(out)).toMatchObject({ ok: true, stages: expect.arrayContaining(stages) });
     expect(code).toBe(0);
   });
+});
 
-  test.each(recordsOf(`starterLibraries.${language}`))(
-    'the library has everything in $file',
+describe.for(['python', 'javascript', 'typescript'])('the library in %s', (language) => {
+  testIn(language).each(recordsOf(`starterLibraries.${language}`))(
+    'has everything in $file',
     async ({ file, recorded }) => assertNothingMissing(file, await missingFromLibrary(language, recorded)),
   );
 });

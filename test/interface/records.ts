@@ -13,6 +13,13 @@ const folder = join(root, 'test/fixtures/released');
 /** The path of a file that a release wrote, such as `6ff4177/saved-run.json`. */
 export const releasedPath = (name: string): string => join(folder, name);
 
+/** The names of the released files and folders that match, such as `6ff4177/saved-run.json`. Throws if there is none. */
+export function releasedFiles(pattern: string): readonly string[] {
+  const names = globSync(pattern, { cwd: folder }).map((name) => name.replaceAll('\\', '/'));
+  if (names.length === 0) throw new Error(`no released file matches ${pattern}`);
+  return names.toSorted();
+}
+
 export const records = globSync('*/surface*.json', { cwd: folder })
   .toSorted()
   .map((file) => ({ file, surface: JSON.parse(readFileSync(join(folder, file), 'utf8')) }));

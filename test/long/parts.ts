@@ -83,7 +83,7 @@ export const parts: readonly Part[] = [
   },
   {
     name: 'releases',
-    description: 'histories, programs and container volumes of the released versions',
+    description: 'histories, programs, assignments and container volumes of the released versions',
     commands: [
       ['test:endurance', ...released],
       ['test:e2e', upgrade],

@@ -1,22 +1,51 @@
-/** The programs of release 0.2.0. A test runs a copy, because `check` and Python write files beside a program. */
+/** The programs of each release. A test runs a copy, because `check` and Python write files beside a program. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { releasedPath } from '../interface/records.ts';
 import { temporaryFolder } from '../run-command.ts';
 import { python } from './solutions.ts';
 
 export const hasPython = spawnSync(python, ['--version']).status === 0;
 
-export const releasedSolutions = [
-  { language: 'python', assignment: 'bully', command: 'python3 bully.py' },
-  { language: 'javascript', assignment: 'cristian', command: 'node cristian.mjs' },
-  { language: 'typescript', assignment: 'ricart-agrawala', command: 'node ricart-agrawala.mts' },
+export interface ReleasedSolution {
+  readonly version: string;
+  readonly commit: string;
+  readonly language: string;
+  /** A name, or the path of a folder from that of the solution. */
+  readonly assignment: string;
+  readonly command: string;
+}
+
+const solutionsOf = (
+  version: string,
+  commit: string,
+  rows: readonly (readonly [language: string, assignment: string, command: string])[],
+): readonly ReleasedSolution[] =>
+  rows.map(([language, assignment, command]) => ({ version, commit, language, assignment, command }));
+
+export const releasedSolutions: readonly ReleasedSolution[] = [
+  ...solutionsOf('0.2.0', '6ff4177', [
+    ['python', 'bully', 'python3 bully.py'],
+    ['javascript', 'cristian', 'node cristian.mjs'],
+    ['typescript', 'ricart-agrawala', 'node ricart-agrawala.mts'],
+  ]),
+  ...solutionsOf('0.3.0', '9d941c63', [
+    ['python', '../../assignments/lowest', 'python3 lowest.py'],
+    ['javascript', 'majority-election', 'node majority-election.mjs'],
+    ['typescript', 'ricart-agrawala', 'node ricart-agrawala.mts'],
+  ]),
 ];
 
-export const readReleased = (name: string): string => readFileSync(releasedPath(`6ff4177/${name}`), 'utf8');
+/** `name` starts with the commit, as in `6ff4177/check/failed.json`. */
+export const readReleased = (name: string): string => readFileSync(releasedPath(name), 'utf8');
 
-/** Copies a folder of the release into `folder`, and returns the latter. */
-export function copyReleased(name: string, folder = temporaryFolder()): string {
-  cpSync(releasedPath(`6ff4177/${name}`), folder, { recursive: true });
-  return folder;
+/** Copies all files of a release, so that paths between its folders hold, and returns the copy of `folder`. */
+export function copyReleased(commit: string, folder = '.'): string {
+  const copy = temporaryFolder();
+  cpSync(releasedPath(commit), copy, { recursive: true });
+  return join(copy, folder);
 }
+
+export const copySolution = ({ commit, language }: ReleasedSolution): string =>
+  copyReleased(commit, `programs/${language}`);

@@ -179,6 +179,7 @@ describe('the state file', () => {
     ['0913cc4', ['member', 'device', 'ledger']],
     ['86be207', ['member', 'device', 'ledger']],
     ['6ff4177', ['member', 'member-program', 'device', 'ledger']],
+    ['9d941c63', ['member', 'member-program', 'device', 'ledger']],
   ])('written by %s', (commit, roles) => {
     it.each(roles)('for a %s is stored as version 3 with all its content', (role) => {
       const text = released(`${commit}/state-${role}.json`);

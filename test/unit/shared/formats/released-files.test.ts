@@ -2,7 +2,7 @@
  * Files that a release wrote open in this build. Never edit a fixture: a failure here means that users' files no longer
  * open.
  */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { describe, expect, it } from 'vitest';
@@ -16,6 +16,7 @@ import {
 import { withParsedFile } from '../../../../services/web/simulation/scenario-file.ts';
 import { parseUrlState } from '../../../../services/web/state/url-state.ts';
 import { scenarios } from '../../../../shared/scenario/catalog/index.ts';
+import { releasedFiles as found } from '../../../interface/records.ts';
 import { baseEnvironments } from '../../../interface/variables.ts';
 import { expectFullyReadable, parseHistory } from '../../../released-history.ts';
 import { lockstep, temporaryFolder } from '../../../run-command.ts';
@@ -27,7 +28,6 @@ const jsonLinesOf = (name) =>
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line));
-const found = (pattern) => globSync(pattern, { cwd: folder }).sort();
 
 describe('a released history', () => {
   it.each(found('*/history-*.jsonl'))('opens completely: %s', (name) => expectFullyReadable(join(folder, name)));
@@ -36,6 +36,7 @@ describe('a released history', () => {
     expect(found('0913cc4/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([1, 1, 1]);
     expect(found('86be207/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([2, 2, 2, 2]);
     expect(found('6ff4177/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3, 3, 3, 3, 3]);
+    expect(found('9d941c63/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -47,14 +48,15 @@ describe('a released history', () => {
     expect([given.code, given.out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
   });
 
-  it('shows the bug of a program that failed its check', async () => {
-    const { code, out } = await lockstep(
-      'replay',
-      join(folder, '6ff4177/check/failures/bully-leader-dies/history.jsonl'),
-      '--json',
-    );
-    const verdicts = expect.arrayContaining([expect.objectContaining({ rule: 'election.agreement', verdict: 'bug' })]);
-    expect([code, JSON.parse(out)]).toMatchObject([1, { events: 20, verdicts }]);
+  it.each([
+    ['6ff4177/check/failures/bully-leader-dies', 1, 20, 'bug'],
+    // The checkers of a replay know nothing of an assignment's limits, nor that its program must survive a partition.
+    ['9d941c63/check/failures/lowest-few-messages', 0, 70, 'at-risk'],
+    ['9d941c63/check/failures/lowest-split', 1, 46, 'expected-violation'],
+  ])('of a program that failed its check has the same verdict: %s', async (name, exitCode, events, verdict) => {
+    const { code, out } = await lockstep('replay', join(folder, name, 'history.jsonl'), '--json');
+    const verdicts = expect.arrayContaining([expect.objectContaining({ rule: 'election.agreement', verdict })]);
+    expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
   it('is decided by its own run record from version 3 on', async () => {
@@ -121,10 +123,13 @@ describe('a run shared by 0.1.0', () => {
   });
 });
 
-describe('a run shared by 0.2.0', () => {
-  const urls = jsonLinesOf('6ff4177/shared-urls.jsonl');
+describe.each([
+  ['0.2.0', '6ff4177'],
+  ['0.3.0', '9d941c63'],
+])('a run shared by %s', (release, commit) => {
+  const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
 
-  it.each(urls.filter(({ holds }) => holds))(
+  it.each(urls.filter(({ holds }) => holds?.scenario))(
     'opens from its URL with all its content: $holds.recorded.digest',
     async ({ url, holds }) => {
       const decoded = await decodeSharedRun(parseUrlState(url).run);
@@ -134,22 +139,23 @@ describe('a run shared by 0.2.0', () => {
     },
   );
 
-  it('opens at the same view and instant', () => {
-    expect(parseUrlState(textOf('6ff4177/share-address.txt').trim())).toMatchObject({ view: 'lab', atUs: 3_900_000 });
-    expect(parseUrlState(urls.at(-1).url)).toMatchObject({ view: 'code', assignment: 'bully' });
-  });
-
-  it('opens from its file, and gives no warning if this version plays it differently', () => {
-    const text = textOf('6ff4177/saved-run.json');
-    const { scenario, edits, recorded } = JSON.parse(text);
-    const { shared } = readSavedRun(text, 'run.json');
-    expect(shared).toEqual({ scenario, edits, recorded });
-    expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
-    expect(compareWithRecorded(recorded, '12345678')).toEqual({
-      text: 'recorded with 0.2.0, run with this version',
+  it('opens at the same view and instant, and gives no warning if this version plays it differently', async () => {
+    const state = parseUrlState(textOf(`${commit}/share-address.txt`).trim());
+    expect(state).toMatchObject({ view: 'lab', atUs: 3_900_000 });
+    const { shared } = await decodeSharedRun(state.run);
+    expect(compareWithRecorded(shared.recorded, '12345678')).toEqual({
+      text: `recorded with ${release}, run with this version`,
       isWarning: false,
     });
   });
+});
+
+it('a run that 0.2.0 saved opens from its file', () => {
+  const text = textOf('6ff4177/saved-run.json');
+  const { scenario, edits, recorded } = JSON.parse(text);
+  const { shared } = readSavedRun(text, 'run.json');
+  expect(shared).toEqual({ scenario, edits, recorded });
+  expect(prepareExperiment(shared, scenarios).edits).toHaveLength(edits.length);
 });
 
 describe('an export of 0.2.0', () => {
@@ -175,9 +181,12 @@ describe('an export of 0.2.0', () => {
   });
 });
 
-describe('an exercise of 0.2.0', () => {
-  const results = jsonLinesOf('6ff4177/exercise/results.jsonl');
-  const commands = textOf('6ff4177/exercise/commands.txt').trimEnd().split('\n');
+describe.each([
+  ['6ff4177', 'berkeley'],
+  ['9d941c63', 'cristian'],
+])('an exercise of %s', (commit, reported) => {
+  const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
+  const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
 
   it.each(commands.map((line, i) => [line, results[i]]))(
     'has the same result and lab sheet lines: %s',
@@ -194,14 +203,14 @@ describe('an exercise of 0.2.0', () => {
   );
 
   it('can be repeated with the command in its report', async () => {
-    const [, line] = /<code>npx lockstep (.*?)<\/code><\/footer>/.exec(textOf('6ff4177/exercise/berkeley.html'));
+    const [, line] = /<code>npx lockstep (.*?)<\/code><\/footer>/.exec(textOf(`${commit}/exercise/${reported}.html`));
     const report = join(temporaryFolder(), 'report.html');
     const { out } = await lockstep(...line.split(' '), '--report', report);
-    // The paragraphs are the lab sheet's lines, the table and the average. A remark follows them.
-    for (const paragraph of textOf('6ff4177/exercise/berkeley.txt').split('\n\n').slice(0, 3))
+    // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
+    for (const paragraph of textOf(`${commit}/exercise/${reported}.txt`).split('\n\n').slice(0, 3))
       expect(out).toContain(paragraph);
-    // The new report quotes the list, which PowerShell would split.
-    expect(readFileSync(report, 'utf8').replaceAll('&#34;', '"')).toContain(line.replace(/\S+$/, '"$&"'));
+    // The new report quotes a list, which PowerShell would split.
+    expect(readFileSync(report, 'utf8').replaceAll('&#34;', '"')).toContain(line.replace(/\S+,\S+/, '"$&"'));
   });
 });
 

@@ -6,6 +6,7 @@ import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { clusterOf } from '../../../../../services/lab/launcher/cluster.ts';
 import { consoleEnvironment, nodeEnvironment } from '../../../../../services/lab/launcher/environment.ts';
 import { launcherVariables, readSettings } from '../../../../../services/lab/launcher/settings.ts';
+import { releasedPath } from '../../../../interface/records.ts';
 import { lockstep } from '../../../../run-command.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-settings-'));
@@ -37,6 +38,22 @@ it.each([
   ['PROGRAM_COMMAND="node \\"C:\\new lab\\ring.mjs\\""', 'node "C:\\new lab\\ring.mjs"'],
   ['PROGRAM_COMMAND=', ''],
 ])('reads the line %s', (line, value) => expect(readFile(line).values).toEqual({ PROGRAM_COMMAND: value }));
+
+it('reads the file that 0.3.0 accepted', () => {
+  expect(readSettings(releasedPath('9d941c63/lab.env'), [])).toEqual({
+    values: {
+      ELECTION: 'ring',
+      CLOCK: 'cristian',
+      MUTEX: 'ricart-agrawala',
+      MUTEX_HOLD_MS: '50:200',
+      LINK_LOSS: '0.01',
+      LINKS: 'delay master:all uniform:25ms:45ms; lose kmc/mit 0.1',
+      TUNING: '{"berkeley":{"firstRound":"median"}}',
+      LOG_LEVEL: '',
+    },
+    notices: [expect.stringContaining('GRAFANA_PORT has no effect')],
+  });
+});
 
 it('prefers --set to the file, and the last value to earlier ones', () => {
   expect(readFile('MODE=safe\nSEED=1', 'SEED=2', 'SEED=3').values).toEqual({ MODE: 'safe', SEED: '3' });
