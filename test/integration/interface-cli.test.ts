@@ -11,8 +11,8 @@ import { assertNothingMissing, missingFrom, recordsOf } from '../interface/recor
 import { composeVariables } from '../interface/variables.ts';
 import { lockstep } from '../run-command.ts';
 
-/** These commands read no file and no variable, so they need no process of their own. */
-const isSelfContained = (line) => /^(?:simulate|exercise|scenarios)\b/.test(line);
+/** Without a user's program, these commands read no file and no variable, so they need no process of their own. */
+const isSelfContained = (line) => /^(?:simulate|exercise|scenarios)\b/.test(line) && !line.includes(' -- ');
 
 it.each(quickCommandLines.filter(isSelfContained))('lockstep %s prints every recorded key', async (line) => {
   const { code, out, err } = await lockstep(...line.split(' '));
