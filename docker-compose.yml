@@ -182,6 +182,8 @@ services:
   console:
     <<: [*hardened, *program, *peer]
     command: ["node", "services/console/main.ts"]
+    # More memory than a node has, for the history of all nodes.
+    deploy: {resources: {limits: {memory: 256M, cpus: "0.50", pids: 128}}}
     volumes: ["cluster-key:/run/lockstep:ro", "console-token:/var/lib/lockstep"]
     environment:
       <<: [*env, *clock]
@@ -223,7 +225,7 @@ services:
     user: "65534:65534"
     command:
       # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. Prometheus reads it when it starts.
-      - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-prometheus}.yml
+      - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-from-file}.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=6h
       - --log.level=warn

@@ -106,7 +106,10 @@ services:
     volumes: [*tmp]
     networks: [cluster, edge]
     ports: [{target: 8080, published: 8080, mode: host}]
-    deploy: {<<: *program, placement: {constraints: ["node.labels.lockstep == 1"]}}
+    deploy:
+      <<: *program
+      resources: {limits: {memory: 256M, cpus: "0.50", pids: 128}}
+      placement: {constraints: ["node.labels.lockstep == 1"]}
 
   # Gets its scrape targets from the console. It has no authentication, so it is not published.
   prometheus:
@@ -133,7 +136,7 @@ secrets:
   cluster-key: {external: true, name: lockstep-key}
 
 configs:
-  scrape: {file: ./grafana/prometheus/swarm.yml}
+  scrape: {file: ./grafana/prometheus/prometheus.yml}
   recording: {file: ./grafana/prometheus/recording.yml}
   alerts: {file: ./grafana/prometheus/alerts.yml}
 

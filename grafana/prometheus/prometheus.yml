@@ -1,7 +1,5 @@
-# Scrapes every node and the console once a second. For finer detail use the web UI, which updates ten times a second.
-#
-# services/node/targets.ts writes targets.json from CLUSTER, so this file suits any number of nodes. A node's name is a target label, not
-# a metric label, so a node cannot report under another name. The file works with Prometheus 2.42 and later.
+# Like from-file.yml, but the console lists the targets. Docker Swarm needs this, because it cannot run a program before Prometheus.
+# Prometheus logs an error for each request that it makes before the console has started. A test keeps the rest of the two files equal.
 global:
   scrape_interval: 1s
   scrape_timeout: 900ms
@@ -11,7 +9,7 @@ rule_files: [recording.yml, alerts.yml]
 
 scrape_configs:
   - job_name: lockstep
-    file_sd_configs:
-      - {files: [targets.json]}
+    http_sd_configs:
+      - {url: "http://console:4100/targets", refresh_interval: 2s}
     static_configs:
       - {targets: ["console:4100"], labels: {node: console, role: console}}

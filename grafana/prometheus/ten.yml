@@ -1,4 +1,4 @@
-# Deprecated alias of prometheus.yml, for environment files that set PROMETHEUS_CONFIG=ten. The targets come from CLUSTER,
+# Deprecated alias of prometheus.yml, for environment files that set PROMETHEUS_CONFIG=ten. Prometheus asks the console for its targets,
 # so both files work for any number of members. A test keeps them equal.
 global:
   scrape_interval: 1s
@@ -9,7 +9,7 @@ rule_files: [recording.yml, alerts.yml]
 
 scrape_configs:
   - job_name: lockstep
-    file_sd_configs:
-      - {files: [targets.json]}
+    http_sd_configs:
+      - {url: "http://console:4100/targets", refresh_interval: 2s}
     static_configs:
       - {targets: ["console:4100"], labels: {node: console, role: console}}

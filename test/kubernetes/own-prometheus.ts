@@ -31,7 +31,7 @@ export function ownPrometheus(pods: readonly { readonly name: string; readonly a
   )[1].toJS().spec.template.spec;
   pod.volumes[0] = {
     name: 'configuration',
-    configMap: { name: 'prometheus', items: [{ key: 'config', path: 'prometheus/prometheus.yml' }] },
+    configMap: { name: 'prometheus', items: [{ key: 'config', path: 'prometheus/from-file.yml' }] },
   };
   const metadata = { name: 'prometheus', namespace: 'monitoring' };
   const items = [

@@ -84,7 +84,7 @@ describe('monitoring', () => {
         image,
         user,
         entrypoint,
-        command: command.map((word) => word.replace(/\$\{\w+:-(\w+)\}/, '$1')),
+        command: command.map((word) => word.replace(/\$\{\w+:-([\w-]+)\}/, '$1')),
         environment,
       });
       expect(services.key.command.at(-1)).toContain(initContainers[0].command.join(' ').replace(/^bash -c /, ''));

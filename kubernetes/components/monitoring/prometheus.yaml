@@ -33,7 +33,7 @@ spec:
         - name: prometheus
           image: prom/prometheus:v3.13.2
           args:
-            - --config.file=/etc/lockstep/prometheus/prometheus.yml
+            - --config.file=/etc/lockstep/prometheus/from-file.yml
             - --storage.tsdb.path=/prometheus
             - --storage.tsdb.retention.time=6h
             - --log.level=warn

@@ -183,7 +183,7 @@ test('no panel or alert counts an incident under both its name and its alias', (
 describe('provisioning', () => {
   const { datasources } = yaml('grafana/provisioning/datasources/prometheus.yaml');
   const { providers } = yaml('grafana/provisioning/dashboards/lockstep.yaml');
-  const prometheus = yaml('grafana/prometheus/prometheus.yml');
+  const prometheus = yaml('grafana/prometheus/from-file.yml');
   const { services } = yaml('docker-compose.yml');
 
   test('names one data source, which every panel uses', () => {
@@ -266,14 +266,14 @@ describe('provisioning', () => {
   test("keeps Prometheus's health check from a proxy, although BusyBox's wget ignores no_proxy", () =>
     expect(services.prometheus.healthcheck.test.join(' ')).toMatch(/^CMD wget -Y off /));
 
-  test('reads the file that PROMETHEUS_CONFIG names, and prometheus.yml by default', () => {
+  test('reads the file that PROMETHEUS_CONFIG names, and from-file.yml by default', () => {
     expect(services.prometheus.command).toContain(
-      `--config.file=/etc/lockstep/prometheus/\${PROMETHEUS_CONFIG:-prometheus}.yml`,
+      `--config.file=/etc/lockstep/prometheus/\${PROMETHEUS_CONFIG:-from-file}.yml`,
     );
   });
 
-  test('gives PROMETHEUS_CONFIG=ten the default configuration', () =>
-    expect(yaml('grafana/prometheus/ten.yml')).toEqual(prometheus));
+  test('gives PROMETHEUS_CONFIG=ten the configuration prometheus.yml', () =>
+    expect(yaml('grafana/prometheus/ten.yml')).toEqual(yaml('grafana/prometheus/prometheus.yml')));
 
   const consoleAddress = `console:${services.console.environment.METRICS_PORT}`;
   const job = {

@@ -71,7 +71,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     return promtool('check', 'rules', path);
   }
 
-  test.each(['prometheus.yml', 'swarm.yml'])('accepts %s', (file) =>
+  test.each(['prometheus.yml', 'from-file.yml'])('accepts %s', (file) =>
     expect(promtool('check', 'config', file)).toBe('ok'),
   );
   test.each(['recording.yml', 'alerts.yml'])('accepts %s', (file) =>
