@@ -41,6 +41,15 @@ export function tuneEngine(): void {
   ]);
 }
 
+/**
+ * Turns the optimising compilers off, and returns a function that turns them on again. In a burst of work, hundreds of
+ * functions are compiled at once. That takes up to 70 MiB outside the heap, which the process never gives back.
+ */
+export function suspendOptimisers(): () => void {
+  setFlags(['--no-maglev', '--no-turbofan']);
+  return () => setFlags(['--maglev', '--turbofan']);
+}
+
 /** V8 applies `heap-growing-percent` only after a full collection. A quick command is not worth one. */
 const firstCollectionMs = 1_000;
 

@@ -9,7 +9,7 @@ import { switchable } from '../../shared/node/switch-arguments.ts';
 import { structureOf } from '../../shared/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
-import { tuneEngine } from '../common/engine.ts';
+import { suspendOptimisers, tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog, routineLevel } from '../common/log.ts';
 import { startProcessMetrics } from '../common/metrics.ts';
@@ -52,6 +52,7 @@ else await run(configResult.config);
 async function run(config: Config): Promise<void> {
   const { access, cluster, runtime, orchestrator } = config;
   tuneEngine();
+  let resumeOptimisers: (() => void) | undefined = suspendOptimisers();
   initTrueTime(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
@@ -152,6 +153,11 @@ async function run(config: Config): Promise<void> {
     lastTickUs = now;
     monitor.tick(now);
     live.tick();
+    // The first verdict shows that the nodes' backlogs have been read and checked.
+    if (monitor.snapshot.state.verdicts.length > 0) {
+      resumeOptimisers?.();
+      resumeOptimisers = undefined;
+    }
     logProgress(monitor.snapshot.state);
     report?.(monitor.snapshot.state);
   });
