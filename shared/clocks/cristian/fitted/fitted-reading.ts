@@ -120,8 +120,8 @@ export function concludeFromFit(
   if (track === undefined || measured === undefined)
     return { kind: 'contradiction', why: 'the last exchange contradicts itself' };
   // A leader with only a few corrections is still learning the group's time. A leader with none defines the group's
-  // time.
-  const settling = newest.updates > 0 ? { maxWeight: square(newest.updates) } : {};
+  // time, and so does one that has stopped correcting its clock.
+  const settling = newest.updates > 0 && newest.limit > 0 ? { maxWeight: square(newest.updates) } : {};
   const prediction = holdover && {
     remote: targetClockOf(newest),
     group: ownEstimate(holdover.clock),
