@@ -5,6 +5,7 @@
 export const slowFiles: readonly string[] = [
   'test/sim/checkers/mutants.test.ts',
   'test/sim/checkers/replay.test.ts',
+  'test/sim/clocks/far-off-leader.test.ts',
   'test/sim/clocks/first-round.test.ts',
   'test/sim/clocks/holdover.test.ts',
   'test/sim/locks/membership.test.ts',

@@ -12,7 +12,7 @@ import type { SyncState } from './sync-state.ts';
 /** The slew rates, and the conditions for a step. */
 export interface CorrectionPolicy {
   readonly follower: Ppm;
-  /** The leader slews slowly, so that its followers can track it. */
+  /** The leader usually slews slowly, so that the error bounds of its followers grow slowly. */
   readonly leader: Ppm;
   readonly stepAbove: Duration;
   /** Only this many initial corrections may be steps. After them, the clock never jumps. */

@@ -75,6 +75,11 @@ export interface SyncState {
   /** The newest known term. Messages from older terms are ignored. */
   readonly term: Term | undefined;
   readonly leading: boolean;
+  /**
+   * The slew rate that this leader has announced, or 0 if it has announced no more than the usual one. See
+   * `shared/clocks/leader-slew.ts`.
+   */
+  readonly slewLimit: Ppm;
   readonly errorBound: ErrorBound | undefined;
   /**
    * The number of corrections since this node started. It decides whether the clock may still be corrected by a jump (a
@@ -93,6 +98,7 @@ export const initialSyncState: SyncState = {
   leader: undefined,
   term: undefined,
   leading: false,
+  slewLimit: ppm(0),
   errorBound: undefined,
   updates: 0,
   corrected: undefined,
@@ -108,6 +114,7 @@ export function withLeader(s: SyncState, leader: NodeId, term: Term, self: NodeI
     leader,
     term,
     leading,
+    slewLimit: ppm(0),
     status,
     why: 'the leader has changed or restarted',
     errorBound: undefined,

@@ -4,6 +4,7 @@
  *
  * Before it handles an input, a member checks whether it was paused and whether its lease has expired.
  */
+import { limitToAnnounce } from '../clocks/berkeley/berkeley.ts';
 import { answerTimeRequest } from '../clocks/cristian/cristian.ts';
 import { leaderMessageOf } from '../detector/discovery.ts';
 import { detectStall, type PeerRecord, peerRecordOf } from '../detector/heartbeat.ts';
@@ -233,9 +234,13 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
    */
   function selfSlew({ setup, clock }: MemberState, now: Reading): Ppm {
     const slews = clock.rule === 'berkeley' || (clock.rule === 'cristian' && clock.state.adoption !== undefined);
-    return slews
-      ? ppm(Math.max(config[settingsOf(setup.clock)].policy.leader, now.slewing) + Math.abs(now.frequency))
-      : ppm(0);
+    if (!slews) return ppm(0);
+    const promised = ppm(
+      Math.max(config[settingsOf(setup.clock)].policy.leader, clock.state.sync.slewLimit, now.slewing),
+    );
+    const limit =
+      clock.rule === 'berkeley' ? limitToAnnounce(config.berkeley, clock.state, promised, [], now) : promised;
+    return ppm(limit + Math.abs(now.frequency));
   }
 }
 

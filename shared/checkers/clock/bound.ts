@@ -7,6 +7,7 @@
  * segment holds at every instant in between.
  */
 
+import { minJumpedPeers } from '../../clocks/berkeley/safeguards/own-jump.ts';
 import { boundMemory } from '../../clocks/estimation/track.ts';
 import type { EventOf } from '../../history.ts';
 import { type ClockAt, type ClockSegment, clockAt, isWithinBound } from '../../oracle.ts';
@@ -39,6 +40,10 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   const bases = new Map<NodeId, Basis>();
   /** The devices that ask every member for the leader's time. */
   const askingAll = new Set<NodeId>();
+  /** By Berkeley coordinator: the peers that it has read in its current round. */
+  const peersRead = new Map<NodeId, readonly NodeId[]>();
+  /** By coordinator: its latest round in which faulty peers made its own clock seem to have jumped. */
+  const misledRounds = new Map<NodeId, { readonly at: TrueTime; readonly by: readonly NodeId[] }>();
   const boundKinds = [
     {
       findings: observer.createFindings('clock.bound', clockAssumptions.bound),
@@ -69,14 +74,16 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
 
   /**
    * The nodes whose faults can make the bound of `node` wrong, and since when. A device that asks all members tolerates
-   * a faulty minority.
+   * a faulty minority. A node that has missed the announcement of a misled coordinator depends on those who misled it.
    */
   function findSources(
     node: NodeId,
     leader: NodeId,
     at: TrueTime,
   ): { readonly of: readonly NodeId[]; readonly since: TrueTime } {
-    const own = { of: [node, leader], since: oldestReadingOf(node, at) };
+    const misled = misledRounds.get(leader);
+    const hasMissed = misled !== undefined && misled.at >= (bases.get(node)?.[0]?.at ?? at);
+    const own = { of: [node, leader, ...(hasMissed ? misled.by : [])], since: oldestReadingOf(node, at) };
     if (!askingAll.has(node)) return own;
     const { members } = observer.cluster;
     const since = Math.min(own.since, ...[...members].map((id) => oldestReadingOf(id, at))) as TrueTime;
@@ -151,7 +158,22 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     }
   }
 
+  /**
+   * If all its peers jump, a coordinator cannot tell that from a jump of its own clock, and follows them faster than it
+   * had promised. See `shared/clocks/berkeley/safeguards/own-jump.ts`.
+   */
+  function checkIfMisled({ node, averaged, trueUs: at }: EventOf<'berkeley.round-finished'>): void {
+    const isFaulty = (id: NodeId): boolean =>
+      observer.brokenAssumptions.findExplanation(clockAssumptions.bound, { since: at, at, of: [id] }) !== undefined;
+    if (!averaged.every((id) => id === node || isFaulty(id))) return;
+    const by = (peersRead.get(node) ?? []).filter(isFaulty);
+    if (by.length >= minJumpedPeers) misledRounds.set(node, { at, by });
+  }
+
   const on: EventHandlers = {
+    'berkeley.round-started': ({ node }) => peersRead.delete(node),
+    'berkeley.sampled': ({ node, of }) => peersRead.set(node, [...(peersRead.get(node) ?? []), of]),
+    'berkeley.round-finished': checkIfMisled,
     'berkeley.adjusted': recordCorrection,
     'cristian.read': recordCorrection,
     'marzullo.selected': (event, node, at) => {

@@ -22,15 +22,23 @@ import { roundEvents } from './events.ts';
 import { fittedMethod } from './fitted/method.ts';
 import type { Adjust, Poll, Report } from './messages.ts';
 import { type ConfigWithMethod, type Measurement, paperMethod } from './method.ts';
-import { buildAdjust, noteReport, planOwnCorrection, recordRound, refuseRound } from './safeguards/coordinator.ts';
+import {
+  buildAdjust,
+  findReadingFault,
+  noteReport,
+  planOwnCorrection,
+  recordRound,
+  refuseRound,
+} from './safeguards/coordinator.ts';
 import { reviewDecision } from './safeguards/decision.ts';
 import { selectVoters } from './safeguards/eligible.ts';
 import { ignoreIfInvalid } from './safeguards/guards.ts';
 import { handleDeposed, handleLeader } from './safeguards/leader-change.ts';
 import { buildReport, notePoll, recordAdjustment, refuseAdjustment } from './safeguards/peer.ts';
 import type { Agreed, Berkeley, Config, Gathering, PeerReading, State } from './types.ts';
-import { defaults, emptyGathering, initialState, noPeerAnswered, waitForReports } from './types.ts';
+import { defaults, emptyGathering, initialState, waitForReports } from './types.ts';
 
+export { limitToAnnounce } from './safeguards/coordinator.ts';
 export { type Berkeley, type Config, defaults } from './types.ts';
 
 /** Step 1. The coordinator polls every peer m times (`probes`), and notes its own clock, T1. */
@@ -133,7 +141,8 @@ const endRound = (config: ConfigWithMethod, state: State, now: Reading): Step<Be
 function averageClocks(config: ConfigWithMethod, state: State, now: Reading): Step<Berkeley> {
   if (state.gathering === undefined) return unchanged(state);
   const measurement = config.method.readPeers(state, state.gathering, now);
-  if (measurement.readings.length === 0 && peers(state.member).length > 0) return refuseRound(state, noPeerAnswered);
+  const fault = findReadingFault(config, state, state.gathering, measurement.readings);
+  if (fault !== undefined) return refuseRound(state, fault);
   const { voters, basis } = selectVoters(config, state, measurement);
   const offsets = voters.map(({ offset }) => offset);
   const agreement = averageOffsets(config.average, offsets, config.gamma);
@@ -165,13 +174,13 @@ function sendAdjustments(
 ): Step<Berkeley> {
   const { average } = decision.agreement;
   const rates = measurement.planRates(decision.voters);
-  const own = planOwnCorrection(config, state, average, rates.common, now);
+  const own = planOwnCorrection(config, state, measurement.readings, average, rates.common, now);
   if (own === undefined) return refuseRound(state, 'the average is beyond the panic limit');
   const adjustments = measurement.readings.map((peer): Effect<Berkeley> => {
     const by = minus(average, peer.offset);
     return { kind: 'send', to: peer.of, message: buildAdjust(state, peer, by, rates, own.clock) };
   });
-  const next = recordRound(config, state, measurement, average, now);
+  const next = recordRound(config, state, measurement, average, own.clock, now);
   return {
     state: next,
     effects: [

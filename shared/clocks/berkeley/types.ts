@@ -186,6 +186,8 @@ export interface Gathering {
   readonly inStep: ReadonlyMap<NodeId, Round>;
   /** The peers whose reports have shown that their clocks were corrected before this round. */
   readonly correctedPeers: ReadonlySet<NodeId>;
+  /** The peers that have reported since a clock was first seen to jump in this round, if one was. */
+  readonly heardSinceJump: ReadonlySet<NodeId> | undefined;
   /**
    * The number of probes sent so far in a round that spreads its probes over the period. It stays 0 if all probes are
    * sent at once.
@@ -231,5 +233,6 @@ export const emptyGathering = (sent: ProbeDeparture): Gathering => ({
   probed: new Map(),
   inStep: new Map(),
   correctedPeers: new Set(),
+  heardSinceJump: undefined,
   spread: 0,
 });

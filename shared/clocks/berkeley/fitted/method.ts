@@ -7,6 +7,7 @@ import { withEntry } from '../../../model/sets.ts';
 import { unchanged } from '../../../protocol.ts';
 import { disciplines, type FittedDiscipline } from '../../disciplines/index.ts';
 import type { Method } from '../method.ts';
+import { noteJump } from '../safeguards/own-jump.ts';
 import type { Config, State } from '../types.ts';
 import { beginHoldover } from './holdover.ts';
 import { readPeers, trackReport } from './readings.ts';
@@ -18,10 +19,12 @@ const spreadsProbes = ({ completed }: State): boolean => completed !== undefined
 
 export const fittedMethod = (config: Config, discipline: FittedDiscipline): Method => ({
   beginTerm: (sync, now) => ({ holdover: beginHoldover(config, sync, now), effects: [] }),
-  recordReport: (state, from, report, departed, now) => ({
-    ...state,
-    followed: withEntry(state.followed, from, trackReport(config, state.followed.get(from), report, departed, now)),
-  }),
+  recordReport(state, from, report, departed, now) {
+    const before = state.followed.get(from);
+    const after = trackReport(config, before, report, departed, now);
+    const gathering = state.gathering && noteJump(state.gathering, from, before, after);
+    return { ...state, gathering, followed: withEntry(state.followed, from, after) };
+  },
   readPeers: (state, _, now) => readPeers(config, disciplines[discipline], state, now),
   recover: (state, decision, now) => recover(config, state, decision, now),
   spreadsProbes,

@@ -3,15 +3,17 @@
  * rely.
  */
 import { including, withEntry } from '../../../model/sets.ts';
-import type { Adjustment, NodeId, Reading, Step } from '../../../protocol.ts';
+import { type Adjustment, type NodeId, peers, type Reading, type Step } from '../../../protocol.ts';
 import { type Duration, elapsed, magnitude, none, type Ppm, ppm, sum } from '../../../time.ts';
 import { median } from '../../agreement.ts';
 import { planCorrection } from '../../correction.ts';
+import { limitLeaderSlew } from '../../leader-slew.ts';
 import { asReference, recordCorrection, statusChange, targetOf } from '../../sync-state.ts';
 import type { Adjust, CoordinatorClock, Report } from '../messages.ts';
 import type { Measurement, Rates } from '../method.ts';
-import type { Berkeley, Config, Gathering, PeerReading, State } from '../types.ts';
+import { type Berkeley, type Config, type Gathering, noPeerAnswered, type PeerReading, type State } from '../types.ts';
 import { type Trusts, updateTrusts } from './outliers.ts';
+import { hasOwnClockJumped, isSplitByJump } from './own-jump.ts';
 
 /** Records what a report says about its sender, apart from the time. */
 export const noteReport = (config: Config, gathering: Gathering, from: NodeId, report: Report): Gathering => ({
@@ -31,6 +33,35 @@ export const noteReport = (config: Config, gathering: Gathering, from: NodeId, r
 const showsCorrection = ({ gamma }: Config, { inStep, corrected }: Report): boolean =>
   inStep !== null || magnitude(corrected) > gamma;
 
+/** A new coordinator allows for its own misreading of the group's time during this many rounds. */
+const settlingRounds = 32;
+
+/** How precisely the coordinator has read the group: the error of its typical reading. */
+const typicalError = (readings: readonly PeerReading[]): Duration =>
+  readings.length > 0 ? median(readings.map(({ error }) => error)) : none;
+
+/** A restarted coordinator refuses at most this many rounds for their imprecision, because links may stay slow. */
+const maxImpreciseRounds = 2;
+
+/** The reason why the readings of this round must not be averaged, if there is one. */
+export function findReadingFault(
+  { gamma }: Config,
+  { member, sync, round }: State,
+  gathering: Gathering,
+  readings: readonly PeerReading[],
+): string | undefined {
+  if (readings.length === 0 && peers(member).length > 0) return noPeerAnswered;
+  if (isSplitByJump(gathering)) return 'a clock jumped at the end of the round';
+  // The group keeps its time meanwhile. Devices would follow a coordinator that had misread it.
+  const isJoining = sync.updates === 0 && gathering.correctedPeers.size > 0 && round <= maxImpreciseRounds;
+  return isJoining && typicalError(readings) > gamma ? "the replies were too slow to read the group's time" : undefined;
+}
+
+interface OwnCorrection {
+  readonly adjustment: Adjustment;
+  readonly clock: CoordinatorClock;
+}
+
 /**
  * How the coordinator corrects its own clock by `by`, and its clock afterwards. Returns `undefined` if `by` is beyond
  * the panic limit.
@@ -38,47 +69,39 @@ const showsCorrection = ({ gamma }: Config, { inStep, corrected }: Report): bool
 export function planOwnCorrection(
   config: Config,
   state: State,
+  readings: readonly PeerReading[],
   by: Duration,
   frequency: Ppm,
   now: Reading,
-): { readonly adjustment: Adjustment; readonly clock: CoordinatorClock } | undefined {
-  const planned = planCorrection(state.sync, by, config.policy);
+): OwnCorrection | undefined {
+  const { sync, round, completed, gathering } = state;
+  const planned = planCorrection(sync, by, config.policy);
   if (planned === undefined) return undefined;
-  // The slew rate and the frequency correction together must stay within the limit that the coordinator announces to
-  // its peers.
-  const adjustment =
-    planned.how === 'step'
-      ? planned
-      : { ...planned, rate: ppm(ownSlewRate(config, state, by, now) - Math.abs(frequency)) };
-  return { adjustment, clock: clockAfterCorrection(config, adjustment, now) };
-}
-
-/**
- * The rate at which the coordinator slews its own clock. Normally this is the leader's slow rate, on which the error
- * bounds of its peers rely. A correction that would take longer than a period may go faster in two cases: no peer
- * follows the coordinator's clock yet, or a faster slew is already in progress, so that all current bounds allow for
- * that rate.
- */
-function ownSlewRate({ period, policy }: Config, { sync }: State, by: Duration, now: Reading): Ppm {
-  const needed = Math.ceil((Math.abs(by + now.pending) * 1e6) / period);
-  const allowed = sync.status === 'synchronized' ? now.slewing : policy.follower;
-  return ppm(Math.max(policy.leader, Math.min(needed, allowed)));
-}
-
-/**
- * The coordinator's clock after its own correction: the total correction, the part still to be slewed, and the maximum
- * slew rate.
- */
-function clockAfterCorrection(config: Config, own: Adjustment, now: Reading): CoordinatorClock {
-  const pending = own.how === 'slew' ? sum(now.pending, own.by) : now.pending;
-  const slewing = own.how === 'slew' ? own.rate : now.slewing;
-  const corrected = sum((targetOf(now) - now.raw) as Duration, own.by);
+  // Clocks that were never corrected have no common time that could be misread.
+  const isColdStart = completed === undefined && gathering?.correctedPeers.size === 0;
+  const uncertainty = isColdStart || round > settlingRounds ? none : typicalError(readings);
+  const { adjustment, limit } = limitLeaderSlew(config, sync, planned, { frequency, uncertainty }, now);
   return {
-    corrected,
-    pending,
-    limit: ppm(pending === 0 ? config.policy.leader : Math.max(slewing, config.policy.leader)),
+    adjustment,
+    clock: {
+      corrected: sum((targetOf(now) - now.raw) as Duration, by),
+      pending: planned.how === 'slew' ? sum(now.pending, by) : now.pending,
+      limit: limitToAnnounce(config, state, limit, readings, now),
+    },
   };
 }
+
+/**
+ * After a jump of its own clock, the coordinator announces the rate of a follower in place of `limit`. It uses that
+ * rate one round later, when the followers have widened their bounds.
+ */
+export const limitToAnnounce = (
+  config: Config,
+  state: State,
+  limit: Ppm,
+  readings: readonly PeerReading[],
+  now: Reading,
+): Ppm => (hasOwnClockJumped(config, state, readings, now) ? ppm(Math.max(limit, config.policy.follower)) : limit);
 
 /** The message that adjusts a peer by `by`. Its other fields give the peer its rate and its error bound. */
 export function buildAdjust(
@@ -102,14 +125,15 @@ export function recordRound(
   state: State,
   { readings, followed }: Measurement,
   average: Duration,
+  { limit }: CoordinatorClock,
   now: Reading,
 ): State {
   // The coordinator counts as in sync with the group if it read most peers precisely enough.
-  const error = readings.length > 0 ? median(readings.map((r) => r.error)) : none;
+  const error = typicalError(readings);
   const sync = asReference(recordCorrection(state.sync, { error, asOf: now.raw }, state.round));
   return {
     ...state,
-    sync,
+    sync: { ...sync, slewLimit: limit },
     gathering: undefined,
     trusts: assessPeers(config, state, readings, average, now),
     completed: now.raw,
@@ -144,7 +168,10 @@ function assessPeers(
  * follow its clock, because there is no better clock.
  */
 export function refuseRound(state: State, reason: string): Step<Berkeley> {
-  const sync = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? asReference(state.sync) : state.sync;
+  const serving = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? asReference(state.sync) : state.sync;
+  // A coordinator that stays alone has nothing to correct, and must not keep the bounds of its devices wide.
+  const lowersLimit = reason === noPeerAnswered && state.round > settlingRounds && serving.slewLimit > 0;
+  const sync = lowersLimit ? { ...serving, slewLimit: ppm(0) } : serving;
   return {
     state: { ...state, sync, gathering: undefined },
     effects: [

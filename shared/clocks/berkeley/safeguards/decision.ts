@@ -1,7 +1,8 @@
 /** Reviews the average of a round. The paper's rule stands, except in the cases that this file lists. */
 import { peers, type Reading } from '../../../protocol.ts';
-import { type Duration, driftOver, magnitude, mean, minus, none, sum } from '../../../time.ts';
+import { magnitude, mean, minus, none, sum } from '../../../time.ts';
 import { averageOffsets, largestSubset, median, minClocksFor } from '../../agreement.ts';
+import { maxTimelyCorrection } from '../../leader-slew.ts';
 import type { ConfigWithMethod } from '../method.ts';
 import type { Config, Decision, PeerReading, State } from '../types.ts';
 
@@ -41,13 +42,10 @@ function replaceRefusal(config: Config, state: State, readings: readonly PeerRea
 const isFirstRound = ({ member, sync, gathering }: State, readings: readonly PeerReading[]): boolean =>
   sync.updates === 0 && readings.length === peers(member).length && gathering?.correctedPeers.size === 0;
 
-/** The coordinator may lag behind the group by as much as it can slew (correct gradually) in this many periods. */
-const periodsToCatchUp = 5;
-
 /**
- * A coordinator whose clock other nodes already follow may slew only at the slow rate that it has announced. A large
- * correction would take it minutes, while its peers could reach its clock in seconds. So its own clock then decides
- * alone.
+ * A coordinator whose clock other nodes already follow may slew only at the rate that it has announced. If that is
+ * slow, a large correction would take it minutes, while its peers could reach its clock in seconds. So its own clock
+ * then decides alone.
  *
  * It accepts a large correction in a recovery. It also does so in a regular round in which its own clock has a vote, if
  * the readings are precise enough to prove that its clock is wrong.
@@ -62,7 +60,7 @@ function avoidLag(
   const { voters, basis, agreement } = decision;
   if (agreement.kind === 'refused' || basis === 'recovery' || sync.status !== 'synchronized') return decision;
   const by = agreement.average;
-  const maxLag = driftOver((periodsToCatchUp * config.period) as Duration, config.policy.leader);
+  const maxLag = maxTimelyCorrection(config, sync, now);
   if (magnitude(by) <= maxLag || magnitude(sum(by, now.pending)) <= maxLag) return decision;
   const isRegular = basis === 'regular' && voters.some(({ of }) => of === member.self);
   if (isRegular && readings.length > 0 && magnitude(by) > median(readings.map(({ error }) => error))) return decision;

@@ -75,6 +75,8 @@ function eligibleClocks(config: Config, state: State, readings: readonly PeerRea
   const voters = newest === undefined ? [] : inSync.filter(({ since }) => compareRounds(since, newest) === 0);
   const isRepresentative = completed === undefined || voters.some(({ of }) => of === member.self);
   if (voters.length > 0 && isRepresentative) return { voters, basis: 'regular' };
-  const mayBeInSync = ({ offset, error }: PeerReading): boolean => magnitude(offset) <= sum(error, config.gamma);
+  // The last round may have misread a peer that is in sync, or the whole group.
+  const tolerance = sum(config.gamma, sync.corrected?.error ?? none);
+  const mayBeInSync = ({ offset, error }: PeerReading): boolean => magnitude(offset) <= sum(error, tolerance);
   return { voters: [own, ...(completed === undefined ? readings : readings.filter(mayBeInSync))], basis: 'fallback' };
 }

@@ -59,13 +59,15 @@ const periodsUntilStale = 3;
  * it can correct the clock quickly. Within one term a leader never stops serving, because peers may still have error
  * bounds that depend on its clock.
  */
-function becomeCoordinator({ period }: Config, before: State, underLeader: SyncState, now: Reading): SyncState {
-  const isRecent =
-    underLeader.corrected !== undefined && elapsed(underLeader.corrected.asOf, now.raw) <= periodsUntilStale * period;
-  if (isRecent || underLeader.term === undefined || !isNewer(before.sync, underLeader.term))
-    return asReference(underLeader);
+function becomeCoordinator({ period, policy }: Config, before: State, underLeader: SyncState, now: Reading): SyncState {
+  const { corrected, term } = underLeader;
+  if (term === undefined || !isNewer(before.sync, term)) return asReference(underLeader);
+  // This clock may have jumped since its last correction. Only the first round can show that.
+  const unchecked = { ...underLeader, slewLimit: policy.follower };
+  if (corrected !== undefined && elapsed(corrected.asOf, now.raw) <= periodsUntilStale * period)
+    return asReference(unchecked);
   return {
-    ...underLeader,
+    ...unchecked,
     status: 'free-running',
     why: "this node is the new leader, and first reads the group's time",
   };

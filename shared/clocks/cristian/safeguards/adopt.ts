@@ -13,6 +13,7 @@ import {
   elapsed,
   longest,
   microseconds,
+  milliseconds,
   minus,
   none,
   ppm,
@@ -20,6 +21,7 @@ import {
   shortest,
   sum,
 } from '../../../time.ts';
+import { median } from '../../agreement.ts';
 import { planCorrection, withFrequency } from '../../correction.ts';
 import { fitLine } from '../../estimation/fit.ts';
 import { ageBounds } from '../../estimation/offset-bounds.ts';
@@ -27,6 +29,7 @@ import { exchangeOf, maxTargetError, targetClockOf } from '../../estimation/remo
 import { addExchange, emptyTrack, maxExchanges } from '../../estimation/track.ts';
 import type { ClockHandlers } from '../../handlers.ts';
 import { medianEstimate, remoteEstimate } from '../../holdover.ts';
+import { limitLeaderSlew } from '../../leader-slew.ts';
 import { recordCorrection, statusChange, targetOf } from '../../sync-state.ts';
 import type { Reply } from '../messages.ts';
 import type { ConfigWithMethod } from '../method.ts';
@@ -133,10 +136,17 @@ function handleMemberReply(
 }
 
 /**
- * The leader may change its clock's rate by at most `policy.leader`. The frequency correction may use this fraction of
+ * The leader may always change its clock's rate by `policy.leader`. The frequency correction may use this fraction of
  * that limit, and the rest is left for slewing.
  */
 const frequencyShare = 0.9;
+
+/**
+ * The clients would follow a leader that had misread the group's time. So a first reading with a larger error is
+ * repeated, but only a few times, because links may stay slow.
+ */
+const maxFirstError = milliseconds(20);
+const maxImpreciseReadings = 2;
 
 /** Corrects the leader's clock to the median of the members that it has read, and begins the next reading. */
 function finishReading(config: ConfigWithMethod, state: State, adoption: Adoption, now: Reading): Step<Cristian> {
@@ -153,17 +163,20 @@ function finishReading(config: ConfigWithMethod, state: State, adoption: Adoptio
   const target = microseconds(group.ahead);
   const planned = planCorrection(state.sync, minus(target, (targetOf(now) - now.raw) as Duration), policy);
   if (planned === undefined) return endAdoption(state, now);
+  const readings = adoption.readings + 1;
+  const uncertainty = median(sources.map(([, { track }]) => microseconds((track.bounds.high - track.bounds.low) / 2)));
+  if (state.sync.updates === 0 && uncertainty > maxFirstError && readings <= maxImpreciseReadings)
+    return beginReading(config, state, { ...adoption, readings });
 
-  const limit = frequencyShare * policy.leader;
-  const frequency = ppm(adoptsRate ? Math.min(Math.max(group.rate, -limit), limit) : 0);
-  const adjustment = planned.how === 'step' ? planned : { ...planned, rate: ppm(policy.leader - Math.abs(frequency)) };
+  const maxFrequency = frequencyShare * policy.leader;
+  const frequency = ppm(adoptsRate ? Math.min(Math.max(group.rate, -maxFrequency), maxFrequency) : 0);
+  const { adjustment, limit } = limitLeaderSlew(config, state.sync, planned, { frequency, uncertainty }, now);
   const [of, { track, clock }] = first;
   const error = maxTargetError(ageBounds(track.bounds, now.raw, rho), clock, target);
   const latest = track.exchanges.slice(-samples);
   // An exchange's `asked` time is `leastDelay` after the request left, so add that back.
   const roundTrip = sum(shortest(...latest.map(({ asked, at }) => elapsed(asked, at))), state.leastDelay);
-  const sync = startServing(recordCorrection(state.sync, { error, asOf: now.raw }), now);
-  const readings = adoption.readings + 1;
+  const sync = { ...startServing(recordCorrection(state.sync, { error, asOf: now.raw }), now), slewLimit: limit };
   const isOver = !adoptsRate || readings * samples >= maxExchanges;
   const next = isOver
     ? endAdoption({ ...state, sync }, now)

@@ -58,6 +58,8 @@ describe('a Berkeley coordinator', () => {
   const refusal = () => coordinator.event('berkeley.round-refused')?.reason;
   /** Runs a round in which all clocks agree, after which the coordinator is synchronised. */
   const settle = () => runRound([0, 0, 0, 0]);
+  /** The same as a cluster's first round. There is no group's time to misread, so the coordinator announces 500 ppm. */
+  const settleFromStart = () => runRound([0, 0, 0, 0], { inStep: null });
 
   it('waits before its first round, and sends every probe to every peer', () => {
     expect(coordinator.timers('set-timer')).toEqual(['berkeley.round']);
@@ -82,7 +84,7 @@ describe('a Berkeley coordinator', () => {
   });
 
   it('corrects itself last, after it has sent all adjustments', () => {
-    settle();
+    settleFromStart();
     runRound([4, 4, 4, 8]);
     const kinds = coordinator.effects.flatMap((e) => (e.kind === 'send' || e.kind === 'adjust-clock' ? [e.kind] : []));
     expect(kinds).toEqual(['send', 'send', 'send', 'send', 'adjust-clock']);
@@ -90,7 +92,7 @@ describe('a Berkeley coordinator', () => {
   });
 
   it('sends its own pending correction and its maximum slew rate', () => {
-    settle();
+    settleFromStart();
     runRound([4, 4, 4, 8]);
     expect(coordinator.sent[0]?.message).toMatchObject({ pending: 4_000, limit: 500 });
   });
@@ -322,9 +324,45 @@ describe('a Berkeley coordinator', () => {
   });
 
   it('never steps once it is synchronised, because the error bounds of its peers depend on its clock', () => {
-    settle();
+    settleFromStart();
     runRound([700, 702, 704, 706]);
     expect(coordinator.adjustments).toEqual([{ how: 'slew', by: 703_000, rate: 500 }]);
+  });
+
+  describe('that finds its clock far off', () => {
+    const slew = () => {
+      const [{ message } = expect.fail()] = coordinator.sent;
+      const [own = expect.fail()] = coordinator.adjustments;
+      return { rate: own.how === 'slew' && own.rate, limit: message.kind === 'berkeley.adjust' && message.limit };
+    };
+
+    it('announces a fast slew if all peers seem to have jumped, and begins it one round later', () => {
+      settleFromStart();
+      runRound([700, 700, 700, 700]);
+      expect(slew()).toEqual({ rate: 500, limit: 50_000 });
+      runRound([700, 700, 700, 700], { inStep: { term: own, round: 1 } });
+      expect(slew()).toEqual({ rate: 50_000, limit: 50_000 });
+    });
+
+    it('keeps its promise if one peer shows that its own clock did not jump', () => {
+      settleFromStart();
+      runRound([700, 700, 700, 0]);
+      expect(slew()).toEqual({ rate: 500, limit: 500 });
+    });
+
+    it('cannot raise a limit that it has lowered', () => {
+      settleFromStart();
+      runRound([700, 700, 700, 700]);
+      runRound([0, 0, 0, 0]);
+      runRound([15, 15, 15, 15]);
+      expect(slew()).toEqual({ rate: 1_001, limit: 1_001 });
+    });
+
+    it('has left room to correct a misreading of the group in five periods', () => {
+      settle();
+      runRound([10, 10, 10, 10]);
+      expect(slew()).toEqual({ rate: 1_001, limit: 1_001 });
+    });
   });
 
   it('keeps its clock unchanged if it is elected while it is synchronised', () => {
