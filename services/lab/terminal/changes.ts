@@ -1,6 +1,7 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
 import { findCause } from '../../../shared/checkers/verdict.ts';
+import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { formatDuration } from '../../../shared/time.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
@@ -28,12 +29,14 @@ function describeLeaders(state: Pick<StateView, 'nodes' | 'leader' | 'term'>): s
 }
 
 function nodeChanges(before: StateView | undefined, after: StateView): readonly string[] {
-  return after.nodes.flatMap(({ name, role, up, clock }) => {
-    const previous = before?.nodes.find((node) => node.name === name);
+  return after.nodes.flatMap((node) => {
+    const { name, role, up } = node;
+    const previous = before?.nodes.find((other) => other.name === name);
     if (previous === undefined) return [];
     if (previous.up !== up) return [`${name} is ${up ? 'up' : absenceOf(after, name)}`];
-    return up && role !== 'ledger' && previous.clock.status !== clock.status
-      ? [`${name} is ${syncStatusWords[clock.status]}`]
+    const status = shownStatusOf(node, after);
+    return up && role !== 'ledger' && shownStatusOf(previous, before) !== status
+      ? [`${name} is ${syncStatusWords[status]}`]
       : [];
   });
 }
@@ -65,9 +68,9 @@ function synchronisationChange(before: StateView | undefined, after: StateView):
   return [`every running clock is in sync, spread ${formatDuration(after.spreadUs ?? 0, 'ms', 1)}`];
 }
 
-const isSynchronised = ({ nodes }: StateView): boolean =>
-  nodes.some(({ up }) => up) &&
-  nodes.every(({ up, role, clock }) => !up || role === 'ledger' || clock.status === 'synchronized');
+const isSynchronised = (state: StateView): boolean =>
+  state.nodes.some(({ up }) => up) &&
+  state.nodes.every((node) => !node.up || node.role === 'ledger' || shownStatusOf(node, state) === 'synchronized');
 
 /** The number of a term, without its node and incarnation. */
 const termNumber = (term: string | null): string => term?.split('.')[0] ?? '-';

@@ -2,6 +2,7 @@
 
 import { styleText } from 'node:util';
 import { pluralise } from '../../../shared/checkers/plural.ts';
+import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { formatBound, formatOffset } from '../../../shared/time.ts';
@@ -30,14 +31,14 @@ const columns: readonly Column[] = [
   // The ledger's clock is never synchronised.
   {
     title: 'status',
-    cell: ({ name, up, role, clock, failure }, state) =>
-      failure !== undefined
+    cell: (node, state) =>
+      node.failure !== undefined
         ? 'program failed'
-        : !up
-          ? absenceOf(state, name)
-          : role === 'ledger'
+        : !node.up
+          ? absenceOf(state, node.name)
+          : node.role === 'ledger'
             ? 'ledger'
-            : syncStatusWords[clock.status],
+            : syncStatusWords[shownStatusOf(node, state)],
   },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, formatOffset) },
@@ -112,10 +113,10 @@ const truncateList = (lines: readonly string[], max: number, noun: string): read
     : [...lines.slice(0, Math.max(0, max - 1)), `  ... and ${lines.length - Math.max(0, max - 1)} more ${noun}`];
 
 /** Sorts the leaders first, then the nodes that are down or not synchronised. */
-function sortByImportance({ nodes }: StateView): readonly NodeView[] {
-  const rank = ({ name, up, role, leader, clock }: NodeView): number =>
-    name === leader ? 0 : !up || (role !== 'ledger' && clock.status !== 'synchronized') ? 1 : 2;
-  return nodes.toSorted((a, b) => rank(a) - rank(b));
+function sortByImportance(state: StateView): readonly NodeView[] {
+  const isInSync = (node: NodeView): boolean => node.role === 'ledger' || shownStatusOf(node, state) === 'synchronized';
+  const rank = (node: NodeView): number => (node.name === node.leader ? 0 : node.up && isInSync(node) ? 2 : 1);
+  return state.nodes.toSorted((a, b) => rank(a) - rank(b));
 }
 
 /** Returns the column titles and one line per node. */
@@ -127,7 +128,7 @@ function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): 
   const style = (cell: string, row: number, column: number): string => {
     const node = nodes[row - 1];
     if (node === undefined) return paint('dim', cell);
-    return columns[column]?.title === 'status' ? paint(styleOf(node), cell) : cell;
+    return columns[column]?.title === 'status' ? paint(styleOf(node, state), cell) : cell;
   };
   const marks = [' ', ...nodes.map(({ name, leader }) => (name === leader ? paint('yellow', '*') : ' '))];
   return formatTable(rows, { leftColumns: 3, style }).map((line, row) => `${marks[row]} ${line}`);
@@ -156,9 +157,10 @@ function criticalSectionLine({ mutex, ledger }: StateView): readonly string[] {
   ];
 }
 
-const styleOf = ({ up, clock }: NodeView): Style => {
-  if (!up || clock.status === 'disrupted') return 'red';
-  return clock.status === 'synchronized' ? 'green' : 'yellow';
+const styleOf = (node: NodeView, state: StateView): Style => {
+  const status = shownStatusOf(node, state);
+  if (!node.up || status === 'disrupted') return 'red';
+  return status === 'synchronized' ? 'green' : 'yellow';
 };
 
 const styleOfVerdict: Readonly<Record<VerdictName, Style>> = {

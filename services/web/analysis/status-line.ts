@@ -5,6 +5,7 @@
 
 import { formatAll } from '../../../shared/checkers/plural.ts';
 import { splitDetail } from '../../../shared/checkers/verdict.ts';
+import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
 import type { Tone } from '../text/event-sentences.ts';
@@ -45,12 +46,13 @@ export function statusLineOf(
   if (problem !== undefined) return { text: problem, tone: 'warn' };
   const { leader, spreadUs } = state;
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
-  if (convergenceOf(state) === 'calm')
-    return {
-      text: `All is well: ${leader} is the leader, and the clocks agree within ${formatTimeSpan(spreadUs)}.`,
-      tone: 'good',
-    };
-  return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
+  if (convergenceOf(state) !== 'calm')
+    return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
+  const spread = formatTimeSpan(spreadUs);
+  // Slow links give error bounds so wide that clocks can stay far apart within them.
+  if ((spreadUs ?? 0) > maxInSyncUs)
+    return { text: `${leader} is the leader, and the clocks are ${spread} apart.`, tone: 'plain' };
+  return { text: `All is well: ${leader} is the leader, and the clocks agree within ${spread}.`, tone: 'good' };
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { formatAll } from '../../../shared/checkers/plural.ts';
 import { textWidth } from '../../../shared/diagram/labels.ts';
+import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
 import {
   type ChangeView,
   type ConvergenceView,
@@ -41,7 +42,7 @@ export function ClockPicture() {
   const title =
     now.errorsUs.filter((us) => us !== null).length < 2
       ? 'Fewer than two clocks are running'
-      : spreadUs > maxAgreeingSpreadUs
+      : spreadUs > maxInSyncUs
         ? `The clocks disagree: they are ${spread} apart`
         : `The clocks agree within ${spread}`;
   const rule = store.hello.value?.hasIdleClocks

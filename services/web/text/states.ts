@@ -2,6 +2,7 @@
  * The one word that the web UI has for each state of a node, its clock and its lock. docs/reference/glossary.md
  * defines each of them.
  */
+import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { isPaused } from './faults.ts';
 
@@ -24,13 +25,8 @@ export const stateWords = {
 export const absenceOf = (state: Pick<StateView, 'faults'> | undefined, name: string): 'paused' | 'down' =>
   isPaused(state, name) ? 'paused' : 'down';
 
-/** A clock that is further than this from the leader's is not in sync, even if the node has not noticed yet. */
-const outOfSyncUs = 100_000;
-
-export function clockStateOf(
-  { name, up, clock }: NodeView,
+export const clockStateOf = (
+  node: NodeView,
   state: StateView | undefined,
-): NodeView['clock']['status'] | 'paused' | 'down' {
-  if (!up) return absenceOf(state, name);
-  return clock.status === 'synchronized' && Math.abs(clock.trueOffsetUs ?? 0) > outOfSyncUs ? 'unknown' : clock.status;
-}
+): NodeView['clock']['status'] | 'paused' | 'down' =>
+  node.up ? shownStatusOf(node, state) : absenceOf(state, node.name);

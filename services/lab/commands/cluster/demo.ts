@@ -3,8 +3,10 @@
  * and waits for the election and for the clocks again. It prints each step with its measurements, then stops the
  * cluster.
  */
+
 import type { Command } from 'commander';
 import { pluralise } from '../../../../shared/checkers/plural.ts';
+import { shownStatusOf } from '../../../../shared/report/sync-status.ts';
 import { type Duration, formatUnsigned } from '../../../../shared/time.ts';
 import type { ElectionView, StateView, VerdictView } from '../../../console/protocol/live-frames.ts';
 import { webUiUrl } from '../../../console/report.ts';
@@ -146,9 +148,12 @@ function describeElection(
 const hasOneLeader = ({ nodes, leader }: StateView): boolean =>
   leader !== null && nodes.every((node) => node.role !== 'member' || (node.up && node.leader === leader));
 
-const isSynchronised = ({ nodes }: StateView): boolean =>
-  nodes.every(
-    ({ up, role, clock }) => !up || role === 'ledger' || (clock.status === 'synchronized' && clock.boundUs !== null),
+const isSynchronised = (state: StateView): boolean =>
+  state.nodes.every(
+    (node) =>
+      !node.up ||
+      node.role === 'ledger' ||
+      (shownStatusOf(node, state) === 'synchronized' && node.clock.boundUs !== null),
   );
 
 const formatIfKnown = (us: number | null): string => (us === null ? 'an unknown time' : formatUnsigned(us as Duration));

@@ -68,6 +68,14 @@ const state = (change: Partial<StateView> = {}): StateView => ({
   ...change,
 });
 
+it('neither the table nor the changes call a clock in sync that is 40 ms off', () => {
+  const off = node('kmc', { clock: { ...clock, offsetUs: 40_000, trueOffsetUs: 40_000 } });
+  const apart = state({ nodes: [off, node('master')] });
+  expect(formatStatusTable(apart, plain).find((line) => line.includes('kmc'))).toContain('catching up');
+  expect(changesOf(state(), apart)).toEqual(['kmc is catching up']);
+  expect(changesOf(apart, state())).toEqual(['kmc is in sync', 'every running clock is in sync, spread 2.5 ms']);
+});
+
 it('the table has a line per node, marks the leader, and shows a dash for unknown values', () => {
   expect(formatStatusTable(state({ nodes: [node('kmc', down), node('master')] }), plain)).toEqual([
     '  leader master (term 1)   spread 2.500ms',

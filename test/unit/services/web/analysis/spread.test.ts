@@ -13,6 +13,11 @@ describe('the spread', () => {
   it('is not calm while a member has no error bound', () =>
     expect(convergenceOf({ nodes: members(900, null), spreadUs: 1 })).toBe('converging'));
 
+  it('is not calm while a member knows that it is far off, however wide its bound is', () => {
+    const nodes = [...members(0), nodeView('kmc', { boundUs: 100_000, offsetUs: 40_000 })];
+    expect(convergenceOf({ nodes, spreadUs: 40_000 })).toBe('converging');
+  });
+
   it('ignores devices and nodes that are down', () => {
     const nodes = [
       ...members(900, 0),

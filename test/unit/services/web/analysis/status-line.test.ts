@@ -27,6 +27,11 @@ it('reports a healthy cluster', () => {
   });
 });
 
+it('does not say that clocks agree if they are tens of milliseconds apart', () => {
+  const nodes = [nodeView('kmc', { boundUs: 50_000 }), nodeView('mit', { boundUs: 0 })];
+  expect(textOf({ nodes, spreadUs: 40_000 })).toMatch(/^mit is the leader, and the clocks are 40.*ms apart\.$/);
+});
+
 it('reports a deadlock once it has lasted a while', () => {
   expect(textOf({ nodes: cycle }, 500_000)).toMatch(/^All is well/);
   expect(textOf({ nodes: cycle }, 2_000_000)).toBe(

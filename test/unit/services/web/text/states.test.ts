@@ -8,7 +8,11 @@ const wordFor = (up: boolean, status: string, trueOffsetUs: number, faults: read
   stateWords[clockStateOf({ name: 'kmc', up, clock: { status, trueOffsetUs } } as NodeView, { faults } as StateView)];
 
 it('does not call a clock in sync that has jumped and not noticed', () => {
-  expect([900, -480_000].map((us) => wordFor(true, 'synchronized', us))).toEqual(['in sync', 'not in sync']);
+  expect([900, 30_000, -480_000].map((us) => wordFor(true, 'synchronized', us))).toEqual([
+    'in sync',
+    'not in sync',
+    'not in sync',
+  ]);
   expect(wordFor(true, 'catching-up', -480_000)).toBe('catching up');
 });
 

@@ -1,0 +1,51 @@
+/**
+ * When a clock may be called "in sync", and when clocks "agree". A node's own status `synchronized` says only that it
+ * has an error bound, so the terminal and the web UI also look at how far off its clock is. Times are in microseconds.
+ */
+
+/** Clocks that are further apart than this are not in sync, however good their error bounds are. */
+export const maxInSyncUs = 10_000;
+
+/** The fields of the console's view of a node that decide its status. */
+interface ShownNode<Status> {
+  readonly name: string;
+  readonly role: string;
+  readonly leader: string | null;
+  readonly clock: {
+    readonly status: Status;
+    readonly offsetUs: number | null;
+    readonly trueOffsetUs: number | null;
+    readonly slewing: boolean;
+  };
+}
+
+interface ShownCluster {
+  readonly nodes: readonly ShownNode<unknown>[];
+  readonly setup: { readonly clock: string } | null;
+}
+
+const isFar = (offsetUs: number | null): boolean => Math.abs(offsetUs ?? 0) > maxInSyncUs;
+
+/** A clock that is far off is `catching-up` if its node knows that, and `unknown` until then. */
+export function shownStatusOf<Status extends string>(
+  { name, leader, clock }: ShownNode<Status>,
+  cluster: ShownCluster | undefined,
+): Status | 'catching-up' | 'unknown' {
+  if (clock.status !== 'synchronized') return clock.status;
+  if (isFar(clock.offsetUs)) return 'catching-up';
+  if (isFar(clock.trueOffsetUs)) return 'unknown';
+  if (leader !== name || cluster === undefined || !isApartFromGroup(name, cluster)) return clock.status;
+  return clock.slewing ? 'catching-up' : 'unknown';
+}
+
+/**
+ * A leader's offset is zero by definition. Under Berkeley's algorithm its clock is off nevertheless if most members are
+ * far ahead of it, or far behind it. Under Cristian's algorithm it is the followers that are off.
+ */
+function isApartFromGroup(leader: string, { nodes, setup }: ShownCluster): boolean {
+  if (setup?.clock !== 'berkeley') return false;
+  const offsetsUs = nodes.flatMap((node) =>
+    node.role === 'member' && node.leader === leader ? (node.clock.trueOffsetUs ?? []) : [],
+  );
+  return [1, -1].some((sign) => 2 * offsetsUs.filter((us) => sign * us > maxInSyncUs).length > offsetsUs.length);
+}
