@@ -5,6 +5,7 @@ import type { Ppm, RawTime } from '../../time.ts';
 import type { DisciplineDescriptor, FittedLine } from '../disciplines/descriptor.ts';
 import { aheadAt, type Prediction, withHoldover } from '../holdover.ts';
 import { ageBounds, type OffsetBounds } from './offset-bounds.ts';
+import { targetAt } from './remote-target.ts';
 import { type SteadyOffsetBounds, steadyOffsetBounds } from './steady-rates.ts';
 import type { Track } from './track.ts';
 
@@ -42,9 +43,15 @@ export function evaluateFit(
   const line = prediction === undefined ? measured : withHoldover(discipline, measured, track, prediction);
   const bounds = ageBounds(track.bounds, now, rho);
   const fittedOffset = aheadAt(line, now);
-  // Clamp the estimate to the guaranteed bounds, except while the remote node is a new leader that is still learning
-  // the group's time. Its clock may then be wrong while the line is right.
-  const isSettling = (prediction?.maxWeight ?? Number.POSITIVE_INFINITY) < track.exchanges.length;
-  const ahead = isSettling ? fittedOffset : Math.min(Math.max(fittedOffset, bounds.low), bounds.high);
+  // Clamp the estimate to the guaranteed bounds. A new leader that is still learning the group's time may be wrong while
+  // the prediction is right, so the estimate may then also lie between those bounds and the prediction.
+  const isSettling = prediction?.maxWeight !== undefined && prediction.maxWeight < track.exchanges.length;
+  const predicted = isSettling
+    ? [fittedOffset + aheadAt(prediction.group, now) - targetAt(prediction.remote, now, fittedOffset)]
+    : [];
+  const ahead = Math.min(
+    Math.max(fittedOffset, Math.min(bounds.low, ...predicted)),
+    Math.max(bounds.high, ...predicted),
+  );
   return { line, bounds, ahead, steady: steadyOffsetBounds(track.exchanges, rho) };
 }

@@ -113,6 +113,15 @@ describe.each(['berkeley', 'cristian'])('under %s', (clock) => {
     expect(peakSpread(run, 36.1)).toBeLessThan(5_000);
   });
 
+  it.each([1, 2, 3, 4, 5, 6])(
+    'no clock leaves the group if the later readings of a restarted leader are slow, with seed %d',
+    (seed) => {
+      const timeline = ['6s kill master --for 3s', '11.5s delay all:master constant:120ms --for 13s'];
+      const run = simulate(seed, { clock, span: '18s', timeline });
+      for (const name of Object.keys(nodes)) expect(movementOf(run, name, 11.5)).toBeLessThan(15_000);
+    },
+  );
+
   describe.each([
     { cluster: 'clocks that need no correction', nodes: 5 },
     { cluster: 'clocks that drift', nodes },

@@ -23,7 +23,7 @@ import {
 } from '../../../time.ts';
 import { median } from '../../agreement.ts';
 import { planCorrection, withFrequency } from '../../correction.ts';
-import { fitLine } from '../../estimation/fit.ts';
+import { evaluateFit, fitLine } from '../../estimation/fit.ts';
 import { ageBounds } from '../../estimation/offset-bounds.ts';
 import { exchangeOf, maxTargetError, targetClockOf } from '../../estimation/remote-target.ts';
 import { addExchange, emptyTrack, maxExchanges } from '../../estimation/track.ts';
@@ -157,7 +157,10 @@ function finishReading(config: ConfigWithMethod, state: State, adoption: Adoptio
   if (first === undefined) return endAdoption(state, now);
   const estimates = sources.flatMap(([, { clock, track }]) => {
     const line = fitLine(discipline, track);
-    return line === undefined ? [] : [remoteEstimate(clock, line)];
+    if (line === undefined) return [];
+    // A few slow replies can tilt the line far beyond the bounds that the earlier replies guarantee.
+    const { ahead } = evaluateFit(discipline, line, track, now.raw, rho);
+    return [remoteEstimate(clock, { at: now.raw, ahead, rate: line.rate })];
   });
   const group = medianEstimate(estimates, now.raw);
   const target = microseconds(group.ahead);
