@@ -1,5 +1,6 @@
 /** Records the last time that the clocks came together. */
-import { type ClockSample, type ConvergenceView, maxAgreeingSpreadUs, spreadOf } from '../protocol/highlights.ts';
+import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
+import { type ClockSample, type ConvergenceView, spreadOf } from '../protocol/highlights.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 import { isRecentStart } from './last-change.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -43,7 +44,7 @@ export class ConvergenceRecorder {
     this.#previous = sample;
 
     const { view } = this;
-    const isApart = spreadOf(errorsUs) > maxAgreeingSpreadUs;
+    const isApart = spreadOf(errorsUs) > maxInSyncUs;
     const isSettled = view?.togetherUs != null && atUs - view.togetherUs > settledUs;
     if (view === null || previous === undefined) {
       const isStart = nodes.every(({ id, up }) => !up || isRecentStart(this.#startedUs.get(id), atUs));
@@ -56,7 +57,7 @@ export class ConvergenceRecorder {
       const togetherUs = isApart ? null : (view.togetherUs ?? atUs);
       const samples = this.#withSample(view, previous, sample);
       if (togetherUs !== view.togetherUs || samples !== view.samples) this.view = { ...view, togetherUs, samples };
-    } else if (isApart && returned.length > 0 && spreadOf(previous.errorsUs) <= maxAgreeingSpreadUs)
+    } else if (isApart && returned.length > 0 && spreadOf(previous.errorsUs) <= maxInSyncUs)
       this.#begin('restart', returned, sample);
   }
 
@@ -66,7 +67,7 @@ export class ConvergenceRecorder {
       fromUs,
       cause,
       nodes,
-      togetherUs: this.#peakUs > maxAgreeingSpreadUs ? null : sample.atUs,
+      togetherUs: this.#peakUs > maxInSyncUs ? null : sample.atUs,
       samples: [sample],
     };
   }

@@ -10,6 +10,7 @@
  */
 import { clockAt } from '../../../shared/oracle.ts';
 import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
+import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
 import type {
   BuildView,
@@ -81,7 +82,11 @@ export function takeSnapshot(
 ): Snapshot {
   const atUs = nextSnapshotTime(nodes, last, nowUs);
   const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
-  const views = nodes.map((node) => toNodeView(node, nodes, up, atUs));
+  const setup = newestSetup(nodes, up);
+  const views = withCatchingUp(
+    nodes.map((node) => toNodeView(node, nodes, up, atUs)),
+    setup,
+  );
   const highestTerm = viewWithHighestTerm(views);
   // A node that is down or has stepped down is not the leader, even if its followers still believe so.
   const followed = views.some(({ name, leader }) => leader === name && name === highestTerm?.leader)
@@ -96,7 +101,7 @@ export function takeSnapshot(
     builds: buildsOf(nodes, up),
     nodes: views,
     spreadUs: spread(views),
-    setup: newestSetup(nodes, up),
+    setup,
     verdicts,
     messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
     elections: { last: null },
@@ -111,11 +116,13 @@ export function takeSnapshot(
 export const trueTimeScopeOf = (nodes: readonly NodeRecord[]): 'one-host' | 'several-hosts' =>
   new Set(nodes.flatMap(({ bootId }) => bootId ?? [])).size > 1 ? 'several-hosts' : 'one-host';
 
-/**
- * In microseconds. A node whose estimated offset from the leader is larger than this is shown as `catching-up`, even if
- * its error bound is small.
- */
-const maxSynchronisedOffsetUs = 100_000;
+/** A node that knows that its clock is far off is `catching-up`, even if its error bound is small. */
+const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): readonly NodeView[] =>
+  nodes.map((node) =>
+    shownStatusOf(node, { nodes, setup }) === 'catching-up'
+      ? { ...node, clock: { ...node.clock, status: 'catching-up' } }
+      : node,
+  );
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
   const { id, name, role, failure } = node;
@@ -138,10 +145,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
   const reading = clockAt(segment, reference, at);
   const clock: ClockView = {
     ...reading,
-    status:
-      segment.status === 'synchronized' && Math.abs(reading.offsetUs ?? 0) > maxSynchronisedOffsetUs
-        ? 'catching-up'
-        : segment.status,
+    status: segment.status,
     // The status event may come just before or after this instant, so use its reason only if its status equals the
     // segment's status.
     why: node.lastStatus?.status === segment.status ? node.lastStatus.why : null,

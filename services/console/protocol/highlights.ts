@@ -5,9 +5,6 @@
  */
 import type { MessageRowOutcome } from './message-outcomes.ts';
 
-/** The clocks count as agreeing if no two differ by more than this. */
-export const maxAgreeingSpreadUs = 50_000;
-
 /** The largest difference between the known values, or 0. */
 export function spreadOf(errorsUs: readonly (number | null)[]): number {
   const known = errorsUs.filter((us) => us !== null);

@@ -2,12 +2,8 @@
  * The curves of the Overview's clock picture. Its time axis has two parts: the last time that the clocks came together,
  * and the most recent seconds. Times are in microseconds of true time.
  */
-import {
-  type ClockSample,
-  type ConvergenceView,
-  maxAgreeingSpreadUs,
-  spreadOf,
-} from '../../console/protocol/highlights.ts';
+import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
+import { type ClockSample, type ConvergenceView, spreadOf } from '../../console/protocol/highlights.ts';
 import { samplesSince } from '../history/ring.ts';
 import type { Store } from '../state/store.ts';
 
@@ -85,7 +81,7 @@ export function clockCurvesOf(
     positionOf,
     gap: hasGap ? { position: firstShare, lengthUs: resumeUs - splitUs } : undefined,
     peakUs,
-    togetherUs: peakUs > maxAgreeingSpreadUs ? togetherUs : undefined,
+    togetherUs: peakUs > maxInSyncUs ? togetherUs : undefined,
   };
 }
 

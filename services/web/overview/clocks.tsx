@@ -3,12 +3,7 @@
 import { formatAll } from '../../../shared/checkers/plural.ts';
 import { textWidth } from '../../../shared/diagram/labels.ts';
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
-import {
-  type ChangeView,
-  type ConvergenceView,
-  maxAgreeingSpreadUs,
-  spreadOf,
-} from '../../console/protocol/highlights.ts';
+import { type ChangeView, type ConvergenceView, spreadOf } from '../../console/protocol/highlights.ts';
 import { niceStep } from '../charts/scale.ts';
 import { type Size, useSize } from '../components/widgets/use-size.ts';
 import { scrambleCommand } from '../control/commands.ts';
@@ -20,7 +15,7 @@ import { describeChange } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 function describePast({ cause, nodes, fromUs }: ConvergenceView, peakUs: number, atUs: number): string {
-  if (peakUs <= maxAgreeingSpreadUs) return '';
+  if (peakUs <= maxInSyncUs) return '';
   const [apart, age] = [`${formatShortDuration(peakUs)} apart`, formatAge(atUs - fromUs)];
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;

@@ -105,8 +105,8 @@ describe('a clock', () => {
   });
 
   it.each([
-    [100_000, 'synchronized'],
-    [-100_001, 'catching-up'],
+    [10_000, 'synchronized'],
+    [-10_001, 'catching-up'],
   ])('with a known offset of %i us is %s', (errorUs, status) => {
     const monitor = createMonitor();
     startNodes(monitor, { kmc: errorUs });
