@@ -20,7 +20,7 @@ export class Owner {
   static async of({ here, observed }) {
     const owner = Object.assign(new Owner(), { here, observed });
     // Like an open page, the owner keeps the first token.
-    [, owner.token] = /#token=([0-9a-f]{32})/.exec(await here.compose('logs', '--no-log-prefix', 'console'));
+    owner.token = (await here.compose('exec', '-T', 'console', 'cat', '/var/lib/lockstep/token')).trim();
     const filters = [`label=com.docker.compose.project=${here.project}`, 'event=die'].flatMap((f) => ['--filter', f]);
     const format = '{{index .Actor.Attributes "com.docker.compose.service"}}';
     const since = `${Date.now() / 1_000}`;

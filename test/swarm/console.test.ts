@@ -95,9 +95,11 @@ function play(seed) {
 
   let checker;
   let checkEvent;
+  let startsSeen = 0;
   RunChecker.prototype.observe = function (event) {
     if (this !== oracle && this !== checker) [checker, checkEvent] = [this, createHistoryCheck(cluster)];
     if (this !== oracle) checkEvent(event);
+    if (this !== oracle && event.kind === 'node.started' && event.seq === 1) startsSeen += 1;
     observe.call(this, event);
   };
   cluster.onTick = () => {
@@ -132,7 +134,11 @@ function play(seed) {
   expect(viewOf(checker.cluster), tell()).toEqual(viewOf(oracle.cluster));
   const agreementIn = (verdicts) => verdicts.find(({ rule }) => rule === 'election.agreement').detail.split('. ')[0];
   expect(agreementIn(state.verdicts), tell()).toBe(agreementIn(trueVerdicts));
-  return { story, isConsoleHealthy, state, trueVerdicts };
+  // A console that has missed nothing has no reason to leave a verdict open. Even a healthy one can miss a very short
+  // incarnation.
+  const undecidedIn = (verdicts) => rulesWith(verdicts, 'inconclusive').map(({ rule }) => rule);
+  if (isConsoleHealthy && startsSeen === cluster.truth.size)
+    expect(undecidedIn(trueVerdicts), tell()).toEqual(expect.arrayContaining(undecidedIn(state.verdicts)));
 }
 
 it('the console agrees with the true history', { timeout: 0 }, () => {
