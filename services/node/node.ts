@@ -304,6 +304,7 @@ export function startNode(
           onResult: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
           onError: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
+  ticker.onTick(() => transport.detectPause());
   ticker.onTick(() => watchers.tick());
   watchStalls(ticker, (forUs) => {
     log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);

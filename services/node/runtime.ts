@@ -5,6 +5,7 @@
  * error of its estimate of the leader's clock. Only metrics and the oracle (the code that computes true errors) use the
  * segments, never an algorithm.
  */
+import { isClockKind } from '../../shared/clocks/index.ts';
 import type { Lie } from '../../shared/faults/lies.ts';
 import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import { Links } from '../../shared/faults/links.ts';
@@ -26,12 +27,12 @@ import type { Peer } from '../common/cluster.ts';
 import type { NodeCommand } from '../common/control/commands.ts';
 import { LocalFaultInjector, responseDelayMs } from '../common/control/local-faults.ts';
 import { needsExactDelay, needsExactTimer } from './exact-timers.ts';
+import type { OutgoingFrame, WithoutLink } from './mesh/outbox.ts';
 import { Pacer } from './mesh/pacer.ts';
 
 /** The interface that the runtime needs from the mesh (the connections to the other nodes). */
 export interface Mesh {
-  /** Returns true if an open link accepted the frame. */
-  send(to: NodeId, text: string): boolean;
+  send(to: NodeId, frame: OutgoingFrame): void;
   broadcast(frame: Frame): void;
 }
 
@@ -57,6 +58,16 @@ export interface LocalSnapshot {
   readonly line: ClockSegment;
   readonly clock: ClockAt;
   readonly state: Node['state'];
+}
+
+/**
+ * A clock message does not wait for a link: it loses its value with age, and its algorithm reads the clock again. Nor
+ * does a background message, which is repeated as long as it is needed. But the latest heartbeat waits, so that a peer
+ * trusts this node before it receives anything else from it.
+ */
+function withoutLinkOf({ message, recorded }: Envelope): WithoutLink {
+  if (message.kind === 'heartbeat.beat') return 'keep-latest';
+  return recorded === null || isClockKind(message.kind) ? 'drop' : 'connect';
 }
 
 export class NodeRuntime implements Ports {
@@ -101,8 +112,8 @@ export class NodeRuntime implements Ports {
 
   /**
    * The sender applies the simulated link delay: it holds the message until `at`. So delayed messages are lost if the
-   * sender crashes. The departure timestamp is the time of the socket write minus that delay. A busy process or a late
-   * timer therefore does not add to the measured one-way delay.
+   * sender crashes. The departure timestamp is the time of the socket write minus that delay. A busy process, a late
+   * timer or a wait for the link therefore does not add to the measured one-way delay.
    */
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
     const { to, stamp, message, sent: sentUs } = envelope;
@@ -115,25 +126,31 @@ export class NodeRuntime implements Ports {
     });
     const { mesh, clock } = this.#setup;
     const delay = elapsed(sentUs, at);
-    const send = (): boolean => {
-      const now = trueNow();
-      const text = encodeWithDeparture(clock.raw(later(now, minus(none, delay))));
-      const accepted = mesh.send(to, envelope.corrupted === true ? text.slice(0, text.length / 2) : text);
-      if (accepted) this.#pacer.countFrame(to, now);
-      return accepted;
+    const frame: OutgoingFrame = {
+      withoutLink: withoutLinkOf(envelope),
+      encode() {
+        if (!sender.isStillInTransit(envelope)) return undefined;
+        const text = encodeWithDeparture(clock.raw(later(trueNow(), minus(none, delay))));
+        return envelope.corrupted === true ? text.slice(0, text.length / 2) : text;
+      },
+      onOutcome: (isWritten) => {
+        if (isWritten) {
+          this.#pacer.countFrame(to, trueNow());
+          sender.reportDelivery(envelope, true);
+        } else {
+          // A failed delivery can be an input of the protocol, so its report waits until the current step has ended.
+          this.#alarms.at(trueNow(), () => sender.reportDelivery(envelope, false));
+        }
+      },
     };
     // A message must not overtake a held message that is already due.
     if (at > trueNow() || (this.#held > 0 && this.#alarms.isLate)) {
       this.#held += 1;
       this.#alarms[needsExactDelay(envelope) ? 'exactlyAt' : 'at'](at, () => {
         this.#held -= 1;
-        if (sender.isStillInTransit(envelope)) sender.reportDelivery(envelope, send());
+        if (sender.isStillInTransit(envelope)) mesh.send(to, frame);
       });
-      return;
-    }
-    // A failed delivery can be an input of the protocol, so its report waits until the current step has ended.
-    if (send()) sender.reportDelivery(envelope, true);
-    else this.#alarms.at(at, () => sender.reportDelivery(envelope, false));
+    } else mesh.send(to, frame);
   }
 
   persist(state: PersistentState): void {
@@ -166,7 +183,8 @@ export class NodeRuntime implements Ports {
 
   /** Sends this node's current clock segment to a peer that has just connected. */
   handleConnected(to: NodeId): void {
-    this.#setup.mesh.send(to, encode({ type: 'line', line: this.#host.segment() }));
+    const text = encode({ type: 'line', line: this.#host.segment() });
+    this.#setup.mesh.send(to, { withoutLink: 'drop', encode: () => text });
   }
 
   handleDisconnected(from: NodeId): void {

@@ -22,6 +22,8 @@ export interface LinkHandlers {
    */
   onIgnoredFields(fields: number): void;
   onRejected(reason: RejectedFrame, detail: string): void;
+  /** The peer has answered the latest call of `confirm`. */
+  onConfirmed(): void;
   onClosed(reason: string): void;
 }
 
@@ -56,6 +58,9 @@ export class Link {
    * frames as delivered.
    */
   #isClosedLocally = false;
+  #confirmations = 0;
+  /** The payload of the pong that `confirm` waits for. */
+  #awaitedPong: string | undefined;
 
   constructor(
     socket: WebSocket,
@@ -70,6 +75,7 @@ export class Link {
     this.#handlers = handlers;
     socket.on('message', (data, binary) => this.#receive(trueNow(), data, binary));
     socket.on('ping', () => this.#checkRate(trueNow()));
+    socket.on('pong', (payload) => this.#handlePong(payload));
     socket.on('error', (error) => this.#handleError(error));
     // The end of the connection is reported after its waiting frames.
     socket.on('close', (code) =>
@@ -82,6 +88,10 @@ export class Link {
 
   get open(): boolean {
     return this.#closeReason === undefined && this.#socket.readyState === this.#socket.OPEN;
+  }
+
+  get isReady(): boolean {
+    return this.open && this.#awaitedPong === undefined;
   }
 
   /** The number of bytes in the socket's send buffer. */
@@ -100,6 +110,17 @@ export class Link {
     return true;
   }
 
+  /**
+   * Asks whether the peer still has its end of the connection. The link is not ready until the peer answers. The ping
+   * has a number, because the pong of an earlier ping may still be unread.
+   */
+  confirm(): void {
+    const payload = String(++this.#confirmations);
+    this.#awaitedPong = payload;
+    // Read first. If the peer has closed its end, a failed write would discard the frames that it sent before.
+    setImmediate(() => this.open && this.#socket.ping(payload));
+  }
+
   /** Pings the peer. Reports true when the pong arrives, or false when the link closes. */
   probe(onResult: (alive: boolean) => void): void {
     const [onPong, onClose] = [() => finish(true), () => finish(false)];
@@ -116,6 +137,12 @@ export class Link {
     this.#closeReason ??= reason;
     this.#isClosedLocally = true;
     this.#socket.close(code, reason);
+  }
+
+  #handlePong(payload: Buffer): void {
+    if (String(payload) !== this.#awaitedPong) return;
+    this.#awaitedPong = undefined;
+    if (this.open) this.#handlers.onConfirmed();
   }
 
   #receive(arrived: TrueTime, data: RawData, binary: boolean): void {

@@ -5,16 +5,18 @@
  * `services/node/mesh/redial.ts` decides when and at which address to retry. If a peer that still seems connected opens
  * another connection, it has restarted, and the new connection replaces the old one. No action of a peer may stop this
  * node, with one exception: if two processes run with the same id, the earlier incarnation exits.
+ *
+ * Every frame passes through its peer's outbox (`services/node/mesh/outbox.ts`), where it can wait for a link.
  */
 import { setMaxListeners } from 'node:events';
 import type { WebSocket } from 'ws';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { Random } from '../../../shared/random.ts';
-import type { TrueTime } from '../../../shared/time.ts';
+import { elapsed, type TrueTime } from '../../../shared/time.ts';
 import { encode, type Frame, findImplausibility, type Roles } from '../../../shared/wire.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
 import { type Cluster, consoleId, needsConnection, type Peer, rolesOf } from '../../common/cluster.ts';
-import { hasName, sendAddresses } from '../../common/net/addresses.ts';
+import { type Caller, hasName, requestAddresses, sendAddresses } from '../../common/net/addresses.ts';
 import { dial } from '../../common/net/dial.ts';
 import {
   createAcceptor,
@@ -29,6 +31,7 @@ import {
 import { connectTimeoutMs } from '../../common/net/socket-limits.ts';
 import { announce } from './announce.ts';
 import { closeCodes, Link, type LinkHandlers, type RejectedFrame } from './link.ts';
+import { Outbox, type OutgoingFrame } from './outbox.ts';
 import { Inbox, TokenBucket } from './rate-limit.ts';
 import { type NextDial, Redial } from './redial.ts';
 
@@ -46,6 +49,9 @@ export interface TransportHandlers {
   onSuperseded(peer: Peer): void;
 }
 
+/** Two ticks (`services/common/ticker.ts`). A shorter gap between calls of `detectPause` is normal. */
+const minPauseMs = 200;
+
 export class Transport {
   /** The nodes that this node keeps a connection to. */
   readonly peers: readonly Peer[];
@@ -55,6 +61,7 @@ export class Transport {
   readonly #pingMs: number;
   readonly #handlers: TransportHandlers;
   readonly #links = new Map<NodeId, Link>();
+  readonly #outboxes = new Map<NodeId, Outbox>();
   readonly #everConnected = new Set<NodeId>();
   readonly #cluster: Roles;
   readonly #seen = new SeenNonces();
@@ -68,7 +75,11 @@ export class Transport {
   readonly #addresses = new Map<NodeId, string>();
   /** For each peer that this node dials, a function that tries a suggested address instead of waiting. */
   readonly #onSuggestion = new Map<number, (address: string) => void>();
+  /** For each peer that this node waits to dial again, a function that ends the wait. */
+  readonly #dialNow = new Map<NodeId, () => void>();
   readonly #closed = new AbortController();
+  readonly #caller: Caller;
+  #lastRunning = trueNow();
 
   constructor(
     self: Peer,
@@ -85,22 +96,28 @@ export class Transport {
     this.#random = random;
     this.#pingMs = pingMs;
     this.#handlers = handlers;
+    this.#caller = { identity, role: 'peer', pingMs, signal: this.#closed.signal };
+    // Every open exchange of addresses listens to the signal.
+    setMaxListeners(0, this.#closed.signal);
+    for (const peer of this.peers) {
+      const outbox = new Outbox({
+        link: () => this.#links.get(peer.id),
+        connect: () => (peer.id > self.id ? this.#dialNow.get(peer.id)?.() : void this.#askToDial(peer)),
+        // Enough for the attempt that is running, and for the next one.
+        maxWaitMs: 2 * connectTimeoutMs(pingMs),
+      });
+      this.#outboxes.set(peer.id, outbox);
+    }
   }
 
   /** Connects to every peer with a higher id. Peers with a lower id connect to this node. */
   start(): void {
     for (const peer of this.peers) if (peer.id > this.#self.id) this.#dial(peer, new Redial(this.#random));
-    const { signal } = this.#closed;
-    // Every open exchange of addresses listens to the signal.
-    setMaxListeners(0, signal);
-    void announce(
-      { identity: this.#identity, role: 'peer', pingMs: this.#pingMs, signal },
-      {
-        peers: this.peers,
-        addressOf: (id) => this.#addresses.get(id as NodeId),
-        suggest: (id, address) => this.#onSuggestion.get(id)?.(address),
-      },
-    );
+    void announce(this.#caller, {
+      peers: this.peers,
+      addressOf: (id) => this.#addresses.get(id as NodeId),
+      suggest: (id, address) => this.#onSuggestion.get(id)?.(address),
+    });
   }
 
   isUp(id: NodeId): boolean {
@@ -111,14 +128,30 @@ export class Transport {
     return this.#links.get(id)?.queued ?? 0;
   }
 
-  /** Returns true if an open link accepted the frame. */
-  send(to: NodeId, text: string): boolean {
-    return this.#links.get(to)?.send(text) === true;
+  /** The frame's outcome may be reported before this call returns. */
+  send(to: NodeId, frame: OutgoingFrame): void {
+    this.detectPause();
+    const outbox = this.#outboxes.get(to);
+    if (outbox === undefined) frame.onOutcome?.(false);
+    else outbox.send(frame);
   }
 
+  /** Sends a frame to the peers that are connected. */
   broadcast(frame: Frame): void {
     const text = encode(frame);
-    for (const link of this.#links.values()) link.send(text);
+    for (const id of this.#links.keys()) this.send(id, { withoutLink: 'drop', encode: () => text });
+  }
+
+  /**
+   * Must be called on every tick. Peers close their connections to a node that is paused for a few ping intervals. When
+   * that node resumes, its sockets still seem open, and what it writes to them is lost without an error. So after a
+   * pause, every link must be confirmed before it is used.
+   */
+  detectPause(): void {
+    const now = trueNow();
+    if (elapsed(this.#lastRunning, now) / 1_000 > Math.max(this.#pingMs, minPauseMs))
+      for (const link of this.#links.values()) link.confirm();
+    this.#lastRunning = now;
   }
 
   /** Runs the handshake on an incoming connection, and calls `admit` if it succeeds. */
@@ -134,7 +167,7 @@ export class Transport {
 
   /**
    * Answers a caller at `address` on the route `/addresses`. A failed handshake is not reported, because the caller's
-   * other connection fails too.
+   * other connection fails too. A call shows that the caller is running, so this node does not wait to dial it.
    */
   exchangeAddresses(socket: WebSocket, address: string): void {
     this.#trackSocket(socket);
@@ -144,13 +177,16 @@ export class Transport {
       if (!outcome.ok) return;
       sendAddresses(socket, this.#addresses);
       const caller = this.peers.find(({ id }) => id === outcome.session.peer);
-      if (caller !== undefined && hasName(caller)) this.#onSuggestion.get(caller.id)?.(address);
+      if (caller === undefined) return;
+      if (hasName(caller)) this.#onSuggestion.get(caller.id)?.(address);
+      else this.#dialNow.get(caller.id)?.();
     });
   }
 
   close(): void {
     this.#closed.abort();
     for (const timer of this.#redialTimers) clearTimeout(timer);
+    for (const outbox of this.#outboxes.values()) outbox.close();
     for (const link of this.#links.values()) link.close(closeCodes.leaving, 'this node is leaving');
     for (const socket of this.#sockets) if (socket.readyState === socket.CONNECTING) socket.terminate();
   }
@@ -160,8 +196,17 @@ export class Transport {
     for (const socket of this.#sockets) socket.terminate();
   }
 
+  /** The attempt to connect to a peer with a lower id: only that peer may dial, so this node calls it. */
+  async #askToDial(peer: Peer): Promise<void> {
+    const endAttempt = this.#outboxes.get(peer.id)?.beginAttempt();
+    if ((await requestAddresses(this.#caller, peer)) === undefined) endAttempt?.(true);
+    // The peer is running, and needs time to dial.
+    else setTimeout(() => endAttempt?.(false), this.#pingMs).unref();
+  }
+
   /** Connects to `address` if it is given, and otherwise to the peer's name. */
   #dial(peer: Peer, redial: Redial, address?: string): void {
+    const endAttempt = this.#outboxes.get(peer.id)?.beginAttempt();
     const socket = dial(peer, '/peer', this.#pingMs, address);
     this.#trackSocket(socket);
     this.#onSuggestion.set(peer.id, (suggested) => {
@@ -194,6 +239,8 @@ export class Transport {
           : redial.afterClose(remoteAddress, performance.now() - openedMs);
       if (next.isPeerGone) this.#handlers.onUnreachable(peer);
       this.#scheduleRedial(peer, redial, next);
+      // The peer may have moved, so it is unreachable only if its name has failed and no other address is left to try.
+      endAttempt?.(address === undefined && next.address === undefined);
     });
   }
 
@@ -228,6 +275,7 @@ export class Transport {
     }
     const rateLimit = this.#rateLimits.get(peer.id) ?? new TokenBucket(trueNow());
     this.#rateLimits.set(peer.id, rateLimit);
+    const outbox = this.#outboxes.get(peer.id);
     const link: Link = new Link(
       socket,
       session,
@@ -245,10 +293,12 @@ export class Transport {
         },
         onRejected: (reason, detail) => this.#handlers.onRejected(peer, reason, detail),
         onIgnoredFields: (fields) => this.#handlers.onIgnoredFields(fields),
+        onConfirmed: () => outbox?.handleReady(link),
         onClosed: (reason) => {
           if (this.#links.get(peer.id) !== link) return;
           this.#links.delete(peer.id);
           this.#addresses.delete(peer.id);
+          outbox?.handleClosed();
           this.#handlers.onDisconnected(peer, reason);
         },
       },
@@ -256,6 +306,7 @@ export class Transport {
     this.#links.set(peer.id, link);
     if (address) this.#addresses.set(peer.id, address);
     existing?.close(closeCodes.leaving, 'a newer connection replaced this one');
+    outbox?.handleReady(link);
     this.#handlers.onConnected(peer, this.#everConnected.has(peer.id));
     this.#everConnected.add(peer.id);
   }
@@ -269,10 +320,12 @@ export class Transport {
     const dialNow = (at: string | undefined): void => {
       clearTimeout(timer);
       this.#redialTimers.delete(timer);
+      this.#dialNow.delete(peer.id);
       if (!this.#closed.signal.aborted) this.#dial(peer, redial, at);
     };
     const timer = setTimeout(dialNow, delayMs, address);
     this.#redialTimers.add(timer);
+    this.#dialNow.set(peer.id, () => dialNow(address));
     this.#onSuggestion.set(peer.id, (suggested) => {
       if (redial.suggest(suggested)) dialNow(redial.takeSuggestion());
     });

@@ -49,12 +49,12 @@ function startNode(delay = milliseconds(20)): void {
     rules: [{ does: 'delay', delay: constantDelay(delay) }],
     seed: 1,
     mesh: {
-      send(to: NodeId, text: string) {
-        const frame = JSON.parse(text);
+      send(to: NodeId, outgoing) {
+        const frame = JSON.parse(outgoing.encode() ?? expect.fail());
         if (up.has(to) && accepting.has(to) && frame.type === 'message') {
           sent.push({ to, kind: frame.message.kind, held: frame.departed - frame.oracle.sentUs });
         }
-        return up.has(to) && accepting.has(to);
+        outgoing.onOutcome?.(up.has(to) && accepting.has(to));
       },
       broadcast: (frame) => void (frame.type === 'line' && broadcastLeaders.push(frame.line.leader)),
     },

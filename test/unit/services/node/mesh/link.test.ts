@@ -22,6 +22,7 @@ beforeEach(() => {
       onFrame: (frame) => received.push(frame.type),
       onIgnoredFields: (fields) => received.push(`${fields} left out`),
       onRejected: (reason) => received.push(reason),
+      onConfirmed: () => received.push('confirmed'),
       onClosed: (why) => closed.push(why),
     },
   );

@@ -1,0 +1,153 @@
+/**
+ * The frames for one peer that wait until its link is ready.
+ *
+ * A peer can be running although its link is not open: one of the two nodes has just started, or has been paused. So a
+ * missing link does not show that the peer is down. A message waits, and makes this node try to connect at once. It is
+ * undelivered if an attempt that began after the message has failed. That takes a moment if the peer's host refuses
+ * the connection. If the host does not answer, the message waits until the attempt or its own time runs out.
+ *
+ * Frames leave in the order in which they came, and at most once. A frame goes to whichever incarnation of the peer
+ * connects, like any message that is in transit during a restart.
+ */
+
+/**
+ * What a frame does if no link is open. With `connect` it waits, and causes an attempt to connect. With `keep-latest`
+ * it only waits, and is dropped if the next frame is of this class too. With `drop` it does not wait.
+ */
+export type WithoutLink = 'connect' | 'keep-latest' | 'drop';
+
+export interface OutgoingFrame {
+  readonly withoutLink: WithoutLink;
+  /** Called just before the write. If it returns `undefined`, the frame is withdrawn and has no outcome. */
+  encode(): string | undefined;
+  onOutcome?(isWritten: boolean): void;
+}
+
+export interface OutboxLink {
+  readonly open: boolean;
+  /** Whether the link is open, and needs no confirmation from the peer. */
+  readonly isReady: boolean;
+  send(text: string): boolean;
+}
+
+export interface OutboxSetup {
+  link(): OutboxLink | undefined;
+  /** Asks for an attempt to connect now. The attempt reports itself through `beginAttempt`. */
+  connect(): void;
+  readonly maxWaitMs: number;
+}
+
+/** Few enough that the peer's rate limit allows them in one burst (services/node/mesh/rate-limit.ts). */
+export const maxWaitingFrames = 256;
+/** A stream of messages to a peer that is down must not cause a busy loop of attempts. */
+const minAttemptIntervalMs = 20;
+
+interface WaitingFrame {
+  readonly frame: OutgoingFrame;
+  readonly number: number;
+  readonly deadline: NodeJS.Timeout | undefined;
+}
+
+export class Outbox {
+  readonly #setup: OutboxSetup;
+  #waiting: WaitingFrame[] = [];
+  /** The number of the latest frame that had to wait. */
+  #latest = 0;
+  /** The running attempt to connect, with the number of the latest frame before it. */
+  #attempt: { readonly after: number } | undefined;
+  #attemptBeganMs = Number.NEGATIVE_INFINITY;
+  #connectTimer: NodeJS.Timeout | undefined;
+
+  constructor(setup: OutboxSetup) {
+    this.#setup = setup;
+  }
+
+  send(frame: OutgoingFrame): void {
+    const link = this.#setup.link();
+    if (link?.isReady === true && this.#waiting.length === 0) {
+      write(link, frame);
+      return;
+    }
+    const { withoutLink } = frame;
+    if (withoutLink === 'keep-latest' && this.#waiting.at(-1)?.frame.withoutLink === withoutLink)
+      this.#waiting.pop()?.frame.onOutcome?.(false);
+    if ((withoutLink === 'drop' && link?.open !== true) || this.#waiting.length >= maxWaitingFrames) {
+      frame.onOutcome?.(false);
+      return;
+    }
+    const number = ++this.#latest;
+    const deadline =
+      withoutLink === 'connect' ? setTimeout(() => this.#dropUpTo(number), this.#setup.maxWaitMs) : undefined;
+    this.#waiting.push({ frame, number, deadline });
+    this.#requestAttempt();
+  }
+
+  /** Writes the waiting frames to a link that has become ready. */
+  handleReady(link: OutboxLink): void {
+    this.#attempt = undefined;
+    for (const frame of this.#take(() => true)) write(link, frame);
+  }
+
+  handleClosed(): void {
+    for (const frame of this.#take(({ frame }) => frame.withoutLink === 'drop')) frame.onOutcome?.(false);
+    this.#requestAttempt();
+  }
+
+  /** Notes that an attempt to connect begins. The returned function ends it, unless a link has opened meanwhile. */
+  beginAttempt(): (isPeerUnreachable: boolean) => void {
+    const attempt = { after: this.#latest };
+    this.#attempt = attempt;
+    this.#attemptBeganMs = performance.now();
+    return (isPeerUnreachable) => {
+      if (this.#attempt !== attempt) return;
+      this.#attempt = undefined;
+      if (isPeerUnreachable) this.#dropUpTo(attempt.after);
+      this.#requestAttempt();
+    };
+  }
+
+  /** Discards the waiting frames without an outcome, because this node stops. */
+  close(): void {
+    clearTimeout(this.#connectTimer);
+    this.#take(() => true);
+  }
+
+  #requestAttempt(): void {
+    if (this.#connectTimer !== undefined || !this.#needsAttempt()) return;
+    const connect = (): void => {
+      this.#connectTimer = undefined;
+      if (this.#needsAttempt()) this.#setup.connect();
+    };
+    this.#connectTimer = setTimeout(
+      connect,
+      Math.max(0, this.#attemptBeganMs + minAttemptIntervalMs - performance.now()),
+    );
+  }
+
+  #needsAttempt(): boolean {
+    return (
+      this.#attempt === undefined &&
+      this.#setup.link()?.open !== true &&
+      this.#waiting.some(({ frame }) => frame.withoutLink === 'connect')
+    );
+  }
+
+  #dropUpTo(last: number): void {
+    for (const frame of this.#take(({ number }) => number <= last)) frame.onOutcome?.(false);
+  }
+
+  /** Removes and returns the selected frames. */
+  #take(isSelected: (waiting: WaitingFrame) => boolean): readonly OutgoingFrame[] {
+    const taken = this.#waiting.filter(isSelected);
+    this.#waiting = this.#waiting.filter((waiting) => !isSelected(waiting));
+    for (const { deadline } of taken) clearTimeout(deadline);
+    return taken.map(({ frame }) => frame);
+  }
+}
+
+function write(link: OutboxLink, frame: OutgoingFrame): void {
+  const text = frame.encode();
+  if (text === undefined) return;
+  const isWritten = link.send(text);
+  frame.onOutcome?.(isWritten);
+}
