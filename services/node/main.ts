@@ -1,7 +1,7 @@
 /** Runs one node of the cluster, configured by its environment, until it is asked to stop. */
 
 import closeWithGrace from 'close-with-grace';
-import { ProgramError } from '../../shared/program/process.ts';
+import type { ProgramError } from '../../shared/program/process.ts';
 import { readConfig } from '../common/config/node-config.ts';
 import { tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
@@ -9,7 +9,7 @@ import { createLog, routineLevel } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
 import { waitWhileKilled } from './control/kill-marker.ts';
-import { type RunningNode, startNode } from './node.ts';
+import { startNode } from './node.ts';
 import { waitAfterFailure } from './program/after-failure.ts';
 
 /** The exit code for a configuration error, which a restart does not fix (EX_CONFIG in sysexits). */
@@ -36,16 +36,7 @@ const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
 await waitWhileKilled(config, log);
 const reportReady = (): void => void process.send?.({ type: 'ready' });
-const node = await startOrStayDown();
-
-async function startOrStayDown(): Promise<RunningNode> {
-  try {
-    return startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
-  } catch (error) {
-    if (error instanceof ProgramError) return stayDown(error);
-    throw error;
-  }
-}
+const node = startNode(config, version, log, hostClock, (reason) => exitWithErrors([reason]));
 
 /**
  * Keeps the node down after the user's program has failed. Exits when the operator restarts the node, so that the
@@ -73,6 +64,8 @@ node.server.listen(port, config.listenHost, () => {
   node.server
     .removeAllListeners('error')
     .on('error', (error) => log.error({ error: error.message }, `HTTP server error: ${error.message}`));
+});
+void node.started.then(() => {
   log[routineLevel(config.logFormat, 'info')]({ port }, `listens on ${config.listenHost}:${port}`);
   reportReady();
 });

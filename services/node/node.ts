@@ -10,7 +10,7 @@ import type { Server } from 'node:http';
 import type { HistoryEvent } from '../../shared/history.ts';
 import { MessageCounter } from '../../shared/host/counts.ts';
 import { type NodeConfig, node as nodeProtocol } from '../../shared/node.ts';
-import type { ProgramError } from '../../shared/program/process.ts';
+import { ProgramError } from '../../shared/program/process.ts';
 import { stream } from '../../shared/random.ts';
 import { longest, milliseconds, seconds, shortest } from '../../shared/time.ts';
 import { wireVersions } from '../../shared/wire.ts';
@@ -51,6 +51,8 @@ export interface RunningNode {
   readonly server: Server;
   /** The NTP server, if NTP_PORT is set. */
   readonly ntp: NtpServer | undefined;
+  /** Resolves when the port is open and the protocol runs; never, if the user's program fails at once. */
+  readonly started: Promise<void>;
   /** Resolves with an error message when a later process runs with this node's id. */
   readonly superseded: Promise<string>;
   /** Resolves when the user's program fails; `undefined` if the node runs none. */
@@ -100,9 +102,9 @@ const configForFirstStart = (node: NodeConfig): NodeConfig => {
 };
 
 /**
- * Starts a node. `host` reports the error of this host's true time. `exit` is called if the state cannot be persisted,
- * at the start or later. It must end the process at once, because a node must not send a vote or an acknowledgement
- * that it would forget in a restart. Throws a `ProgramError` if the user's program fails in its first step.
+ * Assembles a node, which starts when its `server` listens. `host` reports the error of this host's true time. `exit`
+ * is called if the state cannot be persisted, at the start or later. It must end the process at once, because a node
+ * must not send a vote or an acknowledgement that it would forget in a restart.
  */
 export function startNode(
   config: Config,
@@ -122,8 +124,8 @@ export function startNode(
       throw error instanceof StateError ? exit(error.message) : error;
     }
   };
-  const start = { bootId: boot, now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
-  const restored = persistOrExit(() => restoreState(config.stateDir, start));
+  const startup = { bootId: boot, now: trueNow(), wallUs: wallNow(), oscillator: config.oscillator, seed };
+  const restored = persistOrExit(() => restoreState(config.stateDir, startup));
   log.info(
     { seed, incarnation: restored.incarnation, mode: config.mode, clock: config.node.clock },
     `${stateFound[restored.found]} (SEED=${seed})`,
@@ -205,20 +207,10 @@ export function startNode(
   const program = config.program && startLiveProgram(nodeConfig, config.program, log, (peer) => transport.isUp(peer));
   void program?.failed.then(() => firstSamples.stop());
 
-  const runtime = new NodeRuntime({
-    self,
-    member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
-    protocol: firstSamples.hold(program?.protocol ?? nodeProtocol(nodeConfig)),
-    clock: restored.clock,
-    drift: config.oscillator.drift,
-    rules: config.rules,
-    seed,
-    mesh: transport,
-    counts,
-    stored: restored.stored,
-    persist: (stored) => persistOrExit(() => restored.persist(stored)),
-    record,
-  });
+  /** Set when the port opens, and so before any connection or request. */
+  let runtime: NodeRuntime;
+  let isStarted = false;
+  const started = Promise.withResolvers<void>();
   /** The reason why the protocol declined the last command. */
   let declineReason: string | undefined;
   const watchers = new Watchers({
@@ -301,6 +293,7 @@ export function startNode(
           host: config.listenHost,
           port: config.ntpPort,
           snapshot: (at) => runtime.snapshot(at),
+          isStarted: () => isStarted,
           onResult: (result) => meters.add({ metric: 'lockstep_ntp_requests_total', labels: { result }, value: 1 }),
           onError: (error) => log.error({ error: error.message }, `NTP socket error: ${error.message}`),
         });
@@ -310,9 +303,35 @@ export function startNode(
     log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
     meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
   });
-  // Connect to the peers only after the port is open: a duplicate process that cannot listen must not replace the
-  // running node.
-  server.once('listening', () => transport.start());
+  // The protocol starts only when the port is open. Peers take a refused connection for a node that is down, and a
+  // duplicate process that cannot listen must not replace the running node.
+  server.once('listening', start);
+
+  function start(): void {
+    try {
+      runtime = new NodeRuntime({
+        self,
+        member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
+        protocol: firstSamples.hold(program?.protocol ?? nodeProtocol(nodeConfig)),
+        clock: restored.clock,
+        drift: config.oscillator.drift,
+        rules: config.rules,
+        seed,
+        mesh: transport,
+        counts,
+        stored: restored.stored,
+        persist: (stored) => persistOrExit(() => restored.persist(stored)),
+        record,
+      });
+    } catch (error) {
+      // `programFailed` reports it.
+      if (error instanceof ProgramError) return;
+      throw error;
+    }
+    isStarted = true;
+    transport.start();
+    started.resolve();
+  }
 
   function record(event: HistoryEvent): void {
     if (event.kind === 'node.unswitched') declineReason = event.why;
@@ -355,6 +374,7 @@ export function startNode(
    * failed write is logged and the node continues.
    */
   const persistFrequency = (): void => {
+    if (!isStarted) return;
     try {
       restored.persistFrequency(runtime.snapshot().reading.frequency);
     } catch (error) {
@@ -370,9 +390,9 @@ export function startNode(
     ticker.stop();
     firstSamples.stop();
     clearInterval(frequencyTimer);
-    persistFrequency();
     ntp?.close();
-    runtime.stop(how);
+    persistFrequency();
+    if (isStarted) runtime.stop(how);
     program?.end();
     watchers.close();
     transport.close();
@@ -385,5 +405,12 @@ export function startNode(
     clearTimeout(closeTimer);
   }
 
-  return { server, ntp, superseded: superseded.promise, programFailed: program?.failed, stop };
+  return {
+    server,
+    ntp,
+    started: started.promise,
+    superseded: superseded.promise,
+    programFailed: program?.failed,
+    stop,
+  };
 }

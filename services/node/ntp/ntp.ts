@@ -27,6 +27,8 @@ export interface NtpSetup {
   readonly port: number;
   /** Returns the node's state at an instant. */
   readonly snapshot: (at: TrueTime) => LocalSnapshot;
+  /** The port opens before the node starts, and there is no snapshot until then. */
+  readonly isStarted: () => boolean;
   readonly onResult: (result: Result) => void;
   readonly onError: (error: Error) => void;
 }
@@ -77,7 +79,8 @@ export class NtpServer {
   }
 
   #handleDatagram(arrived: TrueTime, bytes: Uint8Array, from: RemoteInfo): Result {
-    const { snapshot } = this.#setup;
+    const { snapshot, isStarted } = this.#setup;
+    if (!isStarted()) return 'ignored';
     const request = parseRequest(bytes);
     // A datagram can have source port 0, but no reply can be sent there.
     if (request === undefined || from.port === 0) return 'ignored';
