@@ -204,7 +204,7 @@ export function startNode(
   const { meters } = nodeMetrics;
   const counts = new MessageCounter(nodeMetrics.kinds, nodeMetrics.countMessage);
   const nodeConfig = restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node);
-  const program = config.program && startLiveProgram(nodeConfig, config.program, log, (peer) => transport.isUp(peer));
+  const program = config.program && startLiveProgram(nodeConfig, config.program, log);
   void program?.failed.then(() => firstSamples.stop());
 
   /** Set when the port opens, and so before any connection or request. */

@@ -15,7 +15,6 @@ import type { AdapterAction, Conversation } from './conversation.ts';
 import { PeerTerms } from './terms.ts';
 
 type Actions = readonly AdapterAction<'election'>[];
-type Handler = (state: ElectionState) => Step<Election>;
 
 const applyLeadership = (state: ElectionState, { leadership, effects }: LeadershipStep): Step<Election> => ({
   state: leadership === state.leadership ? state : { ...state, leadership },
@@ -24,16 +23,13 @@ const applyLeadership = (state: ElectionState, { leadership, effects }: Leadersh
 
 /**
  * If elections begin only on command, the program gets no `suspect` or `trust`: as on the lab sheet, only the node that
- * is asked notices a crash. `isConnected` tells whether the link to a peer is open.
+ * is asked notices a crash.
  */
 export function programElection(
   current: () => Conversation<'election'>,
   begins: ElectionConfig['begins'],
-  isConnected: (peer: NodeId) => boolean,
 ): ElectionProtocol {
   let terms = new PeerTerms();
-  /** The handlers of the messages and commands that wait for `init`, in order of arrival. */
-  let held: Handler[] = [];
 
   function apply(state: ElectionState, actions: Actions): Step<Election> {
     let step: Step<Election> = unchanged(state);
@@ -67,27 +63,19 @@ export function programElection(
       : current().ask({ type: leadership.suspects.has(peer) ? 'suspect' : 'trust', peer });
   }
 
-  /**
-   * Sends `init`, the suspicions so far and the held inputs, if the program may start. It starts when every peer is
-   * trusted or suspected. A held input starts it sooner, but only if the links to the remaining peers are open. In a real
-   * cluster they open one by one, and a message to a peer that is up would be lost without any fault.
-   */
-  function initialiseIfReady(state: ElectionState): Step<Election> {
-    const isReady = held.length === 0 ? state.awaited.size === 0 : [...state.awaited].every(isConnected);
-    if (!isReady) return unchanged(state);
+  /** Sends `init` and the suspicions so far, unless the program has already received `init`. */
+  function initialise(state: ElectionState): Step<Election> {
+    if (current().isInitialised) return unchanged(state);
     let step = applyAsElection(state, current().initialise(), noLeaderReason);
     for (const peer of state.leadership.suspects)
       step = chainTransition(step, (next) => apply(next, reportPeer(next, peer)));
-    for (const handle of held.splice(0)) step = chainTransition(step, handle);
     return step;
   }
 
-  function afterInit(state: ElectionState, handle: Handler): Step<Election> {
-    if (current().isInitialised) return handle(state);
-    held.push(handle);
-    return initialiseIfReady(state);
-  }
-
+  /**
+   * `init` is sent only when every peer is trusted or suspected, because in a real cluster the links open some time
+   * after the node starts.
+   */
   function handlePeerChange(before: ElectionState, peer: NodeId, isSuspected: boolean): Step<Election> {
     const suspects = (isSuspected ? including : excluding)(before.leadership.suspects, peer);
     const state = {
@@ -95,7 +83,7 @@ export function programElection(
       awaited: excluding(before.awaited, peer),
       leadership: { ...before.leadership, suspects },
     };
-    if (!current().isInitialised) return initialiseIfReady(state);
+    if (!current().isInitialised) return state.awaited.size === 0 ? initialise(state) : unchanged(state);
     const actions = reportPeer(state, peer);
     return isSuspected && peer === state.leadership.leader
       ? applyAsElection(state, actions, `${peer} is suspected`)
@@ -108,7 +96,6 @@ export function programElection(
 
     start(member, now, stored) {
       terms = new PeerTerms();
-      held = [];
       const state: ElectionState = {
         leadership: initialLeadership(member, stored),
         progress: undefined,
@@ -117,7 +104,7 @@ export function programElection(
         interrupted: undefined,
         awaited: new Set(peers(member)),
       };
-      if (state.awaited.size === 0) return initialiseIfReady(state);
+      if (state.awaited.size === 0) return initialise(state);
       // After a restart, a heartbeat makes the peers trust this node before its program sends anything. Otherwise a
       // ring that skips suspected nodes would leave this node out.
       const message = {
@@ -140,7 +127,7 @@ export function programElection(
           if (message.kind === 'heartbeat.beat')
             return applyLeadership(state, terms.handleHeartbeat(state.leadership, from, message));
           if (message.kind !== 'program.election') return unchanged(state);
-          return afterInit(state, (next) => apply(next, current().deliver('message', from, message)));
+          return chainTransition(initialise(state), (next) => apply(next, current().deliver('message', from, message)));
         }
         case 'undelivered':
           return input.message.kind === 'program.election'
@@ -149,7 +136,7 @@ export function programElection(
         case 'timer':
           return apply(state, current().deliverDue());
         case 'command':
-          return afterInit(state, (next) =>
+          return chainTransition(initialise(state), (next) =>
             applyAsElection(next, current().ask({ type: 'elect' }), 'the operator asked for one'),
           );
         case 'suspected':

@@ -6,7 +6,7 @@ import { electionDefaults } from '../elections/config.ts';
 import { programPartsOf } from '../model/program.ts';
 import type { ProgramParts } from '../node/types.ts';
 import { type Node, type NodeConfig, node } from '../node.ts';
-import type { Effect, NodeId, PersistentState, Protocol, Step } from '../protocol.ts';
+import type { Effect, PersistentState, Protocol, Step } from '../protocol.ts';
 import { microseconds } from '../time.ts';
 import { programClock } from './clock.ts';
 import { Conversation, type ConversationOptions } from './conversation.ts';
@@ -29,11 +29,6 @@ export const workloadsOf = ({ clock, election, mutex }: Algorithms): readonly Wo
 /** The part that a program replaces, if there is one. */
 export const workloadOf = (algorithms: Algorithms): Workload | undefined => workloadsOf(algorithms)[0];
 
-export interface MemberOptions extends ConversationOptions {
-  /** Whether the link to a peer is open. By default it always is, as in the simulator. */
-  readonly isConnected?: (peer: NodeId) => boolean;
-}
-
 export interface ProgramMember extends Protocol<Node> {
   /** Ends the running program. The runtime must call it, because a protocol is not told when its node stops. */
   end(): void;
@@ -44,8 +39,7 @@ export interface ProgramMember extends Protocol<Node> {
  * process: nodes cannot share it, and the model checker cannot run it. `start` and `step` throw a `ProgramError` if the
  * program fails.
  */
-export function programMember(config: NodeConfig, launch: Launch, options: MemberOptions = {}): ProgramMember {
-  const { isConnected = () => true } = options;
+export function programMember(config: NodeConfig, launch: Launch, options: ConversationOptions = {}): ProgramMember {
   const [workload, second] = workloadsOf(config);
   if (workload === undefined) throw new Error('a program was given, but no algorithm is "program"');
   if (second !== undefined)
@@ -68,7 +62,7 @@ export function programMember(config: NodeConfig, launch: Launch, options: Membe
 
   const parts: Readonly<Record<Workload, () => ProgramParts>> = {
     clock: () => ({ clock: programClock(current, config.cristian.rho) }),
-    election: () => ({ election: programElection(current, (config.election ?? electionDefaults).begins, isConnected) }),
+    election: () => ({ election: programElection(current, (config.election ?? electionDefaults).begins) }),
     mutex: () => ({ lock: programLock(current, () => startProgram(current())) }),
   };
   const inner = node(config, parts[workload]());

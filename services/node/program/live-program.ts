@@ -9,7 +9,7 @@ import type { Node, NodeConfig } from '../../../shared/node.ts';
 import { programMember } from '../../../shared/program/member.ts';
 import { ProgramError } from '../../../shared/program/process.ts';
 import type { Exchange } from '../../../shared/program/protocol.ts';
-import type { NodeId, Protocol } from '../../../shared/protocol.ts';
+import type { Protocol } from '../../../shared/protocol.ts';
 import { printable } from '../../../shared/report/transcript.ts';
 import type { ProgramConfig } from '../../common/config/program.ts';
 import type { Logger } from '../../common/log.ts';
@@ -33,14 +33,9 @@ export function startLiveProgram(
   config: NodeConfig,
   { command, folder, answerMs }: ProgramConfig,
   log: Logger,
-  isConnected: (peer: NodeId) => boolean,
 ): LiveProgram {
   const launcher = createProgramLauncher(command, { cwd: folder });
-  const member = programMember(config, launcher.launch, {
-    answerMs,
-    isConnected,
-    observe: (exchange) => logPrinted(log, exchange),
-  });
+  const member = programMember(config, launcher.launch, { answerMs, observe: (exchange) => logPrinted(log, exchange) });
   const failed = Promise.withResolvers<ProgramError>();
   let hasEnded = false;
 
