@@ -1,10 +1,13 @@
 /** Checks and queries on the history of a cluster of processes or containers. */
+
 import { ClockChecker } from '../../shared/checkers/clock.ts';
 import { commandTermOf } from '../../shared/checkers/election/terms.ts';
 import { ElectionChecker } from '../../shared/checkers/election.ts';
 import type { Verdict } from '../../shared/checkers/verdict.ts';
 import { type Algorithm, electionDefaults, type Mode } from '../../shared/elections/config.ts';
+import { isElectionKind } from '../../shared/elections/index.ts';
 import type { HistoryEvent } from '../../shared/history.ts';
+import { fullNameOf } from '../../shared/model/message-names.ts';
 import { compareTerms, incarnation, nodeId, type Term } from '../../shared/protocol.ts';
 import { ppm } from '../../shared/time.ts';
 
@@ -69,3 +72,28 @@ export const commandsOf = (term: Term, history: readonly HistoryEvent[], at: num
     const commandTerm = event.kind === 'message.sent' && event.trueUs > at ? commandTermOf(event.message) : undefined;
     return commandTerm !== undefined && event.node === term.node && compareTerms(commandTerm, term) === 0;
   });
+
+/**
+ * The election messages to nodes that had started before the send, each as in `bully.ok from 5 to 4`. Only sends with a
+ * sequence number above `after` count. No node may stop after the first of them.
+ */
+export function electionMessages(
+  history: readonly HistoryEvent[],
+  after = 0,
+): { readonly arrived: readonly string[]; readonly missing: readonly string[] } {
+  const [arrived, missing]: [string[], string[]] = [[], []];
+  for (const sent of history) {
+    if (sent.kind !== 'message.sent' || sent.seq <= after || !isElectionKind(sent.message.kind)) continue;
+    const ofReceiver = history.filter(({ node }) => node === sent.to);
+    if (!ofReceiver.some(({ kind, trueUs }) => kind === 'node.started' && trueUs <= sent.trueUs)) continue;
+    const hasArrived = ofReceiver.some(
+      (event) =>
+        event.kind === 'message.received' &&
+        event.from === sent.node &&
+        event.sentLamport === sent.lamport &&
+        event.trueUs >= sent.trueUs,
+    );
+    (hasArrived ? arrived : missing).push(`${fullNameOf(sent.message)} from ${sent.node} to ${sent.to}`);
+  }
+  return { arrived, missing };
+}

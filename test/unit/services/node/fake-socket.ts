@@ -9,6 +9,7 @@ export class FakeSocket extends EventEmitter {
   reads = true;
   readonly sent: string[] = [];
   pings = 0;
+  lastPing = '';
   closedWith: number | undefined;
 
   send(text: string): void {
@@ -16,7 +17,8 @@ export class FakeSocket extends EventEmitter {
     if (!this.reads) this.bufferedAmount += text.length;
   }
 
-  ping(): void {
+  ping(payload = ''): void {
+    this.lastPing = payload;
     this.pings += 1;
   }
 

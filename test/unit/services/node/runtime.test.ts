@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { trueNow } from '../../../../services/common/clock.ts';
 import { parseCluster } from '../../../../services/common/cluster.ts';
+import type { OutgoingFrame } from '../../../../services/node/mesh/outbox.ts';
 import { NodeRuntime } from '../../../../services/node/runtime.ts';
 import { createOscillator } from '../../../../shared/clocks/oscillator.ts';
 import { electionDefaults } from '../../../../shared/elections/config.ts';
@@ -24,8 +25,11 @@ let broadcastLeaders: (number | null)[];
 let up: Set<number>;
 let accepting: Set<number>;
 let sent: { readonly to: number; readonly kind: string; readonly held: number }[];
+/** If it is set, the mesh keeps every frame here. */
+let waiting: OutgoingFrame[] | undefined;
 
 beforeEach(() => {
+  waiting = undefined;
   [events, persisted, sent, broadcastLeaders] = [[], [], [], []];
   [up, accepting] = [new Set([2, 3]), new Set([2, 3])];
   counts = new MessageCounter([], () => undefined);
@@ -50,6 +54,7 @@ function startNode(delay = milliseconds(20)): void {
     seed: 1,
     mesh: {
       send(to: NodeId, outgoing) {
+        if (waiting !== undefined) return void waiting.push(outgoing);
         const frame = JSON.parse(outgoing.encode() ?? expect.fail());
         if (up.has(to) && accepting.has(to) && frame.type === 'message') {
           sent.push({ to, kind: frame.message.kind, held: frame.departed - frame.oracle.sentUs });
@@ -140,6 +145,41 @@ describe('a message', () => {
     runtime.runCommand({ kind: 'command', command: { kind: 'election.call' } });
     expect(kinds()).not.toContain('message.unanswered');
     await expect.poll(forwards).toEqual([3]);
+  });
+});
+
+describe('a message that waits for its link', () => {
+  function startElection(): OutgoingFrame {
+    startNode(microseconds(0));
+    waiting = [];
+    runtime.runCommand({ kind: 'command', command: { kind: 'election.call' } });
+    return waiting[0] ?? expect.fail();
+  }
+
+  it('departs when it is written', () => {
+    const frame = startElection();
+    const writtenAfter = trueNow() + 5_000;
+    while (trueNow() < writtenAfter);
+    const { departed, oracle } = JSON.parse(frame.encode() ?? '');
+    expect(departed - oracle.sentUs).toBeGreaterThan(4_000);
+  });
+
+  it('is lost if a fault breaks the connection meanwhile', () => {
+    const frame = startElection();
+    runtime.runCommand({ kind: 'links', fault: { verb: 'break', links: {} } });
+    expect(frame.encode()).toBeUndefined();
+    expect(counts.all()['ring.election']).toMatchObject({ attempted: 1, dropped: 1 });
+  });
+
+  it('is never a clock message', async () => {
+    startNode(microseconds(0));
+    up.clear();
+    runtime.runCommand({ kind: 'command', command: { kind: 'election.call' } });
+    await expect.poll(() => kinds().includes('election.elected')).toBe(true);
+    waiting = [];
+    const classOf = (kind: string) => waiting?.find((frame) => frame.encode()?.includes(kind))?.withoutLink;
+    await expect.poll(() => classOf('berkeley.poll')).toBe('drop');
+    await expect.poll(() => classOf('heartbeat.beat')).toBe('keep-latest');
   });
 });
 

@@ -64,6 +64,16 @@ describe('a link', () => {
     expect(link.open).toBe(true);
   });
 
+  it('that must be confirmed reads first, and is ready only after the pong of that very ping', () => {
+    link.confirm();
+    expect([link.isReady, socket.pings]).toEqual([false, 0]);
+    vi.advanceTimersByTime(1);
+    socket.emit('pong', Buffer.from(''));
+    expect([link.isReady, received]).toEqual([false, []]);
+    socket.emit('pong', Buffer.from(socket.lastPing));
+    expect([link.isReady, received]).toEqual([true, ['confirmed']]);
+  });
+
   it('counts pings towards the rate limit', () => {
     for (let i = 0; i < 1_100; i++) socket.emit('ping');
     expect(received).toEqual(['rate']);

@@ -1,0 +1,82 @@
+/**
+ * Every election message between running nodes arrives, when the containers start and when the leader has been paused.
+ * The variable `ROUNDS` sets the number of starts, and the number of pauses of each kind.
+ */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { StateView } from '../../services/console/protocol/live-frames.ts';
+import { fetchHistory, fetchNewestSeq, fetchState } from '../../services/lab/client/console-client.ts';
+import { electionMessages } from '../integration/history-checks.ts';
+import { type Cluster, clockNodes, eventually, type Running, report, start } from './cluster.ts';
+
+const SERVICES = ['console', 'ledger', 'kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
+const SECOND = 1_000;
+const rounds = Array.from({ length: Number(process.env.ROUNDS ?? 2) }, (_, i) => i + 1);
+
+let here: Cluster;
+let end: Running['end'] | undefined;
+
+beforeAll(async () => {
+  ({ here, end } = await start({}, ...SERVICES));
+}, 600 * SECOND);
+
+afterAll(() => end?.(), 120 * SECOND);
+
+const readState = (): Promise<StateView> => fetchState({ consoleUrl: here.console });
+
+/** Waits until all nodes follow `master` in one term other than `oldTerm`, and are synchronised. */
+const waitForMaster = (oldTerm?: StateView['term']): Promise<StateView> =>
+  eventually('all follow master', 120 * SECOND, readState, (state) =>
+    clockNodes(state).every(
+      ({ up, leader, term, clock }) =>
+        up && leader === 'master' && term === state.term && term !== oldTerm && clock.status === 'synchronized',
+    ),
+  );
+
+/** Checks the election messages that follow the console's event number `after`. */
+async function expectArrivals(what: string, after = 0): Promise<void> {
+  const read = async () => electionMessages(await fetchHistory({ consoleUrl: here.console }), after);
+  const { arrived } = await eventually(
+    'every election message between running nodes has arrived',
+    15 * SECOND,
+    read,
+    ({ missing }) => missing.length === 0,
+    SECOND,
+  );
+  expect(arrived).toContainEqual(expect.stringMatching(/^bully.coordinator from 5/));
+  report(`${what}: all ${arrived.length} election messages arrived`);
+}
+
+test.each(rounds)('start %i', async (round) => {
+  const up = (...services: readonly string[]) => here.compose('up', '--detach', '--no-build', ...services);
+  if (round > 1) await here.compose('down', '--volumes', '--timeout', '2');
+  // On a slow machine, the first containers elect a leader before the others have started.
+  if (round % 2 === 0) {
+    await up('console', 'kmc', 'sols');
+    await eventually('sols leads', 120 * SECOND, readState, ({ leader }) => leader === 'sols');
+    await up('--no-deps', ...SERVICES);
+  } else if (round > 1) await up(...SERVICES);
+  await waitForMaster();
+  await expectArrivals(`start ${round}`);
+});
+
+const pauses: Readonly<Record<string, () => Promise<unknown>>> = {
+  'lockstep pause': () => here.compose('run', '--rm', '-T', 'lockstep', 'pause', 'master', '--for', '3s'),
+  async 'docker pause'() {
+    const readLinks = async (): Promise<string> => here.compose('logs', '--no-color', 'sols');
+    const countClosed = (log: string): number => log.split('lost the connection to master').length;
+    const before = countClosed(await readLinks());
+    await here.compose('pause', 'master');
+    await eventually('sols has closed its connection', 60 * SECOND, readLinks, (log) => countClosed(log) > before);
+    await here.compose('unpause', 'master');
+  },
+};
+
+describe.each(Object.entries(pauses))('%s', (name, pauseLeader) => {
+  test.each(rounds)('of the leader, round %i', async (round) => {
+    const { term } = await waitForMaster();
+    const after = await fetchNewestSeq({ consoleUrl: here.console });
+    await pauseLeader();
+    await waitForMaster(term);
+    await expectArrivals(`${name} ${round}`, after);
+  });
+});
