@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchNewestSeq, fetchState } from '../../services/lab/client/console-client.ts';
 import { electionMessages } from '../integration/history-checks.ts';
-import { type Cluster, clockNodes, eventually, type Running, report, start } from './cluster.ts';
+import { type Cluster, clockNodes, eventually, named, type Running, report, start } from './cluster.ts';
 
 const SERVICES = ['console', 'ledger', 'kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop'];
 const SECOND = 1_000;
@@ -32,18 +32,20 @@ const waitForMaster = (oldTerm?: StateView['term']): Promise<StateView> =>
     ),
   );
 
-/** Checks the election messages that follow the console's event number `after`. */
-async function expectArrivals(what: string, after = 0): Promise<void> {
-  const read = async () => electionMessages(await fetchHistory({ consoleUrl: here.console }), after);
-  const { arrived } = await eventually(
-    'every election message between running nodes has arrived',
-    15 * SECOND,
-    read,
-    ({ missing }) => missing.length === 0,
-    SECOND,
-  );
-  expect(arrived).toContainEqual(expect.stringMatching(/^bully.coordinator from 5/));
+const waitForSols = (): Promise<StateView> =>
+  eventually('kmc follows sols', 120 * SECOND, readState, (state) => named(state, 'kmc').leader === 'sols');
+
+/** Checks the election messages that follow the console's event number `after`, and returns them. */
+async function expectArrivals(what: string, after = 0): Promise<readonly string[]> {
+  let arrived: readonly string[] = [];
+  async function findMissing(): Promise<readonly string[]> {
+    const messages = electionMessages(await fetchHistory({ consoleUrl: here.console }), after);
+    arrived = messages.arrived;
+    return messages.missing;
+  }
+  await eventually('no election message is missing', 15 * SECOND, findMissing, ({ length }) => length === 0, SECOND);
   report(`${what}: all ${arrived.length} election messages arrived`);
+  return arrived;
 }
 
 test.each(rounds)('start %i', async (round) => {
@@ -52,7 +54,7 @@ test.each(rounds)('start %i', async (round) => {
   // On a slow machine, the first containers elect a leader before the others have started.
   if (round % 2 === 0) {
     await up('console', 'kmc', 'sols');
-    await eventually('sols leads', 120 * SECOND, readState, ({ leader }) => leader === 'sols');
+    await waitForSols();
     await up('--no-deps', ...SERVICES);
   } else if (round > 1) await up(...SERVICES);
   await waitForMaster();
@@ -62,11 +64,12 @@ test.each(rounds)('start %i', async (round) => {
 const pauses: Readonly<Record<string, () => Promise<unknown>>> = {
   'lockstep pause': () => here.compose('run', '--rm', '-T', 'lockstep', 'pause', 'master', '--for', '3s'),
   async 'docker pause'() {
-    const readLinks = async (): Promise<string> => here.compose('logs', '--no-color', 'sols');
+    const readLog = (): Promise<string> => here.compose('logs', '--no-color', 'sols');
     const countClosed = (log: string): number => log.split('lost the connection to master').length;
-    const before = countClosed(await readLinks());
+    const before = countClosed(await readLog());
     await here.compose('pause', 'master');
-    await eventually('sols has closed its connection', 60 * SECOND, readLinks, (log) => countClosed(log) > before);
+    await eventually('sols has closed its connection', 60 * SECOND, readLog, (log) => countClosed(log) > before);
+    await waitForSols();
     await here.compose('unpause', 'master');
   },
 };
@@ -77,6 +80,6 @@ describe.each(Object.entries(pauses))('%s', (name, pauseLeader) => {
     const after = await fetchNewestSeq({ consoleUrl: here.console });
     await pauseLeader();
     await waitForMaster(term);
-    await expectArrivals(`${name} ${round}`, after);
+    expect(await expectArrivals(`${name} ${round}`, after)).toContain('bully.coordinator from 5 to 1');
   });
 });

@@ -3,8 +3,8 @@
  *
  * A peer can be running although its link is not open: one of the two nodes has just started, or has been paused. So a
  * missing link does not show that the peer is down. A message waits, and makes this node try to connect at once. It is
- * undelivered if an attempt that began after the message has failed. That takes a moment if the peer's host refuses
- * the connection. If the host does not answer, the message waits until the attempt or its own time runs out.
+ * undelivered if an attempt that began after the message is refused, or finds no host of that name. An attempt that
+ * times out shows nothing, because the peer may be slow or paused. The message then waits until its own time runs out.
  *
  * Frames leave in the order in which they came, and at most once. A frame goes to whichever incarnation of the peer
  * connects, like any message that is in transit during a restart.
@@ -34,7 +34,8 @@ export interface OutboxSetup {
   link(): OutboxLink | undefined;
   /** Asks for an attempt to connect now. The attempt reports itself through `beginAttempt`. */
   connect(): void;
-  readonly maxWaitMs: number;
+  /** An attempt that fails after this long has timed out. A message waits twice as long at most. */
+  readonly attemptTimeoutMs: number;
 }
 
 /** Few enough that the peer's rate limit allows them in one burst (services/node/mesh/rate-limit.ts). */
@@ -77,7 +78,9 @@ export class Outbox {
     }
     const number = ++this.#latest;
     const deadline =
-      withoutLink === 'connect' ? setTimeout(() => this.#dropUpTo(number), this.#setup.maxWaitMs) : undefined;
+      withoutLink === 'connect'
+        ? setTimeout(() => this.#dropUpTo(number), 2 * this.#setup.attemptTimeoutMs)
+        : undefined;
     this.#waiting.push({ frame, number, deadline });
     this.#requestAttempt();
   }
@@ -93,7 +96,7 @@ export class Outbox {
     this.#requestAttempt();
   }
 
-  /** Notes that an attempt to connect begins. The returned function ends it, unless a link has opened meanwhile. */
+  /** Notes that an attempt to connect begins. The returned function ends it, unless a link is ready by then. */
   beginAttempt(): (isPeerUnreachable: boolean) => void {
     const attempt = { after: this.#latest };
     this.#attempt = attempt;
@@ -101,7 +104,8 @@ export class Outbox {
     return (isPeerUnreachable) => {
       if (this.#attempt !== attempt) return;
       this.#attempt = undefined;
-      if (isPeerUnreachable) this.#dropUpTo(attempt.after);
+      const hasTimedOut = performance.now() - this.#attemptBeganMs >= this.#setup.attemptTimeoutMs;
+      if (isPeerUnreachable && !hasTimedOut && this.#setup.link()?.open !== true) this.#dropUpTo(attempt.after);
       this.#requestAttempt();
     };
   }

@@ -103,8 +103,7 @@ export class Transport {
       const outbox = new Outbox({
         link: () => this.#links.get(peer.id),
         connect: () => (peer.id > self.id ? this.#dialNow.get(peer.id)?.() : void this.#askToDial(peer)),
-        // Enough for the attempt that is running, and for the next one.
-        maxWaitMs: 2 * connectTimeoutMs(pingMs),
+        attemptTimeoutMs: connectTimeoutMs(pingMs),
       });
       this.#outboxes.set(peer.id, outbox);
     }
@@ -306,7 +305,8 @@ export class Transport {
     this.#links.set(peer.id, link);
     if (address) this.#addresses.set(peer.id, address);
     existing?.close(closeCodes.leaving, 'a newer connection replaced this one');
-    outbox?.handleReady(link);
+    // On a slow machine, the peer may have given up the handshake that has just ended here.
+    link.confirm();
     this.#handlers.onConnected(peer, this.#everConnected.has(peer.id));
     this.#everConnected.add(peer.id);
   }

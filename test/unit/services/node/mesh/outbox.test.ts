@@ -2,7 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { maxWaitingFrames, Outbox, type WithoutLink } from '../../../../../services/node/mesh/outbox.ts';
 
-const maxWaitMs = 6_000;
+const attemptTimeoutMs = 3_000;
+const maxWaitMs = 2 * attemptTimeoutMs;
 let outbox: Outbox;
 let link: { open: boolean; isReady: boolean; send(text: string): boolean };
 let written: string[];
@@ -14,7 +15,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   [written, undelivered, attempts] = [[], [], []];
   link = { open: false, isReady: false, send: (text) => written.push(text) > 0 };
-  outbox = new Outbox({ link: () => link, connect: () => attempts.push(outbox.beginAttempt()), maxWaitMs });
+  outbox = new Outbox({ link: () => link, connect: () => attempts.push(outbox.beginAttempt()), attemptTimeoutMs });
 });
 afterEach(() => {
   outbox.close();
@@ -62,6 +63,15 @@ describe('without a link', () => {
     vi.advanceTimersByTime(5);
     expect(attempts).toHaveLength(1);
     vi.advanceTimersByTime(100);
+    expect(attempts).toHaveLength(2);
+    expect(undelivered).toEqual([]);
+  });
+
+  it('an attempt that times out is repeated', () => {
+    send('a');
+    vi.advanceTimersByTime(attemptTimeoutMs + 1);
+    attempts[0]?.(true);
+    vi.advanceTimersByTime(1);
     expect(attempts).toHaveLength(2);
     expect(undelivered).toEqual([]);
   });
