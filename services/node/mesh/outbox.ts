@@ -34,7 +34,7 @@ export interface OutboxSetup {
   link(): OutboxLink | undefined;
   /** Asks for an attempt to connect now. The attempt reports itself through `beginAttempt`. */
   connect(): void;
-  /** An attempt that fails after this long has timed out. A message waits twice as long at most. */
+  /** An attempt that fails after this long has timed out. */
   readonly attemptTimeoutMs: number;
 }
 
@@ -42,6 +42,12 @@ export interface OutboxSetup {
 export const maxWaitingFrames = 256;
 /** A stream of messages to a peer that is down must not cause a busy loop of attempts. */
 const minAttemptIntervalMs = 20;
+
+/**
+ * How long a message may wait, in timeouts of an attempt. The first link gets longer, because a machine is busiest while
+ * all nodes start. Later a long wait would only deliver stale messages after a network failure.
+ */
+const maxWait = { firstLink: 10, laterLink: 2 };
 
 interface WaitingFrame {
   readonly frame: OutgoingFrame;
@@ -58,6 +64,7 @@ export class Outbox {
   #attempt: { readonly after: number } | undefined;
   #attemptBeganMs = Number.NEGATIVE_INFINITY;
   #connectTimer: NodeJS.Timeout | undefined;
+  #maxWait = maxWait.firstLink;
 
   constructor(setup: OutboxSetup) {
     this.#setup = setup;
@@ -79,7 +86,7 @@ export class Outbox {
     const number = ++this.#latest;
     const deadline =
       withoutLink === 'connect'
-        ? setTimeout(() => this.#dropUpTo(number), 2 * this.#setup.attemptTimeoutMs)
+        ? setTimeout(() => this.#dropUpTo(number), this.#maxWait * this.#setup.attemptTimeoutMs)
         : undefined;
     this.#waiting.push({ frame, number, deadline });
     this.#requestAttempt();
@@ -87,6 +94,7 @@ export class Outbox {
 
   /** Writes the waiting frames to a link that has become ready. */
   handleReady(link: OutboxLink): void {
+    this.#maxWait = maxWait.laterLink;
     this.#attempt = undefined;
     for (const frame of this.#take(() => true)) write(link, frame);
   }

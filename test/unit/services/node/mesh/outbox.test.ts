@@ -3,7 +3,6 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { maxWaitingFrames, Outbox, type WithoutLink } from '../../../../../services/node/mesh/outbox.ts';
 
 const attemptTimeoutMs = 3_000;
-const maxWaitMs = 2 * attemptTimeoutMs;
 let outbox: Outbox;
 let link: { open: boolean; isReady: boolean; send(text: string): boolean };
 let written: string[];
@@ -39,7 +38,7 @@ describe('without a link', () => {
     openLink();
     send('c');
     attempts[0]?.(true);
-    vi.advanceTimersByTime(2 * maxWaitMs);
+    vi.advanceTimersByTime(60_000);
     expect({ written, undelivered }).toEqual({ written: ['a', 'b', 'c'], undelivered: [] });
     expect(attempts).toHaveLength(1);
   });
@@ -76,7 +75,12 @@ describe('without a link', () => {
     expect(undelivered).toEqual([]);
   });
 
-  it('each message waits for a limited time', () => {
+  it.each([
+    ['the first link', 30_000, false],
+    ['a later link', 6_000, true],
+  ])('each message waits for %s for at most %i ms', (_, maxWaitMs, wasOpen) => {
+    if (wasOpen) openLink();
+    Object.assign(link, { open: false, isReady: false });
     send('a');
     vi.advanceTimersByTime(maxWaitMs - 1);
     send('b');
