@@ -58,6 +58,7 @@ export class Link {
    * frames as delivered.
    */
   #isClosedLocally = false;
+  #wasSilent = false;
   #confirmations = 0;
   /** The payload of the pong that `confirm` waits for. */
   #awaitedPong: string | undefined;
@@ -82,6 +83,7 @@ export class Link {
       inbox.enqueue(() => handlers.onClosed(this.#closeReason ?? `the connection was closed with code ${code}`)),
     );
     keepAlive(socket, fastKeepAlive(pingMs), (reason) => {
+      this.#wasSilent = true;
       this.#closeReason ??= reason;
     });
   }
@@ -92,6 +94,11 @@ export class Link {
 
   get isReady(): boolean {
     return this.open && this.#awaitedPong === undefined;
+  }
+
+  /** For a link that has closed: whether the peer ended it while it was working, as a process does when it exits. */
+  get wasEndedByPeer(): boolean {
+    return !this.#isClosedLocally && !this.#wasSilent && this.#awaitedPong === undefined;
   }
 
   /** The number of bytes in the socket's send buffer. */

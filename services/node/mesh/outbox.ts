@@ -6,6 +6,9 @@
  * undelivered if an attempt that began after the message is refused, or finds no host of that name. An attempt that
  * times out shows nothing, because the peer may be slow or paused. The message then waits until its own time runs out.
  *
+ * An attempt to reach a killed container can take seconds to fail. So a peer that has closed a working link is presumed
+ * down, and a message to it waits only briefly for a sign of life.
+ *
  * Frames leave in the order in which they came, and at most once. A frame goes to whichever incarnation of the peer
  * connects, like any message that is in transit during a restart.
  */
@@ -49,10 +52,13 @@ const minAttemptIntervalMs = 20;
  */
 const maxWait = { firstLink: 10, laterLink: 2 };
 
+/** The wait for a peer that is presumed down. It is short, so that the outcome is known before an election ends. */
+const presumedDownWaitMs = 200;
+
 interface WaitingFrame {
   readonly frame: OutgoingFrame;
   readonly number: number;
-  readonly deadline: NodeJS.Timeout | undefined;
+  readonly timers: readonly NodeJS.Timeout[];
 }
 
 export class Outbox {
@@ -65,6 +71,7 @@ export class Outbox {
   #attemptBeganMs = Number.NEGATIVE_INFINITY;
   #connectTimer: NodeJS.Timeout | undefined;
   #maxWait = maxWait.firstLink;
+  #isPresumedDown = false;
 
   constructor(setup: OutboxSetup) {
     this.#setup = setup;
@@ -84,11 +91,7 @@ export class Outbox {
       return;
     }
     const number = ++this.#latest;
-    const deadline =
-      withoutLink === 'connect'
-        ? setTimeout(() => this.#dropUpTo(number), this.#maxWait * this.#setup.attemptTimeoutMs)
-        : undefined;
-    this.#waiting.push({ frame, number, deadline });
+    this.#waiting.push({ frame, number, timers: withoutLink === 'connect' ? this.#limitWait(number) : [] });
     this.#requestAttempt();
   }
 
@@ -99,7 +102,12 @@ export class Outbox {
     for (const frame of this.#take(() => true)) write(link, frame);
   }
 
-  handleClosed(): void {
+  handleSignOfLife(): void {
+    this.#isPresumedDown = false;
+  }
+
+  handleClosed(isPresumedDown: boolean): void {
+    this.#isPresumedDown = isPresumedDown;
     for (const frame of this.#take(({ frame }) => frame.withoutLink === 'drop')) frame.onOutcome?.(false);
     this.#requestAttempt();
   }
@@ -122,6 +130,12 @@ export class Outbox {
   close(): void {
     clearTimeout(this.#connectTimer);
     this.#take(() => true);
+  }
+
+  #limitWait(number: number): readonly NodeJS.Timeout[] {
+    const deadline = setTimeout(() => this.#dropUpTo(number), this.#maxWait * this.#setup.attemptTimeoutMs);
+    if (!this.#isPresumedDown) return [deadline];
+    return [deadline, setTimeout(() => this.#isPresumedDown && this.#dropUpTo(number), presumedDownWaitMs)];
   }
 
   #requestAttempt(): void {
@@ -152,7 +166,7 @@ export class Outbox {
   #take(isSelected: (waiting: WaitingFrame) => boolean): readonly OutgoingFrame[] {
     const taken = this.#waiting.filter(isSelected);
     this.#waiting = this.#waiting.filter((waiting) => !isSelected(waiting));
-    for (const { deadline } of taken) clearTimeout(deadline);
+    for (const timer of taken.flatMap(({ timers }) => timers)) clearTimeout(timer);
     return taken.map(({ frame }) => frame);
   }
 }

@@ -177,6 +177,7 @@ export class Transport {
       sendAddresses(socket, this.#addresses);
       const caller = this.peers.find(({ id }) => id === outcome.session.peer);
       if (caller === undefined) return;
+      this.#outboxes.get(caller.id)?.handleSignOfLife();
       if (hasName(caller)) this.#onSuggestion.get(caller.id)?.(address);
       else this.#dialNow.get(caller.id)?.();
     });
@@ -197,10 +198,12 @@ export class Transport {
 
   /** The attempt to connect to a peer with a lower id: only that peer may dial, so this node calls it. */
   async #askToDial(peer: Peer): Promise<void> {
-    const endAttempt = this.#outboxes.get(peer.id)?.beginAttempt();
-    if ((await requestAddresses(this.#caller, peer)) === undefined) endAttempt?.(true);
-    // The peer is running, and needs time to dial.
-    else setTimeout(() => endAttempt?.(false), this.#pingMs).unref();
+    const outbox = this.#outboxes.get(peer.id);
+    const endAttempt = outbox?.beginAttempt();
+    if ((await requestAddresses(this.#caller, peer)) === undefined) return endAttempt?.(true);
+    outbox?.handleSignOfLife();
+    // The peer needs time to dial.
+    setTimeout(() => endAttempt?.(false), this.#pingMs).unref();
   }
 
   /** Connects to `address` if it is given, and otherwise to the peer's name. */
@@ -216,6 +219,7 @@ export class Transport {
     let errorCode: string | undefined;
     socket.once('upgrade', (response) => {
       remoteAddress = response.socket.remoteAddress;
+      this.#outboxes.get(peer.id)?.handleSignOfLife();
     });
     socket.once('error', ({ code }: NodeJS.ErrnoException) => {
       errorCode = code;
@@ -295,9 +299,11 @@ export class Transport {
         onConfirmed: () => outbox?.handleReady(link),
         onClosed: (reason) => {
           if (this.#links.get(peer.id) !== link) return;
+          // If this node was paused, that explains why the peer has closed the link.
+          this.detectPause();
           this.#links.delete(peer.id);
           this.#addresses.delete(peer.id);
-          outbox?.handleClosed();
+          outbox?.handleClosed(link.wasEndedByPeer);
           this.#handlers.onDisconnected(peer, reason);
         },
       },
@@ -307,6 +313,7 @@ export class Transport {
     existing?.close(closeCodes.leaving, 'a newer connection replaced this one');
     // On a slow machine, the peer may have given up the handshake that has just ended here.
     link.confirm();
+    outbox?.handleSignOfLife();
     this.#handlers.onConnected(peer, this.#everConnected.has(peer.id));
     this.#everConnected.add(peer.id);
   }

@@ -74,6 +74,16 @@ describe('a link', () => {
     expect([link.isReady, received]).toEqual([true, ['confirmed']]);
   });
 
+  it.each([
+    ['was working', () => undefined, true],
+    ['was silent', () => vi.advanceTimersByTime(2_000), false],
+    ['awaited its confirmation', () => link.confirm(), false],
+  ])('that %s tells whether the peer ended it', (_, before, expected) => {
+    before();
+    socket.close(1006);
+    expect(link.wasEndedByPeer).toBe(expected);
+  });
+
   it('counts pings towards the rate limit', () => {
     for (let i = 0; i < 1_100; i++) socket.emit('ping');
     expect(received).toEqual(['rate']);

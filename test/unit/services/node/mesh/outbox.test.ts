@@ -89,6 +89,18 @@ describe('without a link', () => {
     expect(undelivered).toEqual(['a']);
   });
 
+  it('a message to a peer that is presumed down waits only briefly, unless the peer shows that it runs', () => {
+    outbox.handleClosed(true);
+    send('a');
+    vi.advanceTimersByTime(200);
+    expect(undelivered).toEqual(['a']);
+    send('b');
+    outbox.handleSignOfLife();
+    vi.advanceTimersByTime(attemptTimeoutMs);
+    openLink();
+    expect(written).toEqual(['b']);
+  });
+
   it('a limited number of messages wait', () => {
     for (let i = 0; i <= maxWaitingFrames; i++) send(String(i));
     expect(undelivered).toEqual([String(maxWaitingFrames)]);
@@ -138,7 +150,7 @@ describe('on a link that awaits its confirmation', () => {
 
   it('only the messages go on waiting if the link closes', () => {
     link.open = false;
-    outbox.handleClosed();
+    outbox.handleClosed(false);
     vi.advanceTimersByTime(100);
     expect(attempts).toHaveLength(1);
     openLink();
