@@ -4,6 +4,7 @@
  * write to. Each role is composed in its own file in `shared/node/`.
  */
 
+import { isClockKind } from './clocks/index.ts';
 import { initialSyncState, type SyncState } from './clocks/sync-state.ts';
 import { isForwardedKind } from './elections/index.ts';
 import { fullNameOf } from './model/message-names.ts';
@@ -54,6 +55,8 @@ export const syncStateOf = (state: State): SyncState =>
  * it cannot be delivered.
  */
 export const isForwarded = ({ kind }: Node['message']): boolean => isForwardedKind(kind);
+
+export const isClockMessage = ({ kind }: Node['message']): boolean => isClockKind(kind);
 
 /** The full name of a message, for matching link rules. A resent message has the name of the original. */
 export const carriedKind = (message: Node['message']): string =>

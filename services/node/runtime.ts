@@ -5,7 +5,6 @@
  * error of its estimate of the leader's clock. Only metrics and the oracle (the code that computes true errors) use the
  * segments, never an algorithm.
  */
-import { isClockKind } from '../../shared/clocks/index.ts';
 import type { Lie } from '../../shared/faults/lies.ts';
 import type { LinkRule } from '../../shared/faults/link-rules.ts';
 import { Links } from '../../shared/faults/links.ts';
@@ -15,7 +14,7 @@ import type { MessageCounter } from '../../shared/host/counts.ts';
 import { Host } from '../../shared/host/host.ts';
 import type { Envelope, Ports, Sender } from '../../shared/host/ports.ts';
 import type { VirtualClock } from '../../shared/host/virtual-clock.ts';
-import { type Node, syncStateOf, toRecordedMessage } from '../../shared/node.ts';
+import { isClockMessage, type Node, syncStateOf, toRecordedMessage } from '../../shared/node.ts';
 import { type ClockAt, type ClockSegment, clockAt } from '../../shared/oracle.ts';
 import type { ClockReadings, Member, NodeId, PersistentState, Protocol } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
@@ -67,7 +66,7 @@ export interface LocalSnapshot {
  */
 function withoutLinkOf({ message, recorded }: Envelope): WithoutLink {
   if (message.kind === 'heartbeat.beat') return 'keep-latest';
-  return recorded === null || isClockKind(message.kind) ? 'drop' : 'connect';
+  return recorded === null || isClockMessage(message) ? 'drop' : 'connect';
 }
 
 export class NodeRuntime implements Ports {

@@ -20,6 +20,13 @@ const waitForLeader = (id: number, leader: string): Promise<State> =>
 const isOlder = (a: State, b: State): boolean => compareTerms(termOf(a.term), termOf(b.term)) < 0;
 
 describe('a node', () => {
+  it('whose program fails in its first step stays down, and says why', async () => {
+    cluster = await createLocalCluster('1');
+    const PROGRAM_COMMAND = `"${process.execPath}" -e "process.exit(3)"`;
+    await cluster.fork(cluster.env(1, { CLOCK: 'program', PROGRAM_COMMAND })).ready;
+    expect(await (await fetch(cluster.url(1, '/readyz'))).text()).toMatch(/the program failed.*exited with code 3/);
+  });
+
   it.each(['SIGTERM', 'SIGINT'] as const)('shuts down gracefully on %s', async (signal) => {
     cluster = await createLocalCluster('1', '2');
     await cluster.start(1);
