@@ -22,6 +22,7 @@ beforeEach(() => {
       onFrame: (frame) => received.push(frame.type),
       onIgnoredFields: (fields) => received.push(`${fields} left out`),
       onRejected: (reason) => received.push(reason),
+      onConfirmed: () => received.push('confirmed'),
       onClosed: (why) => closed.push(why),
     },
   );
@@ -61,6 +62,26 @@ describe('a link', () => {
     }
     expect(closed).toEqual([]);
     expect(link.open).toBe(true);
+  });
+
+  it('that must be confirmed reads first, and is ready only after the pong of that very ping', () => {
+    link.confirm();
+    expect([link.isReady, socket.pings]).toEqual([false, 0]);
+    vi.advanceTimersByTime(1);
+    socket.emit('pong', Buffer.from(''));
+    expect([link.isReady, received]).toEqual([false, []]);
+    socket.emit('pong', Buffer.from(socket.lastPing));
+    expect([link.isReady, received]).toEqual([true, ['confirmed']]);
+  });
+
+  it.each([
+    ['was working', () => undefined, true],
+    ['was silent', () => vi.advanceTimersByTime(2_000), false],
+    ['awaited its confirmation', () => link.confirm(), false],
+  ])('that %s tells whether the peer ended it', (_, before, expected) => {
+    before();
+    socket.close(1006);
+    expect(link.wasEndedByPeer).toBe(expected);
   });
 
   it('counts pings towards the rate limit', () => {
