@@ -11,6 +11,8 @@ const settledUs = 3_000_000;
 const maxRecordingUs = 120_000_000;
 /** The steps of one scramble reach the nodes within this time. */
 const sameJumpUs = 1_000_000;
+/** A clock that returns with a smaller error is not worth a new picture. */
+const minRestartSpreadUs = 50_000;
 /** A clock must move by this part of the largest spread to get a new sample. That is about one pixel. */
 const resolution = 1 / 250;
 const minResolutionUs = 200;
@@ -57,7 +59,11 @@ export class ConvergenceRecorder {
       const togetherUs = isApart ? null : (view.togetherUs ?? atUs);
       const samples = this.#withSample(view, previous, sample);
       if (togetherUs !== view.togetherUs || samples !== view.samples) this.view = { ...view, togetherUs, samples };
-    } else if (isApart && returned.length > 0 && spreadOf(previous.errorsUs) <= maxInSyncUs)
+    } else if (
+      spreadOf(errorsUs) > minRestartSpreadUs &&
+      returned.length > 0 &&
+      spreadOf(previous.errorsUs) <= maxInSyncUs
+    )
       this.#begin('restart', returned, sample);
   }
 

@@ -38,6 +38,11 @@ export class ElectionRecorder {
     else if (event.kind === 'election.started') {
       const cause = this.#lastSuspicions.get(`${node}: ${event.why}`);
       if (cause !== undefined) this.#causes.set(event, cause);
+    } else if (event.kind === 'heartbeat.stalled') {
+      // The member knows better than the console when its pause ended.
+      const last = this.#absences.get(node)?.at(-1);
+      if (last?.isCrash === false && (last.toUs ?? trueUs) >= trueUs && (last.fromUs ?? trueUs) < trueUs)
+        last.toUs = trueUs;
     }
     // Incarnation 0 stands for a member that the console has never seen.
     else if (event.incarnation === 0) return;
@@ -61,7 +66,8 @@ export class ElectionRecorder {
     const source = [fromUs, events.length, sent, isOver, isPartial].join();
     if (source === this.#source) return this.#view;
     this.#source = source;
-    const toUs = events.at(-1)?.trueUs ?? fromUs;
+    // A sender may give up on a dead peer long after the election was decided.
+    const toUs = events.findLast(({ kind }) => kind !== 'message.unanswered')?.trueUs ?? fromUs;
     this.#view = {
       fromUs,
       toUs,
@@ -71,7 +77,10 @@ export class ElectionRecorder {
       results: events
         .flatMap((e) => (e.kind === 'election.elected' ? [{ node: e.node, leader: e.leader, atUs: e.trueUs }] : []))
         .slice(-maxSent),
-      absences: [...this.#absences.values()].flat().flatMap((absence) => clip(absence, fromUs - causeUs, toUs)),
+      absences: [...this.#absences.values()].flatMap((absences) => {
+        const latestBefore = absences.findLastIndex((absence) => (absence.fromUs ?? fromUs) <= fromUs);
+        return absences.slice(Math.max(0, latestBefore)).flatMap((absence) => clip(absence, fromUs - causeUs, toUs));
+      }),
       messages: messagesIn(events),
       messageCount: sent,
       isOver,

@@ -48,6 +48,8 @@ const maxPerFrame = 4_000;
 export class MessageRows {
   /** Sent messages without an outcome, keyed by link and Lamport time, oldest first. */
   readonly #inFlight = new Map<string, Message>();
+  /** Those that have been reported as in flight. They may be waiting in their sender for a connection. */
+  readonly #slow = new Map<string, Message>();
   /** Arrivals that were reported before the matching send. The two nodes report independently. */
   readonly #earlyArrivals = new Map<string, number>();
   /** The key of the last message that each node sent. */
@@ -67,7 +69,7 @@ export class MessageRows {
       const delayUs = Number(event.delayUs);
       this.#reported.push({ id, kind, from, to: node, sentUs: trueUs - delayUs, delayUs, outcome: 'received' });
       const key = `${from}/${node}/${event.sentLamport}`;
-      if (!this.#inFlight.delete(key)) this.#earlyArrivals.set(key, trueUs);
+      if (!this.#inFlight.delete(key) && !this.#slow.delete(key)) this.#earlyArrivals.set(key, trueUs);
       return;
     }
     const to = Number(event.to);
@@ -90,8 +92,10 @@ export class MessageRows {
       });
     } else if (eventKind === 'message.unanswered') {
       const [found, sent] =
-        [...this.#inFlight].find(([, open]) => open.from === node && open.to === to && open.kind === kind) ?? [];
-      if (found !== undefined) this.#inFlight.delete(found);
+        [...this.#slow, ...this.#inFlight].find(
+          ([, open]) => open.from === node && open.to === to && open.kind === kind,
+        ) ?? [];
+      if (found !== undefined && !this.#slow.delete(found)) this.#inFlight.delete(found);
       const sentUs = sent?.sentUs ?? trueUs;
       this.#reported.push({ id, kind, from: node, to, sentUs, delayUs: trueUs - sentUs, outcome: 'unanswered' });
     }
@@ -102,7 +106,12 @@ export class MessageRows {
     for (const [key, message] of this.#inFlight) {
       if (message.sentUs > atUs - inFlightAfterUs) break;
       this.#inFlight.delete(key);
+      this.#slow.set(key, message);
       this.#reported.push({ ...message, delayUs: 0, outcome: 'flying' });
+    }
+    for (const [key, { sentUs }] of this.#slow) {
+      if (sentUs >= atUs - retentionUs) break;
+      this.#slow.delete(key);
     }
     for (const [key, arrivedUs] of this.#earlyArrivals)
       if (arrivedUs < atUs - retentionUs) this.#earlyArrivals.delete(key);

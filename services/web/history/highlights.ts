@@ -9,9 +9,13 @@ const maxRetained = 100;
 class Timeline<T extends { readonly fromUs: number }> {
   #items: readonly T[] = [];
 
-  /** A highlight is sent again whenever it grows. The new one replaces all that began no earlier. */
+  /**
+   * A highlight is sent again whenever it grows. The new one replaces all that began no earlier. `null` comes from a
+   * console that knows none, so the last one here may no longer be the last.
+   */
   add(item: T | null | undefined): void {
-    if (item != null)
+    if (item === null) this.clear();
+    else if (item !== undefined)
       this.#items = [...this.#items.filter(({ fromUs }) => fromUs < item.fromUs).slice(-maxRetained), item];
   }
 

@@ -171,6 +171,19 @@ describe('the last election', () => {
     expect(Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0)).toBe(20);
   });
 
+  it('after a pause shows the leader resume before it speaks', () => {
+    const { absences, messages } = storeAfter(12, ['6s pause master 3s']).store.highlights.elections.at(12e6);
+    expect(absences).toMatchObject([{ node: 5, isCrash: false }]);
+    expect(absences[0].toUs).toBeLessThanOrEqual(messages[0].sentUs);
+  });
+
+  it('is forgotten when a console that knows none takes over', () => {
+    const { highlights } = storeAfter(3).store;
+    expect(highlights.elections.at(3e6)).toBeDefined();
+    highlights.addFrame({ election: null });
+    expect(highlights.elections.at(3e6)).toBeUndefined();
+  });
+
   it('of a user’s program has the program’s names, and its wait', () => {
     const message = (type, from, to, sentUs, outcome = 'received') => ({
       kind: `program.election.${type}`,

@@ -68,6 +68,17 @@ describe('a message', () => {
     ]);
   });
 
+  it('that waits for a connection in vain keeps its send time', () => {
+    sent(1, 2, 1_000, 7);
+    rows.tick(300_000);
+    addEvent('message.unanswered', 1, 501_000, { to: 2 });
+    rows.tick(600_000);
+    expect(rowsAfter()).toMatchObject([
+      { sentUs: 1_000, outcome: 'flying' },
+      { sentUs: 1_000, delayUs: 500_000, outcome: 'unanswered' },
+    ]);
+  });
+
   it('is lost or cut if its link dropped it, and unanswered if the receiver was down', () => {
     sent(1, 2, 1_000, 1);
     addEvent('message.dropped', 1, 1_000, { to: 2, why: 'lost', lamport: 1 });
