@@ -141,6 +141,8 @@ function play(seed) {
     expect(undecidedIn(trueVerdicts), tell()).toEqual(expect.arrayContaining(undecidedIn(state.verdicts)));
 }
 
+it('a node that is found running still runs the old lock when the others switch', () => play(1205));
+
 it('the console agrees with the true history', { timeout: 0 }, () => {
   swarm(Number(process.env.SEEDS ?? amount(20, 200)), play);
 });

@@ -6,7 +6,7 @@ import type { NodeView } from './live-frames.ts';
 
 export interface CurvePoints {
   readonly errorUs: number | null;
-  /** The node's estimated offset minus its true offset. */
+  /** The node's true offset minus its estimated offset, with the sign of `shared/offset.ts`. */
   readonly deviationUs: number | null;
   readonly boundUs: number | null;
 }

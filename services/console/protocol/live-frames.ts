@@ -325,7 +325,7 @@ export interface PastFrame {
 
 export interface PastCurves {
   readonly errorUs: readonly (number | null)[];
-  /** The node's estimated offset minus its true offset. */
+  /** The node's true offset minus its estimated offset, with the sign of `shared/offset.ts`. */
   readonly deviationUs: readonly (number | null)[];
   readonly boundUs: readonly (number | null)[];
 }

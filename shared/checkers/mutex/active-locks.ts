@@ -39,12 +39,11 @@ export function trackActiveLocks(configured: Lock) {
 
   /**
    * A node that reports its own start runs the configured lock. If the console only inferred the start (`seq` is zero),
-   * its lock is unknown.
+   * the node counts as running the lock that is being checked, until it reports a switch.
    */
   function handleStart({ node, incarnation, seq }: HistoryEvent): void {
     if (lockByNode.get(node)?.start === incarnation) return;
-    if (seq === 0) lockByNode.delete(node);
-    else lockByNode.set(node, { start: incarnation, ...configured });
+    lockByNode.set(node, { start: incarnation, ...(seq === 0 ? checked : configured) });
   }
 
   /**
