@@ -147,6 +147,8 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
     working: [
       ...remarks,
       ...(rows.some(({ offset, measured }) => offset !== measured) ? [measurementNote] : []),
+      signNote,
+      '',
       ...tablesOf(rows, finished.average, reading),
       '',
       ...before,
@@ -180,6 +182,7 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
   };
 }
 
+const signNote = "A positive offset means that the clock is ahead of the master's.";
 const measurementNote = 'The master reads each clock over the network, so its readings differ a little from the input.';
 
 /** One table, or two if one would be too wide for a page. */

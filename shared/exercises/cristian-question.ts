@@ -17,7 +17,15 @@ import { formatTable } from '../table.ts';
 import { type ClockTime, type Duration, half, minus, none, ppm, seconds, sum } from '../time.ts';
 import { baseScenario, eventsOf, limitOffset, messageEventsOf, never } from './cluster.ts';
 import { parseQuestion, type Question } from './exchange-input.ts';
-import { dayUs, formatClock, formatLength, formatOperand, formatSigned, formatTwelveHourClock } from './format.ts';
+import {
+  dayUs,
+  describeOffset,
+  formatClock,
+  formatLength,
+  formatOperand,
+  formatSigned,
+  formatTwelveHourClock,
+} from './format.ts';
 import { halfDay, maxRealOffset } from './input.ts';
 import type { Answer, Flag, Input, Task } from './types.ts';
 
@@ -229,6 +237,9 @@ function formatArithmetic(
   return [
     ...formatTable(rows, { leftColumns: 2 }),
     '',
+    ...(client === undefined
+      ? []
+      : [`By this estimate, the client's clock is ${describeOffset(client.receivedUs - newUs, "the server's")}.`]),
     `The client sets its clock to ${time(newUs)}, with an accuracy of ${bound}.`,
     `The server's clock is then between ${time(newUs - accuracy)} and ${time(newUs + accuracy)}.`,
   ];

@@ -13,7 +13,7 @@ import { type Duration, half, magnitude, milliseconds, none, ppm, seconds } from
 import { baseScenario, eventsOf, messageEventsOf, never } from './cluster.ts';
 import { prepareQuestion } from './cristian-question.ts';
 import { questionFlags } from './exchange-input.ts';
-import { formatClock, formatLength, formatSigned } from './format.ts';
+import { describeOffset, formatClock, formatLength, formatSigned } from './format.ts';
 import { InputError, maxNodes, maxRealOffset, parseNamedValues, parseOffset, splitTimes } from './input.ts';
 import type { Answer, Exercise } from './types.ts';
 
@@ -50,6 +50,9 @@ function parseClients(text: string, isRealTime: boolean): readonly Client[] {
   );
 }
 
+const describeStart = (offset: Duration): string =>
+  `starts ${describeOffset(offset, "the server's clock")} (offset ${formatSigned(offset)})`;
+
 export const cristian: Exercise = {
   title,
   flags: ['clients', ...questionFlags],
@@ -64,7 +67,7 @@ export const cristian: Exercise = {
     return {
       input: { clients: clients.map(({ name, offset }) => `${name}=${formatExact(offset)}`).join() },
       given: [
-        ...clients.map(({ name, offset }) => [name, `starts ${formatSigned(offset)} from the server's clock`] as const),
+        ...clients.map(({ name, offset }) => [name, describeStart(offset)] as const),
         ['Network', 'a message takes 5 to 25 ms'],
       ],
       scenario: {
@@ -150,8 +153,5 @@ function workingOf(
       `${formatSigned(offset + read.by)}; it is at most half the round trip, ${formatLength(half(roundTrip))}`,
     ],
   ];
-  return [
-    `${name} starts ${formatSigned(offset)} from the server's clock.`,
-    ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`),
-  ];
+  return [`${name} ${describeStart(offset)}.`, ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`)];
 }

@@ -25,6 +25,10 @@ export function formatLength(us: number): string {
 /** `+25 min`, `-350 ms` or `0`. */
 export const formatSigned = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${formatLength(us)}`;
 
+/** Says in words where a clock with this offset is: `2 s ahead of the server's clock`. */
+export const describeOffset = (us: number, reference: string): string =>
+  us === 0 ? `equal to ${reference}` : `${formatLength(us)} ${us > 0 ? 'ahead of' : 'behind'} ${reference}`;
+
 /** An operand: in brackets if it is negative or has several units. */
 export function formatOperand(us: number): string {
   const text = `${us < 0 ? '-' : ''}${formatLength(us)}`;

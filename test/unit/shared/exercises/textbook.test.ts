@@ -27,6 +27,7 @@ describe('Cristian', () => {
       'accuracy      ±(RTT / 2 - Tmin) = ±(800 ms / 2 - 200 ms) = ±200 ms',
       'without Tmin  ±RTT / 2 = ±400 ms',
       '',
+      "By this estimate, the client's clock is 1 min 9.8 s behind the server's.",
       'The client sets its clock to 5:09:25.700, with an accuracy of ±200 ms.',
       "The server's clock is then between 5:09:25.500 and 5:09:25.900.",
     ]);
