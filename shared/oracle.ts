@@ -29,7 +29,10 @@ export interface ClockSegment {
   /** The correction that remains to be slewed. */
   readonly pendingUs: Duration;
   readonly slewing: boolean;
-  /** The node's estimate of the leader's clock minus its own, or `null` if it has no error bound. */
+  /**
+   * The node's estimate of the leader's clock minus its own, or `null` if it has no error bound. This is the stored
+   * sign: `toOffset` converts it for people.
+   */
   readonly offsetUs: Duration | null;
   readonly offsetPpm: Ppm;
   /** The error bound that the node reports for `offsetUs`. */
@@ -43,7 +46,7 @@ export interface ClockSegment {
   readonly term: string | null;
 }
 
-/** A clock at one instant. */
+/** A clock at one instant. Both offsets have the stored sign, as in `ClockSegment`. */
 export interface ClockAt {
   readonly errorUs: Duration;
   readonly offsetUs: Duration | null;

@@ -2,11 +2,13 @@
  * Formats the report of a run: its transcript, the final clocks, a legend, the verdicts, the expectations, and the lab
  * sheet's output.
  */
+
+import { type Offset, toOffset } from '../offset.ts';
 import type { ClockAt } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
 import { type CheckResult, namesOf, type RunContext } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
-import { type Duration, formatOffset as format, formatBound } from '../time.ts';
+import { formatOffset as format, formatBound } from '../time.ts';
 import { type Names, nameOf, nameWidth, printable } from './transcript.ts';
 
 export interface ReportOptions {
@@ -18,9 +20,9 @@ export interface ReportOptions {
 
 const legend: readonly string[] = [
   "error          the node's clock minus true time",
-  "offset         the node's estimate of the leader's clock minus its own clock",
+  "offset         the node's clock minus the leader's, as the node estimates it; positive: the node is ahead",
   '±              the error bound: the true offset should be at most this far from the estimate',
-  "true offset    the real value of the leader's clock minus the node's clock",
+  "true offset    the real value of the node's clock minus the leader's",
   'clock segment  a period in which a clock runs at a constant rate',
   "term A.B.C     the election number, the leader's id, and the leader's incarnation (which grows at each restart)",
 ];
@@ -84,10 +86,10 @@ function formatClocks(clocks: ReportParts['clocks'], names: Names): readonly str
     const estimate =
       boundUs === null
         ? 'no error bound'
-        : `offset ${formatOffset(offsetUs)} ${formatBound(boundUs)}, true offset ${formatOffset(trueOffsetUs)}`;
+        : `offset ${formatOffset(toOffset(offsetUs))} ${formatBound(boundUs)}, true offset ${formatOffset(toOffset(trueOffsetUs))}`;
     return [printable(nameOf(names, id)), `error ${format(errorUs)}, ${estimate}`];
   });
   return formatLabelled(rows, nameWidth(names));
 }
 
-const formatOffset = (us: Duration | null): string => (us === null ? 'unknown' : format(us));
+const formatOffset = (us: Offset | null): string => (us === null ? 'unknown' : format(us));

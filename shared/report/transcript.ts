@@ -8,6 +8,7 @@
 
 import type { EventHeader, HistoryEvent } from '../history.ts';
 import { displayNameOf, fullNameOf } from '../model/message-names.ts';
+import { describeClockReason, toOffset } from '../offset.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, elapsed, formatBound, formatOffset, type TrueTime } from '../time.ts';
 
@@ -87,6 +88,8 @@ export function describeEvent(event: HistoryEvent, names: Names): string {
     }
     case 'clock.line':
       return ` ~ ${formatSegment(event)}`;
+    case 'clock.status':
+      return ` * ${formatFields(protocolFields({ ...event, why: describeClockReason(event.why) }), names)}`;
     default:
       return ` * ${formatFields(protocolFields(event), names)}`;
   }
@@ -109,7 +112,7 @@ function formatSegment({
   const estimate =
     offsetUs === null || boundUs === null
       ? 'no error bound'
-      : `offset ${formatOffset(offsetUs)} ${formatBound(boundUs)}`;
+      : `offset ${formatOffset(toOffset(offsetUs))} ${formatBound(boundUs)}`;
   return `error ${formatOffset(errorUs)} rate ${formatRate(ratePpm)} ${estimate}, ${status}`;
 }
 

@@ -5,6 +5,7 @@ import type { Architecture } from './checks.ts';
 const foundations = [
   'shared/maths.ts',
   'shared/time.ts',
+  'shared/offset.ts',
   'shared/random.ts',
   'shared/protocol.ts',
   'shared/names.ts',
@@ -98,6 +99,7 @@ export const architecture: Architecture = {
     imports: [],
   },
   'shared/time.ts': { description: 'Instants, durations and rates.', imports: [] },
+  'shared/offset.ts': { description: 'The sign of an offset that people read.', imports: ['shared/time.ts'] },
   'shared/random.ts': { description: 'Seeded random numbers.', imports: ['shared/maths.ts'], packages: ['pure-rand'] },
   'shared/protocol.ts': { description: 'The interface of an algorithm.', imports: ['shared/time.ts'] },
   'shared/model/': {

@@ -2,6 +2,7 @@
 
 import { styleText } from 'node:util';
 import { pluralise } from '../../../shared/checkers/plural.ts';
+import { toOffset } from '../../../shared/offset.ts';
 import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
@@ -42,7 +43,7 @@ const columns: readonly Column[] = [
   },
   { title: 'follows', cell: ({ name, leader }) => (leader === name ? 'itself' : (leader ?? '-')) },
   { title: 'error', cell: ({ clock }) => formatOptional(clock.errorUs, formatOffset) },
-  { title: 'offset', cell: ({ clock }) => formatOptional(clock.offsetUs, formatOffset) },
+  { title: 'offset', cell: ({ clock }) => formatOptional(toOffset(clock.offsetUs), formatOffset) },
   { title: 'bound', cell: ({ clock }) => formatOptional(clock.boundUs, formatBound) },
   {
     title: 'drift',

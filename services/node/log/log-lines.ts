@@ -8,6 +8,7 @@
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/model/message-names.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
+import { describeClockReason } from '../../../shared/offset.ts';
 import type { FencingToken } from '../../../shared/protocol.ts';
 import { type LogFormat, routineLevel } from '../../common/log.ts';
 import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
@@ -176,7 +177,9 @@ function statusLine(
   const routine = routineLevel(format, 'info');
   if (status === 'synchronized')
     return { level: isReportedUnsynchronised ? 'info' : routine, text: 'clock is synchronised' };
-  const text = `clock is ${status === 'unknown' ? 'not synchronised' : status}: ${describeReason(why, nameOf)}`;
+  // A JSON entry has the sign of the history.
+  const reason = describeReason(format === 'text' ? describeClockReason(why) : why, nameOf);
+  const text = `clock is ${status === 'unknown' ? 'not synchronised' : status}: ${reason}`;
   return { level: isLeaderChange(why) ? routine : 'info', text };
 }
 

@@ -8,6 +8,7 @@
  */
 
 import { pluralise } from '../../../shared/checkers/plural.ts';
+import { describeClockReason } from '../../../shared/offset.ts';
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 import { findAlgorithm, messageNameOf } from '../text/algorithms.ts';
@@ -65,7 +66,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'clock.fitted': fixed(
     'The node fitted a line to its readings of the leader’s clock, so it follows that clock’s rate as well as its time.',
   ),
-  'clock.status': (e) => toSentence(e.why),
+  'clock.status': (e) => toSentence(describeClockReason(String(e.why))),
   'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
   'transaction.committed': fixed(
     'Commit wait: the node waited until its timestamp was certainly in the past on every clock.',
@@ -81,7 +82,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'cristian.read': (e) =>
     `The node combined ${pluralise(Number(e.samples), 'reply', 'replies')} into one reading that fits them all. Its error is at most ${formatTimeSpan(toNumber(e.error))}.`,
   'cristian.compared': fixed(
-    'For comparison, the node estimates the offset from one reply, from the fastest reply, and from all replies.',
+    'For comparison, the node estimates its correction from one reply, from the fastest reply, and from all replies.',
   ),
   'cristian.failed': (e) => `The node could not read the remote clock: ${withoutHyphens(e.reason)}.`,
   'cristian.ignored': (e) =>

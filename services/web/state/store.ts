@@ -41,8 +41,9 @@ export interface Marker {
 }
 
 /**
- * The three curves that the ring buffer stores for each node, in milliseconds. `deviation` is the estimated offset
- * minus the true offset.
+ * The three curves that the ring buffer stores for each node, in milliseconds. `deviation` is the true offset minus
+ * the estimated offset: it is positive if the clock is further ahead than its node believes. The console's
+ * `deviationUs` has this sign already, because it subtracts the stored values in the opposite order.
  */
 export const curves = { error: 0, deviation: 1, bound: 2 } as const;
 const curvesPerNode = 3;

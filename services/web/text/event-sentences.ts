@@ -3,6 +3,7 @@
  * readings and ignored network messages, have no sentence and do not appear in the log.
  */
 import type { Status } from '../../../shared/clocks/sync-state.ts';
+import { describeClockReason } from '../../../shared/offset.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { formatPpm, formatSigned, formatTimeSpan } from './format.ts';
 import { stateWords } from './states.ts';
@@ -198,7 +199,7 @@ const describers: Readonly<Record<string, Describer>> = {
     text:
       e.status === 'synchronized'
         ? `${name} knows its offset, within an error bound`
-        : `${name} is ${stateWords[e.status as Status]}${reasonSuffix(e.why)}`,
+        : `${name} is ${stateWords[e.status as Status]}${reasonSuffix(describeClockReason(text(e.why)))}`,
     tone: e.status === 'synchronized' ? 'good' : e.status === 'disrupted' ? 'bad' : 'warn',
   }),
   'berkeley.round-finished': (e, name) => ({

@@ -3,6 +3,7 @@
  * milliseconds, so that a column is easy to compare. A dash stands for an unknown value.
  */
 
+import { toOffset } from '../../../shared/offset.ts';
 import { formatDuration } from '../../../shared/time.ts';
 import type { LimitsView } from '../../console/protocol/live-frames.ts';
 
@@ -32,7 +33,9 @@ export const formatErrorBound = (us: number | null | undefined): string =>
 export const formatEstimate = (
   clock: { readonly offsetUs: number | null; readonly boundUs: number | null } | undefined,
 ): string =>
-  `${formatSigned(clock?.offsetUs)}${clock?.offsetUs == null || clock.boundUs === null ? '' : ` ${formatErrorBound(clock.boundUs)}`}`;
+  `${formatSigned(toOffset(clock?.offsetUs))}${clock?.offsetUs == null || clock.boundUs === null ? '' : ` ${formatErrorBound(clock.boundUs)}`}`;
+export const formatTrueOffset = (clock: { readonly trueOffsetUs: number | null } | undefined): string =>
+  formatSigned(toOffset(clock?.trueOffsetUs));
 export const formatTimeSpan = (us: number | null | undefined): string =>
   us === null || us === undefined ? dash : magnitude(us);
 export const formatPpm = (rate: number | null | undefined): string =>

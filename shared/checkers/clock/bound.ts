@@ -10,6 +10,7 @@
 import { minJumpedPeers } from '../../clocks/berkeley/safeguards/own-jump.ts';
 import { boundMemory } from '../../clocks/estimation/track.ts';
 import type { EventOf } from '../../history.ts';
+import { toOffset } from '../../offset.ts';
 import { type ClockAt, type ClockSegment, clockAt, isWithinBound } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, formatBound, formatOffset, magnitude, minus, none, sum, type TrueTime } from '../../time.ts';
@@ -119,7 +120,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
         const unsure = isWithinBound({ offsetUs, trueOffsetUs, boundUs: sum(bound, leaderSteps, hostUncertainty) })
           ? { unsure: hostClockUncertainty([node, leader ?? node], at, hostUncertainty) }
           : {};
-        const message = `${observer.cluster.name(node)} reports an offset of ${formatOffset(offsetUs)} ${formatBound(bound)}, but the true offset is ${formatOffset(trueOffsetUs)}`;
+        const message = `${observer.cluster.name(node)} reports an offset of ${formatOffset(toOffset(offsetUs))} ${formatBound(bound)}, but the true offset is ${formatOffset(toOffset(trueOffsetUs))}`;
         report(boundKind, { at, since, of, ...unsure, description: message, proof: [segment] });
       }
     }

@@ -27,7 +27,8 @@ The table:
   *        marks each node that believes that it leads
   follows  the leader that the node has accepted
   error    the node's clock minus true time; the node itself cannot know this
-  offset   the leader's clock minus the node's clock, as the node estimates it
+  offset   the node's clock minus the leader's, as the node estimates it;
+           positive: the node is ahead. --json has the opposite sign
   bound    the maximum error of that estimate
   drift    how much too fast the hardware clock runs, in parts per million
   spread   the largest difference between the clocks of two members`;

@@ -1,12 +1,14 @@
 /**
- * One row for each clock: its state, its true error, and its offset to the leader. The table is also the legend of the
+ * One row for each clock: its state, its true error, and its offset from the leader. The table is also the legend of the
  * chart of errors.
  */
+
+import { describeClockReason } from '../../../../shared/offset.ts';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { isLeading } from '../../analysis/activity.ts';
 import type { Curve } from '../../charts/chart.ts';
 import { clocks, store, utcOffsetMinutes } from '../../state/model.ts';
-import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay } from '../../text/format.ts';
+import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay, formatTrueOffset } from '../../text/format.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';
 import { Crown, statusIcons } from '../widgets/icons.tsx';
 import { NodeId } from '../widgets/node-id.tsx';
@@ -79,10 +81,10 @@ function ClockRow({
         </button>
         {isLeading(node) && <Crown />}
       </th>
-      <td class={`standing ${tones[state]}`} title={clock?.why ?? undefined}>
+      <td class={`standing ${tones[state]}`} title={clock?.why == null ? undefined : describeClockReason(clock.why)}>
         <Icon /> {stateWords[state]}
       </td>
-      <td>{formatSigned(clock?.trueOffsetUs)}</td>
+      <td>{formatTrueOffset(clock)}</td>
       <td>{formatEstimate(clock)}</td>
       <td class="reading">
         {clock?.clockUs == null ? '–' : formatTimeOfDay(wallUs + clock.clockUs, utcOffsetMinutes())}

@@ -1,10 +1,11 @@
 /**
- * Charts the selected node's error bound as a band. The node's estimated offset minus its true offset must stay inside
+ * Charts the selected node's error bound as a band. The node's true offset minus its estimated offset must stay inside
  * the band. The leader's clock is the reference, so the leader's bound is 0. A gap in the band means that the node
  * reported no bound.
  */
 
 import { useEffect, useRef } from 'preact/hooks';
+import { describeClockReason } from '../../../../shared/offset.ts';
 import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { isLeading } from '../../analysis/activity.ts';
 import { type Chart, createChart } from '../../charts/chart.ts';
@@ -52,15 +53,14 @@ export function ErrorBoundPanel() {
     <section class="panel claim" aria-labelledby="claim-title">
       <div class="panel-head">
         <h2 id="claim-title">
-          Error bound of {selected ?? '–'}{' '}
-          <span class="soft">the error of its estimated offset must stay in the band</span>
+          Error bound of {selected ?? '–'} <span class="soft">true minus estimated offset must stay in the band</span>
         </h2>
       </div>
       <div
         class="chart"
         ref={host}
         role="img"
-        aria-label={`Chart of the estimated minus the true offset of ${selected ?? 'the node'}, with its error bound as a band.`}
+        aria-label={`Chart of the true minus the estimated offset of ${selected ?? 'the node'}, with its error bound as a band.`}
       />
       <p class="sentence">{view === undefined ? '' : describeBound(view)}</p>
       {selected !== undefined && !isSimulated && <CopyCommand node={selected} up={view?.up ?? true} />}
@@ -74,7 +74,7 @@ function describeBound(node: NodeView): string {
   if (boundUs === null || offsetUs === null)
     return why === null || status === 'synchronized'
       ? 'The node has no error bound now.'
-      : `The node has no error bound now: ${why}.`;
+      : `The node has no error bound now: ${describeClockReason(why)}.`;
   if (trueOffsetUs === null)
     return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
   if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';

@@ -4,7 +4,14 @@ import type { NodeView } from '../../../console/protocol/live-frames.ts';
 import { showsClocks } from '../../state/display.ts';
 import { clocks, nameOf, store } from '../../state/model.ts';
 import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
-import { formatCount, formatEstimate, formatPpm, formatSigned, formatTermNumber } from '../../text/format.ts';
+import {
+  formatCount,
+  formatEstimate,
+  formatPpm,
+  formatSigned,
+  formatTermNumber,
+  formatTrueOffset,
+} from '../../text/format.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';
 import { definitions } from '../../text/terms.ts';
 import { quorumOf } from '../../topology/structure.ts';
@@ -63,8 +70,8 @@ const ClockFacts = ({ clock }: Pick<NodeView, 'clock'>) => (
     <Fact term="estimated offset ± bound" tooltip={`${definitions.offset} ${definitions['error bound']}`} wide>
       {formatEstimate(clock)}
     </Fact>
-    <Fact term="true offset to the leader" tooltip={definitions['true offset']} wide>
-      {formatSigned(clock.trueOffsetUs)}
+    <Fact term="true offset from the leader" tooltip={definitions['true offset']} wide>
+      {formatTrueOffset(clock)}
     </Fact>
     <Fact term="error against true time" tooltip={definitions.error} wide>
       {formatSigned(clock.errorUs)}

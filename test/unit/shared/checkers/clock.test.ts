@@ -99,7 +99,7 @@ describe('clock.bound', () => {
   ])('finds a bound that is correct at first and wrong %s', (_, end) =>
     expect(end(drifting()).verdictAt('clock.bound', 3)).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 reports an offset of +0.000ms ±0.100ms, but the true offset is -0.150ms'),
+      detail: expect.stringContaining('p1 reports an offset of +0.000ms ±0.100ms, but the true offset is +0.150ms'),
       evidence: [expect.objectContaining({ node: 1, kind: 'clock.line', trueUs: 0 })],
     }),
   );

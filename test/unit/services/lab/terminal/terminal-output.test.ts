@@ -82,7 +82,7 @@ it('the table has a line per node, marks the leader, and shows a dash for unknow
     '',
     '  node    status   follows     error    offset     bound    drift',
     '  kmc     down     -               -         -         -        -',
-    '* master  in sync  itself   +1.250ms  -1.200ms  ±0.850ms  +80 ppm',
+    '* master  in sync  itself   +1.250ms  +1.200ms  ±0.850ms  +80 ppm',
     '',
     '  clock.bound holds: 9 of 9 readings were within their error bound',
   ]);

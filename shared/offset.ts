@@ -1,0 +1,35 @@
+/**
+ * The sign of an offset, and the conversion from the opposite sign that stored and transmitted data has.
+ *
+ * Histories, the console's API and the metrics hold the leader's clock minus a node's clock. That sign is a released
+ * interface. Everything that people read converts it with the functions of this file.
+ */
+import { type Duration, formatOffset, milliseconds } from './time.ts';
+
+declare const sign: unique symbol;
+
+/**
+ * A clock minus its reference, which is normally the leader's clock. A clock that is ahead has a positive offset. The
+ * amount by which a clock is to be moved is a correction or an adjustment, and is not of this type.
+ */
+export type Offset = Duration & { readonly [sign]: 'ahead is positive' };
+
+/** Converts the leader's clock minus a node's clock, as in `offsetUs` and `trueOffsetUs`. */
+export function toOffset(storedUs: number): Offset;
+export function toOffset(storedUs: number | null | undefined): Offset | null;
+export function toOffset(storedUs: number | null | undefined): Offset | null {
+  // Unlike a negation, a subtraction never gives -0.
+  return storedUs === null || storedUs === undefined ? null : ((0 - storedUs) as Offset);
+}
+
+const storedChange = /the offset to the leader changed by ([+-]\d+\.\d+)ms/;
+
+/**
+ * Converts the reason for a clock's status, the `why` of `clock.status`. A history holds it as a sentence, in which a
+ * change of the offset has the stored sign.
+ */
+export const describeClockReason = (why: string): string =>
+  why.replace(
+    storedChange,
+    (_, ms: string) => `the offset from the leader changed by ${formatOffset(toOffset(milliseconds(Number(ms))))}`,
+  );
