@@ -98,6 +98,7 @@ export function createProcessControl(
         error: `${node.name} is paused and cannot receive commands. To resume it, run: ${endPauseCommand(orchestrator, node.name)}`,
       };
     const send = (): Promise<Result> => sendCommand(node, verb, lasts === undefined ? [] : [`${lasts}us`]);
+    const wasKilled = monitor.activeFaults.isKilled(node.name);
     let result = await send();
     // After a `kill` command, Docker takes a moment to start the container again. Retry until the container responds.
     for (
@@ -106,8 +107,11 @@ export function createProcessControl(
       retriesLeft -= 1
     ) {
       await new Promise((resolve) => setTimeout(resolve, restartRetryMs));
-      result = await send();
+      if (monitor.activeFaults.isKilled(node.name)) result = await send();
     }
+    // On a busy machine the answer can come too late, although the node has started again.
+    if (verb === 'restart' && wasKilled && node.connected && !monitor.activeFaults.isKilled(node.name))
+      return { ok: true };
     // A node restarts itself from inside its container. If that failed, the container is not running, and the user must
     // start it.
     return verb === 'restart' && !result.ok ? manualCommandError(verb, node.name) : result;

@@ -406,3 +406,14 @@ it.each([
   });
   expect(send.mock.calls.map(([{ name }, verb, values]) => [name, verb, ...values].join(' '))).toEqual([expected]);
 });
+
+it('a killed container that starts again has restarted, even if its answer is lost', async () => {
+  const monitor = new Monitor([{ id: 1, name: 'kmc', role: 'member' }], 'docker', { rho: 200 });
+  const [kmc] = monitor.nodes;
+  monitor.handleFrame(kmc, { type: 'down', forUs: 6e8 }, 0);
+  const send = async () => {
+    monitor.handleFrame(kmc, { type: 'hello', bootId: 'b', name: 'kmc', role: 'member', incarnation: 2, trueUs: 0 }, 0);
+    return { ok: false, error: 'kmc does not answer' };
+  };
+  expect(await operator(monitor, undefined, send).execute(command('restart', 'kmc'))).toMatchObject({ ok: true });
+});
