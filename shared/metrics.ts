@@ -6,7 +6,8 @@
  * start, at zero, and the number of series is known.
  *
  * Signs: *offset* is the leader's or peer's clock minus this clock, positive if the other is ahead. *Error* is a clock
- * minus true time, positive if the clock is ahead. A *correction* is positive if it moves the clock forward.
+ * minus true time, positive if the clock is ahead. A *correction* is positive if it moves the clock forward. The
+ * dashboards negate the offsets, so that there a clock that is ahead is always positive.
  */
 import type { Status } from './clocks/sync-state.ts';
 
@@ -56,6 +57,9 @@ export const clockStates: Readonly<Record<Status, string>> = {
   disrupted: 'disrupted',
 };
 
+/** The label value of each status that the console shows for a clock (`shared/report/sync-status.ts`). */
+export const shownClockStates = { ...clockStates, 'catching-up': 'catching_up' } as const;
+
 /** The roles of a node in elections. */
 export const electionRoles = ['follower', 'candidate', 'leader'] as const;
 export type ElectionRole = (typeof electionRoles)[number];
@@ -69,6 +73,14 @@ export const mutexStates = ['idle', 'wanted', 'held'] as const;
  */
 const faults = ['drift', 'freeze', 'strobe', 'wander', 'sine', 'lie', 'loss'] as const;
 export type ActiveFaultLabel = (typeof faults)[number];
+
+/** The commands that inject a lasting fault into links. */
+export const linkFaults = ['partition', 'delay', 'lose', 'burst', 'duplicate', 'reorder', 'corrupt', 'hold'] as const;
+/** The commands that inject a lasting fault into links, a process or a clock. */
+export const lastingFaults = [
+  ...linkFaults,
+  ...(['kill', 'wipe', 'pause', 'slow', 'drift', 'freeze', 'strobe', 'wander', 'sine', 'lie'] as const),
+] as const;
 
 /**
  * The faults of a raw clock, counted when they are injected. A step takes no time, so Prometheus would never see it as
@@ -154,6 +166,11 @@ export const metrics = {
   lockstep_clock_state: gauge(clockNodes, 'Synchronisation status that the node reports; 1 for the current state.', {
     state: Object.values(clockStates),
   }),
+  lockstep_console_clock_state: gauge(
+    consoleOnly,
+    "Status of the peer's clock as the console shows it; 1 for the current state, and all 0 while the peer is down. Only a clock within 10 ms of its leader is synchronized.",
+    { peer: 'peers', state: Object.values(shownClockStates) },
+  ),
   lockstep_clock_drift_estimate_ratio: gauge(
     clockNodes,
     'Estimated rate of the raw clock relative to the leader, minus 1 (0.0001 is 100 ppm fast).',
@@ -302,6 +319,18 @@ export const metrics = {
     clockNodes,
     'Changes of leader that this node saw. The first leader and a re-election of the same leader are not counted.',
   ),
+  lockstep_last_election_duration_seconds: gauge(
+    consoleOnly,
+    'Time from the start of the last election until the last node accepted the leader. NaN before the first election.',
+  ),
+  lockstep_last_election_messages: gauge(
+    consoleOnly,
+    'Messages delivered in the last election. NaN before the first election.',
+  ),
+  lockstep_last_election_messages_expected: gauge(
+    consoleOnly,
+    'Most delivered messages that the formula allows for the last election. NaN if the formula does not apply to it.',
+  ),
 
   lockstep_suspicions_total: counter(
     members,
@@ -352,6 +381,11 @@ export const metrics = {
     {
       kind: faults,
     },
+  ),
+  lockstep_console_faults_active: gauge(
+    consoleOnly,
+    'Number of active faults that were injected through the console, by command. It includes partitions and other link faults.',
+    { kind: lastingFaults },
   ),
   lockstep_clock_faults_total: counter(
     allNodes,

@@ -1,20 +1,22 @@
 /**
- * The console's Prometheus metrics: the spread (the largest difference between two clocks), the verdicts, and
- * statistics about connected browsers. A query cannot compute the spread from the nodes' own metrics, because the nodes
- * are scraped up to a second apart. The console knows all clocks at the same instant.
+ * The console's Prometheus metrics: the spread (the largest difference between two clocks), the status of each
+ * clock, the last election, the active faults, the verdicts, and statistics about connected browsers. A query cannot
+ * compute the spread from the nodes' own metrics, because the nodes are scraped up to a second apart. The console knows
+ * all clocks at the same instant.
  */
 
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
-import type { CostEdge, MetricName } from '../../../shared/metrics.ts';
+import { type CostEdge, lastingFaults, type MetricName, shownClockStates } from '../../../shared/metrics.ts';
+import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { wireVersions } from '../../../shared/wire.ts';
-import { createMeters, type MetricText } from '../../common/metrics.ts';
+import { createMeters, type Meters, type MetricText } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import { maxHostSkewUs } from '../protocol/caveats.ts';
-import type { ElectionView, VerdictName } from '../protocol/live-frames.ts';
+import type { ElectionView, StateView, VerdictName } from '../protocol/live-frames.ts';
 import type { Live } from './live.ts';
 
 const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
@@ -33,7 +35,8 @@ export function consoleMetrics(
   const currentLabels = () => ({ ...labelsOf('console', monitor.running), rules: invariants });
   let { running } = monitor;
   let labels = currentLabels();
-  const registry = createMeters('console', { ...labels, peers: [], members: [] }, processMetrics);
+  const peers = monitor.nodes.filter(({ role }) => role !== 'ledger').map(({ name }) => name);
+  const registry = createMeters('console', { ...labels, peers, members: [] }, processMetrics);
   const lastTotals = new Map<string, number>();
   let expectedByKind: Readonly<Record<string, number>> = {};
   registry.set(
@@ -51,7 +54,8 @@ export function consoleMetrics(
   }
 
   function refresh(): void {
-    const { spreadUs, hosts, verdicts, elections, ledger } = monitor.snapshot.state;
+    const { state } = monitor.snapshot;
+    const { spreadUs, hosts, verdicts, elections, ledger, faults } = state;
     if (monitor.running !== running) {
       running = monitor.running;
       labels = currentLabels();
@@ -59,6 +63,10 @@ export function consoleMetrics(
     }
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
+    setClockStates(registry, state);
+    setLastElection(registry, elections.last);
+    for (const kind of lastingFaults)
+      registry.set('lockstep_console_faults_active', { kind }, faults.filter(({ verb }) => verb === kind).length);
     registry.set('lockstep_console_viewers', {}, live.viewers());
     raiseCounter('lockstep_mutex_overlaps_total', {}, ledger?.overlaps ?? 0);
     raiseCounter('lockstep_console_frames_dropped_total', {}, live.dropped());
@@ -97,6 +105,21 @@ export function consoleMetrics(
       return registry.text();
     },
   };
+}
+
+function setClockStates(registry: Meters, cluster: StateView): void {
+  for (const node of cluster.nodes) {
+    const shown = node.up ? shownStatusOf(node, cluster) : undefined;
+    for (const [status, state] of Object.entries(shownClockStates))
+      registry.set('lockstep_console_clock_state', { peer: node.name, state }, status === shown ? 1 : 0);
+  }
+}
+
+function setLastElection(registry: Meters, last: ElectionView | null): void {
+  const expected = last !== null && undisturbedVerdicts.includes(last.verdict.verdict) ? last.expected.most : null;
+  registry.set('lockstep_last_election_duration_seconds', {}, (last?.durationUs ?? Number.NaN) / 1e6);
+  registry.set('lockstep_last_election_messages', {}, last?.delivered ?? Number.NaN);
+  registry.set('lockstep_last_election_messages_expected', {}, expected ?? Number.NaN);
 }
 
 /** Returns the expected number of delivered messages of each kind. For a range, this is the upper limit. */

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../../../shared/elections/config.ts';
+import { shownClockStates } from '../../../../../shared/metrics.ts';
 import { ppm } from '../../../../../shared/time.ts';
 import { cluster, startNodes } from '../fake-nodes.ts';
 
@@ -34,6 +35,42 @@ describe('the console exports', () => {
     expect(await value('lockstep_console_info{url="http://localhost:8080"}')).toBe('1');
     for (const { rule, verdict } of state.verdicts)
       expect(await value(`lockstep_rule_verdict{rule="${rule}",verdict="${verdict}"}`)).toBe('1');
+  });
+
+  it('a clock as in sync only within 10 ms of its leader, and no status for a node that is down', async () => {
+    const { monitor, value } = setUp();
+    const { kmc } = startNodes(monitor, { kmc: 400_000, mit: 400_000, mobile: 9_000 });
+    // kmc does not know yet that its clock is ahead.
+    kmc?.sendSegment({ errorUs: 400_000, offsetUs: 0 });
+    const statesOf = async (peer: string): Promise<string[]> => {
+      const found: string[] = [];
+      for (const state of Object.values(shownClockStates))
+        if ((await value(`lockstep_console_clock_state{peer="${peer}",state="${state}"}`)) !== '0') found.push(state);
+      return found;
+    };
+    expect(await statesOf('kmc')).toEqual([]);
+    monitor.tick(100_000);
+    expect(await statesOf('mobile')).toEqual(['synchronized']);
+    expect(await statesOf('mit')).toEqual(['catching_up']);
+    expect(await statesOf('kmc')).toEqual(['unknown']);
+  });
+
+  it('a partition while it lasts', async () => {
+    const { monitor, value } = setUp();
+    const partitionsAt = (nowUs: number): Promise<string | undefined> => {
+      monitor.tick(nowUs);
+      return value('lockstep_console_faults_active{kind="partition"}');
+    };
+    expect(await partitionsAt(100_000)).toBe('0');
+    monitor.activeFaults.begin({ verb: 'partition', args: ['kmc/mit,master'], untilUs: 300_000 });
+    expect(await partitionsAt(200_000)).toBe('1');
+    expect(await partitionsAt(300_000)).toBe('0');
+  });
+
+  it('no figures of the last election before the first', async () => {
+    const { value } = setUp();
+    for (const figure of ['duration_seconds', 'messages', 'messages_expected'])
+      expect(await value(`lockstep_last_election_${figure}`)).toBe('Nan');
   });
 
   it('the failure detection time and the number of false suspicions', async () => {
