@@ -48,6 +48,36 @@ tests:
             exp_annotations: {summary: 'The estimated offset of kmc is wrong by 0.009000 s, which exceeds its error bound.'}
       - {eval_time: 25s, alertname: LockstepClockBoundBroken, exp_alerts: []}
 
+  - name: LockstepClockBoundBroken, once for clocks that were stepped together
+    interval: 1s
+    input_series:
+      - {series: 'lockstep_clock_offset_seconds{node="kmc"}', values: '0x100'}
+      - {series: 'lockstep_clock_offset_seconds{node="mit"}', values: '0x100'}
+      - {series: 'lockstep_clock_offset_bound_seconds{node="kmc"}', values: '0.005x100'}
+      - {series: 'lockstep_clock_offset_bound_seconds{node="mit"}', values: '0.005x100'}
+      # Both are stepped, one scrape apart. mit recovers and kmc does not. Later, only mit is stepped.
+      - {series: 'lockstep_clock_true_offset_seconds{node="kmc"}', values: '0x29 -0.48x39 0x30'}
+      - {series: 'lockstep_clock_true_offset_seconds{node="mit"}', values: '0x30 0.24x5 0x42 0.1x20'}
+      - {series: 'lockstep_clock_faults_total{node="kmc",kind="step"}', values: '0x29 1x70'}
+      - {series: 'lockstep_clock_faults_total{node="mit",kind="step"}', values: '0x30 1x48 2x20'}
+    alert_rule_test:
+      - {eval_time: 31s, alertname: LockstepClockBoundBroken, exp_alerts: []}
+      - eval_time: 34s
+        alertname: LockstepClockBoundBroken
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations: {summary: 'The estimated offset of a scrambled clock is wrong by 0.480000 s, which exceeds its error bound.'}
+      - eval_time: 65s
+        alertname: LockstepClockBoundBroken
+        exp_alerts:
+          - exp_labels: {node: kmc, severity: critical}
+            exp_annotations: {summary: 'The estimated offset of kmc is wrong by 0.480000 s, which exceeds its error bound.'}
+      - eval_time: 85s
+        alertname: LockstepClockBoundBroken
+        exp_alerts:
+          - exp_labels: {node: mit, severity: critical}
+            exp_annotations: {summary: 'The estimated offset of mit is wrong by 0.100000 s, which exceeds its error bound.'}
+
   - name: LockstepClockNotSynchronised
     interval: 1s
     input_series:

@@ -1,4 +1,4 @@
-# Alert rules. There is no Alertmanager: alerts appear in Prometheus, and as annotations in Grafana.
+# Alert rules. There is no Alertmanager: alerts appear in Prometheus.
 #
 # The thresholds assume that an election takes a second and that clocks are corrected every two seconds. `critical` means that an
 # invariant is violated or that there is no leader, even if an injected fault is the cause (a clock jump, fencing switched off, a
@@ -18,13 +18,20 @@ groups:
 
       - alert: LockstepClockBoundBroken
         # On several hosts, true time is only as accurate as the hosts' clocks, so their error is added to the bound.
+        # Clocks that were stepped together, as by `lockstep scramble`, raise one alert without the label `node` for 30 seconds.
         expr: >-
           abs(lockstep_clock_offset_seconds - lockstep_clock_true_offset_seconds)
           > lockstep_clock_offset_bound_seconds + on () group_left () (max(lockstep_true_time_error_seconds) or vector(0))
+          unless on (node) (changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0
+            and on () count(changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0) > 1)
+          or max(abs(lockstep_clock_offset_seconds - lockstep_clock_true_offset_seconds)
+          > lockstep_clock_offset_bound_seconds + on () group_left () (max(lockstep_true_time_error_seconds) or vector(0))
+          and on (node) (changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0
+            and on () count(changes(lockstep_clock_faults_total{kind="step"}[30s]) > 0) > 1))
         # Needs two scrapes in a row: for a few milliseconds after a pause, a node has out-of-date data on the leader's clock.
         for: 1s
         labels: {severity: critical}
-        annotations: {summary: 'The estimated offset of {{ $labels.node }} is wrong by {{ $value | printf "%.6f" }} s, which exceeds its error bound.'}
+        annotations: {summary: 'The estimated offset of {{ or $labels.node "a scrambled clock" }} is wrong by {{ $value | printf "%.6f" }} s, which exceeds its error bound.'}
 
       - alert: LockstepClockNotSynchronised
         # The first correction waits for five scrapes of every node, so a node that has just started is left out.
