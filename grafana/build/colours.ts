@@ -19,7 +19,7 @@ function cssColour(property: string): string {
   return value;
 }
 
-export const colour = (pattern: string, fixedColor: string): Override => ({
+const colour = (pattern: string, fixedColor: string): Override => ({
   matcher: { id: 'byRegexp', options: pattern },
   properties: [{ id: 'color', value: { mode: 'fixed', fixedColor } }],
 });
@@ -44,15 +44,16 @@ export const nodeOverrides: readonly Override[] = [
   { name: 'console', property: 'text' },
 ].map(({ name, property }) => colour(`/^${name}( |$)/`, cssColour(property)));
 
-const kindColours = ['blue', 'green', 'orange', 'purple', 'yellow', 'red', 'text', 'gray'];
+/** Gives each series of these names its colour. Grafana's own palette goes by position, and its fifth colour is red. */
+export const coloursByName = (colours: Readonly<Record<string, string>>): readonly Override[] =>
+  Object.entries(colours).map(([name, fixedColor]) => colour(`/(^| )${name}$/`, fixedColor));
+
+const kindColours = ['blue', 'green', 'orange', 'purple', 'yellow', 'super-light-blue', 'text', 'gray'];
 const kindsByAlgorithm = electionNames.map((name) => [
   ...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')]),
 ]);
 
-/**
- * Gives each message kind one colour, for both its measured and its expected count. No other kind of the same algorithm
- * has that colour.
- */
+/** Gives each message kind a colour that no other kind of the same algorithm has. */
 export const electionKindOverrides: readonly Override[] = kindColours.map((fixedColor, i) => {
   const kinds = kindsByAlgorithm.flatMap((each) => each[i]?.replace('.', '[.]') ?? []);
   return colour(`/^(${kinds.join('|')})( |$)/`, fixedColor);

@@ -1,30 +1,24 @@
-/** The settings that all dashboards share: time range, refresh interval, variables, annotations and links. */
+/** The settings that all dashboards share: time range, refresh interval, variables and links. */
 import { electionNames } from '../../shared/elections/index.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import type { AlgorithmVariable } from './expressions.ts';
-import { layout, type Row, type Section } from './layout.ts';
+import { layout, type Section } from './layout.ts';
 import type { Dashboard, Link, Variable } from './schema.ts';
-
-interface Annotation {
-  readonly name: string;
-  readonly expr: string;
-  readonly iconColor: string;
-  readonly titleFormat: string;
-}
 
 interface DashboardSpec {
   readonly uid: string;
   readonly title: string;
   readonly description: string;
-  /** The algorithm selector, if the dashboard has one. Its values come from the `algorithm` label of `counter`. */
+  /** The algorithm variable, if the dashboard has one. Its values come from the `algorithm` label of `counter`. */
   readonly algorithms?: { readonly choice: AlgorithmVariable; readonly label: string; readonly counter: string };
   /**
-   * The default is ten seconds. Grafana cancels a refresh that has not finished when the next one is due, so a large
+   * The default is five seconds. Grafana cancels a refresh that has not finished when the next one is due, so a large
    * dashboard may never be drawn at a short interval.
    */
-  readonly refresh?: '1s' | '10s';
-  readonly rows: readonly Row[];
-  readonly sections?: readonly Section[];
+  readonly refresh?: '1s' | '5s';
+  /** The first screen. Its title is the question that the dashboard answers, and a command to try. */
+  readonly answer: Section;
+  readonly details: readonly Section[];
 }
 
 /** The console and the ledger are scrape targets too, but their clocks are not synchronised. */
@@ -46,57 +40,14 @@ const allValues = {
   mutex: `(${lockNames.join('|')}|program)`,
 };
 
-/**
- * A graph step (the time between two points of a graph) can be longer than the scrape interval. This range covers the
- * whole step, so that no event is missed.
- */
-const stepRange = '[$__rate_interval]';
-
-/** Grafana draws an annotation only for values above zero. */
-const annotations: readonly Annotation[] = [
-  // `increase`, not `changes`: the counter of a restarted node starts from zero again.
-  {
-    name: 'Leader changes',
-    expr: `max(increase(lockstep_election_leader_changes_seen_total${stepRange})) > 0`,
-    iconColor: 'purple',
-    titleFormat: 'Leader changed',
-  },
-  {
-    name: 'Elections',
-    expr: `sum by (algorithm) (increase(lockstep_election_started_total${stepRange})) > 0`,
-    iconColor: 'blue',
-    titleFormat: 'Election: {{algorithm}}',
-  },
-  // A clock step (a jump of the clock) has no duration, so no scrape sees it as an active fault. The query reads a
-  // counter for it.
-  {
-    name: 'Faults',
-    expr: `sum by (kind) (max_over_time(lockstep_faults_active${stepRange})) > 0 or sum by (kind) (increase(lockstep_clock_faults_total{kind="step"}${stepRange})) > 0`,
-    iconColor: 'orange',
-    titleFormat: 'Fault: {{kind}}',
-  },
-  {
-    name: 'Alerts',
-    expr: 'ALERTS{alertstate="firing"} > 0',
-    iconColor: 'yellow',
-    titleFormat: '{{alertname}} {{node}}',
-  },
-  {
-    name: 'Nodes down',
-    expr: `min_over_time(up{job="lockstep"}${stepRange}) == bool 0 > 0`,
-    iconColor: 'red',
-    titleFormat: '{{node}} is down',
-  },
-];
-
 export function dashboard({
   uid,
   title,
   description,
   algorithms,
-  refresh = '10s',
-  rows,
-  sections,
+  refresh = '5s',
+  answer,
+  details,
 }: DashboardSpec): Dashboard {
   return {
     uid,
@@ -107,32 +58,32 @@ export function dashboard({
     editable: false,
     graphTooltip: 1,
     refresh,
-    time: { from: 'now-5m', to: 'now' },
+    // The clocks converge within seconds. In a longer range that is too narrow to see.
+    time: { from: 'now-2m', to: 'now' },
     timepicker: { refresh_intervals: ['1s', '5s', '10s', '1m'] },
     timezone: 'browser',
     links: [
-      link({ type: 'dashboards', title: 'Lockstep', tags: ['lockstep'], includeVars: true }),
+      link({ type: 'dashboards', title: 'Dashboards', tags: ['lockstep'], includeVars: true, asDropdown: true }),
       // The link passes the time range, but the web UI is live and shows only the last minute.
       link({ type: 'link', title: 'Web UI', url: '$console', targetBlank: true }),
     ],
     templating: {
       list: [
         selector('node', 'Node', NODES),
+        // A cluster runs one algorithm at a time, so this variable has no control. A URL can still set it.
         ...(algorithms === undefined
           ? []
-          : [selector(algorithms.choice, algorithms.label, `label_values(${algorithms.counter}, algorithm)`)]),
+          : [
+              {
+                ...selector(algorithms.choice, algorithms.label, `label_values(${algorithms.counter}, algorithm)`),
+                hide: 2 as const,
+              },
+            ]),
         { ...variable('console', 'Web UI', CONSOLE), hide: 2, current: { text: LOCAL, value: LOCAL } },
       ],
     },
-    annotations: {
-      list: annotations.map((each) => ({
-        datasource: { type: 'prometheus', uid: 'prometheus' },
-        enable: true,
-        step: '1s',
-        ...each,
-      })),
-    },
-    panels: layout(rows, sections),
+    annotations: { list: [] },
+    panels: layout(answer, details),
   };
 }
 

@@ -1,5 +1,4 @@
 /** PromQL expressions and panel settings that several dashboards share. */
-import type { Step } from './schema.ts';
 
 /** Matches the selected nodes. */
 export const node = 'node=~"$node"';
@@ -19,17 +18,13 @@ export const algorithmOf = (choice: AlgorithmVariable): string => `algorithm=~"$
 export const kindOf = (choice: AlgorithmVariable): string =>
   `kind=~"$${choice}[.].+",kind!~"program[.](${algorithmVariables.filter((other) => other !== choice).join('|')}).*"`;
 
-export const neutralSteps: readonly Step[] = [{ color: 'text', value: null }];
-export const zeroExpectedSteps: readonly Step[] = [
-  { color: 'green', value: null },
-  { color: 'red', value: 1 },
-];
+/** Clocks that are further apart than this are not in sync. It equals `maxInSyncUs` of the console. */
+export const maxInSyncSeconds = 0.01;
 
 /**
  * The exact increase of a counter over ten seconds (eleven scrapes). PromQL's `increase` extrapolates, so it could
- * report 10 events when there were
- * 9. For a process that started within the ten seconds, the increase is taken from zero, so it includes the events
- *    before the first scrape.
+ * report 10 events when there were 9. For a process that started within the ten seconds, the increase is taken from
+ * zero, so it includes the events before the first scrape.
  *
  * If a graph step (the time between two points of a graph) is longer than a second, the result is the maximum over the
  * step, so that zooming out hides nothing. Prometheus then evaluates the query for every second. To keep that cheap,
@@ -42,17 +37,32 @@ export function exactIncrease(counter: string, by?: string): string {
   return `max_over_time((${sum} (last_over_time(${counter}[11s])) - ${before})[$__interval:1s])`;
 }
 
+/**
+ * The exact increase of a counter in the last minute, summed over all nodes. It adds up the increase of each second, so
+ * a node that has restarted keeps what it counted before.
+ */
+export const countInLastMinute = (counter: string): string =>
+  `sum_over_time(sum(clamp_min(${counter} - last_over_time(${counter}[1m] offset 1s), 0))[1m:1s])`;
+
 /** Averages an expression over every second of a graph step. Otherwise only the last second would be shown. */
 export const averageOverStep = (expr: string): string => `avg_over_time((${expr})[$__interval:1s])`;
 
-/** Falls back to a series named `none` if no node matches, because a stat panel without a series stays empty. */
-export const orNone = (expr: string): string => `${expr} or on () label_replace(vector(0), "node", "none", "", "")`;
+/** Sets a label of every series to a fixed text. */
+export const labelled = (expr: string, label: string, text: string): string =>
+  `label_replace(${expr}, "${label}", "${text}", "", "")`;
 
-/** The quantile `q` of a histogram over the last minute. */
-export const quantile = (q: number, histogram: string, by = 'le', matchers = node): string =>
-  `histogram_quantile(${q}, sum by (${by}) (rate(${histogram}_bucket{${matchers}}[1m])))`;
+/** Falls back to a series named `none` if nothing matches, because a stat panel without a series stays empty. */
+export const orNone = (expr: string, label = 'node'): string =>
+  `${expr} or on () ${labelled('vector(0)', label, 'none')}`;
 
-export const percentileName = (q: number): string => (q === 0.5 ? 'median' : `${100 * q}th percentile`);
+/**
+ * The targets that have missed two scrapes in a row; on a busy machine a running node can miss one. A target that has
+ * never answered gets 30 seconds to start, because Prometheus often starts first.
+ */
+export function downTargets(matchers: string): string {
+  const up = `up{job="lockstep",${matchers}}`;
+  return `(${up} == 0 and ${up} offset 1s == 0 unless (max_over_time(${up}[1m]) == 0 and count_over_time(${up}[1m]) < 30))`;
+}
 
 /** Encodes the current state as its index in `states`. */
 export const stateOf = (metric: string, label: string, states: readonly string[], by: string, matchers = ''): string =>
@@ -73,14 +83,3 @@ export function verdictsOn(invariants: string): string {
   const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
   return `(${stateOf('lockstep_rule_verdict', 'verdict', verdicts, 'rule', `rule=~"${invariants}"`)}) and on (rule) (lockstep_rule_verdict == 1)`;
 }
-
-export const verdictsDescription =
-  'The verdict of the checker on each invariant. An expected violation means that an assumption of the invariant was broken, for example by an injected fault. A bug is a violation with all assumptions intact. A gap means that there was nothing to check yet.';
-
-export const verdictStates = [
-  { text: 'holds', color: 'green' },
-  { text: 'at risk', color: 'yellow' },
-  { text: 'expected violation', color: 'orange' },
-  { text: 'bug', color: 'red' },
-  { text: 'inconclusive', color: 'gray' },
-] as const;

@@ -1,210 +1,143 @@
-/** The mutual exclusion dashboard: the lock holder, the waiting members, and the message cost of each entry. */
+/**
+ * The mutual exclusion dashboard: was only one member in the critical section at a time?
+ *
+ * No panel shows the holder of the lock. Most critical sections fall between two scrapes, and the scrapes of two nodes
+ * are not simultaneous. The console counts overlaps from the complete history.
+ */
+import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import {
-  algorithmOf,
-  averageOverStep,
-  exactIncrease,
-  kindOf,
-  neutralSteps,
-  node,
-  orNone,
-  percentileName,
-  quantile,
-  stateOf,
-  verdictStates,
-  verdictsDescription,
-  verdictsOn,
-  zeroExpectedSteps,
-} from './expressions.ts';
-import { dashed, stat, timeline, timeSeries } from './panels.ts';
+import { algorithmOf, averageOverStep, countInLastMinute, exactIncrease, node } from './expressions.ts';
+import { sideBySide } from './layout.ts';
+import { dashed, stat, timeSeries } from './panels.ts';
+import { verdicts } from './shared-panels.ts';
 
 const algorithm = algorithmOf('mutex');
-const kind = kindOf('mutex');
-const member = `${node},role="member"`;
+const writes = (result: 'refused' | 'stale_accepted'): string => `lockstep_ledger_writes_total{result="${result}"}`;
 
 const headline = [
   stat({
-    title: 'Lock holder',
+    id: 3,
+    title: 'Entries in 1 min',
+    description: 'Entries into the critical section in the last minute, by all members.',
+    queries: [{ expr: countInLastMinute('lockstep_mutex_entries_total'), legend: 'entries' }],
+  }),
+  stat({
+    id: 4,
+    title: 'Overlaps in 1 min',
     description:
-      'The member that is in the critical section. Two names do not prove an overlap, because Prometheus scrapes the nodes at different times.',
-    queries: [{ expr: orNone('lockstep_mutex_state{state="held"} == 1'), legend: '{{node}}' }],
-    steps: neutralSteps,
-    shows: 'name',
+      'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion.',
+    queries: [{ expr: countInLastMinute('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
+    colours: ['green', [1, 'red']],
   }),
   stat({
-    title: 'Waiting members',
-    description: 'The number of members that are waiting to enter the critical section.',
-    queries: [{ expr: 'sum(lockstep_mutex_state{state="wanted"})', legend: 'waiting' }],
-    steps: neutralSteps,
-  }),
-  stat({
-    title: 'Entries',
-    description: 'Entries into the critical section in the last five minutes, by all members.',
-    queries: [{ expr: 'sum(increase(lockstep_mutex_entries_total[5m]))', legend: 'entries' }],
-    decimals: 0,
-    steps: neutralSteps,
-  }),
-  stat({
-    title: 'Overlaps',
+    id: 5,
+    title: 'Writes refused in 1 min',
     description:
-      'Critical sections that overlapped in true time in the last five minutes. Each one violates mutual exclusion.',
-    queries: [{ expr: 'sum(increase(lockstep_mutex_overlaps_total[5m]))', legend: 'overlaps' }],
-    decimals: 0,
-    steps: zeroExpectedSteps,
+      'Writes that the ledger refused in the last minute, because their fencing token was out of date. Such a write does no harm.',
+    queries: [{ expr: countInLastMinute(writes('refused')), legend: 'refused' }],
+    colours: ['green', [1, 'orange']],
   }),
   stat({
-    title: 'Stale writes rejected',
+    id: 6,
+    title: 'Stale writes in 1 min',
     description:
-      'Writes that the ledger rejected in the last five minutes because their fencing token was out of date.',
-    queries: [{ expr: 'sum(increase(lockstep_ledger_writes_total{result="refused"}[5m]))', legend: 'refused' }],
-    decimals: 0,
-    steps: [
-      { color: 'green', value: null },
-      { color: 'orange', value: 1 },
-    ],
-  }),
-  stat({
-    title: 'Stale writes accepted',
-    description:
-      'Writes with an out-of-date fencing token that the ledger accepted in the last five minutes. This happens when fencing is off.',
-    queries: [{ expr: 'sum(increase(lockstep_ledger_writes_total{result="stale_accepted"}[5m]))', legend: 'accepted' }],
-    decimals: 0,
-    steps: zeroExpectedSteps,
+      'Writes with an out-of-date fencing token that the ledger accepted in the last minute. This happens when fencing is off.',
+    queries: [{ expr: countInLastMinute(writes('stale_accepted')), legend: 'stale' }],
+    colours: ['green', [1, 'red']],
   }),
 ];
 
-const holders = timeline({
-  title: 'Lock state of each member',
+const overlaps = timeSeries({
+  id: 17,
+  title: 'Overlaps and late writes in the last 10 s',
   description:
-    'Sampled once a second, so a short critical section can be missing; the web UI shows all of them. A gap means that the member was down.',
+    'An overlap means that two members were in the critical section at once. The ledger, which the lock protects, then refuses the writes with the older fencing token, unless fencing is off.',
   queries: [
-    { expr: stateOf('lockstep_mutex_state', 'state', ['idle', 'wanted', 'held'], 'node', member), legend: '{{node}}' },
+    { expr: exactIncrease('lockstep_mutex_overlaps_total'), legend: 'overlaps' },
+    { expr: exactIncrease(writes('refused')), legend: 'writes refused by the ledger' },
+    { expr: exactIncrease(writes('stale_accepted')), legend: 'stale writes accepted' },
   ],
-  states: [
-    { text: 'idle', color: 'gray' },
-    { text: 'wants the lock', color: 'yellow' },
-    { text: 'holds the lock', color: 'purple' },
-  ],
+  decimals: 0,
+  overrides: coloursByName({ overlaps: 'orange', ledger: 'blue', accepted: 'purple' }),
 });
 
 const entries = timeSeries({
-  title: 'Entries per second',
+  id: 8,
+  title: 'Entries of each member in the last 10 s',
   description:
-    'Entries into the critical section by each member, averaged over ten seconds. Under equal load, a fair algorithm gives every member the same rate.',
-  queries: [
-    {
-      expr: averageOverStep(`sum by (node) (rate(lockstep_mutex_entries_total{${node},${algorithm}}[10s]))`),
-      legend: '{{node}}',
-    },
-  ],
-  min: 0,
+    'Entries into the critical section. Under equal load, a fair algorithm gives every member about the same number. The bands are stacked. A missing band means that the member does not get the lock, or does not ask for it.',
+  queries: [{ expr: exactIncrease(`lockstep_mutex_entries_total{${node},${algorithm}}`, 'node'), legend: '{{node}}' }],
+  decimals: 0,
+  isStacked: true,
 });
 
-const total = timeSeries({
-  title: 'Entries by algorithm',
-  description: 'Entries by all members in the last ten seconds. A new line starts when the algorithm is switched.',
-  queries: [
-    { expr: exactIncrease(`lockstep_mutex_entries_total{${algorithm}}`, 'algorithm'), legend: '{{algorithm}}' },
-  ],
-  min: 0,
-});
-
-const percentilePanel = (title: string, description: string, metric: string) =>
-  timeSeries({
-    title,
-    description,
-    queries: [0.5, 0.95].map((q) => ({ expr: quantile(q, metric), legend: percentileName(q) })),
-    unit: 's',
-    min: 0,
-  });
-
-const waits = percentilePanel(
-  'Waiting time',
-  'The time from requesting the lock to entering the critical section: median and 95th percentile over the last minute.',
-  'lockstep_mutex_wait_seconds',
-);
-const holds = percentilePanel(
-  'Time in the critical section',
-  'The time from entering the critical section to leaving it: median and 95th percentile over the last minute.',
-  'lockstep_mutex_hold_seconds',
-);
+const expected = (edge: string): string =>
+  `max(lockstep_mutex_messages_per_entry_expected{${algorithm},edge="${edge}"} >= 0)`;
 
 const cost = timeSeries({
+  id: 10,
   title: 'Messages per entry',
   description:
-    "Delivered messages per entry into the critical section, over 30 seconds. Dashed: the values from the algorithm's formula, namely the minimum (least), the maximum (most), and the means under light and saturated load.",
+    "Delivered messages per entry into the critical section, over 30 seconds. Dashed: the minimum and the maximum by the algorithm's formula, if it has them.",
   queries: [
     {
-      expr: averageOverStep(`algorithm:lockstep_mutex_messages_per_entry:ratio30s{${algorithm}}`),
-      legend: '{{algorithm}}',
+      expr: averageOverStep(`max(algorithm:lockstep_mutex_messages_per_entry:ratio30s{${algorithm}})`),
+      legend: 'measured',
     },
-    { expr: `lockstep_mutex_messages_per_entry_expected{${algorithm}}`, legend: '{{algorithm}}: {{edge}}' },
+    { expr: expected('least'), legend: 'predicted minimum' },
+    { expr: expected('most'), legend: 'predicted maximum' },
   ],
-  min: 0,
-  overrides: [dashed('/: /')],
+  overrides: [...coloursByName({ measured: 'green', minimum: 'blue', maximum: 'purple' }), dashed('/^predicted /')],
 });
 
-const kinds = timeSeries({
-  title: 'Lock messages by type',
-  description: 'Messages delivered in the last ten seconds, from all members.',
-  queries: [
-    { expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kind}}`, 'kind'), legend: '{{kind}}' },
-  ],
-  min: 0,
+const waited = (part: 'sum' | 'count'): string => `sum(rate(lockstep_mutex_wait_seconds_${part}{${node}}[10s]))`;
+
+const waits = timeSeries({
+  id: 11,
+  title: 'Waiting time',
+  description: 'The time from requesting the lock to entering the critical section, as the mean over ten seconds.',
+  queries: [{ expr: averageOverStep(`${waited('sum')} / (${waited('count')} > 0)`), legend: 'mean' }],
+  unit: 's',
+  axis: { axisSoftMin: 0 },
 });
 
-const outcomes = timeSeries({
-  title: 'Lock messages by outcome',
-  description:
-    'Messages in the last ten seconds: delivered, dropped by the network, or unanswered because the receiver had crashed. A request can wait forever unless a lost message is sent again.',
-  queries: [{ expr: exactIncrease(`lockstep_messages_total{${kind}}`, 'outcome'), legend: '{{outcome}}' }],
-  min: 0,
-});
-
-const writes = timeSeries({
-  title: 'Ledger writes',
-  description: 'Writes to the ledger, the resource that the lock protects, in the last ten seconds, by result.',
-  queries: [{ expr: exactIncrease('lockstep_ledger_writes_total', 'result'), legend: '{{result}}' }],
-  min: 0,
-});
+/** Leaves out `asked-again`, an alias of `recovered`. */
+const incidentColours = {
+  blocked: 'orange',
+  recovered: 'green',
+  skipped: 'yellow',
+  lapsed: 'purple',
+  reclaimed: 'blue',
+  regenerated: 'super-light-blue',
+  fenced: 'text',
+  unwritten: 'gray',
+};
 
 const incidents = timeSeries({
-  title: 'Lock incidents',
+  id: 16,
+  title: 'Lock incidents in the last 10 s',
   description:
-    'Events in the last ten seconds: waiting for a suspected node (blocked), a repeated request (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
-  // `asked-again` is an alias of `recovered`, and would show each of those incidents twice.
+    'Waiting for a suspected node (blocked), a repeated request (recovered), a node passed over (skipped), a lease that expired in the critical section (lapsed), a revoked grant (reclaimed), a new token (regenerated), a rejected write (fenced), an abandoned write (unwritten).',
   queries: [
-    { expr: exactIncrease(`lockstep_mutex_incidents_total{${node}, what!="asked-again"}`, 'what'), legend: '{{what}}' },
+    { expr: exactIncrease(`lockstep_mutex_incidents_total{${node},what!="asked-again"}`, 'what'), legend: '{{what}}' },
   ],
-  min: 0,
-});
-
-const overlaps = timeSeries({
-  title: 'Overlaps over time',
-  description: 'Critical sections that overlapped another in true time in the last ten seconds.',
-  queries: [{ expr: exactIncrease('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
-  min: 0,
-});
-
-const verdicts = timeline({
-  title: 'Mutual exclusion invariants',
-  description: verdictsDescription,
-  queries: [{ expr: verdictsOn('(mutex|ledger)[.].+'), legend: '{{rule}}' }],
-  states: verdictStates,
+  decimals: 0,
+  overrides: coloursByName(incidentColours),
 });
 
 export const mutex = dashboard({
   uid: 'lockstep-mutex',
   title: 'Mutual exclusion',
-  description: 'Distributed locks: the holder, waiting times, message counts and fencing.',
+  description: 'Distributed locks: entries, overlaps, fencing, waiting times and message counts.',
   algorithms: { choice: 'mutex', label: 'Lock algorithm', counter: 'lockstep_mutex_entries_total' },
-  rows: [
-    { height: 4, panels: headline },
-    { height: 8, panels: [holders] },
-    { height: 7, panels: [entries, total, cost] },
-    { height: 7, panels: [waits, holds] },
-    { height: 7, panels: [kinds, outcomes] },
-    { height: 7, panels: [writes, incidents, overlaps] },
-    { height: 8, panels: [verdicts] },
+  answer: {
+    id: 19,
+    title:
+      'Did only one member hold the lock at a time? Try: docker compose run --rm lockstep partition "kmc,mit,tapmi/sols,master"',
+    tiles: [...sideBySide(3, ...headline), ...sideBySide(6, overlaps), ...sideBySide(6, entries)],
+  },
+  details: [
+    { id: 20, title: 'Cost of an entry', tiles: sideBySide(8, cost, waits) },
+    { id: 21, title: 'Incidents and invariants', tiles: sideBySide(9, incidents, verdicts(18, '(mutex|ledger)[.].+')) },
   ],
 });

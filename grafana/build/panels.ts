@@ -17,17 +17,15 @@ export interface Query {
 }
 
 interface PanelSpec {
+  /** URLs name a panel by its id. So a panel keeps its id, and the id of a removed panel is not used again. */
+  readonly id: number;
   readonly title: string;
   readonly description: string;
   readonly queries: readonly Query[];
   readonly unit?: string;
 }
 
-const targets = (
-  queries: readonly Query[],
-  format: NonNullable<Target['format']> = 'time_series',
-  instant = false,
-): readonly Target[] =>
+const targets = (queries: readonly Query[], instant: boolean): readonly Target[] =>
   queries.map(({ expr, legend }, at) => ({
     refId: String.fromCharCode('A'.charCodeAt(0) + at),
     datasource: DATASOURCE,
@@ -35,7 +33,7 @@ const targets = (
     legendFormat: legend,
     range: !instant,
     instant,
-    format,
+    format: 'time_series',
   }));
 
 /** `defaults` apply to every series; `overrides` change them for some series. */
@@ -46,11 +44,12 @@ const panel = <K extends Kind>(
   options: Options<K>,
   overrides: readonly Override[] = [],
 ): Panel => ({
+  id: spec.id,
   type,
   title: spec.title,
   description: spec.description,
   datasource: DATASOURCE,
-  targets: targets(spec.queries, type === 'heatmap' ? 'heatmap' : 'time_series', type === 'stat'),
+  targets: targets(spec.queries, type === 'stat'),
   fieldConfig: { defaults: { ...(spec.unit === undefined ? {} : { unit: spec.unit }), ...defaults }, overrides },
   options,
 });
@@ -60,54 +59,53 @@ const coloursOf = ({ queries }: PanelSpec): readonly Override[] =>
 
 const legend = { displayMode: 'list', placement: 'bottom', showLegend: true, calcs: [] } as const;
 
-/**
- * `symlog` is logarithmic on both sides of zero and linear near it, so that 1 s and 0.3 ms are readable on one axis.
- */
-const axes = {
-  'from-zero': { axisSoftMin: 0, axisSoftMax: 0 },
-  fitted: {},
-  symlog: { scaleDistribution: { type: 'symlog', log: 10, linearThreshold: 0.0001 } },
-} as const;
+/** In pixels. Graphs and timelines have the same width, so that their time axes align. */
+const axisWidth = 72;
+
+type GraphStyle = NonNullable<Defaults<'timeseries'>['custom']>;
 
 interface TimeSeriesSpec extends PanelSpec {
   readonly overrides?: readonly Override[];
-  /** Drawn as dashed lines. */
-  readonly thresholds?: readonly Step[];
+  /** A value to mark with a dashed line. */
+  readonly limit?: number;
   readonly decimals?: number;
-  readonly min?: number;
-  readonly axis?: keyof typeof axes;
-  /** Replaces "No data", for a panel that is empty in a healthy cluster. */
-  readonly noValue?: string;
+  /** Draws each series as a band on top of the one before. */
+  readonly isStacked?: boolean;
+  /** The default suits counts: without a soft maximum, Grafana draws a line at zero under an axis up to 100. */
+  readonly axis?: Pick<GraphStyle, 'axisSoftMin' | 'axisSoftMax' | 'axisCenteredZero' | 'scaleDistribution'>;
 }
 
 /** Lines over time, with a gap while a node is down. */
 export function timeSeries({
   overrides = [],
-  thresholds,
+  limit,
   decimals,
-  min,
-  axis = 'from-zero',
-  noValue,
+  isStacked = false,
+  axis = { axisSoftMin: 0, axisSoftMax: 1 },
   ...spec
 }: TimeSeriesSpec): Panel {
+  const steps: readonly Step[] = [
+    { color: 'transparent', value: null },
+    { color: 'gray', value: limit ?? 0 },
+  ];
   const defaults: Defaults<'timeseries'> = {
     // The mode `palette-classic-by-name` is not used: it hashes the series name, and can give two series of one panel
     // the same colour.
     color: { mode: 'palette-classic' },
     ...(decimals === undefined ? {} : { decimals }),
-    ...(min === undefined ? {} : { min }),
-    ...(noValue === undefined ? {} : { noValue }),
-    ...(thresholds === undefined ? {} : { thresholds: { mode: 'absolute', steps: thresholds } }),
+    ...(limit === undefined ? {} : { thresholds: { mode: 'absolute', steps } }),
     custom: {
       drawStyle: 'line',
-      lineWidth: 1,
-      fillOpacity: 0,
+      ...(isStacked
+        ? { lineWidth: 1, fillOpacity: 60, stacking: { mode: 'normal', group: 'A' } }
+        : { lineWidth: 2, fillOpacity: 0 }),
       // With `never`, a single sample between two gaps is invisible.
       showPoints: 'auto',
       pointSize: 3,
       spanNulls: false,
-      ...axes[axis],
-      thresholdsStyle: { mode: thresholds === undefined ? 'off' : 'dashed' },
+      axisWidth,
+      ...axis,
+      thresholdsStyle: { mode: limit === undefined ? 'off' : 'dashed' },
     },
   };
   return panel('timeseries', spec, defaults, { legend, tooltip: { mode: 'multi', sort: 'desc' } }, [
@@ -116,19 +114,37 @@ export function timeSeries({
   ]);
 }
 
+/** The value that a stat panel's query returns if it has nothing to report. */
+export const absent = -1;
+
 interface StatSpec extends PanelSpec {
-  readonly steps: readonly Step[];
+  /** The colour of the lowest values, and then each value from which another colour applies. */
+  readonly colours?: readonly [string, ...(readonly [from: number, colour: string])[]];
   readonly decimals?: number;
   /** `name` shows the name of the series instead of its value. */
-  readonly shows?: 'value' | 'name';
+  readonly shows?: 'value' | 'name' | 'value_and_name';
+  /** The text for the value `absent`. */
+  readonly whenAbsent?: string;
+  readonly hasNodeColours?: boolean;
 }
 
-/** One number, or one name, in large type. */
-export function stat({ steps, decimals, shows = 'value', ...spec }: StatSpec): Panel {
+/** A number or a name, in large type. Red is only for what needs attention now. */
+export function stat({
+  colours: [base, ...higher] = ['text'],
+  decimals,
+  shows = 'value',
+  whenAbsent,
+  hasNodeColours = false,
+  ...spec
+}: StatSpec): Panel {
+  const steps = [{ color: base, value: null }, ...higher.map(([value, color]) => ({ color, value }))];
   const defaults: Defaults<'stat'> = {
     color: { mode: 'thresholds' },
     noValue: '–',
     ...(decimals === undefined ? {} : { decimals }),
+    ...(whenAbsent === undefined
+      ? {}
+      : { mappings: [{ type: 'value', options: { [absent]: { text: whenAbsent, index: 0 } } }] }),
     thresholds: { mode: 'absolute', steps },
   };
   return panel(
@@ -139,24 +155,30 @@ export function stat({ steps, decimals, shows = 'value', ...spec }: StatSpec): P
       colorMode: 'value',
       graphMode: 'none',
       justifyMode: 'center',
-      orientation: 'auto',
+      orientation: 'vertical',
       textMode: shows,
+      ...(shows === 'value_and_name' ? { text: { titleSize: 16, valueSize: 24 } } : {}),
       wideLayout: true,
       showPercentChange: false,
       percentChangeColorMode: 'standard',
       reduceOptions: { calcs: ['lastNotNull'], fields: '', values: false },
     },
-    coloursOf(spec),
+    hasNodeColours ? nodeOverrides : [],
   );
 }
 
-/** A band of colour for each series. Consecutive equal values are merged, and a gap means that the node was down. */
-export function timeline(
-  spec: PanelSpec & { readonly states: readonly { readonly text: string; readonly color: string }[] },
-): Panel {
-  const options = Object.fromEntries(
-    spec.states.map(({ text, color }, index) => [String(index), { text, color, index }]),
-  );
+interface TimelineSpec extends PanelSpec {
+  /** The state of each value, counted from 0. A timeline shows the past, so only a bug is red. */
+  readonly states: readonly { readonly text: string; readonly color: string }[];
+  /** Where the states are named. A name in a band is cut if the state was short. */
+  readonly namedIn: 'bands' | 'legend' | 'both';
+  /** The room for the names of the series, in pixels. */
+  readonly nameWidth?: number;
+}
+
+/** A band of colour for each series. Consecutive equal values are merged. */
+export function timeline({ states, namedIn, nameWidth = axisWidth, ...spec }: TimelineSpec): Panel {
+  const options = Object.fromEntries(states.map(({ text, color }, index) => [String(index), { text, color, index }]));
   return panel(
     'state-timeline',
     spec,
@@ -164,47 +186,15 @@ export function timeline(
     {
       color: { mode: 'fixed', fixedColor: 'gray' },
       mappings: [{ type: 'value', options }],
-      custom: { fillOpacity: 75, lineWidth: 0 },
+      custom: { fillOpacity: 75, lineWidth: 0, axisWidth: nameWidth },
     },
     {
       mergeValues: true,
-      showValue: 'auto',
+      showValue: namedIn === 'legend' ? 'never' : 'auto',
       alignValue: 'left',
       rowHeight: 0.85,
-      legend,
+      legend: { ...legend, showLegend: namedIn !== 'bands' },
       tooltip: { mode: 'single', sort: 'none' },
-    },
-  );
-}
-
-/**
- * Histogram buckets over time, one row for each bucket. `rowsFrame.yBucketScale` must stay unset: with it Grafana takes
- * each `le` label as the lower bound of its cell, and draws every count one bucket too high.
- */
-export function heatmap({ unit, ...spec }: PanelSpec & { readonly unit: string }): Panel {
-  return panel(
-    'heatmap',
-    spec,
-    { custom: {} },
-    {
-      calculate: false,
-      cellGap: 1,
-      color: {
-        mode: 'scheme',
-        scheme: 'Oranges',
-        scale: 'exponential',
-        exponent: 0.5,
-        steps: 64,
-        fill: 'dark-orange',
-        reverse: false,
-      },
-      exemplars: { color: 'rgba(255,0,255,0.7)' },
-      filterValues: { le: 1e-9 },
-      legend: { show: true },
-      rowsFrame: { layout: 'auto' },
-      showValue: 'never',
-      tooltip: { mode: 'single', showColorScale: false, yHistogram: true },
-      yAxis: { axisPlacement: 'left', reverse: false, unit },
     },
   );
 }
@@ -215,12 +205,4 @@ export function heatmap({ unit, ...spec }: PanelSpec & { readonly unit: string }
 export const dashed = (names: string): Override => ({
   matcher: { id: 'byRegexp', options: names },
   properties: [{ id: 'custom.lineStyle', value: { fill: 'dash', dash: [6, 4] } }],
-});
-
-/** Repeats a panel for each value of a variable. */
-export const repeated = (original: Panel, variable: string, maxPerRow: number): Panel => ({
-  ...original,
-  repeat: variable,
-  repeatDirection: 'h',
-  maxPerRow,
 });

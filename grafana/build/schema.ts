@@ -6,7 +6,6 @@
  * runs.
  */
 import type * as dashboards from '@grafana/grafana-foundation-sdk/dashboard';
-import type * as heatmap from '@grafana/grafana-foundation-sdk/heatmap';
 import type * as prometheus from '@grafana/grafana-foundation-sdk/prometheus';
 import type * as stat from '@grafana/grafana-foundation-sdk/stat';
 import type * as stateTimeline from '@grafana/grafana-foundation-sdk/statetimeline';
@@ -29,7 +28,6 @@ type Json<T> = unknown extends T
 
 /** The options and custom field settings of each panel type in use. */
 interface Kinds {
-  readonly heatmap: { readonly options: Json<heatmap.Options>; readonly custom: Json<heatmap.FieldConfig> };
   readonly stat: { readonly options: Json<stat.Options>; readonly custom: Record<never, never> };
   readonly 'state-timeline': {
     readonly options: Json<stateTimeline.Options>;
@@ -48,7 +46,7 @@ type Properties<T, Prefix extends string> = {
   [K in keyof T & string]-?: { readonly id: `${Prefix}${K}`; readonly value: T[K] };
 }[keyof T & string];
 export interface Override {
-  readonly matcher: { readonly id: 'byName' | 'byRegexp'; readonly options: string };
+  readonly matcher: { readonly id: 'byRegexp'; readonly options: string };
   readonly properties: readonly (Properties<Common, ''> | Properties<Kinds['timeseries']['custom'], 'custom.'>)[];
 }
 

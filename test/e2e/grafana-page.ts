@@ -32,7 +32,7 @@ const readPanels = (page: Page) =>
   );
 
 /** Returns why a panel does not count as drawn, or undefined if it does. */
-function findProblem({ type, fieldConfig }, shown): string | undefined {
+function findProblem({ type, fieldConfig, options }, shown): string | undefined {
   if (shown === undefined) return 'is not on the page';
   const isEmpty = shown.text === fieldConfig.defaults.noValue;
   if (type === 'stat')
@@ -40,7 +40,7 @@ function findProblem({ type, fieldConfig }, shown): string | undefined {
   // A graph has its own text for "No data" only if it is empty in a healthy cluster.
   if (isEmpty) return undefined;
   if (!shown.hasPlot) return `shows no plot: "${shown.text}"`;
-  return type === 'heatmap' || shown.hasLegend ? undefined : 'has no legend';
+  return type === 'heatmap' || options?.legend.showLegend === false || shown.hasLegend ? undefined : 'has no legend';
 }
 
 /**

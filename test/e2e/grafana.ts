@@ -28,7 +28,7 @@ async function checkPage(
   nodes: readonly string[],
 ): Promise<string[]> {
   const page = await browser.newPage({ viewport, locale: 'en-US' });
-  // The queries of variables and annotations belong to no panel.
+  // The queries of variables belong to no panel.
   const failedQueries = new Set<string>();
   page.on('response', (response) => {
     const { pathname } = new URL(response.url());

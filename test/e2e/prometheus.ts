@@ -61,19 +61,17 @@ export interface PanelQuery {
   readonly panel: string;
   readonly expr: string;
   readonly legend: string;
-  readonly type: string;
   /** The values for which a state timeline has a label. */
   readonly states: readonly string[] | undefined;
 }
 
 export const panelQueries: readonly PanelQuery[] = dashboards.flatMap((dashboard) =>
-  panelsOf(dashboard).flatMap(({ title, type, repeat, targets, fieldConfig }) =>
+  panelsOf(dashboard).flatMap(({ title, type, targets, fieldConfig }) =>
     targets.map(({ expr, legendFormat }) => ({
       panel: `${dashboard.uid}: ${title}`,
-      expr: substituteVariables(expr, repeat !== undefined),
+      expr: substituteVariables(expr),
       legend: legendFormat,
-      type,
-      states: fieldConfig.defaults.mappings?.flatMap(({ options }) => Object.keys(options)),
+      states: type === 'state-timeline' ? Object.keys(fieldConfig.defaults.mappings[0].options) : undefined,
     })),
   ),
 );
@@ -82,12 +80,10 @@ export const panelQueries: readonly PanelQuery[] = dashboards.flatMap((dashboard
  * Returns what is wrong with a result, if anything: it has no data, its legend names are missing or not unique, or a
  * value has no label.
  */
-export function findShapeError({ legend, type, states }: PanelQuery, answer: readonly Series[]): string | undefined {
+export function findShapeError({ legend, states }: PanelQuery, answer: readonly Series[]): string | undefined {
   const numbers = answer.flatMap(({ values }) => values.map(([, value]) => value)).filter(Number.isFinite);
   if (numbers.length === 0) return answer.length === 0 ? 'no series' : 'no number in any series';
-  const labels = [...legend.matchAll(/\{\{(\w+)\}\}/g)]
-    .map(([, label = '']) => label)
-    .concat(type === 'heatmap' ? ['le'] : []);
+  const labels = [...legend.matchAll(/\{\{(\w+)\}\}/g)].map(([, label = '']) => label);
   const nameless = labels.filter((label) => answer.some(({ metric }) => !metric[label]));
   if (nameless.length > 0) return `series without ${nameless.join(', ')}`;
   const names = answer.map(({ metric }) => labels.map((label) => metric[label]).join(' '));

@@ -46,15 +46,18 @@ export const metricsIn = (expr: string): readonly string[] =>
     return rule === undefined ? [find(name)[0]] : metricsIn(rule.expr);
   });
 
+/** The length of the dashboards' time range. */
+export const rangeSeconds = 120;
+
 /**
- * Substitutes variables as Grafana does: "All" for each, or one node if the panel is repeated. `step` is in seconds,
- * and is 1 for a range of five minutes. The rate interval is four scrapes, or a step plus one scrape if that is longer.
+ * Substitutes variables as Grafana does while "All" is selected. `step` is in seconds, and is 1 for the dashboards' own
+ * time range.
  */
-export const substituteVariables = (expr: string, repeated = false, step = 1): string =>
+export const substituteVariables = (expr: string, step = 1): string =>
   expr
-    .replaceAll('$__rate_interval', `${Math.max(4, step + 1)}s`)
+    .replaceAll('$__range', `${rangeSeconds}s`)
     .replaceAll('$__interval', `${step}s`)
-    .replaceAll(/\$([a-z]+)/g, (_, name) => (repeated && name === 'node' ? 'mit' : allValues[name]));
+    .replaceAll(/\$([a-z]+)/g, (_, name) => allValues[name]);
 
 /** A counter may also be read as the difference from its own earlier value. */
 const isDifference = (expr: string, selector: string): boolean =>

@@ -5,62 +5,42 @@
  *
  * - A status history refuses more points than half its width in pixels, so the dashboards use state timelines.
  * - A timeline needs the colour mode `fixed`, because the default mode is continuous and has no legend.
- * - With `rowsFrame.yBucketScale`, a heatmap takes each `le` as a lower bound, and draws the counts one bucket too
- * high. - `palette-classic-by-name` hashes the name, so two series can collide, and two series of one node differ. -
- * The colour overrides match the start of a series' name, so that name must start with the node's. - Without an
- * `allValue`, "All" means only the values that Grafana fetched last.
+ * - `palette-classic-by-name` hashes the name, so two series can collide, and two series of one node differ.
+ * - The colour overrides match the start of a series' name, so that name must start with the node's.
+ * - Without an `allValue`, "All" means only the values that Grafana fetched last.
  */
 import { readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { maxInSyncSeconds } from '../../../grafana/build/expressions.ts';
 import { parseCluster } from '../../../services/common/cluster.ts';
 import { assignHues, ledgerHue } from '../../../services/web/styles/hues.ts';
 import { electionKinds, electionNames } from '../../../shared/elections/index.ts';
 import { kindsOf, lockNames } from '../../../shared/locks/index.ts';
-import { allValues, dashboards, panels } from './dashboards.ts';
-import { substituteVariables } from './expressions.ts';
+import { type Metric, metrics } from '../../../shared/metrics.ts';
+import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
+import { allValues, dashboards, fixedColourOf, panels } from './dashboards.ts';
+import { rangeSeconds, substituteVariables } from './expressions.ts';
 
 const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
 const ofType = (type) => panels.filter((panel) => panel.type === type).map((panel) => [panel.title, panel]);
 const titled = (title) => panels.find((panel) => panel.title === title);
 
-const matches = ({ id, options }, name) =>
-  id === 'byName' ? options === name : new RegExp(options.slice(1, -1)).test(name);
-
-/** The value that a panel's overrides give to one property of a series. The last matching override wins. */
-const overridden = ({ fieldConfig }, name, property) =>
-  fieldConfig.overrides
-    .filter(({ matcher }) => matches(matcher, name))
-    .flatMap(({ properties }) => properties)
-    .findLast(({ id }) => id === property)?.value;
-
 const kindsOfElection = (name) => [...new Set([...electionKinds(name, 'classic'), ...electionKinds(name, 'safe')])];
 
 describe('panel options', () => {
   test('no panel is a status history, which refuses more points than half its width in pixels', () => {
-    expect(new Set(panels.map(({ type }) => type))).toEqual(
-      new Set(['stat', 'timeseries', 'state-timeline', 'heatmap']),
-    );
+    expect(new Set(panels.map(({ type }) => type))).toEqual(new Set(['stat', 'timeseries', 'state-timeline']));
   });
 
   test.each(ofType('state-timeline'))(
-    'timeline "%s" has a legend with a different colour for each state',
+    'timeline "%s" names its states, and a legend has a different colour for each',
     (_, { fieldConfig, options }) => {
       expect(fieldConfig.defaults.color.mode).toBe('fixed');
-      expect(options.legend.showLegend).toBe(true);
+      if (!options.legend.showLegend) return expect(options.showValue).toBe('auto');
       const colours = Object.values(fieldConfig.defaults.mappings[0].options).map(({ color }) => color);
       expect(new Set(colours).size).toBe(colours.length);
-    },
-  );
-
-  test.each(ofType('heatmap'))(
-    'heatmap "%s" draws each bucket below its upper bound',
-    (_, { options, targets, fieldConfig }) => {
-      expect(options.rowsFrame).toEqual({ layout: 'auto' });
-      expect(targets).toMatchObject([{ format: 'heatmap', legendFormat: '{{le}}' }]);
-      // The buckets are in seconds; the cells are rates.
-      expect([options.yAxis.unit, fieldConfig.defaults.unit]).toEqual(['s', undefined]);
     },
   );
 
@@ -73,43 +53,47 @@ describe('panel options', () => {
       });
     },
   );
+});
 
-  test.each(ofType('timeseries'))(
-    'every series that an override of "%s" names exists',
-    (_, { fieldConfig, targets }) => {
-      const named = fieldConfig.overrides.flatMap(({ matcher, properties }) => [
-        ...(matcher.id === 'byName' ? [matcher.options] : []),
-        ...properties.filter(({ id }) => id === 'custom.fillBelowTo').map(({ value }) => value),
-      ]);
-      expect(targets.map(({ legendFormat }) => legendFormat)).toEqual(expect.arrayContaining(named));
-    },
-  );
+describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the first screen of %s', (_, dashboard) => {
+  const [heading, ...rest] = dashboard.panels;
+  const open = rest.filter(({ type }) => type !== 'row');
+
+  test('begins with a question and a command to try, and collapses what does not fit into 768 pixels', () => {
+    expect(heading).toMatchObject({
+      type: 'row',
+      collapsed: false,
+      title: expect.stringMatching(/\? .*docker compose /),
+    });
+    // 16 grid units are 600 pixels. Grafana's own bars take about 110.
+    expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(16);
+    for (const row of rest.slice(open.length)) expect(row).toMatchObject({ type: 'row', collapsed: true });
+  });
+
+  test('has three controls, and no annotations that could cover a graph', () => {
+    expect(dashboard.templating.list.filter(({ hide }) => hide !== 2).map(({ name }) => name)).toEqual(['node']);
+    expect(dashboard.links).toMatchObject([{ type: 'dashboards', asDropdown: true }, { type: 'link' }]);
+    expect(dashboard.annotations.list).toEqual([]);
+    expect(dashboard.time.from).toBe(`now-${rangeSeconds / 60}m`);
+  });
 });
 
 describe('the home dashboard', () => {
-  const home = dashboards.find(({ uid }) => uid === 'lockstep-clocks');
-  const open = home.panels.filter(({ type }) => type !== 'row');
+  const [, offsets, roles] = dashboards.find(({ uid }) => uid === 'lockstep-clocks').panels;
 
-  test('opens with the leader, the spread and the offsets, and collapses the rest', () => {
-    expect(open.map(({ title }) => title)).toEqual(
-      expect.arrayContaining(['Leader', 'Clock spread', 'Clock error', 'Offset from the leader']),
-    );
-    // 14 grid units are 532 pixels.
-    expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(14);
-    for (const row of home.panels.slice(open.length)) expect(row).toMatchObject({ type: 'row', collapsed: true });
+  test('calls clocks in sync within the same limit as the console', () =>
+    expect(maxInSyncSeconds * 1e6).toBe(maxInSyncUs));
+
+  test('draws the offsets on a linear axis that never magnifies clocks in sync', () => {
+    const { custom } = offsets.fieldConfig.defaults;
+    expect(custom).toMatchObject({ axisCenteredZero: true, axisSoftMin: -0.01, axisSoftMax: 0.01 });
+    expect(custom.scaleDistribution).toBeUndefined();
   });
 
-  test.each(['Offset from the leader', 'Clock spread over time'])('"%s" shows 1 s and 0.3 ms on one axis', (title) => {
-    const { type, linearThreshold } = titled(title).fieldConfig.defaults.custom.scaleDistribution;
-    expect(type).toBe('symlog');
-    // Grafana's symlog axis is asinh(value / linearThreshold).
-    expect(Math.asinh(0.0003 / linearThreshold) / Math.asinh(1 / linearThreshold)).toBeGreaterThan(0.15);
-  });
-
-  test('does not stretch the axis of the clock error to zero', () => {
-    expect(
-      Object.keys(titled('Clock error').fieldConfig.defaults.custom).filter((key) => key.startsWith('axisSoft')),
-    ).toEqual([]);
+  test('has the roles under the offsets, on the same time axis', () => {
+    const { x, w, y, h } = offsets.gridPos;
+    expect(roles).toMatchObject({ type: 'state-timeline', gridPos: { x, w, y: y + h } });
+    expect(roles.fieldConfig.defaults.custom.axisWidth).toBe(offsets.fieldConfig.defaults.custom.axisWidth);
   });
 });
 
@@ -125,7 +109,7 @@ describe('colours', () => {
     'ten.env': parseEnv(read('ten.env')).CLUSTER,
   };
   const nodeSeries = panels
-    .filter(({ type }) => type !== 'state-timeline')
+    .filter(({ type, options }) => type === 'timeseries' || options.textMode === 'value_and_name')
     .flatMap((panel) => panel.targets.map(({ legendFormat }) => ({ panel, legendFormat })))
     .filter(({ legendFormat }) => /\{\{(node|peer)\}\}/.test(legendFormat));
 
@@ -133,19 +117,19 @@ describe('colours', () => {
     const { cluster } = parseCluster(text);
     const nodes = [...assignHues(cluster), { name: 'ledger', hue: ledgerHue }];
     expect(new Set(nodes.map(({ hue }) => hues[hue])).size).toBe(cluster.length);
-    expect(nodeSeries.length).toBeGreaterThan(20);
+    expect(nodeSeries).not.toEqual([]);
     for (const { panel, legendFormat } of nodeSeries)
       for (const { name, hue } of nodes) {
         const series = legendFormat.replace(/\{\{(node|peer)\}\}/, name).replaceAll(/\{\{\w+\}\}/g, 'sols');
-        expect(overridden(panel, series, 'color'), `${panel.title}: ${series}`).toEqual({
-          mode: 'fixed',
-          fixedColor: hues[hue],
-        });
+        expect(fixedColourOf(panel, series), `${panel.title}: ${series}`).toBe(hues[hue]);
       }
   });
 
   test('a node does not take the colour of a node whose name is a prefix of its own', () => {
-    expect(overridden(titled('Clock error'), 'mit-2', 'color')).toBeUndefined();
+    expect(['mit', 'mit-2'].map((name) => fixedColourOf(titled('Term of each node'), name))).toEqual([
+      hues[2],
+      undefined,
+    ]);
   });
 
   test.each([
@@ -161,13 +145,26 @@ describe('colours', () => {
     expect(assignHues(cluster.toReversed()).map(({ hue }) => hue)).toEqual(expected);
   });
 
-  test.each(electionNames)('each message kind of %s has its own colour, shared with its expected count', (name) => {
-    const coloursOf = (suffix) =>
-      kindsOfElection(name).map(
-        (kind) => overridden(titled('Election messages by type'), kind + suffix, 'color').fixedColor,
-      );
-    expect(new Set(coloursOf('')).size).toBe(kindsOfElection(name).length);
-    expect(coloursOf(' expected')).toEqual(coloursOf(''));
+  test.each(electionNames)('each message kind of %s has its own colour', (name) => {
+    const panel = titled('Election messages delivered in the last 10 s');
+    const colours = kindsOfElection(name).flatMap((kind) => fixedColourOf(panel, kind) ?? []);
+    expect(new Set(colours).size).toBe(kindsOfElection(name).length);
+  });
+
+  test.each<[string, Metric['labels'][string] | undefined]>([
+    ['Synchronisation rounds in 10 s', metrics.lockstep_sync_rounds_total.labels.result],
+    ['Lock incidents in the last 10 s', metrics.lockstep_mutex_incidents_total.labels.what],
+    ['Messages per second', metrics.lockstep_messages_total.labels.outcome],
+  ])('each series of "%s" has a fixed colour of its own', (title, values = []) => {
+    const names = [...values].filter((name) => name !== 'asked-again');
+    expect(new Set(names.flatMap((name) => fixedColourOf(titled(title), name) ?? [])).size).toBe(names.length);
+  });
+
+  test('of the past, only a bug is red', () => {
+    for (const { type, title, fieldConfig } of panels.filter(({ type }) => type !== 'stat')) {
+      const red = JSON.stringify(fieldConfig).match(/(?:"text":"[^"]+",)?"\w+":"(?:\w+-)*red"/g) ?? [];
+      expect(red, `${type} ${title}`).toEqual(title.startsWith('Invariants') ? ['"text":"bug","color":"red"'] : []);
+    }
   });
 });
 

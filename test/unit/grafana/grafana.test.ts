@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { files } from '../../../grafana/build/files.ts';
-import { layout } from '../../../grafana/build/layout.ts';
+import { sideBySide } from '../../../grafana/build/layout.ts';
 import { timeSeries } from '../../../grafana/build/panels.ts';
 import { type MetricName, metrics } from '../../../shared/metrics.ts';
 import { dashboards, panels, panelsOf } from './dashboards.ts';
@@ -15,25 +15,44 @@ import { alerts, findErrors, metricsIn, recording } from './expressions.ts';
 const at = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const yaml = (path: string) => parse(readFileSync(at(path), 'utf8'), { merge: true });
 
-const annotationQueries = dashboards.flatMap(({ annotations }) => annotations.list.map(({ expr }) => expr));
-
-/** Metrics that no panel, annotation or alert queries, with the reason. */
-const elsewhere: Partial<Record<MetricName, string>> = {
-  lockstep_console_info: 'gives the dashboards the URL of the console',
-};
+/** Metrics that no panel or alert queries. They are for a user's own queries, unless a comment says otherwise. */
+const elsewhere: readonly MetricName[] = [
+  // Gives the dashboards the URL of the console.
+  'lockstep_console_info',
+  'lockstep_build_info',
+  'lockstep_clock_offset_steady_bound_seconds',
+  'lockstep_clock_drift_estimate_ratio',
+  'lockstep_clock_frequency_correction_ratio',
+  'lockstep_clock_correction_pending_seconds',
+  'lockstep_clock_slewed_seconds_total',
+  'lockstep_clock_steps_total',
+  'lockstep_sync_samples_discarded_total',
+  'lockstep_sync_round_trip_seconds',
+  'lockstep_sync_root_delay_seconds',
+  'lockstep_sync_root_dispersion_seconds',
+  'lockstep_sync_last_success_timestamp_seconds',
+  'lockstep_peer_offset_seconds',
+  'lockstep_peer_round_trip_seconds',
+  'lockstep_peer_line_exchanges',
+  'lockstep_peer_send_queue_bytes',
+  'lockstep_peer_reconnects_total',
+  'lockstep_peer_auth_failures_total',
+  'lockstep_messages_expected',
+  'lockstep_frames_rejected_total',
+  'lockstep_frame_fields_ignored_total',
+  'lockstep_ntp_requests_total',
+  'lockstep_election_duration_seconds',
+  'lockstep_mutex_state',
+  'lockstep_mutex_hold_seconds',
+  'lockstep_console_viewers',
+  'lockstep_console_frames_dropped_total',
+  'lockstep_console_events_unreadable_total',
+];
 
 describe('expressions', () => {
   test.each(panels.map((panel) => [panel.title, panel] as const))('of "%s" are valid', (_, { targets }) => {
     expect(targets.length).toBeGreaterThan(0);
     expect(targets.flatMap(({ expr }) => findErrors(expr))).toEqual([]);
-  });
-
-  test('of annotations are valid', () => {
-    expect(annotationQueries.flatMap(findErrors)).toEqual([]);
-  });
-
-  test('of annotations return only values above zero, because Grafana marks no others', () => {
-    for (const expr of annotationQueries) expect(expr).toMatch(/ > 0$/);
   });
 
   test.each(panels.map((panel) => [panel.title, panel] as const))(
@@ -44,8 +63,8 @@ describe('expressions', () => {
         // An event between two steps is lost, unless a subquery samples every second or the range is in minutes.
         const [, over = expr] = /^(?:max|avg)_over_time\((.+)\[\$__interval:1s\]\)$/.exec(expr) ?? [];
         if (over === expr) expect(expr).not.toMatch(/\[\d+s\]/);
-        // `increase` extrapolates. That is acceptable for quantiles, but not for counts.
-        if (!over.startsWith('histogram_quantile(')) expect(over).not.toContain('increase(');
+        // `increase` extrapolates.
+        expect(over).not.toContain('increase(');
       }
     },
   );
@@ -55,8 +74,8 @@ describe('expressions', () => {
     const without = named.filter(
       ({ targets }) => !targets.every(({ expr }) => expr.includes('or on () label_replace(vector(0)')),
     );
-    expect(named.length).toBeGreaterThan(without.length);
-    expect(without.map(({ title }) => title)).toEqual(['Version']);
+    expect(named).not.toEqual([]);
+    expect(without.map(({ title }) => title)).toEqual([]);
   });
 
   test('of variables are valid', () => {
@@ -69,13 +88,13 @@ describe('expressions', () => {
     ).toEqual([]);
   });
 
-  test('use every metric', () => {
+  test('use every metric that is not listed here', () => {
     const used = new Set([
       ...panels.flatMap(({ targets }) => targets.flatMap(({ expr }) => metricsIn(expr))),
-      ...[...annotationQueries, ...alerts.map(({ expr }) => expr)].flatMap(metricsIn),
+      ...alerts.flatMap(({ expr }) => metricsIn(expr)),
     ]);
     const unused = Object.keys(metrics).filter((name) => !used.has(name));
-    expect(unused.sort()).toEqual((Object.keys(elsewhere) as MetricName[]).sort());
+    expect(unused.sort()).toEqual(elsewhere.toSorted());
   });
 
   test.each([
@@ -133,15 +152,8 @@ describe('dashboards', () => {
   );
 
   test.each(dashboards.map((dashboard) => [dashboard.uid, dashboard] as const))(
-    '%s: has annotations, a node selector, and links that keep the time range',
-    (_, { annotations, templating, links }) => {
-      expect(annotations.list.map(({ name }) => name)).toEqual([
-        'Leader changes',
-        'Elections',
-        'Faults',
-        'Alerts',
-        'Nodes down',
-      ]);
+    '%s: has a node selector, and links that keep the time range',
+    (_, { templating, links }) => {
       expect(templating.list.map(({ name }) => name)).toContain('node');
       expect(links).toContainEqual(
         expect.objectContaining({ type: 'dashboards', tags: ['lockstep'], keepTime: true, includeVars: true }),
@@ -151,7 +163,7 @@ describe('dashboards', () => {
   );
 
   test('have an algorithm selector if they need one, with a name of its own', () => {
-    const everywhere = ['node', 'console', '__interval', '__rate_interval'];
+    const everywhere = ['node', 'console', '__interval', '__range'];
     const choices = dashboards.map(({ templating }) =>
       templating.list.map(({ name }) => name).filter((name) => !everywhere.includes(name)),
     );
@@ -159,7 +171,7 @@ describe('dashboards', () => {
       const text = panelsOf(dashboard)
         .flatMap(({ targets }) => targets.map(({ expr }) => expr))
         .join();
-      return [...new Set([...text.matchAll(/\$(\w+)/g)].map(([, name = '']) => name))].filter(
+      return [...new Set([...text.matchAll(/\$([a-z_]\w*)/g)].map(([, name = '']) => name))].filter(
         (name) => !everywhere.includes(name),
       );
     });
@@ -168,8 +180,8 @@ describe('dashboards', () => {
   });
 
   test('cannot have a row whose panels do not divide the grid evenly', () => {
-    const panel = timeSeries({ title: 'any', description: 'any', queries: [] });
-    expect(() => layout([{ height: 4, panels: Array.from({ length: 5 }, () => panel) }])).toThrow('evenly');
+    const panel = timeSeries({ id: 1, title: 'any', description: 'any', queries: [] });
+    expect(() => sideBySide(4, ...Array.from({ length: 5 }, () => panel))).toThrow('evenly');
   });
 });
 
@@ -247,7 +259,7 @@ describe('provisioning', () => {
       services.grafana.environment;
     expect(minRefresh).toBe('1s');
     for (const { uid, refresh, timepicker } of dashboards) {
-      expect(refresh, uid).toBe(home.endsWith(`/${uid.replace('lockstep-', '')}.json`) ? minRefresh : '10s');
+      expect(refresh, uid).toBe(home.endsWith(`/${uid.replace('lockstep-', '')}.json`) ? minRefresh : '5s');
       expect(timepicker.refresh_intervals).toContain(refresh);
     }
   });

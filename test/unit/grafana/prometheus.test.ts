@@ -9,7 +9,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { exactIncrease, orNone, verdictsOn } from '../../../grafana/build/expressions.ts';
+import {
+  countInLastMinute,
+  downTargets,
+  exactIncrease,
+  orNone,
+  verdictsOn,
+} from '../../../grafana/build/expressions.ts';
 import { files } from '../../../grafana/build/files.ts';
 import { panels, panelsOf } from './dashboards.ts';
 import { alerts, findErrors, recording, substituteVariables } from './expressions.ts';
@@ -82,10 +88,8 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
   test.each(files)('parses every query of %s', (_, text) => {
     const dashboard = JSON.parse(text);
-    const queries = [...panelsOf(dashboard).flatMap(({ targets }) => targets), ...dashboard.annotations.list].map(
-      ({ expr }) => expr,
-    );
-    expect(queries.length).toBeGreaterThan(10);
+    const queries = panelsOf(dashboard).flatMap(({ targets }) => targets.map(({ expr }) => expr));
+    expect(queries.length).toBeGreaterThanOrEqual(panelsOf(dashboard).length);
     expect(check(queries)).toBe('ok');
   });
 
@@ -154,7 +158,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
 
     test('gives the maximum of any ten seconds in a long step', () => {
       const scrapes = { [sent]: '0x20 9x10 12x60', [began]: old };
-      const zoomed = substituteVariables(exactIncrease('lockstep_messages_total', 'kind'), false, 20);
+      const zoomed = substituteVariables(exactIncrease('lockstep_messages_total', 'kind'), 20);
       expect(
         checkResults(zoomed, scrapes, { '20s': bully(0), '40s': bully(9), '60s': bully(3), '80s': bully(0) }),
       ).toBe('ok');
@@ -209,39 +213,24 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     });
   });
 
-  /** The first query of the graph with this title. */
-  function queryOfGraph(graph: string): string {
-    return substituteVariables(
-      panels.find(({ type, title }) => type === 'timeseries' && title === graph)?.targets[0]?.expr ?? '',
-    );
-  }
+  /** The first query of the panel with this title. */
+  const queryOf = (wanted: string): string =>
+    substituteVariables(panels.find(({ title }) => title === wanted)?.targets[0]?.expr ?? '');
 
-  test('counts the stalls of a node, even if scrapes failed during the pause', () => {
+  test('counts a whole minute exactly, also across a restart and a pause', () => {
     const scrapes = {
-      'lockstep_stalls_total{node="mit"}': '2x20 stale _x38 3x30',
-      'lockstep_stalls_total{node="kmc"}': '4x20 stale _x5 0x80',
+      'lockstep_mutex_entries_total{node="kmc"}': '5x70 9x9 stale _x4 0 2x100',
+      'lockstep_mutex_entries_total{node="mit"}': '7x70 stale _x20 8x100',
     };
-    const stalls = (mit: number, kmc: number) => ({ '{node="mit"}': mit, '{node="kmc"}': kmc });
-    expect(
-      checkResults(queryOfGraph('Process stalls by node'), scrapes, {
-        '15500ms': stalls(0, 0),
-        '30500ms': { '{node="kmc"}': 0 },
-        '61500ms': stalls(1, 0),
-        '75500ms': stalls(0, 0),
-      }),
-    ).toBe('ok');
+    const expected = {
+      '65s': { '{}': 0 },
+      '75s': { '{}': 4 },
+      '100s': { '{}': 7 },
+      '140s': { '{}': 3 },
+      '160s': { '{}': 0 },
+    };
+    expect(checkResults(countInLastMinute('lockstep_mutex_entries_total'), scrapes, expected)).toBe('ok');
   });
-
-  /** The query of the annotation with this name. */
-  const queryOfAnnotation = (name: string): string => {
-    const [file] = files.map(
-      ([, text]) =>
-        JSON.parse(text) as {
-          readonly annotations: { readonly list: readonly { readonly name: string; readonly expr: string }[] };
-        },
-    );
-    return substituteVariables(file?.annotations.list.find((each) => each.name === name)?.expr ?? '');
-  };
 
   test('shows no verdict on an invariant that has not been checked', () => {
     const values = {
@@ -259,51 +248,49 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     ).toBe('ok');
   });
 
-  test('marks every node that is down with a value above zero', () => {
-    const scrapes = { 'up{job="lockstep",node="mit"}': '1x20 0x5 1x30', 'up{job="lockstep",node="kmc"}': '1x60' };
-    const marked = { '{job="lockstep",node="mit"}': 1 };
+  test('calls a node down after two failed scrapes if it has run, and after 30 s if it never starts', () => {
+    const scrapes = {
+      'up{job="lockstep",node="mit"}': '1x9 0x200',
+      'up{job="lockstep",node="kmc"}': '0x9 1x24 0 1x200',
+      'up{job="lockstep",node="sols"}': '0x210',
+    };
+    const [mit, sols] = [{ '{node="mit"}': 0 }, { '{node="sols"}': 0 }];
+    const expected = { '5s': {}, '11s': mit, '35s': { ...mit, ...sols }, '200s': { ...mit, ...sols } };
+    expect(checkResults(`max by (node) ${downTargets('node!=""')}`, scrapes, expected)).toBe('ok');
+  });
+
+  test('names the last event with its age, and takes neither a slow start nor one failed scrape for an event', () => {
+    const scrapes = {
+      'process_start_time_seconds{job="lockstep",node="kmc"}': '0x900',
+      'up{job="lockstep",node="kmc"}': '1x39 0 1x860',
+      'up{job="lockstep",node="mit"}': '0x9 1x49 0x19 1x820',
+      'lockstep_clock_faults_total{node="kmc",kind="step"}': '0x99 1x800',
+      'lockstep_console_faults_active{kind="partition"}': '0x119 1x19 0x760',
+    };
+    const event = (name: string, age: number) => ({ [`{event="${name}"}`]: age });
     expect(
-      checkResults(queryOfAnnotation('Nodes down'), scrapes, {
-        '15s': {},
-        '21500ms': marked,
-        '25500ms': marked,
-        '31500ms': {},
+      checkResults(queryOf('Last event'), scrapes, {
+        '50s': event('cluster started', 50),
+        '70s': event('mit went down', 9),
+        '90s': event('mit came back', 10),
+        '110s': event('clocks set apart', 10),
+        '130s': event('partition began', 10),
+        '150s': event('partition ended', 10),
+        '800s': event('none for', -1),
       }),
     ).toBe('ok');
   });
 
-  test('marks a fault while it is active, and a clock step when it happens', () => {
+  test('shows a clock that is ahead of the leader as positive', () => {
     const scrapes = {
-      'lockstep_faults_active{node="mit",kind="freeze"}': '0x20 1x5 0x60',
-      'lockstep_clock_faults_total{node="mit",kind="freeze"}': '0x20 1x80',
-      'lockstep_clock_faults_total{node="mit",kind="step"}': '0x50 4x80',
+      'lockstep_clock_true_offset_seconds{node="kmc"}': 'NaN -0.5x4 0x20',
+      'lockstep_clock_true_offset_seconds{node="mit"}': '0.75x25',
     };
-    const marks = `(${queryOfAnnotation('Faults')}) > bool 0`;
-    expect(
-      checkResults(marks, scrapes, {
-        '15s': {},
-        '23500ms': { '{kind="freeze"}': 1 },
-        '40s': {},
-        '52500ms': { '{kind="step"}': 1 },
-        '60s': {},
-      }),
-    ).toBe('ok');
-  });
-
-  test('shows the time since the last round for all nodes but the leader', () => {
-    const since = 'lockstep_sync_last_success_timestamp_seconds';
-    const scrapes = {
-      [`${since}{node="mit"}`]: '18x60',
-      [`${since}{node="master"}`]: '0x60',
-      [`${since}{node="mobile"}`]: '19x60',
-      'lockstep_election_is_leader{node="mit"}': '0x60',
-      'lockstep_election_is_leader{node="master"}': '1x60',
-    };
-    expect(
-      checkResults(queryOfGraph('Time since the last synchronisation'), scrapes, {
-        '20s': { '{node="mit"}': 2, '{node="mobile"}': 1 },
-      }),
-    ).toBe('ok');
+    const graph = queryOf('Offset from the leader (above zero: ahead of the leader)');
+    expect(checkResults(graph, scrapes, { '3s': { '{node="kmc"}': 0.5, '{node="mit"}': -0.75 } })).toBe('ok');
+    expect(checkResults(queryOf('Furthest ahead in the graph'), scrapes, { '20s': { '{node="kmc"}': 0.5 } })).toBe(
+      'ok',
+    );
   });
 
   test('names the leader, or shows a placeholder if there is none', () => {

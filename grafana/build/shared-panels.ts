@@ -1,0 +1,105 @@
+/** Panels that appear on several dashboards. Each function takes the panel's id on its dashboard. */
+import { downTargets, labelled, node, orNone, stateOf, verdictsOn } from './expressions.ts';
+import { absent, type Query, stat, timeline } from './panels.ts';
+import type { Panel } from './schema.ts';
+
+export const leader = (id: number): Panel =>
+  stat({
+    id,
+    title: 'Leader',
+    description:
+      'The node that considers itself the leader. Two names, in orange, mean a network partition, or a change of leader that has not reached every node.',
+    // The value is the number of leaders, which decides the colour.
+    queries: [
+      {
+        expr: orNone('(lockstep_election_is_leader == 1) * scalar(sum(lockstep_election_is_leader))'),
+        legend: '{{node}}',
+      },
+    ],
+    colours: ['red', [1, 'light-purple'], [2, 'orange']],
+    shows: 'name',
+  });
+
+export const down = (id: number): Panel =>
+  stat({
+    id,
+    title: 'Down',
+    description: 'The nodes that do not answer Prometheus now. They have crashed, or are stopped or paused.',
+    queries: [{ expr: orNone(`${downTargets('node!=""')} + 1`), legend: '{{node}}' }],
+    colours: ['green', [1, 'red']],
+    shows: 'name',
+  });
+
+const up = 'up{job="lockstep"}';
+const started = 'min(process_start_time_seconds{job="lockstep"})';
+const steps = 'lockstep_clock_faults_total{kind=~"step|flip"}';
+/** The other faults make a node go down, which is an event of its own. */
+const faults = 'lockstep_console_faults_active{kind!~"kill|wipe|pause"}';
+
+/**
+ * Each condition holds in the second of its event. `$1` is the value of `label`. One failed scrape is no event, because
+ * a busy machine causes those.
+ */
+const events = [
+  { text: '$1 went down', label: 'node', when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1` },
+  {
+    text: '$1 came back',
+    label: 'node',
+    when: `${up} == 1 and max_over_time(${up}[2s] offset 1s) == 0 and on () time() - ${started} > 30`,
+  },
+  { text: 'clocks set apart', label: 'kind', when: `${steps} - last_over_time(${steps}[10s] offset 1s) > 0` },
+  { text: '$1 began', label: 'kind', when: `${faults} > ${faults} offset 1s` },
+  { text: '$1 ended', label: 'kind', when: `${faults} < ${faults} offset 1s` },
+].map(({ text, label, when }) => `max by (event) (label_replace(${when}, "event", "${text}", "${label}", "(.*)"))`);
+
+const eventTimes = `max_over_time(timestamp(${events.join(' or ')})[10m:1s]) or ${labelled(started, 'event', 'cluster started')}`;
+
+export const lastEvent = (id: number): Panel =>
+  stat({
+    id,
+    title: 'Last event',
+    description:
+      'The last of these events: the cluster started, a node went down or came back, clocks were set apart by `step` or `scramble`, or an injected fault began or ended.',
+    queries: [
+      {
+        expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none for')}`,
+        legend: '{{event}}',
+      },
+    ],
+    unit: 'suffix: s ago',
+    decimals: 0,
+    shows: 'value_and_name',
+    whenAbsent: '10 minutes',
+  });
+
+export const roleStates = [
+  { text: 'follower', color: 'gray' },
+  { text: 'leader', color: 'purple' },
+  { text: 'candidate', color: 'blue' },
+  { text: 'down', color: 'dark-orange' },
+] as const;
+
+/** The index in `roleStates` of each member's role. */
+export const roles: Query = {
+  expr: `max by (node) (${stateOf('lockstep_election_state', 'state', ['follower', 'leader', 'candidate'], 'node', node)} or on (node) ${downTargets(`role="member",${node}`)} + 3)`,
+  legend: '{{node}}',
+};
+
+/** `invariants` is a regular expression for their names. */
+export const verdicts = (id: number, invariants: string): Panel =>
+  timeline({
+    id,
+    title: 'Invariants (a violation can outlast its cause)',
+    description:
+      'Some verdicts cover the whole run, and keep a violation after the cluster has recovered. A violation is expected if an assumption of the invariant was broken, for example by an injected fault. It is a bug if all assumptions held. A gap means that there was nothing to check yet.',
+    queries: [{ expr: verdictsOn(invariants), legend: '{{rule}}' }],
+    states: [
+      { text: 'holds', color: 'green' },
+      { text: 'at risk', color: 'yellow' },
+      { text: 'expected violation', color: 'blue' },
+      { text: 'bug', color: 'red' },
+      { text: 'inconclusive', color: 'gray' },
+    ],
+    namedIn: 'legend',
+    nameWidth: 184,
+  });
