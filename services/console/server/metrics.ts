@@ -116,7 +116,9 @@ function setClockStates(registry: Meters, cluster: StateView): void {
 }
 
 function setLastElection(registry: Meters, last: ElectionView | null): void {
-  const expected = last !== null && undisturbedVerdicts.includes(last.verdict.verdict) ? last.expected.most : null;
+  // `at-risk` means that an assumption was broken, but that the counts fit the formula nevertheless.
+  const applies = last !== null && [...undisturbedVerdicts, 'at-risk'].includes(last.verdict.verdict);
+  const expected = applies ? last.expected.most : null;
   registry.set('lockstep_last_election_duration_seconds', {}, (last?.durationUs ?? Number.NaN) / 1e6);
   registry.set('lockstep_last_election_messages', {}, last?.delivered ?? Number.NaN);
   registry.set('lockstep_last_election_messages_expected', {}, expected ?? Number.NaN);
