@@ -6,8 +6,9 @@ import { sideBySide } from './layout.ts';
 import { absent, stat, timeline, timeSeries } from './panels.ts';
 import { leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
-/** The comparison leaves out NaN. */
-const ifKnown = (gauge: string): string => `${gauge} >= 0 or on () vector(${absent})`;
+/** Turns NaN into `absent`. While the console is down, there is no value at all. */
+const ifKnown = (expr: string): string =>
+  `max(${expr} >= 0) or ${absent} * max(up{job="lockstep",role="console"} == 1)`;
 
 const duration = stat({
   id: 18,
@@ -31,7 +32,7 @@ const prediction = stat({
   id: 20,
   title: 'Predicted, at most',
   description:
-    "The most delivered messages that the algorithm's formula allows for the last election. There is no prediction if an assumption of the formula was broken, for example by a partition or a late message.",
+    "The most delivered messages that the algorithm's formula allows for the last election. There is no prediction if a fault has disturbed the election, for example a partition.",
   queries: [{ expr: ifKnown('lockstep_last_election_messages_expected'), legend: 'predicted' }],
   whenAbsent: 'no prediction',
 });
@@ -49,7 +50,8 @@ const leadership = timeline({
 const messages = timeSeries({
   id: 12,
   title: 'Election messages delivered in the last 10 s',
-  description: 'Each election is a step that lasts ten seconds. Its height is the number of messages of that type.',
+  description:
+    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type.',
   queries: [
     {
       expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kindOf('election')}}`, 'kind'),
@@ -57,6 +59,7 @@ const messages = timeSeries({
     },
   ],
   decimals: 0,
+  isStacked: true,
   overrides: electionKindOverrides,
 });
 

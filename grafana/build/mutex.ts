@@ -25,9 +25,9 @@ const headline = [
     id: 4,
     title: 'Overlaps in 1 min',
     description:
-      'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion.',
+      'Critical sections that overlapped another in true time in the last minute. Each one violates mutual exclusion. That is expected while there are two leaders, and the ledger is safe unless it accepts a stale write.',
     queries: [{ expr: countInLastMinute('lockstep_mutex_overlaps_total'), legend: 'overlaps' }],
-    colours: ['green', [1, 'red']],
+    colours: ['green', [1, 'orange']],
   }),
   stat({
     id: 5,
@@ -49,7 +49,7 @@ const headline = [
 
 const overlaps = timeSeries({
   id: 17,
-  title: 'Overlaps and late writes in the last 10 s',
+  title: 'Overlaps and stale writes in the last 10 s',
   description:
     'An overlap means that two members were in the critical section at once. The ledger, which the lock protects, then refuses the writes with the older fencing token, unless fencing is off.',
   queries: [

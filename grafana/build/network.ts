@@ -31,7 +31,7 @@ const loss = stat({
   id: 4,
   title: 'Messages lost in 5 s',
   description:
-    'The share of the messages in the last five seconds that packet loss or a cut link dropped. Heartbeats are not counted. It can be small in a partition, because the nodes stop sending to peers that they suspect.',
+    'The share of the messages in the last five seconds that packet loss or a cut link dropped. Heartbeats are not counted.',
   queries: [
     { expr: `${messageRate('outcome="dropped"')} / clamp_min(${messageRate('outcome!=""')}, 0.001)`, legend: 'lost' },
   ],

@@ -38,10 +38,15 @@ const faults = 'lockstep_console_faults_active{kind!~"kill|wipe|pause"}';
 
 /**
  * Each condition holds in the second of its event. `$1` is the value of `label`. One failed scrape is no event, because
- * a busy machine causes those.
+ * a busy machine causes those. Nor is a node that comes up in the cluster's first 30 seconds, so "went down" counts
+ * only while the node is still down.
  */
 const events = [
-  { text: '$1 went down', label: 'node', when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1` },
+  {
+    text: '$1 went down',
+    label: 'node',
+    when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1 and ${up} @ end() == 0`,
+  },
   {
     text: '$1 came back',
     label: 'node',

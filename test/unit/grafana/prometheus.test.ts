@@ -263,7 +263,7 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     const scrapes = {
       'process_start_time_seconds{job="lockstep",node="kmc"}': '0x900',
       'up{job="lockstep",node="kmc"}': '1x39 0 1x860',
-      'up{job="lockstep",node="mit"}': '0x9 1x49 0x19 1x820',
+      'up{job="lockstep",node="mit"}': '0x4 1x4 0x4 1x44 0x19 1x820',
       'lockstep_clock_faults_total{node="kmc",kind="step"}': '0x99 1x800',
       'lockstep_console_faults_active{kind="partition"}': '0x119 1x19 0x760',
     };

@@ -39,7 +39,7 @@ const renamed: Readonly<Record<string, string>> = {
   'Stale writes accepted': 'Stale writes in 1 min',
   'Entries per second': 'Entries of each member in the last 10 s',
   'Lock incidents': 'Lock incidents in the last 10 s',
-  'Overlaps over time': 'Overlaps and late writes in the last 10 s',
+  'Overlaps over time': 'Overlaps and stale writes in the last 10 s',
   'Mutual exclusion invariants': verdicts,
   'Message loss': 'Messages lost in 5 s',
   'One-way delay by link': 'One-way delay from each node',
