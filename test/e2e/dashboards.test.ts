@@ -1,23 +1,32 @@
 /**
  * The dashboards against a real cluster and a real Prometheus. In one run, the leader is killed and returns, an
  * election is started, critical sections are entered, and a clock gets faults. Every query of every panel must then
- * return data of the right shape, unless it is listed here as empty.
+ * return data of the right shape, unless it is listed here as empty. The run ends with a scramble and a partition. In
+ * each situation, the panels must agree with the console's state.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { clockStates, mutexStates } from '../../shared/metrics.ts';
-import { alerts, metricsIn, recording } from '../unit/grafana/expressions.ts';
+import { alerts, metricsIn, rangeSeconds, recording } from '../unit/grafana/expressions.ts';
 import {
   type Cluster,
   clockNodes,
   eventually,
   inStep,
   json,
+  named,
   type Running,
   report,
   start,
   type Watch,
 } from './cluster.ts';
+import {
+  findDisagreements,
+  readPanels,
+  type ShownPanel,
+  statsWithoutState,
+  type TimedState,
+} from './grafana-figures.ts';
 import {
   chosen,
   dashboards,
@@ -45,10 +54,10 @@ let token = '';
 let commands = 0;
 /** The time at which the cluster was first synchronised, in seconds of the host's clock. */
 let began = 0;
-/** The time of the event behind each annotation, by the annotation's name. */
-const happened: Record<string, number> = {};
-/** The seconds within which an annotation must appear. It needs two different scrapes, and an alert needs some more. */
-const soon = 30;
+/** The time at which all containers were healthy. */
+let started = 0;
+const history: TimedState[] = [];
+let recorder: NodeJS.Timeout | undefined;
 
 const now = (): number => Date.now() / SECOND;
 const latest = (): StateView => observed.latest();
@@ -170,9 +179,63 @@ async function waitForNoElection(): Promise<void> {
   await eventually('no election is held', 60 * SECOND, unchanged, (seconds) => seconds > 12);
 }
 
+/** Waits until Prometheus has scraped every target after this time. */
+const waitForScrapesAfter = (time: number): Promise<unknown> =>
+  eventually(
+    'later scrapes',
+    (Math.max(0, time - now()) + 60) * SECOND,
+    () => prometheus.query('min(timestamp(up))'),
+    ([oldest]) => (oldest?.values[0]?.[1] ?? 0) > time,
+    500,
+  );
+
+interface Screen {
+  readonly at: number;
+  readonly panels: readonly ShownPanel[];
+  figuresOf(title: string): ShownPanel['figures'];
+}
+
+/** Reads all panels at the first instant after `time` at which they agree with the console. None may be empty. */
+async function readAgreeingPanels(time: number): Promise<Screen> {
+  await waitForScrapesAfter(time + 2);
+  let at = 0;
+  let panels: readonly ShownPanel[] = [];
+  const compare = async (): Promise<readonly string[]> => {
+    at = Math.floor(now()) - 1;
+    panels = await readPanels(prometheus, at);
+    return findDisagreements(panels, history, at);
+  };
+  await eventually('the panels agree with /api/state', 20 * SECOND, compare, (found) => found.length === 0, SECOND);
+  report(`the panels agree with /api/state, ${(at - time).toFixed(0)} s after the time that was asked for`);
+  expect(panels.filter(({ colours }) => colours.length === 0).map(({ title }) => title)).toEqual([]);
+  return { at, panels, figuresOf: (wanted) => panels.find(({ title }) => title === wanted)?.figures ?? {} };
+}
+
+const redPanels = ({ panels }: Screen): readonly string[] =>
+  panels.filter(({ colours }) => colours.some((colour) => colour.endsWith('red'))).map(({ title }) => title);
+
+/** Checks the name of the last event, and that its age puts it between these times. */
+function expectLastEvent({ at, figuresOf }: Screen, event: string | RegExp, from: number, to: number): void {
+  const figures = figuresOf('Last event');
+  expect(Object.keys(figures)).toEqual([expect.stringMatching(event)]);
+  const happened = at - Number(Object.values(figures)[0]);
+  expect(happened).toBeGreaterThanOrEqual(from);
+  expect(happened).toBeLessThanOrEqual(to);
+}
+
+/** Checks that the panel names this node, with the highest offset that the console had for it in these states. */
+function expectFurthestAhead({ figuresOf }: Screen, name: string, states: readonly StateView[]): void {
+  const figures = figuresOf('Furthest ahead in the graph');
+  expect(Object.keys(figures)).toEqual([name]);
+  const ahead = states.map((state) => -(named(state, name).clock.trueOffsetUs ?? 0) / 1e6);
+  expect(figures[name]).toBeCloseTo(Math.max(...ahead), 2);
+}
+
 beforeAll(async () => {
   // A busy host delays messages beyond the default election timeout, and then the formula does not apply.
   ({ here, observed, end } = await start({ ELECTION_OK_MS: '1000' }));
+  started = now();
+  recorder = setInterval(() => history.push({ at: now(), state: latest() }), 200);
   prometheus = prometheusAt(here.prometheus);
   await waitForLeader('master');
   // The narrower bound exists only after some exchanges.
@@ -184,9 +247,30 @@ beforeAll(async () => {
     '';
 }, 600 * SECOND);
 
-afterAll(() => end?.(), 120 * SECOND);
+afterAll(() => {
+  clearInterval(recorder);
+  return end?.();
+}, 120 * SECOND);
 
 describe('a run', () => {
+  test('in which the panels agree with the console a minute after the start, and none is red', async () => {
+    const screen = await readAgreeingPanels(started + 62);
+    expect(redPanels(screen)).toEqual([]);
+    expect(statsWithoutState(screen.panels)).toEqual([
+      'Furthest ahead in the graph',
+      'Last event',
+      'Failure detection time',
+    ]);
+    // On a busy machine, nodes miss scrapes while they start.
+    expectLastEvent(screen, /cluster started|came back/, 0, started + 5);
+    // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
+    const [furthest] = Object.values(screen.figuresOf('Furthest ahead in the graph'));
+    const kmc = observed.answers.map((state) => named(state, 'kmc')).filter(({ leader }) => leader === 'master');
+    const aheadUs = Math.max(...kmc.map(({ clock }) => -(clock.trueOffsetUs ?? 0)));
+    expect(furthest).toBeGreaterThan(aheadUs / 1e6 - 0.005);
+    expect(furthest).toBeLessThan(Math.max(...observed.answers.map(({ spreadUs }) => spreadUs ?? 0)) / 1e6 + 0.005);
+  });
+
   test('in which Prometheus and the console count the same messages', async () => {
     await eventually(
       'the same counts',
@@ -208,7 +292,6 @@ describe('a run', () => {
       const before = await counted();
       const beganUs = latest().elections.last?.beganUs ?? 0;
       called = now();
-      happened.Elections ??= called;
       await command('elect', 'kmc');
       const over = await eventually(
         'its cost is known',
@@ -230,7 +313,8 @@ describe('a run', () => {
     if (last?.verdict.verdict !== 'holds') throw new Error('no election to which the closed form applies');
     expect(await changes(), 're-electing the leader is not a change of leader').toBe(changed);
     const panel = panelQueries.find(
-      ({ panel, legend }) => panel === 'lockstep-elections: Election messages by type' && legend === '{{kind}}',
+      ({ panel, legend }) =>
+        panel === 'lockstep-elections: Election messages delivered in the last 10 s' && legend === '{{kind}}',
     );
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(
@@ -269,10 +353,16 @@ describe('a run', () => {
     await eventually('no contradiction', 30 * SECOND, contradictions, (found) => found.length === 0);
   });
 
-  test('in which the leader is killed, and the leadership series shows it within two scrapes', async () => {
+  test('in which the panels agree with the console when all is calm, and none is red', async () => {
+    const screen = await readAgreeingPanels(began + rangeSeconds);
+    expect(redPanels(screen)).toEqual([]);
+    expect(Object.keys(screen.figuresOf('Clock spread now'))).toEqual(['clocks agree']);
+  });
+
+  test('in which the leader is killed, the leadership series shows it within two scrapes, and the panels agree', async () => {
+    const killing = now();
     await here.compose('kill', 'master');
     const killed = now();
-    for (const mark of ['Leader changes', 'Alerts', 'Nodes down']) happened[mark] = killed;
     await waitForLeader('sols', ['master']);
     // The scrapes of master since the kill, and the last sample in which it was the leader.
     const [up] = await prometheus.query('up{node="master"}[1m]');
@@ -302,12 +392,23 @@ describe('a run', () => {
       () => prometheus.query('lockstep_failure_detection_seconds_count'),
       ([count]) => (count?.values[0]?.[1] ?? 0) >= 1,
     );
+    const screen = await readAgreeingPanels(killed + 10);
+    expect([screen.figuresOf('Leader'), screen.figuresOf('Down')]).toEqual([{ sols: 1 }, { master: 1 }]);
+    expect(redPanels(screen)).toContain('Down');
+    expectLastEvent(screen, 'master went down', killing, killed + 5);
   });
 
-  test('in which it returns, a node lies, its clock is moved, and critical sections are entered', async () => {
+  test('in which it returns, and a minute later the panels agree with the console and none is red', async () => {
+    const starting = now();
     await here.compose('start', 'master');
     await waitForLeader('master');
-    happened.Faults = now();
+    const returned = now();
+    const screen = await readAgreeingPanels(returned + 62);
+    expect(redPanels(screen)).toEqual([]);
+    expectLastEvent(screen, 'master came back', starting, returned + 5);
+  });
+
+  test('in which a node lies, its clock is moved, and critical sections are entered', async () => {
     // The step is much smaller than the error bound, so the bound stays correct.
     await command('step', 'laptop', '100us');
     await eventually(
@@ -339,14 +440,8 @@ describe('a run', () => {
 describe('after the run', () => {
   let ended = 0;
   beforeAll(async () => {
-    const latestValues = now();
     // Ensures that the last events were scraped, and lie inside the queried range.
-    await eventually(
-      'three more scrapes',
-      60 * SECOND,
-      () => prometheus.query('min(timestamp(up))'),
-      ([oldest]) => (oldest?.values[0]?.[1] ?? 0) > latestValues + 3,
-    );
+    await waitForScrapesAfter(now() + 3);
     ended = now();
   });
   const queryRun = (expr: string): Promise<readonly Series[]> => prometheus.range(expr, began, ended);
@@ -357,21 +452,6 @@ describe('after the run', () => {
       const found = findShapeError(query, await queryRun(query.expr));
       if (query.expr in emptyByDesign) expect(found, 'it is listed as empty').toMatch(/^no /);
       else expect(found, query.expr).toBeUndefined();
-    },
-  );
-
-  test.each(
-    dashboards.flatMap(({ uid, annotations }) => annotations.list.map(({ name, expr }) => [uid, name, expr] as const)),
-  )(
-    '%s shows the annotation %s',
-    // Grafana draws no annotation for a value of zero or less.
-    async (_, name, expr) => {
-      const from = happened[name] ?? began;
-      const marks = await prometheus.range(chosen(expr), from, name in happened ? Math.min(from + soon, ended) : ended);
-      const made = marks.filter(({ values }) => values.some(([, value]) => value > 0));
-      expect(made.length).toBeGreaterThan(0);
-      if (name === 'Faults')
-        expect(made.map(({ metric: { kind } }) => kind)).toEqual(expect.arrayContaining(['lie', 'step']));
     },
   );
 
@@ -423,6 +503,31 @@ describe('after the run', () => {
       expect(Math.max(...sizes), metric.node).toBeLessThan(300);
       expect([...sizes], metric.node).toHaveLength(1);
     }
+  });
+});
+
+describe('faults that break the error bounds and the election', () => {
+  test('20 s after a scramble, the panels agree with the console, and it has raised one alert', async () => {
+    const first = observed.answers.length;
+    const scrambling = now();
+    await command('scramble');
+    const scrambled = now();
+    const screen = await readAgreeingPanels(scrambled + 20);
+    expectLastEvent(screen, 'clocks set apart', scrambling, scrambled + 5);
+    expectFurthestAhead(screen, 'kmc', observed.answers.slice(first));
+    await waitForLeader('master');
+    const fired = await prometheus.range('ALERTS{alertname=~"LockstepClock.+",alertstate="firing"}', scrambling, now());
+    expect(fired.map(({ metric }) => metric.alertname)).toEqual(['LockstepClockBoundBroken']);
+  });
+
+  test('during a partition, the panels agree with the console', async () => {
+    const cutting = now();
+    await command('partition', 'kmc,mit,tapmi/sols,master');
+    const cut = now();
+    const screen = await readAgreeingPanels(cut + 15);
+    expect(screen.figuresOf('Leader')).toEqual({ tapmi: 2, master: 2 });
+    expect(screen.figuresOf('Active faults')).toEqual({ partition: 1 });
+    expectLastEvent(screen, 'partition began', cutting, cut + 5);
   });
 });
 
