@@ -266,8 +266,10 @@ describe('a run', () => {
     // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
     const [furthest] = Object.values(screen.figuresOf('Furthest ahead in the graph'));
     const kmc = observed.answers.map((state) => named(state, 'kmc')).filter(({ leader }) => leader === 'master');
-    const aheadUs = Math.max(...kmc.map(({ clock }) => -(clock.trueOffsetUs ?? 0)));
-    expect(furthest).toBeGreaterThan(aheadUs / 1e6 - 0.005);
+    const aheadUs = kmc.map(({ clock }) => -(clock.trueOffsetUs ?? 0));
+    // No scrape may see an offset that lasts less than a second. Ten answers take longer than that.
+    const lastingUs = aheadUs.slice(9).map((_, i) => Math.min(...aheadUs.slice(i, i + 10)));
+    expect(furthest).toBeGreaterThan(Math.max(0, ...lastingUs) / 1e6 - 0.005);
     expect(furthest).toBeLessThan(Math.max(...observed.answers.map(({ spreadUs }) => spreadUs ?? 0)) / 1e6 + 0.005);
   });
 
