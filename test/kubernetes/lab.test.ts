@@ -326,10 +326,10 @@ test('an invalid setting makes a pod fail, and the corrected one repairs it', as
 });
 
 test('no console has reported a bug', async () => {
-  const bugs = await prometheus.query(
-    'max by (rule) (max_over_time(lockstep_rule_violations_total{verdict="bug"}[6h]))',
-  );
-  expect(bugs.length).toBeGreaterThan(0);
+  // A console that has just started has no verdicts until it has waited for all nodes.
+  const query = 'max by (rule) (max_over_time(lockstep_rule_violations_total{verdict="bug"}[6h]))';
+  await expect.poll(async () => (await prometheus.query(query)).length).toBeGreaterThan(0);
+  const bugs = await prometheus.query(query);
   expect(bugs.filter(({ values }) => values[0][1] > 0)).toEqual([]);
 });
 
