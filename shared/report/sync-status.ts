@@ -49,3 +49,18 @@ function isApartFromGroup(leader: string, { nodes, setup }: ShownCluster): boole
   );
   return [1, -1].some((sign) => 2 * offsetsUs.filter((us) => sign * us > maxInSyncUs).length > offsetsUs.length);
 }
+
+/** The words for a clock's status. They are those of the web UI. JSON and metrics have the keys instead. */
+export const syncStatusWords = {
+  unknown: 'not in sync',
+  synchronized: 'in sync',
+  'catching-up': 'catching up',
+  'free-running': 'free-running',
+  disrupted: 'disrupted',
+} as const;
+
+/** The state of a node that does not answer. The console knows of a pause only if the command went through it. */
+export const absenceOf = (
+  { faults }: { readonly faults: readonly { readonly verb: string; readonly args: readonly unknown[] }[] },
+  name: string,
+): 'paused' | 'down' => (faults.some(({ verb, args }) => verb === 'pause' && args[0] === name) ? 'paused' : 'down');

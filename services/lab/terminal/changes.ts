@@ -1,11 +1,10 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
 import { findCause } from '../../../shared/checkers/verdict.ts';
-import { shownStatusOf } from '../../../shared/report/sync-status.ts';
+import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import { formatDuration } from '../../../shared/time.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { absenceOf, syncStatusWords } from './sync-status.ts';
 
 /** If there is no earlier state, the leader and every verdict other than `holds` count as changes. */
 export function changesOf(before: StateView | undefined, after: StateView): readonly string[] {

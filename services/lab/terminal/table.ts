@@ -3,14 +3,13 @@
 import { styleText } from 'node:util';
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { toOffset } from '../../../shared/offset.ts';
-import { shownStatusOf } from '../../../shared/report/sync-status.ts';
+import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { formatBound, formatOffset } from '../../../shared/time.ts';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictName, VerdictView } from '../../console/protocol/live-frames.ts';
-import { absenceOf, syncStatusWords } from './sync-status.ts';
 
 type Style = Parameters<typeof styleText>[0];
 /** Applies a style to text, or returns it unchanged if colours are off. */

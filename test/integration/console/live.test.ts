@@ -129,7 +129,7 @@ describe('a viewer', () => {
     viewer.send({ type: 'auth', token: served.token, highlights: true });
     const highlights = () => viewer.frames.filter(({ type }) => type === 'highlights');
     await expect.poll(() => afterTick(() => highlights().length), { interval: 20 }).toBe(1);
-    expect(highlights()[0]).toMatchObject({ election: null, change: { kind: 'started' } });
+    expect(highlights()[0]).toMatchObject({ election: null, change: null, convergence: { cause: 'console' } });
     fakeNodes.kmc?.event('election.started', { number: 1, why: 'it knows no leader' });
     advanceTo(300_000);
     const { v, seq, type, ...parts } = await viewer.waitForFrame(

@@ -1,8 +1,8 @@
 /** The state that all views show for a clock. */
 import { expect, it } from 'vitest';
 import type { NodeView, StateView } from '../../../../../services/console/protocol/live-frames.ts';
-import { syncStatusWords } from '../../../../../services/lab/terminal/sync-status.ts';
 import { clockStateOf, stateWords } from '../../../../../services/web/text/states.ts';
+import { syncStatusWords } from '../../../../../shared/report/sync-status.ts';
 
 const wordFor = (up: boolean, status: string, trueOffsetUs: number, faults: readonly unknown[] = []): string =>
   stateWords[clockStateOf({ name: 'kmc', up, clock: { status, trueOffsetUs } } as NodeView, { faults } as StateView)];
