@@ -75,7 +75,7 @@ x-clock: &clock
   TUNING:
   # Long enough to see the initial clock offsets before the first correction.
   SETTLE_MS: "${SETTLE_MS:-3000}"
-  # The first correction also waits until this Prometheus has five samples of every clock; `off` for no wait.
+  # The first correction also waits until this Prometheus has ten samples of every clock; `off` for no wait.
   WAIT_FOR_PROMETHEUS: "${WAIT_FOR_PROMETHEUS:-http://prometheus:9090}"
   # For NTP clients inside the network `cluster`. Port 123 would need a privilege. The port is not published.
   NTP_PORT: "1123"

@@ -297,6 +297,7 @@ export const metrics = {
 
   lockstep_election_is_leader: gauge(members, '1 if this node is the leader.'),
   lockstep_election_has_leader: gauge(clockNodes, '1 if this node knows a leader.'),
+  lockstep_election_leader_id: gauge(clockNodes, 'The id of the leader that this node follows; NaN if it knows none.'),
   lockstep_election_term: gauge(
     clockNodes,
     'Number part of the accepted term; terms compare as (number, node id, incarnation).',

@@ -20,6 +20,13 @@ import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-p
 const offset = `lockstep_clock_offset_seconds{${node}}`;
 const trueOffset = `lockstep_clock_true_offset_seconds{${node}}`;
 
+const leaderId = 'lockstep_election_leader_id';
+/**
+ * Containers start one after another, so another member may lead for a moment before the highest one is up. An
+ * uncorrected clock is far from each of them. Its offset from such a leader is left out, because it would be a spike.
+ */
+const aheadOfLeader = `-(${trueOffset} unless on (node) (lockstep_clock_state{state="unknown"} == 1 and on (node) ${leaderId} < ${leaderId} offset -15s))`;
+
 /** The axis is never narrower than the range of clocks in sync, so that such clocks are drawn as one line. */
 const aroundZero = { axisCenteredZero: true, axisSoftMin: -maxInSyncSeconds, axisSoftMax: maxInSyncSeconds };
 
@@ -28,7 +35,7 @@ const trueOffsets = timeSeries({
   title: 'Offset from the leader (above zero: ahead of the leader)',
   description:
     "Each node's clock minus its leader's clock, as it really is. The clocks agree when the lines meet at zero. A gap means that the node was down or had no leader.",
-  queries: [{ expr: `-${trueOffset}`, legend: '{{node}}' }],
+  queries: [{ expr: aheadOfLeader, legend: '{{node}}' }],
   unit: 's',
   axis: aroundZero,
 });
@@ -39,7 +46,7 @@ const leadership = timeline({
   id: 36,
   title: 'Who led, and who was down',
   description:
-    'The role of each member. A candidate, in blue, waits for the result of an election. The last row shows partitions and other link faults that were injected with `lockstep` or the web UI.',
+    'The role of each member. A candidate waits for the result of an election. The last row shows partitions and other link faults that were injected with `lockstep` or the web UI.',
   queries: [
     roles,
     {
@@ -53,12 +60,12 @@ const leadership = timeline({
     { text: 'link fault', color: 'super-light-yellow' },
     { text: 'partition', color: 'yellow' },
   ],
-  namedIn: 'bands',
+  namedIn: 'legend',
 });
 
 const spread = stat({
   id: 3,
-  title: 'Clock spread now',
+  title: 'Clock spread now (limit: 10 ms)',
   description:
     'The largest difference between the clocks of two members, measured at one instant by the console. The clocks agree if it is at most 10 ms.',
   queries: [
@@ -74,7 +81,7 @@ const furthestAhead = stat({
   id: 37,
   title: 'Furthest ahead in the graph',
   description: 'The highest point of the graph of offsets: the node, and how far its clock was ahead of the leader.',
-  queries: [{ expr: `topk(1, -min_over_time(${trueOffset}[$__range]) > -Inf)`, legend: '{{node}}' }],
+  queries: [{ expr: `topk(1, max_over_time((${aheadOfLeader})[$__range:1s]) > -Inf)`, legend: '{{node}}' }],
   unit: 's',
   shows: 'value_and_name',
   hasNodeColours: true,

@@ -44,7 +44,7 @@ const leadership = timeline({
     'A candidate waits for the result of an election. The roles are sampled once a second, so a short election may show no candidate.',
   queries: [roles],
   states: roleStates,
-  namedIn: 'both',
+  namedIn: 'legend',
 });
 
 const messages = timeSeries({

@@ -59,7 +59,7 @@ const reach = timeline({
   states: [
     { text: 'reaches all', color: 'dark-green' },
     ...Array.from({ length: mostUnreachable }, (_, i) => ({
-      text: `${i + 1} unreachable`,
+      text: `cannot reach ${i + 1}`,
       color: i % 2 === 0 ? 'yellow' : 'super-light-yellow',
     })),
     { text: 'down', color: 'dark-orange' },

@@ -171,17 +171,17 @@ interface TimelineSpec extends PanelSpec {
   /** The state of each value, counted from 0. A timeline shows the past, so only a bug is red. */
   readonly states: readonly { readonly text: string; readonly color: string }[];
   /** Where the states are named. A name in a band is cut if the state was short. */
-  readonly namedIn: 'bands' | 'legend' | 'both';
+  readonly namedIn: 'bands' | 'legend';
   /** The room for the names of the series, in pixels. */
   readonly nameWidth?: number;
 }
 
-/** A band of colour for each series. Consecutive equal values are merged. */
-export function timeline({ states, namedIn, nameWidth = axisWidth, ...spec }: TimelineSpec): Panel {
+/** A band of colour for each series. Consecutive equal values are merged, and one missed scrape leaves no gap. */
+export function timeline({ states, namedIn, nameWidth = axisWidth, queries, ...spec }: TimelineSpec): Panel {
   const options = Object.fromEntries(states.map(({ text, color }, index) => [String(index), { text, color, index }]));
   return panel(
     'state-timeline',
-    spec,
+    { ...spec, queries: queries.map((query) => ({ ...query, expr: `last_over_time((${query.expr})[2s:1s])` })) },
     // Grafana's default colour mode for this panel is a continuous one, for which it draws no legend.
     {
       color: { mode: 'fixed', fixedColor: 'gray' },
@@ -193,7 +193,7 @@ export function timeline({ states, namedIn, nameWidth = axisWidth, ...spec }: Ti
       showValue: namedIn === 'legend' ? 'never' : 'auto',
       alignValue: 'left',
       rowHeight: 0.85,
-      legend: { ...legend, showLegend: namedIn !== 'bands' },
+      legend: { ...legend, showLegend: namedIn === 'legend' },
       tooltip: { mode: 'single', sort: 'none' },
     },
   );

@@ -34,7 +34,7 @@ groups:
         annotations: {summary: 'The estimated offset of {{ or $labels.node "a scrambled clock" }} is wrong by {{ $value | printf "%.6f" }} s, which exceeds its error bound.'}
 
       - alert: LockstepClockNotSynchronised
-        # The first correction waits for five scrapes of every node, so a node that has just started is left out.
+        # The first correction waits for ten scrapes of every node, so a node that has just started is left out.
         expr: lockstep_clock_state{state="synchronized"} == 0 unless on (node) (time() - process_start_time_seconds < 30)
         for: 5s
         labels: {severity: warning}

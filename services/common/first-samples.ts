@@ -16,7 +16,8 @@ import type { NodeId, Protocol } from '../../shared/protocol.ts';
 import { milliseconds, seconds } from '../../shared/time.ts';
 import type { Cluster } from './cluster.ts';
 
-const samplesNeeded = 5;
+/** One sample a second. The home dashboard draws ten seconds about 50 pixels wide. */
+const samplesNeeded = 10;
 const pollMs = 500;
 /**
  * Longer than Prometheus needs to find the nodes, even if it asks the console for them. It then takes up to 2 s to fetch

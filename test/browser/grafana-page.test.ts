@@ -19,13 +19,12 @@ const graph = `${plot}<div data-testid="data-testid VizLegend series kmc">kmc</d
 
 async function check(panels, html, timeoutMs = 0) {
   await page.setContent(html);
-  return checkDashboard(page, { uid: 'test', panels }, ['kmc', 'mit'], timeoutMs);
+  return checkDashboard(page, { uid: 'test', panels }, timeoutMs);
 }
 
 test.each([
   ['timeseries', graph],
   ['state-timeline', graph],
-  ['heatmap', plot],
   ['stat', 'master'],
   ['timeseries', 'None'],
 ])('accepts a %s panel that shows %s', async (type, content) => {
@@ -61,11 +60,6 @@ test.each([
   expect(await check([model(type, 'A', type === 'stat' ? { noValue: '–' } : {})], html)).toEqual([
     expect.stringContaining(`"A" ${problem}`),
   ]);
-});
-
-test('expects a repeated panel once for each node', async () => {
-  const repeated = model('timeseries', 'Links to $node', {}, { repeat: 'node' });
-  expect(await check([repeated], panel('Links to kmc', graph))).toEqual(['"Links to mit" is not on the page']);
 });
 
 test('expands collapsed rows and checks their panels', async () => {

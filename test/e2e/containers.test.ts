@@ -85,7 +85,7 @@ describe('Prometheus', () => {
     await expect.poll(async () => nodesOf(await query('lockstep_clock_spread_seconds'))).toEqual(['console']);
   });
 
-  test("holds at least five samples of every node's error from before its first correction", async () => {
+  test("holds at least ten samples of every node's error from before its first correction", async () => {
     interface Matrix {
       readonly data: {
         readonly result: readonly {
@@ -105,7 +105,7 @@ describe('Prometheus', () => {
       const uncorrected = new Set(samplesOf(states, node).flatMap(([at, value]) => (value === '1' ? [at] : [])));
       const before = samplesOf(errors, node).flatMap(([at, value]) => (uncorrected.has(at) ? [Number(value)] : []));
       report(`${node}: ${before.length} samples before its first correction`);
-      expect(before.length, node).toBeGreaterThanOrEqual(5);
+      expect(before.length, node).toBeGreaterThanOrEqual(10);
       return before.slice(0, 5);
     });
     expect(Math.max(...firstErrors) - Math.min(...firstErrors)).toBeGreaterThan(0.95);

@@ -358,7 +358,7 @@ describe('a run', () => {
   test('in which the panels agree with the console when all is calm, and none is red', async () => {
     const screen = await readAgreeingPanels(began + rangeSeconds);
     expect(redPanels(screen)).toEqual([]);
-    expect(Object.keys(screen.figuresOf('Clock spread now'))).toEqual(['clocks agree']);
+    expect(Object.keys(screen.figuresOf('Clock spread now (limit: 10 ms)'))).toEqual(['clocks agree']);
   });
 
   test('in which the leader is killed, the leadership series shows it within two scrapes, and the panels agree', async () => {

@@ -125,7 +125,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
   'Clock status': {
     figures: (state) => byNode(runningClocks(state), (node) => statusTexts[shownStatusOf(node, state)]),
   },
-  'Clock spread now': {
+  'Clock spread now (limit: 10 ms)': {
     tolerance: 0.0002,
     figures: ({ spreadUs }) =>
       spreadUs === null ? {} : { [spreadUs <= maxInSyncUs ? 'clocks agree' : 'clocks differ']: spreadUs / 1e6 },
@@ -190,7 +190,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
       byNode(membersOf(state), ({ name, up }) => {
         const side = sidesOf(state).find((each) => each.includes(name));
         const missed = membersOf(state).filter((peer) => !peer.up || side?.includes(peer.name) === false).length;
-        return !up ? 'down' : missed === 0 ? 'reaches all' : `${missed} unreachable`;
+        return !up ? 'down' : missed === 0 ? 'reaches all' : `cannot reach ${missed}`;
       }),
   },
 };

@@ -40,26 +40,16 @@ function findProblem({ type, fieldConfig, options }, shown): string | undefined 
   // A graph has its own text for "No data" only if it is empty in a healthy cluster.
   if (isEmpty) return undefined;
   if (!shown.hasPlot) return `shows no plot: "${shown.text}"`;
-  return type === 'heatmap' || options?.legend.showLegend === false || shown.hasLegend ? undefined : 'has no legend';
+  return options?.legend.showLegend === false || shown.hasLegend ? undefined : 'has no legend';
 }
 
 /**
  * Expands the rows and waits until every panel is drawn. Returns the problems: at once if a panel shows an error,
- * otherwise those that remain after `timeoutMs`. `nodes` are the values for which Grafana repeats a panel.
+ * otherwise those that remain after `timeoutMs`.
  */
-export async function checkDashboard(
-  page: Page,
-  dashboard,
-  nodes: readonly string[],
-  timeoutMs: number,
-): Promise<string[]> {
-  const expected = panelsOf(dashboard).flatMap((panel) =>
-    panel.repeat === undefined
-      ? [panel]
-      : nodes.map((node) => ({ ...panel, title: panel.title.replace('$node', node) })),
-  );
-  if (expected.length === 0 || nodes.length === 0)
-    throw new Error(`${dashboard.uid}: there are no panels or no nodes to check`);
+export async function checkDashboard(page: Page, dashboard, timeoutMs: number): Promise<string[]> {
+  const expected = panelsOf(dashboard);
+  if (expected.length === 0) throw new Error(`${dashboard.uid}: there are no panels to check`);
   // Both of Grafana's row layouts label the button this way; their test ids differ.
   const collapsedRows = page.getByRole('button', { name: /^Expand row / });
   const deadline = performance.now() + timeoutMs;

@@ -7,7 +7,7 @@
 import type { Browser } from 'playwright-core';
 import { startChromium } from '../browser/chromium.ts';
 import { dashboards } from '../unit/grafana/dashboards.ts';
-import { clockNodes, eventually, inStep, loggedErrors, report, start } from './cluster.ts';
+import { eventually, inStep, loggedErrors, report, start } from './cluster.ts';
 import { checkDashboard, viewport } from './grafana-page.ts';
 
 const timeoutMs = Number(process.argv[2] ?? 120) * 1_000;
@@ -21,12 +21,7 @@ const pages = [
   ...dashboards.map((dashboard) => ({ name: dashboard.uid, path: `/d/${dashboard.uid}`, dashboard })),
 ];
 
-async function checkPage(
-  browser: Browser,
-  url: string,
-  { name, path, dashboard },
-  nodes: readonly string[],
-): Promise<string[]> {
+async function checkPage(browser: Browser, url: string, { name, path, dashboard }): Promise<string[]> {
   const page = await browser.newPage({ viewport, locale: 'en-US' });
   // The queries of variables belong to no panel.
   const failedQueries = new Set<string>();
@@ -36,7 +31,7 @@ async function checkPage(
       failedQueries.add(`${pathname} answered ${response.status()}`);
   });
   await page.goto(url + path);
-  const problems = await checkDashboard(page, dashboard, nodes, timeoutMs);
+  const problems = await checkDashboard(page, dashboard, timeoutMs);
   await page.screenshot({ path: `dist/grafana/${name}.png` });
   await page.close();
   return [...problems, ...failedQueries];
@@ -44,14 +39,13 @@ async function checkPage(
 
 const { here, observed, end } = await start();
 try {
-  const state = await eventually('the clocks are synchronised', 120_000, observed.latest, inStep);
-  const nodes = clockNodes(state).map(({ name }) => name);
+  await eventually('the clocks are synchronised', 120_000, observed.latest, inStep);
   const startErrors = await loggedErrors(here, 'grafana');
   report([`start of Grafana: ${startErrors.length === 0 ? 'no error' : 'FAILED'}`, ...startErrors].join('\n  '));
   if (startErrors.length > 0) process.exitCode = 1;
   await using browser = await startChromium();
   for (const page of pages) {
-    const problems = await checkPage(browser, here.grafana, page, nodes);
+    const problems = await checkPage(browser, here.grafana, page);
     report([`${page.name}: ${problems.length === 0 ? 'every panel is drawn' : 'FAILED'}`, ...problems].join('\n  '));
     if (problems.length > 0) process.exitCode = 1;
   }

@@ -39,6 +39,7 @@ export function setClockGauges(meters: Meters, { line, clock, state }: LocalSnap
     lockstep_sync_root_dispersion_seconds: inSeconds(growth),
     lockstep_election_is_leader: flag(sync.leading),
     lockstep_election_has_leader: flag(sync.leader !== undefined),
+    lockstep_election_leader_id: sync.leader ?? Number.NaN,
     lockstep_election_term: sync.term?.number ?? 0,
   } as const;
   for (const name of Object.keys(gauges) as (keyof typeof gauges)[]) meters.set(name, {}, gauges[name]);

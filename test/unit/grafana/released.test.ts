@@ -20,7 +20,7 @@ const verdicts = 'Invariants (a violation can outlast its cause)';
 
 /** The present title of each released panel that has stayed under another title. */
 const renamed: Readonly<Record<string, string>> = {
-  'Clock spread': 'Clock spread now',
+  'Clock spread': 'Clock spread now (limit: 10 ms)',
   'Invariant violations': 'Bugs',
   'Clock error': 'Clock error (above zero: ahead of true time)',
   'Offset from the leader': 'Offset from the leader (above zero: ahead of the leader)',

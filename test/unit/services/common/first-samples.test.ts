@@ -42,12 +42,12 @@ function waitFor(url, patienceMs = 600_000) {
   return { wait, warnings, ended: () => expect.poll(() => wait.isWaiting).toBe(false) };
 }
 
-it('waits until every clock but that of the ledger has five samples, counted from the start of the node', async () => {
+it('waits until every clock but that of the ledger has ten samples, counted from the start of the node', async () => {
   const answers = [
     503,
-    counts({ kmc: 9, mit: 9 }),
-    counts({ kmc: 9, mit: 4, mobile: 9 }),
-    counts({ kmc: 9, mit: 5, mobile: 9 }),
+    counts({ kmc: 14, mit: 14 }),
+    counts({ kmc: 14, mit: 9, mobile: 14 }),
+    counts({ kmc: 14, mit: 10, mobile: 14 }),
   ];
   const { url, queries } = await prometheus((i) => answers[i]);
   const before = performance.now();
@@ -59,7 +59,7 @@ it('waits until every clock but that of the ledger has five samples, counted fro
 });
 
 it('keeps waiting while samples arrive, however short the timeout', async () => {
-  const { url, queries } = await prometheus((i) => counts({ kmc: 5, mit: 5, mobile: i + 3 }));
+  const { url, queries } = await prometheus((i) => counts({ kmc: 10, mit: 10, mobile: i + 8 }));
   const { ended, warnings } = waitFor(url, 100);
   await ended();
   expect([queries.length, warnings]).toEqual([3, []]);
@@ -69,7 +69,7 @@ it.each([
   [500, 'does not answer (status 500)'],
   ['<html>', 'does not answer (the answer is not JSON)'],
   ['{"data":{}}', 'does not answer (the answer is not a query result)'],
-  [counts({ kmc: 5, mobile: 2 }), 'has fewer than 5 samples of mit, mobile'],
+  [counts({ kmc: 10, mobile: 2 }), 'has fewer than 10 samples of mit, mobile'],
 ])('gives up with a warning if Prometheus keeps answering %s', async (answer, warning) => {
   const { ended, warnings } = waitFor((await prometheus(() => answer)).url, 100);
   await ended();

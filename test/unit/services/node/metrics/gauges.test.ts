@@ -70,6 +70,7 @@ it('a follower exports each value under its own name', () => {
     sync_root_dispersion_seconds: 0.0025,
     election_is_leader: 0,
     election_has_leader: 1,
+    election_leader_id: 4,
     election_term: 7,
     'clock_state unknown': 0,
     'clock_state synchronized': 0,
@@ -112,6 +113,7 @@ it('an unsynchronised clock exports no offset and an infinite bound', () => {
     sync_root_delay_seconds: Number.NaN,
     sync_root_dispersion_seconds: Number.NaN,
     election_has_leader: 0,
+    election_leader_id: Number.NaN,
     election_term: 0,
     'clock_state unknown': 1,
   });
