@@ -15,14 +15,14 @@ import type { TrueTime } from '../time.ts';
 import type { BrokenAssumption, BrokenAssumptions, Cause } from './broken-assumptions.ts';
 import type { Calm, CalmLevel } from './calm.ts';
 import {
-  describeCause,
   type Evidence,
-  joinSentences,
+  type Judgement,
   moreSevere,
   observerAssumptions,
   type Verdict,
   type VerdictKind,
   verdictKindOf,
+  verdictOf,
 } from './verdict.ts';
 
 export interface Violation extends Cause {
@@ -64,6 +64,7 @@ export class Findings {
   readonly #premises: Premises;
   #findings: readonly Finding[] = [];
   #count = 0;
+  #lastAt: number | undefined;
 
   constructor(invariant: string, assumptions: readonly Assumption[], premises: Premises) {
     this.#invariant = invariant;
@@ -82,6 +83,7 @@ export class Findings {
 
   /** Records a violation that happens now, and returns its verdict so far. */
   record(violation: Violation): VerdictKind {
+    this.#lastAt = Math.max(this.#lastAt ?? 0, violation.at);
     const known = this.#findings.find(
       (one) => one.verdict !== 'expected-violation' && one.violation?.description === violation.description,
     );
@@ -118,21 +120,22 @@ export class Findings {
    * them.
    */
   verdict(at: TrueTime, summary: string, ongoing: readonly Violation[] = []): Verdict {
-    const worst = [...this.#findings, ...ongoing.map((violation) => this.#judge(violation))].reduce<
-      Finding | undefined
-    >(moreSevere, undefined);
-    const { verdict, violation, cause } = worst ?? this.#judgeRisk(at);
-    const [first, last] =
-      violation === undefined ? [summary] : [violation.description, summary && `In all, ${summary}`];
-    const found = {
-      rule: this.#invariant,
-      verdict,
-      detail: joinSentences(first, ...describeCause(verdict, cause && this.#withSettings(cause, violation)), last),
-    };
-    const proof = [...new Set([...(cause?.proof ?? []), ...(violation?.proof ?? [])])].toSorted(
+    const current = ongoing
+      .map((violation) => this.#judge(violation))
+      .reduce<Finding | undefined>(moreSevere, undefined);
+    const worst = [...this.#findings, ...(current ? [current] : [])].reduce<Finding | undefined>(moreSevere, undefined);
+    const judged = worst ?? this.#judgeRisk(at);
+    const proof = [...new Set([...(judged.cause?.proof ?? []), ...(judged.violation?.proof ?? [])])].toSorted(
       (a, b) => a.trueUs - b.trueUs,
     );
-    return proof.length === 0 ? found : { ...found, evidence: proof.map(evidenceOf) };
+    return verdictOf({
+      rule: this.#invariant,
+      ...this.#describe(judged, summary),
+      isViolated: worst !== undefined,
+      ...(worst && { lastUs: current ? at : this.#lastAt, summary }),
+      ...(current && { ongoing: this.#describe(current, summary) }),
+      ...(proof.length > 0 && { evidence: proof.map(evidenceOf) }),
+    });
   }
 
   /**
@@ -142,6 +145,16 @@ export class Findings {
   verdicts(at: TrueTime, checked: number, summary: string, ongoing?: readonly Violation[]): readonly Verdict[] {
     const found = this.verdict(at, summary, ongoing);
     return checked === 0 && found.verdict === 'holds' ? [] : [found];
+  }
+
+  #describe({ verdict, violation, cause }: Finding, summary: string): Judgement {
+    const named = cause && this.#withSettings(cause, violation);
+    return {
+      verdict,
+      finding: violation?.description ?? summary,
+      ...(named && { cause: { assumption: named.assumption, description: named.description } }),
+      ...(violation && { atUs: violation.at }),
+    };
   }
 
   /** Adds the settings that make this cause likely, if there are any. */

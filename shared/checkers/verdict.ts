@@ -1,6 +1,5 @@
 /** The five verdicts, and their wording. `findings.ts` decides which one an invariant gets. */
 import { type Assumption, assumptions as statements } from '../model/assumptions.ts';
-import type { BrokenAssumption } from './broken-assumptions.ts';
 
 export type VerdictKind = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
 
@@ -13,12 +12,49 @@ export interface Evidence {
   readonly trueUs: number;
 }
 
-export interface Verdict {
-  readonly rule: string;
+/** A broken assumption that explains a violation, puts the invariant at risk, or prevents a decision. */
+export interface VerdictCause {
+  readonly assumption: Assumption;
+  /** What happened, as a clause: "master is down". */
+  readonly description: string;
+}
+
+export interface Judgement {
   readonly verdict: VerdictKind;
-  readonly detail: string;
+  /** The violation as a clause, or what was checked if there is no violation. */
+  readonly finding: string;
+  readonly cause?: VerdictCause | undefined;
+  /** The true time at which the violation was found. */
+  readonly atUs?: number | undefined;
+}
+
+/** The verdict on a whole run: its most severe violation, or else the present state of the assumptions. */
+export interface VerdictFacts extends Judgement {
+  readonly rule: string;
+  /** Whether the invariant was violated at any time. An `inconclusive` verdict can have either value. */
+  readonly isViolated: boolean;
+  /** The most severe violation that still lasts. A violation that takes an instant never does. */
+  readonly ongoing?: Judgement | undefined;
+  /** The true time at which the invariant was last violated. */
+  readonly lastUs?: number | undefined;
+  /** What was checked, if `finding` is a violation. */
+  readonly summary?: string | undefined;
+  /** The algorithm that was judged, if a switch has replaced it. */
+  readonly under?: string | undefined;
   /** The events that show the violation and the broken assumption that explains it, earliest first. */
   readonly evidence?: readonly Evidence[] | undefined;
+}
+
+export interface Verdict extends VerdictFacts {
+  /** The facts as sentences, for people. Code reads the facts instead. */
+  readonly detail: string;
+}
+
+/** The only place that writes a verdict's `detail`. */
+export function verdictOf(facts: VerdictFacts): Verdict {
+  const { verdict, finding, cause, summary, under } = facts;
+  const detail = joinSentences(finding, ...describeCause(verdict, cause), summary && `In all, ${summary}`);
+  return { ...facts, detail: under === undefined ? detail : `under ${under}: ${detail}` };
 }
 
 /**
@@ -43,7 +79,7 @@ export const pastViolations = (verdicts: readonly Verdict[], under: string): rea
   verdicts.flatMap((found) =>
     found.verdict === 'holds' || found.verdict === 'at-risk'
       ? []
-      : [{ ...found, detail: `under ${under}: ${found.detail}` }],
+      : [verdictOf({ ...found, under, ongoing: undefined })],
   );
 
 /**
@@ -54,43 +90,14 @@ export function joinSentences(...sentences: readonly (string | undefined)[]): st
   return given.length > 1 ? `${given.join('. ')}.` : given.join('');
 }
 
-/** The inverse of `joinSentences`: what a verdict's `detail` found, and the sentences that explain it. */
-export function splitDetail(detail: string): { readonly finding: string; readonly explanation: string } {
-  const [finding = '', ...rest] = detail.split('. ');
-  return { finding, explanation: rest.join('. ') };
-}
-
-const proofSentence = 'Every assumption held';
-/** The text of a `bug` without its claim that this is proved. It ends with a full stop. */
-export const withoutProof = (detail: string): string => detail.replace(` ${proofSentence}.`, '').replace(/\.?$/, '.');
-
-/** The words with which the sentence about a verdict's cause begins. */
-const causeOpenings = {
-  unobserved: 'This cannot be decided, because',
-  unproved: 'This may be a bug, or an effect of another fault:',
-  risk: 'But',
-  violation: 'Cause:',
-} as const;
-
-/** The cause that a verdict's `detail` names, if any. */
-export function findCause(detail: string): string | undefined {
-  for (const sentence of detail.split(/\.(?: |$)/).slice(1))
-    for (const opening of Object.values(causeOpenings))
-      if (sentence.startsWith(`${opening} `)) return sentence.slice(opening.length + 1);
-  return undefined;
-}
-
 /** The sentences that follow the first one of a verdict, and give its cause. */
-export function describeCause(
-  verdict: VerdictKind,
-  cause: Pick<BrokenAssumption, 'assumption' | 'description'> | undefined,
-): readonly string[] {
-  if (cause === undefined) return verdict === 'bug' ? [proofSentence] : [];
+export function describeCause(verdict: VerdictKind, cause: VerdictCause | undefined): readonly string[] {
+  if (cause === undefined) return verdict === 'bug' ? ['Every assumption held'] : [];
   const { assumption, description } = cause;
-  if (observerAssumptions.includes(assumption)) return [`${causeOpenings.unobserved} ${description}`];
-  if (verdict === 'inconclusive') return [`${causeOpenings.unproved} ${description}`];
+  if (observerAssumptions.includes(assumption)) return [`This cannot be decided, because ${description}`];
+  if (verdict === 'inconclusive') return [`This may be a bug, or an effect of another fault: ${description}`];
   return [
-    `${verdict === 'at-risk' ? causeOpenings.risk : causeOpenings.violation} ${description}`,
+    `${verdict === 'at-risk' ? 'But' : 'Cause:'} ${description}`,
     `The algorithm assumes that ${statements[assumption]}`,
   ];
 }

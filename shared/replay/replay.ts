@@ -3,7 +3,7 @@
  * it is inconclusive.
  */
 import { settlingTimeOf } from '../checkers/election.ts';
-import { isFailure, type Verdict, withoutProof } from '../checkers/verdict.ts';
+import { isFailure, type Verdict, verdictOf } from '../checkers/verdict.ts';
 import { isElectionKind } from '../elections/index.ts';
 import { parseDelay } from '../faults/delay.ts';
 import { type HistoryFile, type HistoryHeader, inTimeOrder } from '../formats/history.ts';
@@ -143,19 +143,16 @@ function recordedFaults(
 }
 
 /** Turns each `bug` that the file cannot prove into `inconclusive`, with the reason. */
-export function qualifyVerdicts<V extends Pick<Verdict, 'rule' | 'verdict' | 'detail'>>(
-  verdicts: readonly V[],
+export function qualifyVerdicts(
+  verdicts: readonly Verdict[],
   { caveats, unknownSettings }: Pick<Replay, 'caveats' | 'unknownSettings'>,
-): readonly V[] {
+): readonly Verdict[] {
   return verdicts.map((found) => {
     const reason = caveats[0] ?? (independentOfSettings.includes(found.rule) ? undefined : unknownSettings);
-    return found.verdict === 'bug' && reason !== undefined
-      ? {
-          ...found,
-          verdict: 'inconclusive',
-          detail: `${withoutProof(found.detail)} This cannot be decided, because ${reason}.`,
-        }
-      : found;
+    if (found.verdict !== 'bug' || reason === undefined) return found;
+    const doubt = { verdict: 'inconclusive', cause: { assumption: 'complete-history', description: reason } } as const;
+    const { ongoing } = found;
+    return verdictOf({ ...found, ...doubt, ...(ongoing?.verdict === 'bug' && { ongoing: { ...ongoing, ...doubt } }) });
   });
 }
 

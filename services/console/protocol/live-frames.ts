@@ -8,6 +8,7 @@
  * A viewer is a browser that shows the web UI. A tick is a regular update that the console sends to it.
  */
 
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { Status } from '../../../shared/clocks/sync-state.ts';
 import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
 import type { RunInfo } from '../../../shared/formats/run-record.ts';
@@ -103,13 +104,7 @@ export interface LedgerView {
   readonly overlaps: number;
 }
 
-export interface VerdictView {
-  readonly rule: string;
-  readonly verdict: VerdictName;
-  readonly detail: string;
-  /** The events that prove the verdict, earliest first. */
-  readonly evidence?: readonly EvidenceView[] | undefined;
-}
+export type VerdictView = Verdict;
 
 /**
  * Identifies an event. `seq` is the node's own number within one incarnation, or 0 for an event that the console

@@ -1,6 +1,5 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
-import { findCause } from '../../../shared/checkers/verdict.ts';
 import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import { formatDuration } from '../../../shared/time.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
@@ -46,8 +45,8 @@ function verdictChanges(before: StateView | undefined, after: StateView): readon
     ({ rule: invariant, verdict }) =>
       verdict !== (before?.verdicts.find((v) => v.rule === invariant)?.verdict ?? 'holds'),
   );
-  const groups = Map.groupBy(changed, ({ verdict, detail }) =>
-    verdict === 'holds' ? 'hold again' : `${verdict}: ${findCause(detail) ?? detail}`,
+  const groups = Map.groupBy(changed, ({ verdict, cause, finding }) =>
+    verdict === 'holds' ? 'hold again' : `${verdict}: ${cause?.description ?? finding}`,
   );
   return [...groups].flatMap(([summary, verdicts]) =>
     verdicts.length >= minGroupSize

@@ -4,7 +4,6 @@
  */
 
 import { formatAll } from '../../../shared/checkers/plural.ts';
-import { splitDetail } from '../../../shared/checkers/verdict.ts';
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
@@ -34,8 +33,7 @@ export function statusLineOf(
   showsClocks = true,
 ): StatusLine {
   const bug = state.verdicts.find(({ verdict }) => verdict === 'bug');
-  if (bug !== undefined)
-    return { text: `The invariant ${bug.rule} is violated: ${splitDetail(bug.detail).finding}.`, tone: 'bad' };
+  if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.finding}.`, tone: 'bad' };
   const problem = problemOf(state, sinceUs, atUs);
   // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say
   // `bug` if a fault explains the violation. So look for several holders here. `problem` is shown too, because it is

@@ -126,7 +126,15 @@ export function progressChecker(
       ...describeCause('expected-violation', first.obstacle),
       `In all, ${summary}`,
     );
-    return [{ rule: 'clock.progress', verdict: verdictKindOf(corrections === 0, first.obstacle.assumption), detail }];
+    return [
+      {
+        rule: 'clock.progress',
+        verdict: verdictKindOf(corrections === 0, first.obstacle.assumption),
+        isViolated: corrections === 0,
+        finding: describe(first.last, at),
+        detail,
+      },
+    ];
   }
 
   return {

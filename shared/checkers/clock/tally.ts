@@ -4,7 +4,7 @@
  */
 import type { Average } from '../../clocks/agreement.ts';
 import { formatPartWithVerb, formatTimes, pluralise } from '../plural.ts';
-import { moreSevere, type Verdict } from '../verdict.ts';
+import { moreSevere, type Verdict, verdictOf } from '../verdict.ts';
 
 export interface Tally {
   /** Readings, clock segments or rounds, depending on the invariant. */
@@ -69,12 +69,8 @@ export function addClockVerdicts(parts: readonly TalliedVerdicts[], configured: 
       .reduce<Verdict | undefined>(moreSevere, undefined);
     const tallies = parts.map((part) => part.tallies[invariant]);
     if (worst === undefined) return [];
-    const ownSummary = summarise(invariant, tallies[verdicts.indexOf(worst)] as Tally, configured);
-    return [
-      {
-        ...worst,
-        detail: worst.detail.replace(ownSummary, summarise(invariant, tallies.reduce(addTallies), configured)),
-      },
-    ];
+    const summary = summarise(invariant, tallies.reduce(addTallies), configured);
+    const lastUs = Math.max(...verdicts.map((verdict) => verdict?.lastUs ?? 0));
+    return [verdictOf({ ...worst, ...(worst.isViolated ? { lastUs, summary } : { finding: summary }) })];
   });
 }

@@ -12,7 +12,7 @@ import { electionDescriptorOf } from '../../elections/index.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
 import type { MessageCount } from '../../history.ts';
 import { pluralise } from '../plural.ts';
-import { joinSentences, type Verdict, verdictKindOf } from '../verdict.ts';
+import { joinSentences, type Verdict, verdictKindOf, verdictOf } from '../verdict.ts';
 
 export type { ExpectedCounts, Limits } from '../../elections/cost.ts';
 
@@ -45,11 +45,12 @@ export function totalDelivered(expected: ExpectedCounts): Limits {
 /** A user's program has no formula, so the verdict is `holds` for any count. */
 export function reportCounts(measured: Readonly<Record<string, MessageCount>>): Verdict {
   const sum = total(Object.values(measured).map(({ delivered }) => delivered));
-  return {
+  return verdictOf({
     rule: 'election.counts',
     verdict: 'holds',
-    detail: `${pluralise(sum, 'message was', 'messages were')} delivered`,
-  };
+    isViolated: false,
+    finding: `${pluralise(sum, 'message was', 'messages were')} delivered`,
+  });
 }
 
 /**
@@ -70,12 +71,14 @@ export function checkElectionCounts(
     ),
   );
   const sum = total(kinds.map(([kind]) => measured[kind]?.delivered ?? 0));
+  const finding = `${pluralise(sum, 'message was', 'messages were')} delivered, and the formula predicts ${formatLimits(totalDelivered(expected), runs)}`;
+  const isViolated = wrong.length > 0;
   const detail = joinSentences(
-    `${pluralise(sum, 'message was', 'messages were')} delivered, and the formula predicts ${formatLimits(totalDelivered(expected), runs)}`,
+    finding,
     why && `${wrong.length > 0 ? 'Cause:' : 'But'} ${why}`,
     wrong.length > 0 ? `These counts differ: ${wrong.join('; ')}` : undefined,
   );
-  return { rule: 'election.counts', verdict: verdictKindOf(wrong.length > 0, broken), detail };
+  return { rule: 'election.counts', verdict: verdictKindOf(isViolated, broken), isViolated, finding, detail };
 }
 
 const describeMismatch = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>

@@ -82,7 +82,7 @@ export function detectorInvariant(observer: Observer, detector: DetectorConfig):
     );
     return [
       moreSevere<Verdict>(
-        { rule: 'detector.suspicions', verdict: 'at-risk', detail },
+        { rule: 'detector.suspicions', verdict: 'at-risk', isViolated: false, finding: describe(wrong, first), detail },
         findings.verdict(at, describe(wrong, first)),
       ),
     ];

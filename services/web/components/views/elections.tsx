@@ -2,7 +2,6 @@
  * The Elections view: the last election step by step, its messages compared with theory, the last ten elections, and
  * the leaders over time.
  */
-import { splitDetail } from '../../../../shared/checkers/verdict.ts';
 import type { ElectionView } from '../../../console/protocol/live-frames.ts';
 import { replaySlowly } from '../../input/actions.ts';
 import { LastElection } from '../../overview/last-election.tsx';
@@ -130,7 +129,7 @@ function ElectionMessages() {
   ];
   const attempted = Object.values(last.messages).reduce((sum, counts) => sum + counts.attempted, 0);
   // The verdict's finding is the total, which the summary already has.
-  const reason = splitDetail(last.verdict.detail).explanation;
+  const reason = last.verdict.detail.slice(last.verdict.finding.length + 2);
   return (
     <MessageCounts families={['election']} columns={columns}>
       <p class="sum">

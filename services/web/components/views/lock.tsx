@@ -1,6 +1,5 @@
 /** The Lock view: the lock's messages, each member's state, the wait-for graph, and the order of critical sections. */
 
-import { splitDetail } from '../../../../shared/checkers/verdict.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
 import { tokenPathOf } from '../../analysis/token-path.ts';
 import { withLockStateAt } from '../../analysis/waits.ts';
@@ -22,7 +21,7 @@ import { MessageCounts } from './messages.tsx';
 function describeLockCost({ verdicts }: Pick<StateView, 'verdicts'>): string | undefined {
   const verdict = verdicts.find(({ rule }) => rule === 'mutex.counts');
   // The part after a semicolon counts the entries that were not checked. The Verdicts view shows it.
-  return verdict && `${splitDetail(verdict.detail).finding.replace(/;.*/, '')}.`;
+  return verdict && `${verdict.finding.replace(/;.*/, '')}.`;
 }
 
 const maxHolders = 12;

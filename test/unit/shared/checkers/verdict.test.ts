@@ -74,6 +74,9 @@ describe('without a violation', () => {
     expect(new Invariant().breaks('fifo', 1).findings.verdict(at(1), 'summary')).toEqual({
       rule: 'a.rule',
       verdict: 'at-risk',
+      isViolated: false,
+      finding: 'summary',
+      cause: { assumption: 'fifo', description: 'fifo broke at 1' },
       detail:
         'summary. But fifo broke at 1. The algorithm assumes that each link delivers messages in the order in which they were sent.',
     }));
@@ -250,7 +253,9 @@ describe('generations', () => {
     expect(mergeVerdicts([verdict('a', 'holds')], [verdict('b', 'bug')]).map(({ rule }) => rule)).toEqual(['a', 'b']);
   });
   it('keep past violations with the name of their algorithm, but no risks', () => {
-    const earlier = [verdict('a', 'holds'), verdict('b', 'at-risk'), verdict('c', 'bug')];
-    expect(pastViolations(earlier, 'central')).toEqual([{ ...verdict('c', 'bug'), detail: 'under central: bug' }]);
+    const earlier = [verdict('a', 'holds'), verdict('b', 'at-risk'), { ...verdict('c', 'bug'), finding: 'overlap' }];
+    expect(pastViolations(earlier, 'central')).toEqual([
+      { ...earlier[2], under: 'central', detail: 'under central: overlap. Every assumption held.' },
+    ]);
   });
 });

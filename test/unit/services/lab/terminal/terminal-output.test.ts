@@ -8,7 +8,7 @@ import { checkMemory, checkSecondUp } from '../../../../../services/lab/commands
 import { changesOf } from '../../../../../services/lab/terminal/changes.ts';
 import { createScreen, truncateLine, wrapLine } from '../../../../../services/lab/terminal/screen.ts';
 import { formatStatusTable, plain } from '../../../../../services/lab/terminal/table.ts';
-import { describeCause, joinSentences } from '../../../../../shared/checkers/verdict.ts';
+import { verdictOf } from '../../../../../shared/checkers/verdict.ts';
 
 type Node = StateView['nodes'][number];
 
@@ -161,11 +161,9 @@ describe('the list of changes', () => {
 
   it('has one line for a change that affects many invariants', () => {
     const rules = (verdict, cause?): Partial<StateView> => ({
-      verdicts: ['a', 'b', 'c'].map((rule) => ({
-        rule,
-        verdict,
-        detail: joinSentences(`${rule} of 9`, ...describeCause(verdict, cause), `In all, 1.5 ${rule}`),
-      })),
+      verdicts: ['a', 'b', 'c'].map((rule) =>
+        verdictOf({ rule, verdict, isViolated: verdict === 'bug', finding: `${rule} of 9`, cause }),
+      ),
     });
     const healthy = state(rules('holds'));
     const stalled = state(
