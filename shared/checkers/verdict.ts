@@ -64,8 +64,11 @@ export function verdictOf(facts: VerdictFacts): Verdict {
 export const observerAssumptions: readonly Assumption[] = ['complete-history', 'awake-observer', 'common-time'];
 
 const severityOrder: readonly VerdictKind[] = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'];
+/** Sorts the most severe first. */
+export const bySeverity = (a: Pick<Verdict, 'verdict'>, b: Pick<Verdict, 'verdict'>): number =>
+  severityOrder.indexOf(b.verdict) - severityOrder.indexOf(a.verdict);
 export const moreSevere = <V extends Pick<Verdict, 'verdict'>>(a: V | undefined, b: V): V =>
-  a === undefined || severityOrder.indexOf(b.verdict) > severityOrder.indexOf(a.verdict) ? b : a;
+  a === undefined || bySeverity(a, b) > 0 ? b : a;
 
 /** Merges current verdicts with those of earlier algorithms, and keeps the most severe for each invariant. */
 export function mergeVerdicts(verdicts: readonly Verdict[], earlier: readonly Verdict[]): readonly Verdict[] {
