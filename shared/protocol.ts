@@ -36,6 +36,7 @@ export interface Term {
 /** Positive if `a` is the newer term. */
 export const compareTerms = (a: Term, b: Term): number =>
   a.number - b.number || a.node - b.node || a.incarnation - b.incarnation;
+/** The whole term, for JSON and for keys. A text for people has only the number, beside the leader's name. */
 export const formatTerm = (t: Term): string => `${t.number}.${t.node}.${t.incarnation}`;
 
 /** Parses the output of `formatTerm`. */
@@ -58,6 +59,8 @@ export interface FencingToken {
 export const compareTokens = (a: FencingToken, b: FencingToken): number =>
   compareTerms(a.term, b.term) || a.count - b.count;
 export const formatToken = ({ term, count }: FencingToken): string => `${formatTerm(term)}/${count}`;
+/** A token for people: `3/4` is the fourth grant in term 3. */
+export const describeToken = ({ term, count }: FencingToken): string => `${term.number}/${count}`;
 
 /**
  * The five types of a protocol. Each kind is prefixed with the protocol's name, so protocols can be composed as unions.

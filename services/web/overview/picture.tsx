@@ -10,7 +10,7 @@ import { formatRoughDuration } from '../text/format.ts';
 import './overview.css';
 
 interface Props {
-  readonly name: 'clocks' | 'leader' | 'election';
+  readonly name: string;
   readonly title: ComponentChildren;
   readonly sentence?: ComponentChildren;
   readonly button?: ComponentChildren;
