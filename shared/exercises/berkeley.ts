@@ -148,6 +148,7 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
       ...remarks,
       ...(rows.some(({ offset, measured }) => offset !== measured) ? [measurementNote] : []),
       signNote,
+      sheetNote,
       '',
       ...tablesOf(rows, finished.average, reading),
       '',
@@ -183,6 +184,8 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
 }
 
 const signNote = "A positive offset means that the clock is ahead of the master's.";
+const sheetNote =
+  'The clocks run on while the messages travel, so the output shows slightly later times than the table.';
 const measurementNote = 'The master reads each clock over the network, so its readings differ a little from the input.';
 
 /** One table, or two if one would be too wide for a page. */

@@ -99,6 +99,8 @@ export const cristian: Exercise = {
   },
 };
 
+const sheetNote = 'The "Synchronization error" is the error before the correction, so the adjustment removes it.';
+
 interface Exchange extends Client {
   readonly sample: EventOf<'cristian.sampled'>;
   readonly read: EventOf<'cristian.read'>;
@@ -114,7 +116,7 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
   if (exchanges.length < clients.length) return undefined;
   return {
     lines: formatCristianSheet(run).slice(0, -1),
-    working: exchanges.flatMap((exchange, i) => [...(i === 0 ? [] : ['']), ...workingOf(exchange, epoch)]),
+    working: [sheetNote, ...exchanges.flatMap((exchange) => ['', ...workingOf(exchange, epoch)])],
     result: {
       clients: exchanges.map(({ name, offset, sample, read }) => ({
         name,

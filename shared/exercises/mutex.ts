@@ -141,6 +141,11 @@ function explainTimestamps(
   ];
 }
 
+const explainLamportTimes = (requesters: readonly NodeId[]): readonly string[] => [
+  'Earlier messages, such as heartbeats, have advanced the Lamport clocks before the requests.',
+  `To choose the times yourself, write --requests "${requesters.map((id, i) => `${id}=${8 + 4 * i}`).join()}".`,
+];
+
 /** The ring's token travels before the requests too, so the order of entry depends on where it is by then. */
 function locateToken([turn]: readonly Turn[], [pass]: readonly { node: NodeId; trueUs: number }[]): readonly string[] {
   if (turn === undefined) return [];
@@ -172,6 +177,7 @@ function answerOf(algorithm: BuiltInLock, { ids, requesters, timestamps }: Reque
     working: [
       `Order of entry: ${order.join(', ')}${hasTimestamps && turns.length > 1 ? `, by (Lamport time, id) of the requests: ${stamps}` : ''}`,
       ...(timestamps === undefined ? [] : explainTimestamps(turns, timestamps, run)),
+      ...(timestamps === undefined && hasTimestamps ? explainLamportTimes(requesters) : []),
       ...(algorithm === 'token-ring'
         ? locateToken(
             turns,

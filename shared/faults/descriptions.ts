@@ -4,18 +4,22 @@ import { type Duration, formatDuration, formatOffset } from '../time.ts';
 import { formatDelay } from './delay.ts';
 import type { LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
 
-export function describeLinkFault(fault: LinkFault<string>): string {
+/** A running cluster ends every fault after this time. A scenario does not. */
+const liveLimit = ', for ten minutes at most';
+
+/** `untimed` ends the sentence of a fault that has no duration. */
+export function describeLinkFault(fault: LinkFault<string>, untimed = liveLimit): string {
   switch (fault.verb) {
     case 'heal':
       return 'all links are back to their configuration';
     case 'partition':
-      return `${describePartition(fault)}${describeDuration(fault.lasts)}`;
+      return `${describePartition(fault)}${describeDuration(fault.lasts, untimed)}`;
     case 'break':
       return `the connections ${describeLinks(fault.links)} broke: messages in flight are lost`;
     case 'hold':
       return `${describeTraffic(fault)} is held back for ${formatDuration(fault.lasts, 's')}, and then delivered at once`;
     default:
-      return `${describeShaping(fault)}${fault.nth === undefined ? describeDuration(fault.lasts) : ''}`;
+      return `${describeShaping(fault)}${fault.nth === undefined ? describeDuration(fault.lasts, untimed) : ''}`;
   }
 }
 
@@ -57,8 +61,8 @@ function describeLinks({ from, to, both = false }: LinkEnds<string>): string {
   return `${both ? 'between' : 'from'} ${listNodes(from)} ${both ? 'and' : 'to'} ${listNodes(to)}`;
 }
 
-const describeDuration = (lasts: Duration | undefined): string =>
-  `, for ${lasts === undefined ? 'ten minutes at most' : formatDuration(lasts, 's')}`;
+const describeDuration = (lasts: Duration | undefined, untimed: string): string =>
+  lasts === undefined ? untimed : `, for ${formatDuration(lasts, 's')}`;
 const formatPercent = (fraction: number): string => `${Math.round(fraction * 1e4) / 100} %`;
 /** `50` for a probability of 0.02. */
 const formatReciprocal = (probability: number): string =>
@@ -69,7 +73,7 @@ const listNodes = (side: readonly string[] | undefined): string =>
     : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
 
 /** Describes a node fault. The caller puts the node's name in front. */
-export function describeNodeFault(fault: NodeFault<string>): string {
+export function describeNodeFault(fault: NodeFault<string>, untimed = liveLimit): string {
   const duration =
     'lasts' in fault && fault.lasts !== undefined && fault.verb !== 'stall'
       ? `, for ${formatDuration(fault.lasts, 's')}`
@@ -92,9 +96,7 @@ export function describeNodeFault(fault: NodeFault<string>): string {
     case 'stall':
       return `stalls for ${formatDuration(fault.lasts, 's')}`;
     case 'slow':
-      return fault.factor === 1
-        ? 'runs at normal speed'
-        : `runs ${fault.factor} times slower${duration || ', for ten minutes at most'}`;
+      return fault.factor === 1 ? 'runs at normal speed' : `runs ${fault.factor} times slower${duration || untimed}`;
     case 'lie':
       return fault.by === 0
         ? 'reports its real clock'

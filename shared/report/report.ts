@@ -1,14 +1,14 @@
 /**
- * Formats the report of a run: its transcript, the final clocks, a legend, the verdicts, the expectations, and the lab
+ * Formats the full report of a run: its transcript, the final clocks, a legend, the verdicts, the expectations, and the lab
  * sheet's output.
  */
 
 import { type Offset, toOffset } from '../offset.ts';
 import type { ClockAt } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
-import { type CheckResult, namesOf, type RunContext } from '../scenario/scenario.ts';
+import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
-import { formatOffset as format, formatBound } from '../time.ts';
+import { type Duration, formatOffset as format, formatBound } from '../time.ts';
 import { type Names, nameOf, nameWidth, printable } from './transcript.ts';
 
 export interface ReportOptions {
@@ -50,26 +50,36 @@ function formatFindings(
   { clocks, labSheet }: ReportParts,
 ): readonly string[] {
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);
-  const expected = [
-    ...result.expectations.map(
-      ({ met, says, instead }) => `${met ? 'met    ' : 'NOT MET'} ${says}${instead ? `; instead, ${instead}` : ''}`,
-    ),
-    ...result.unexpected.map((message) => `NOT MET ${message}`),
-  ];
+  const expected = listExpectations(scenario, result).map(({ met, text }) => `${met ? 'met    ' : 'NOT MET'} ${text}`);
   return [
     ...formatSection('Clocks at the end', formatClocks(clocks, namesOf(scenario))),
     ...formatSection('Legend', legend),
     ...formatSection('Verdicts', formatLabelled(verdicts, 'expected-violation'.length)),
     ...(expected.length === 0 ? [] : formatSection('Expectations', expected)),
-    ...(jitter === 0
-      ? []
-      : [
-          '',
-          `Messages took up to ${format(jitter).slice(1)} longer than their link delay, so results may differ from calculated values by that much.`,
-        ]),
+    ...(jitter === 0 ? [] : ['', describeJitter(jitter)]),
     ...(labSheet === undefined ? [] : formatSection('As on the lab sheet', labSheet)),
   ].map(printable);
 }
+
+/** Everything that the scenario expects, including the verdicts that it names. */
+export function listExpectations(
+  { lessons = {} }: Scenario,
+  { verdicts, expectations, unexpected }: CheckResult,
+): readonly { readonly met: boolean; readonly text: string }[] {
+  return [
+    ...expectations.map(({ met, says, instead }) => ({
+      met,
+      text: `${says}${instead ? `; instead, ${instead}` : ''}`,
+    })),
+    ...verdicts
+      .filter(({ rule, verdict }) => lessons[rule] === verdict)
+      .map(({ rule, verdict }) => ({ met: true, text: `the verdict on ${rule} is ${verdict}` })),
+    ...unexpected.map((text) => ({ met: false, text })),
+  ];
+}
+
+export const describeJitter = (jitter: Duration): string =>
+  `Messages took up to ${format(jitter).slice(1)} longer than their link delay, so results may differ from calculated values by that much.`;
 
 const formatSection = (heading: string, lines: readonly string[]): readonly string[] => [
   '',

@@ -8,7 +8,7 @@ import { wallNow } from '../../services/common/clock.ts';
 import { parseCluster } from '../../services/common/cluster.ts';
 import { type Collector, startCollector } from '../../services/console/collector.ts';
 import { Monitor } from '../../services/console/monitor/monitor.ts';
-import { watchState } from '../../services/lab/commands/cluster/status.ts';
+import { watchState } from '../../services/lab/terminal/watch.ts';
 import { connectLive, type Socket } from '../../services/web/connection/live.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { ppm } from '../../shared/time.ts';

@@ -1,4 +1,4 @@
-/** The arguments and options with which `lockstep exercise` takes a student's own program. */
+/** The arguments and options with which `lockstep exercise` takes a student's own program, and its notice of a report. */
 
 import type { Command } from 'commander';
 import { commandFromWords } from '../../common/program/command.ts';
@@ -50,3 +50,6 @@ export function programOf(words: readonly string[], flags: ProgramFlags): Progra
     ...(build !== undefined && { build }),
   };
 }
+
+export const describeReport = (path: string): string =>
+  `Wrote ${path}. Open it in a browser, where you can print it or save it as a PDF.`;

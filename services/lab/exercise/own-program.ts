@@ -27,7 +27,7 @@ import { openOutput, refuseToOverwrite } from '../output.ts';
 import { jobsOf } from '../parallel/threads.ts';
 import { type Runtime, runtimePhrases } from '../runner/runtime-names.ts';
 import { createProgressLine } from '../terminal/progress.ts';
-import type { ProgramFlags } from './options.ts';
+import { describeReport, type ProgramFlags } from './options.ts';
 import { findSources } from './sources.ts';
 
 interface Flags extends ProgramFlags {
@@ -80,7 +80,15 @@ export async function runWithProgram(name: ExerciseName, task: Task, program: Pr
     console.log(JSON.stringify({ exercise: name, runtime: on, input: task.input, ...own }));
   } else if (checked === undefined)
     console.log('\nAdd --report FILE.html to check the program, and to get a page to hand in.');
-  else console.log(['', ...checked.lines, checked.summary, ...(writeError ? [] : [`Wrote ${report}.`])].join('\n'));
+  else
+    console.log(
+      [
+        '',
+        ...checked.lines,
+        checked.summary,
+        ...(writeError || report === undefined ? [] : [describeReport(report)]),
+      ].join('\n'),
+    );
   if (writeError !== undefined) console.error(writeError);
   process.exitCode = ok && writeError === undefined ? exitCodes.success : exitCodes.failed;
 }

@@ -1,6 +1,6 @@
 /**
- * Checks the events of a run as they arrive, and prints the report of `run` and `replay`. The transcript waits in a
- * spool until the run has ended.
+ * Checks the events of a run as they arrive, and prints the report of `run` and `replay`. That is a summary, or
+ * the full report, whose transcript waits in a spool until the run has ended.
  */
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { type HistoryEvent, isNote } from '../../../shared/history.ts';
@@ -11,15 +11,24 @@ import { type CheckResult, namesOf, type RunContext, type RunStart } from '../..
 import { ScenarioChecker } from '../../../shared/scenario/scenario-checker.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { Spool } from '../spool.ts';
+import { coloured, outputColumns } from '../terminal/text.ts';
+import { formatRunSummary } from './run-summary.ts';
+import { Story } from './story.ts';
+
+/** With the line that `run` prints before it, the summary fills a screen of 25 lines. */
+const summaryRows = 24;
 
 export class RunReport {
   readonly #checker: ScenarioChecker;
   readonly #transcript: { readonly format: (event: HistoryEvent) => string; readonly spool: Spool } | undefined;
+  readonly #story: Story;
+  #hasExpectations = true;
   #lastUs: TrueTime | undefined;
   #lastElectionActivity: HistoryEvent | undefined;
 
   constructor(run: RunStart, { withTranscript, stamps = false }: ReportOptions) {
     this.#checker = new ScenarioChecker(run);
+    this.#story = new Story(run);
     this.#transcript = withTranscript
       ? { format: createLineFormatter(namesOf(run.scenario), run.from, { stamps }), spool: new Spool() }
       : undefined;
@@ -32,19 +41,27 @@ export class RunReport {
     if (isNote(event.kind)) return;
     if (isElectionActivity(event)) this.#lastElectionActivity = event;
     this.#checker.observe(event);
+    this.#story.observe(event);
   }
 
   /** Call this once, after the last event. */
   result(run: RunContext, hasExpectations: boolean, qualify = (verdicts: readonly Verdict[]) => verdicts): CheckResult {
+    this.#hasExpectations = hasExpectations;
     const verdicts = qualify(this.#checker.verdicts(run));
     return hasExpectations
       ? this.#checker.compare(run, verdicts)
       : resultWithoutExpectations(run, verdicts, this.#lastElectionActivity);
   }
 
-  lines(run: RunContext, result: CheckResult): Iterable<string> {
-    const [clocks, labSheet] = [this.#checker.clocks(run, this.#lastUs), this.#checker.labSheet(run)];
-    return reportLines(run, result, { transcript: this.#transcript?.spool.lines(), clocks, labSheet });
+  lines(given: RunContext, result: CheckResult): Iterable<string> {
+    const run = this.#hasExpectations ? given : { ...given, scenario: { ...given.scenario, lessons: {} } };
+    const clocks = this.#checker.clocks(run, this.#lastUs);
+    if (this.#transcript === undefined) {
+      const layout = { columns: outputColumns(), rows: summaryRows, paint: coloured };
+      return formatRunSummary(run, result, this.#story, clocks, layout);
+    }
+    const labSheet = this.#checker.labSheet(run);
+    return reportLines(run, result, { transcript: this.#transcript.spool.lines(), clocks, labSheet });
   }
 
   close(): void {

@@ -11,6 +11,7 @@ export function changesOf(before: StateView | undefined, after: StateView): read
     ...leaderChange(before, after),
     ...nodeChanges(before, after),
     ...verdictChanges(before, after),
+    ...violationChanges(before, after),
     ...synchronisationChange(before, after),
   ];
 }
@@ -56,6 +57,15 @@ function verdictChanges(before: StateView | undefined, after: StateView): readon
 }
 
 const minGroupSize = 3;
+
+/** A verdict covers the whole run, so it stays the same when its violation ends or returns. */
+function violationChanges(before: StateView | undefined, after: StateView): readonly string[] {
+  return after.verdicts.flatMap(({ rule, verdict, ongoing }) => {
+    const previous = before?.verdicts.find((other) => other.rule === rule);
+    if (previous?.verdict !== verdict || (previous.ongoing === undefined) === (ongoing === undefined)) return [];
+    return [ongoing === undefined ? `${rule} is no longer violated` : `${rule} is violated again: ${ongoing.finding}`];
+  });
+}
 
 /**
  * Reports the spread (the largest difference between two members' clocks) when all running clocks have become

@@ -12,29 +12,22 @@ const colour = new RegExp(`(${String.fromCharCode(27)}\\[[\\d;]*m)`);
 const defaultSize = { rows: 24, columns: 80 };
 
 /**
- * Truncates a line to `columns`. All colour codes are kept: without the code that resets a colour, the following text
- * would be coloured too.
+ * Truncates a line to `columns`, after a whole word, and marks the cut with `...`. All colour codes are kept: without
+ * the code that resets a colour, the following text would be coloured too.
  */
 export function truncateLine(line: string, columns: number): string {
-  let remaining = columns;
-  const parts = line.split(colour).map((part, i) => {
+  const parts = line.split(colour);
+  const text = parts.filter((_, i) => i % 2 === 0).join('');
+  if (text.length <= columns) return line;
+  const mark = ' ...';
+  let remaining = text.slice(0, Math.max(0, columns - mark.length + 1)).replace(/ *\S*$/, '').length;
+  const shown = parts.map((part, i) => {
     if (i % 2 === 1) return part;
-    const shown = part.slice(0, remaining);
-    remaining -= shown.length;
-    return shown;
+    const kept = part.slice(0, remaining);
+    remaining -= kept.length;
+    return kept;
   });
-  return parts.join('');
-}
-
-/** Breaks text without colours at its spaces, into lines of at most `columns`. A longer word gets a line of its own. */
-export function wrapLine(text: string, columns: number): readonly string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + 1 + word.length <= columns) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push(word);
-  }
-  return lines;
+  return `${shown.join('')}${mark.slice(0, columns)}`;
 }
 
 export interface Screen {

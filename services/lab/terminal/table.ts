@@ -1,22 +1,18 @@
-/** The state of the cluster as a table of text, one line per node. */
+/** The state of the cluster as text: its leader, a table of the nodes, what happened last, and the verdicts. */
 
-import { styleText } from 'node:util';
-import { pluralise } from '../../../shared/checkers/plural.ts';
+import { formatAll, pluralise } from '../../../shared/checkers/plural.ts';
 import { toOffset } from '../../../shared/offset.ts';
 import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
-import { formatBound, formatOffset } from '../../../shared/time.ts';
+import { formatBound, formatDuration, formatOffset } from '../../../shared/time.ts';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
-import type { NodeView, StateView, VerdictName, VerdictView } from '../../console/protocol/live-frames.ts';
+import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';
+import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
+import { formatProblems, styleOfVerdict, summariseHeld } from './verdicts.ts';
 
-type Style = Parameters<typeof styleText>[0];
-/** Applies a style to text, or returns it unchanged if colours are off. */
-export type Paint = (style: Style, text: string) => string;
 export const plain: Paint = (_, text) => text;
-/** `styleText` checks the stream, NO_COLOR and FORCE_COLOR itself. */
-export const coloured: Paint = (style, text) => styleText(style, text, { stream: process.stdout });
 
 interface Column {
   readonly title: string;
@@ -52,59 +48,66 @@ const columns: readonly Column[] = [
 ];
 
 /**
- * The leader and any problems come first. If the table needs more than `rows` lines, the invariants that hold are
- * summarised in one line, and long lists are truncated.
+ * Fits the state into the layout. First the verdicts get shorter, and then the table leaves out nodes. `hint` ends the
+ * last line.
  */
-export function formatStatusTable(
-  state: StateView,
-  paint: Paint,
-  rows: number = Number.POSITIVE_INFINITY,
-): readonly string[] {
-  const { verdicts } = state;
-  const caveats = caveatsOf(state).map((text) => `  ${paint('yellow', text)}`);
-  const failing = verdicts.filter(({ verdict }) => verdict !== 'holds').map((verdict) => verdictLine(verdict, paint));
-  const holding = verdicts.filter(({ verdict }) => verdict === 'holds').map((verdict) => verdictLine(verdict, paint));
-  const footer = [...electionLine(state, paint), ...criticalSectionLine(state)];
-  const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
-  const leader = `  ${formatLeaders(state, paint)}   spread ${spread}`;
-  const fullTable = [
-    leader,
-    ...caveats,
-    ...failing,
+export function formatStatus(state: StateView, layout: Layout, hint = ''): readonly string[] {
+  const { rows, paint } = layout;
+  // Every line is indented by two spaces, because the table's first column marks the leaders.
+  const width = layout.columns - 2;
+  const wrap = (text: string): readonly string[] => wrapLine(text, width);
+  const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
+  const head = formatHead(state, width, paint);
+  const recent = indent([...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap));
+  const held = indent([`${summariseHeld(state.verdicts)} ${hint}`.trim()].filter((line) => line !== '').flatMap(wrap));
+  // The table has its titles, and an empty line on each side.
+  const freeRows = rows - head.length - 3 - recent.length - held.length;
+  const problemRows = freeRows - state.nodes.length;
+  const problems = indent(formatProblems(state.verdicts, { columns: width, rows: problemRows, paint }));
+  const nodeRows = Math.max(minNodeRows, freeRows - problems.length);
+  const nodes = nodeRows < state.nodes.length ? sortByImportance(state) : state.nodes;
+  const top = [...head, '', ...truncateList(nodeLines(state, nodes, paint), nodeRows + 1, 'nodes'), ''];
+  const verdicts = [...problems, ...held];
+  const hasRoom = top.length + recent.length + verdicts.length <= rows;
+  return [...top, ...(hasRoom ? recent : []), ...verdicts].slice(0, rows);
+}
+
+/** The state with every verdict in full. Each is on one line, however long. */
+export function formatStatusTable(state: StateView, paint: Paint): readonly string[] {
+  const linesOf = (holds: boolean): readonly string[] =>
+    state.verdicts.filter(({ verdict }) => (verdict === 'holds') === holds).map((one) => verdictLine(one, paint));
+  return [
+    ...formatHead(state, Number.POSITIVE_INFINITY, paint),
+    ...linesOf(false),
     '',
     ...nodeLines(state, state.nodes, paint),
     '',
-    ...footer,
-    ...holding,
-  ];
-  if (fullTable.length <= rows) return fullTable;
-
-  const summary = holding.length === 0 ? [] : [`  ${holding.length} invariants hold`];
-  // Four lines are always present: the leader, two empty lines and the column titles.
-  const freeRows = rows - 4 - caveats.length - footer.length - summary.length;
-  const shownNodes = Math.max(1, Math.min(state.nodes.length, freeRows - Math.min(failing.length, minFindings)));
-  const nodes = shownNodes < state.nodes.length ? sortByImportance(state) : state.nodes;
-  return [
-    leader,
-    ...caveats,
-    ...truncateList(failing, freeRows - shownNodes, 'findings'),
-    '',
-    ...truncateList(nodeLines(state, nodes, paint), shownNodes + 1, 'nodes'),
-    '',
-    ...footer,
-    ...summary,
+    ...state.faults.map((fault) => `  fault: ${formatFault(fault)}`),
+    ...electionLine(state, paint),
+    ...criticalSectionLine(state, true).map((line) => `  ${line}`),
+    ...linesOf(true),
   ];
 }
 
-function formatLeaders(state: StateView, paint: Paint): string {
+function formatHead(state: StateView, width: number, paint: Paint): readonly string[] {
+  const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
+  const leaders = wrapLine(`${formatLeaders(state)}   spread ${spread}`, width);
+  return [
+    ...leaders.map((line) => (leadersOf(state).length > 1 ? paint('red', line) : line)),
+    ...caveatsOf(state).flatMap((text) => wrapLine(text, width).map((line) => paint('yellow', line))),
+  ].map((line) => `  ${line}`);
+}
+
+function formatLeaders(state: StateView): string {
   const splitBrain = describeSplitBrain(state);
-  if (splitBrain !== undefined) return paint('red', splitBrain);
+  if (splitBrain !== undefined) return splitBrain;
   const [leader] = leadersOf(state);
   return leader === undefined ? 'leader none' : `leader ${leader.name} (term ${leader.term?.split('.')[0] ?? '-'})`;
 }
 
-/** This many findings (verdicts other than `holds`) stay visible, however many nodes there are. */
-const minFindings = 3;
+/** The leader, and the line that counts the other nodes. */
+const minNodeRows = 2;
+const maxFaults = 3;
 
 /** Truncates a list to `max` lines. The last line gives the number of omitted lines. */
 const truncateList = (lines: readonly string[], max: number, noun: string): readonly string[] =>
@@ -137,6 +140,33 @@ function nodeLines(state: StateView, nodes: readonly NodeView[], paint: Paint): 
 const verdictLine = ({ rule: invariant, verdict, detail }: VerdictView, paint: Paint): string =>
   `  ${invariant} ${paint(styleOfVerdict[verdict], verdict)}${detail === '' ? '' : `: ${detail}`}`;
 
+const formatFault = ({ verb, args }: StateView['faults'][number]): string => [verb, ...args].join(' ');
+
+/** The newest active faults and the last election, oldest first. */
+function describeRecent({ nodes, faults, elections: { last } }: StateView): readonly string[] {
+  // A state has no time of its own, but a clock minus its error is true time.
+  const [nowUs] = nodes.flatMap(({ clock: { clockUs, errorUs } }) =>
+    clockUs === null || errorUs === null ? [] : [clockUs - errorUs],
+  );
+  const shown = faults.slice(faults.length > maxFaults ? 1 - maxFaults : 0);
+  const events = shown.map((fault) => ({ atUs: fault.sinceUs, text: formatFault(fault) }));
+  if (last !== null) {
+    const result = last.leader === null ? 'no node won' : `${last.leader} won`;
+    const starters = last.initiators.length > 3 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
+    const text = `${result} the election${starters && ` that ${starters} started`}`;
+    events.push({ atUs: last.beganUs, text: `${text} (${pluralise(last.delivered, 'message')})` });
+  }
+  return [
+    ...(shown.length < faults.length ? [`${faults.length - shown.length} older faults are still active`] : []),
+    ...events
+      .toSorted((a, b) => a.atUs - b.atUs)
+      .map(({ atUs, text }) => (nowUs === undefined ? text : `${formatAge(nowUs - atUs)}: ${text}`)),
+  ];
+}
+
+const formatAge = (us: number): string =>
+  `${us < 120e6 ? formatDuration(Math.max(0, us), 's', 0) : formatDuration(us, 'min', 0)} ago`;
+
 /** Describes the last election and its message cost, if there was one. */
 function electionLine({ elections: { last } }: StateView, paint: Paint): readonly string[] {
   if (last === null) return [];
@@ -145,28 +175,17 @@ function electionLine({ elections: { last } }: StateView, paint: Paint): readonl
   return [`  last election: ${summary}, ${paint(styleOfVerdict[verdict], verdict)}: ${detail}`];
 }
 
-function criticalSectionLine({ mutex, ledger }: StateView): readonly string[] {
+function criticalSectionLine({ mutex, ledger }: StateView, withCounts = false): readonly string[] {
   if (mutex === null) return [];
   const inside = mutex.holders.length === 0 ? 'free' : `${mutex.holders.join(', ')} inside`;
-  const ledgerText =
-    ledger === null
-      ? ''
-      : `; the ledger holds ${ledger.value ?? 'nothing yet'}, ${ledger.refused} refused, ${ledger.overlaps} overlaps`;
-  return [
-    `  critical section (${mutex.algorithm}): ${inside}, ${pluralise(mutex.entries, 'entry', 'entries')}${ledgerText}`,
-  ];
+  const entries = withCounts ? `, ${pluralise(mutex.entries, 'entry', 'entries')}` : '';
+  const incidents = withCounts ? `, ${ledger?.refused} refused, ${ledger?.overlaps} overlaps` : '';
+  const ledgerText = ledger === null ? '' : `; the ledger holds ${ledger.value ?? 'nothing yet'}${incidents}`;
+  return [`critical section (${mutex.algorithm}): ${inside}${entries}${ledgerText}`];
 }
 
 const styleOf = (node: NodeView, state: StateView): Style => {
   const status = shownStatusOf(node, state);
   if (!node.up || status === 'disrupted') return 'red';
   return status === 'synchronized' ? 'green' : 'yellow';
-};
-
-const styleOfVerdict: Readonly<Record<VerdictName, Style>> = {
-  holds: 'green',
-  'at-risk': 'yellow',
-  'expected-violation': 'yellow',
-  inconclusive: 'yellow',
-  bug: 'red',
 };

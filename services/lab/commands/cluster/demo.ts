@@ -19,6 +19,8 @@ import { adaptCommands } from '../../invocation.ts';
 import { clusterOf } from '../../launcher/cluster.ts';
 import { type Launcher, launch } from '../../launcher/launcher.ts';
 import { buildWebUi } from '../../launcher/web-build.ts';
+import { coloured, outputColumns, wrapForTerminal } from '../../terminal/text.ts';
+import { formatProblems, summariseHeld } from '../../terminal/verdicts.ts';
 
 const examples = `
 Examples:
@@ -37,7 +39,7 @@ export function registerDemo(program: Command): void {
     .option('--json', 'print one JSON object, and nothing else')
     .action(async ({ json }: { readonly json?: boolean }) => {
       exitWhenInterrupted();
-      const log = (line: string): void => (json === true ? undefined : console.log(line));
+      const log = (line: string): void => (json === true ? undefined : console.log(wrapForTerminal([line]).join('\n')));
       const buildError = await buildWebUi();
       if (buildError !== undefined) log(`The web UI could not be built: ${buildError}`);
       const launcher = await launch({ nodes: clusterOf(), ports: { base: 0, console: 0 }, env: { SETTLE_MS: '3000' } });
@@ -118,19 +120,21 @@ async function runDemo(launcher: Launcher, log: (line: string) => void): Promise
   };
 }
 
-/**
- * `at-risk` is not listed. It reports no violation, only that an assumption was broken a moment ago, and the demo's own
- * crash does that.
- */
 export function summariseVerdicts(verdicts: readonly VerdictView[]): readonly string[] {
-  const findings = verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
+  const problems = formatProblems(verdicts, {
+    columns: outputColumns(),
+    rows: Number.POSITIVE_INFINITY,
+    paint: coloured,
+  });
   const checked = `Lockstep checked ${pluralise(verdicts.length, 'invariant')} (rules that must always be true) during the run.`;
-  if (findings.length === 0) return [`${checked} None was violated.`];
-  const hasOnlyExpected = findings.every(({ verdict }) => verdict === 'expected-violation');
+  // The demo's own crash puts invariants at risk, so a run without a violation does not mention that.
+  if (problems.length === 0) return [`${checked} None was violated.`];
+  const isExpected = verdicts.some(({ verdict }) => verdict === 'expected-violation');
   return [
-    `${checked} It found a problem with ${findings.length}:`,
-    ...findings.map(({ rule: invariant, verdict, detail }) => `  ${invariant} ${verdict}: ${detail}`),
-    ...(hasOnlyExpected ? ['An expected violation is not a bug: the run broke an assumption of the algorithm.'] : []),
+    checked,
+    ...problems,
+    ...(isExpected ? ['An expected violation is not a bug: the run broke an assumption of the algorithm.'] : []),
+    summariseHeld(verdicts),
   ];
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Command } from 'commander';
 import type { HistoryEvent } from '../../../../shared/history.ts';
-import { formatToken } from '../../../../shared/protocol.ts';
+import { describeToken, formatToken } from '../../../../shared/protocol.ts';
 import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
 import { formatUnsigned, parseDuration, seconds } from '../../../../shared/time.ts';
 import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
@@ -70,7 +70,7 @@ async function enter(
   ).catch((error) => explainTimeout(endpoint, name, error));
   const token = entered.token === null ? null : formatToken(entered.token);
   logProgress(
-    `${name} entered after ${formatUnsigned(entered.waited)}, ${token === null ? 'without a token' : `with token ${token}`}`,
+    `${name} entered after ${formatUnsigned(entered.waited)}, ${entered.token === null ? 'without a token' : `with token ${describeToken(entered.token)}`}`,
   );
   const { held, outcome } = await waitForResult(timeoutMs, `${name} did not leave`, async () => {
     const events = (await fetchEvents()).filter((event) => 'request' in event && event.request === entered.request);

@@ -4,20 +4,18 @@ import type { Command } from 'commander';
 import { formatProgramFailures } from '../../../common/program-failure.ts';
 import { leadersOf } from '../../../console/protocol/leaders.ts';
 import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { type ConsoleEndpoint, ConsoleTimeout, fetchState } from '../../client/console-client.ts';
+import { fetchState } from '../../client/console-client.ts';
 import { listContainerSummaries } from '../../client/container-summaries.ts';
-import type { RunningCluster } from '../../client/find.ts';
 import { openCluster } from '../../client/open.ts';
-import { exitCodes, Failure } from '../../failure.ts';
-import { exitWhenInterrupted } from '../../interrupts.ts';
-import { createScreen } from '../../terminal/screen.ts';
-import { coloured, formatStatusTable } from '../../terminal/table.ts';
-import { isInteractive } from '../../terminal/terminal.ts';
+import { exitCodes } from '../../failure.ts';
+import { formatStatus, formatStatusTable } from '../../terminal/table.ts';
+import { coloured, type Layout, outputColumns, wrapLine } from '../../terminal/text.ts';
 import { addLiveOptions, type LiveFlags } from '../live.ts';
 
 const examples = `
 Examples:
   npx lockstep status
+  npx lockstep status --details
   npx lockstep status --watch
   npx lockstep status --json
 `;
@@ -33,7 +31,13 @@ The table:
   drift    how much too fast the hardware clock runs, in parts per million
   spread   the largest difference between the clocks of two members`;
 
-const refreshIntervalMs = 500;
+interface Flags extends LiveFlags {
+  readonly watch?: boolean;
+  readonly details?: boolean;
+}
+
+/** A standard terminal has 24 lines. The default cluster fits in them, and each further node adds a line. */
+const rowsFor = ({ nodes }: StateView): number => 24 + Math.max(0, nodes.length - 8);
 
 export function registerStatus(program: Command): void {
   addLiveOptions(
@@ -43,42 +47,32 @@ export function registerStatus(program: Command): void {
       .addHelpText('before', examples),
   )
     .addHelpText('after', legend)
+    .option('--details', 'print every verdict in full, instead of a summary')
     .option('--watch', 'refresh twice a second; with --json, print one object per line')
-    .action(async ({ json, watch, ...selection }: LiveFlags & { readonly watch?: boolean }) => {
-      const cluster = await openCluster(selection, process.env, listContainerSummaries);
-      const show =
-        json === true
-          ? (state: StateView) =>
-              console.log(
-                JSON.stringify({ ...state, leaders: leadersOf(state).map(({ name }) => name), cluster: cluster.name }),
-              )
-          : createPrinter(cluster, watch === true);
-      const state = await fetchState(cluster.console);
-      show(state);
-      if (watch === true) {
-        exitWhenInterrupted();
-        await watchState(cluster.console, show);
-      } else if (!isHealthy(state)) process.exitCode = exitCodes.failed;
-    });
+    .action(status);
 }
 
-function createPrinter({ runtime, name }: RunningCluster, watch: boolean): (state: StateView) => void {
-  const heading = `  ${runtime}, ${name}`;
-  if (!watch || !isInteractive())
-    return (state) =>
-      console.log([heading, ...formatStatusTable(state, coloured), ...formatProgramFailures(state.nodes)].join('\n'));
-  const window = createScreen(process.stdout);
-  return (state) => window.draw([heading, ...formatStatusTable(state, coloured, window.rows - 1)]);
-}
-
-/** Polls until the console exits. A request that times out is repeated. */
-export async function watchState(endpoint: ConsoleEndpoint, show: (state: StateView) => void): Promise<never> {
-  for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, refreshIntervalMs));
-    const state = await fetchState(endpoint).catch((error: unknown) => error);
-    if (!(state instanceof Error)) show(state as StateView);
-    else if (!(state instanceof ConsoleTimeout)) throw new Failure('the cluster has stopped');
-  }
+async function status({ json, watch, details, ...selection }: Flags): Promise<void> {
+  const cluster = await openCluster(selection, process.env, listContainerSummaries);
+  const format = (state: StateView, { rows, columns }: Pick<Layout, 'rows' | 'columns'>): readonly string[] => {
+    const heading = wrapLine(`  ${cluster.runtime}, ${cluster.name}`, columns);
+    const layout = { rows: rows - heading.length, columns, paint: coloured };
+    const hint = '--details prints every verdict.';
+    return [...heading, ...(details ? formatStatusTable(state, coloured) : formatStatus(state, layout, hint))];
+  };
+  const print = (state: StateView): void => {
+    const size = { rows: rowsFor(state), columns: details ? Number.POSITIVE_INFINITY : outputColumns() };
+    console.log(
+      json
+        ? JSON.stringify({ ...state, leaders: leadersOf(state).map(({ name }) => name), cluster: cluster.name })
+        : [...format(state, size), ...formatProgramFailures(state.nodes)].join('\n'),
+    );
+  };
+  if (watch)
+    return (await import('../../terminal/watch.ts')).watchStatus(cluster.console, print, json ? undefined : format);
+  const state = await fetchState(cluster.console);
+  print(state);
+  if (!isHealthy(state)) process.exitCode = exitCodes.failed;
 }
 
 const isHealthy = ({ nodes, verdicts }: StateView): boolean =>

@@ -36,9 +36,10 @@ import { buildWebUi } from '../../launcher/web-build.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import { changesOf } from '../../terminal/changes.ts';
 import { bindKeyboard } from '../../terminal/keyboard.ts';
-import { createScreen, wrapLine } from '../../terminal/screen.ts';
-import { coloured, formatStatusTable } from '../../terminal/table.ts';
+import { createScreen } from '../../terminal/screen.ts';
+import { formatStatus, formatStatusTable } from '../../terminal/table.ts';
 import { isInteractive } from '../../terminal/terminal.ts';
+import { coloured, wrapForTerminal, wrapLine } from '../../terminal/text.ts';
 
 const examples = `
 Examples:
@@ -59,6 +60,7 @@ interface Flags extends Pick<LaunchSettings, 'clock' | 'election' | 'mode' | 'mu
   readonly consolePort?: number;
   readonly set?: readonly string[];
   readonly settings?: string;
+  readonly details?: boolean;
   readonly json?: boolean;
 }
 
@@ -122,6 +124,7 @@ export function registerUp(program: Command): void {
       (text: string, earlier: readonly string[] = []) => [...earlier, text],
     )
     .option('--settings <file>', 'read settings from a file with one NAME=value on each line; options override it')
+    .option('--details', 'show every verdict in full, and a command that reads a clock over NTP')
     .option('--json', 'print one JSON object when the cluster is up, and nothing else')
     .action(up);
 }
@@ -132,6 +135,7 @@ async function up({
   portBase,
   consolePort,
   json,
+  details = false,
   set = [],
   settings: file,
   ...settings
@@ -149,7 +153,8 @@ async function up({
   };
   const began = performance.now();
   const webBuild = buildWebUi();
-  const view = json === true || !isInteractive() ? createPipedView(json === true) : createTerminalView();
+  const view =
+    json === true || !isInteractive() ? createPipedView(json === true, details) : createTerminalView(details);
   const members = clusterOf(nodes);
   const scaled = scaleIntervals(members.filter(({ role }) => role === 'member').length, env);
   if (scaled !== undefined) view.log(scaled.notice);
@@ -272,17 +277,20 @@ function formatNewFailures(before: StateView | undefined, { nodes }: StateView):
   return failed.length === 0 ? [] : [...formatProgramFailures(failed), 'Fix your program, then run:', ...restarts, ''];
 }
 
-async function formatStartReport(launcher: Launcher, totalMs: number): Promise<readonly string[]> {
+async function formatStartReport(launcher: Launcher, totalMs: number, details: boolean): Promise<readonly string[]> {
   const { publicUrl: consoleUrl, workspace, readyMs } = launcher;
   const state = await fetchFirstState(launcher);
   // The first election may still be running, so the suggestion names no node.
   const suggestion = adaptCommands('npx lockstep kill leader');
-  const urlLines = [...formatUrlLines({ consoleUrl, token: workspace.token }), ...ntpLines(launcher, state.leader)];
+  const urlLines = [
+    ...formatUrlLines({ consoleUrl, token: workspace.token }),
+    ...(details ? ntpLines(launcher, state.leader) : []),
+  ];
   return [
     '',
-    formatReadyLine([...readyMs], totalMs),
+    ...wrapForTerminal([formatReadyLine([...readyMs], totalMs)]),
     ...urlLines,
-    formatLeaderLine(state, state.spreadUs, suggestion),
+    ...wrapForTerminal([formatLeaderLine(state, state.spreadUs, suggestion)]),
     '',
   ];
 }
@@ -311,7 +319,7 @@ async function fetchFirstState({ consoleUrl, workspace }: Launcher): Promise<Sta
   }
 }
 
-function createPipedView(json: boolean): View {
+function createPipedView(json: boolean, details: boolean): View {
   const began = performance.now();
   const log = (line: string): void => {
     if (!json) console.log(`${((performance.now() - began) / 1_000).toFixed(1).padStart(6)} s  ${line}`);
@@ -320,7 +328,7 @@ function createPipedView(json: boolean): View {
   return {
     async showStart(launcher, totalMs) {
       if (json) console.log(JSON.stringify(describeCluster(launcher, totalMs)));
-      else console.log((await formatStartReport(launcher, totalMs)).join('\n'));
+      else console.log((await formatStartReport(launcher, totalMs, details)).join('\n'));
     },
     bindKeys: () => undefined,
     show: (state, before) => {
@@ -336,18 +344,18 @@ function createPipedView(json: boolean): View {
   };
 }
 
-function createTerminalView(): View {
+function createTerminalView(details: boolean): View {
   const window = createScreen(process.stdout);
   let messages: readonly string[] = [];
   let urlLines: readonly string[] = [];
   const print = (lines: readonly string[]): void => {
     if (lines.length === 0) return;
     window.draw([]);
-    console.log(lines.join('\n'));
+    console.log(wrapForTerminal(lines).join('\n'));
   };
   return {
     async showStart(launcher, totalMs) {
-      console.log((await formatStartReport(launcher, totalMs)).join('\n'));
+      console.log((await formatStartReport(launcher, totalMs, details)).join('\n'));
       // In a small window the start report scrolls away, so the URL is repeated above the table.
       urlLines = formatUrlLines({ consoleUrl: launcher.publicUrl, token: launcher.workspace.token });
     },
@@ -364,15 +372,16 @@ function createTerminalView(): View {
       });
     },
     show: (state) => {
-      const notes = messages.length === 0 ? [] : ['', ...messages.map((line) => `  ${line}`)];
+      const notes =
+        messages.length === 0 ? [] : ['', ...messages.flatMap((line) => wrapLine(`  ${line}`, window.columns))];
       const footer = process.stdin.isTTY
         ? [...notes, '', coloured('dim', '  h help   u URLs   o open   c clear   r restart   q quit')]
         : notes;
-      window.draw([
-        ...urlLines,
-        ...formatStatusTable(state, coloured, window.rows - urlLines.length - footer.length),
-        ...footer,
-      ]);
+      const rows = Math.max(0, window.rows - urlLines.length - footer.length);
+      const status = details
+        ? formatStatusTable(state, coloured).slice(0, rows)
+        : formatStatus(state, { rows, columns: window.columns, paint: coloured });
+      window.draw([...urlLines, ...status, ...footer]);
     },
     log: (text) => {
       messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);

@@ -3,6 +3,7 @@
  * and the calculation.
  */
 
+import { extname } from 'node:path';
 import { Argument, type Command, Option } from 'commander';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
 import { columnFlags } from '../../../../shared/exercises/exchange-input.ts';
@@ -16,13 +17,14 @@ import { runScenario } from '../../../../shared/sim/run-scenario.ts';
 import { formatTable } from '../../../../shared/table.ts';
 import { isTimeUnit } from '../../../../shared/time.ts';
 import { version } from '../../../common/package.ts';
-import { addProgramOptions, type ProgramFlags, programOf } from '../../exercise/options.ts';
+import { addProgramOptions, describeReport, type ProgramFlags, programOf } from '../../exercise/options.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';
 import { exitWhenInterrupted } from '../../interrupts.ts';
 import { adaptCommands } from '../../invocation.ts';
 import { oneOf } from '../../options.ts';
 import { openOutput } from '../../output.ts';
 import { type Runtime, runtimeNames, runtimePhrases } from '../../runner/runtime-names.ts';
+import { wrapForTerminal } from '../../terminal/text.ts';
 
 /** Commander also stores the inputs here, under names in camel case. */
 interface Flags extends ProgramFlags {
@@ -124,6 +126,15 @@ function refuseSplitValue([word = '']: readonly string[]): void {
     );
 }
 
+/** A name without an extension promises no format. It may be a device, such as /dev/stdout. */
+function refuseOtherFormat(report: string): void {
+  const extension = extname(report);
+  if (!/^\.(?!html?$)[a-z][a-z\d]{0,7}$/i.test(extension)) return;
+  const page = `${report.slice(0, -extension.length)}.html`;
+  const advice = extension.toLowerCase() === '.pdf' ? '. For a PDF, open that page in a browser and print it' : '';
+  throw usageFailure(`--report writes HTML, not ${extension}: name the file ${page}${advice}`);
+}
+
 const inputOf = (command: Command): Input =>
   Object.fromEntries(
     inputFlags
@@ -180,6 +191,7 @@ async function runExercise(name: ExerciseName, input: Input, words: readonly str
   const { on, report, json = false } = flags;
   const exercise = exercises[name];
   refuseSplitValue(words);
+  if (report !== undefined) refuseOtherFormat(report);
   const program = programOf(words, flags);
   const task = prepareTask(name, input, on);
   if (program !== undefined && task.programError !== undefined) throw usageFailure(task.programError);
@@ -198,10 +210,11 @@ async function runExercise(name: ExerciseName, input: Input, words: readonly str
   ]);
   const { lines, working, result } = answer;
   const { difference } = exercise;
+  const notice = report === undefined || writeError !== undefined ? [] : ['', describeReport(report)];
   console.log(
     json
       ? JSON.stringify({ exercise: name, runtime: on, input: task.input, lines, working, difference, result })
-      : [...lines, '', ...working, '', difference].join('\n'),
+      : wrapForTerminal([...lines, '', ...working, '', difference, ...notice]).join('\n'),
   );
   const violations = verdictsOf(run).filter(isFailure);
   const errors = [

@@ -37,7 +37,7 @@ export function registerReplay(program: Command): void {
       '\nExamples:\n  npx lockstep run split-classic --history run.jsonl\n  npx lockstep replay run.jsonl\n  npx lockstep replay run.jsonl --of split-classic --transcript\n  npx lockstep replay run.jsonl --web --from 2s --until 4s\n',
     )
     .addOption(scenarioOption())
-    .option('--transcript', 'print everything that happened, not only the findings')
+    .option('--transcript', 'print every event, clock and verdict, instead of a summary')
     .option('--json', 'print one JSON object')
     .addOption(
       new Option('--web', 'show it in the web UI instead: print a URL, and serve it until Ctrl-C').conflicts([

@@ -53,7 +53,7 @@ export function registerRun(program: Command): void {
       "random seed; in the simulator, the same seed gives identical output (default: the scenario's seed)",
       parseSeedOption,
     )
-    .option('--transcript', 'print everything that happened, not only the findings')
+    .option('--transcript', 'print every event, clock and verdict, instead of a summary')
     .option('--stamps', 'print the transcript with the logical timestamps of each line: Lamport, vector, hybrid')
     .option('--history <file>', 'write the events to this file, one JSON object per line')
     .option('--json', 'print one JSON object')
@@ -141,7 +141,13 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
           ...(isPartial && { partial: true }),
         }),
       );
-    else await printLines(notice, [`Ran ${runtimePhrases[on]}, seed ${seed}`, ''], lines, printed.lines());
+    else
+      await printLines(
+        notice,
+        [`Ran ${runtimePhrases[on]}, seed ${seed}`, ...(withTranscript ? [''] : [])],
+        lines,
+        printed.lines(),
+      );
     if (endless !== undefined) console.error(endless.message);
     if (writeError !== undefined) console.error(writeError);
   } finally {

@@ -1,0 +1,74 @@
+/**
+ * The default report of `run` and `replay`: what happened, what was violated, the expectations, and one line for the
+ * invariants that hold. `shared/report/report.ts` has the full report.
+ */
+import { toOffset } from '../../../shared/offset.ts';
+import type { ClockAt } from '../../../shared/oracle.ts';
+import type { NodeId } from '../../../shared/protocol.ts';
+import { describeJitter, listExpectations } from '../../../shared/report/report.ts';
+import { nameOf, printable } from '../../../shared/report/transcript.ts';
+import { type CheckResult, namesOf, type RunContext, type Scenario } from '../../../shared/scenario/scenario.ts';
+import { formatTable } from '../../../shared/table.ts';
+import { type Duration, formatBound, formatOffset } from '../../../shared/time.ts';
+import { type Layout, wrapLine } from '../terminal/text.ts';
+import { formatProblems, summariseHeld } from '../terminal/verdicts.ts';
+import { isAboutClocks, type Story } from './story.ts';
+
+/** The story and the violations get at least this many lines each, even if the report then needs more than its rows. */
+const minRows = 8;
+
+export function formatRunSummary(
+  run: RunContext,
+  result: CheckResult,
+  story: Story,
+  clocks: ReadonlyMap<NodeId, ClockAt>,
+  layout: Layout,
+): readonly string[] {
+  const { scenario, jitter } = run;
+  const { columns, rows, paint } = layout;
+  const wrap = (text: string, indent?: string): readonly string[] => wrapLine(printable(text), columns, indent);
+  const expectations = listExpectations(scenario, result).flatMap(({ met, text }) =>
+    met
+      ? wrap(`  met  ${text}`, ' '.repeat(7))
+      : wrap(`  NOT MET  ${text}`, ' '.repeat(11)).map((line) => paint('red', line)),
+  );
+  const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
+  const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];
+  const tail = [
+    ...(expectations.length === 0 ? [] : ['Expectations:', ...expectations]),
+    ...(jitter === 0 ? [] : wrap(describeJitter(jitter))),
+    ...wrap(`${summariseHeld(result.verdicts)} --transcript prints every detail.`.trimStart()),
+  ];
+  const freeRows = rows - head.length - table.length - tail.length - 1;
+  const problems = formatProblems(
+    result.verdicts,
+    { ...layout, rows: Math.max(minRows, freeRows - minRows) },
+    'at the end',
+  );
+  const steps = story.lines(scenario.span, Math.max(minRows, freeRows - problems.length), columns);
+  return [...head, ...steps, ...(steps.length === 0 ? [] : ['']), ...table, ...problems, ...tail];
+}
+
+/** A larger table would hide the rest of the report, so it shows the clocks with the largest errors. */
+const maxClocks = 8;
+
+function formatClocks(scenario: Scenario, clocks: ReadonlyMap<NodeId, ClockAt>): readonly string[] {
+  const names = namesOf(scenario);
+  const format = (us: Duration | null): string => (us === null ? '-' : formatOffset(us));
+  const all = [...clocks];
+  const shown =
+    all.length <= maxClocks
+      ? all
+      : all.toSorted(([, a], [, b]) => Math.abs(b.errorUs) - Math.abs(a.errorUs)).slice(0, maxClocks - 1);
+  const rows = shown.map(([id, { errorUs, offsetUs, trueOffsetUs, boundUs }]) => [
+    `  ${printable(nameOf(names, id))}`,
+    format(errorUs),
+    ...(boundUs === null
+      ? ['-', '-', '-']
+      : [format(toOffset(offsetUs)), formatBound(boundUs), format(toOffset(trueOffsetUs))]),
+  ]);
+  return [
+    ...formatTable([['Clocks at the end:', 'error', 'offset', 'bound', 'true offset'], ...rows]),
+    ...(shown.length < all.length ? [`  and ${all.length - shown.length} clocks with smaller errors`] : []),
+  ];
+}

@@ -1,0 +1,91 @@
+/** The verdicts in a few lines: what is violated now, what was violated earlier, and one line for all the others. */
+import { pluralise } from '../../../shared/checkers/plural.ts';
+import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import {
+  describeCause,
+  type Judgement,
+  joinSentences,
+  type Verdict,
+  type VerdictKind,
+} from '../../../shared/checkers/verdict.ts';
+import { printable } from '../../../shared/report/transcript.ts';
+import { type Layout, type Style, wrapLine } from './text.ts';
+
+export const styleOfVerdict: Readonly<Record<VerdictKind, Style>> = {
+  holds: 'green',
+  'at-risk': 'yellow',
+  'expected-violation': 'yellow',
+  inconclusive: 'yellow',
+  bug: 'red',
+};
+
+interface Problem extends Judgement {
+  readonly heading: string;
+  readonly rule: string;
+}
+
+/** Bugs come first, even those that are over. */
+function problemsOf(verdicts: readonly Verdict[], now: string): readonly Problem[] {
+  const { wrongNow, wrongEarlier, undecided } = splitByStanding(verdicts);
+  const toProblem = (when: string, { rule, under, detail }: Verdict, judgement: Judgement): Problem => ({
+    ...judgement,
+    rule: under === undefined ? rule : `${rule} under ${under}`,
+    heading: `${when} (${judgement.verdict}):`,
+    // The console of an older release sends only the sentence.
+    finding: judgement.finding ?? detail,
+  });
+  const wasWorse = ({ verdict, ongoing }: Verdict): boolean => verdict !== ongoing?.verdict;
+  return [
+    ...wrongNow.map((found) => toProblem(`Violated ${now}`, found, found.ongoing ?? found)),
+    ...[...wrongNow.filter(wasWorse), ...wrongEarlier].map((found) => toProblem('Violated earlier', found, found)),
+    ...undecided.map((found) => toProblem('Not decided', found, found)),
+  ].toSorted((a, b) => Number(b.verdict === 'bug') - Number(a.verdict === 'bug'));
+}
+
+/**
+ * The invariants that are violated or undecided. If the lines do not fit, the algorithm's assumptions are left out, and
+ * then the last invariants are only named. `now` is the word for the present, such as `at the end`.
+ */
+export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now = 'now'): readonly string[] {
+  const problems = problemsOf(verdicts, now);
+  let lines = formatGroups(problems, problems.length, true, layout);
+  for (let explained = problems.length; lines.length > layout.rows && explained >= 0; explained -= 1)
+    lines = formatGroups(problems, explained, false, layout);
+  return lines;
+}
+
+function formatGroups(
+  problems: readonly Problem[],
+  explained: number,
+  withAssumptions: boolean,
+  { columns, paint }: Layout,
+): readonly string[] {
+  const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
+  const explain = ({ rule, verdict, finding, cause }: Problem): readonly string[] => {
+    const sentences = describeCause(verdict, cause).slice(0, withAssumptions ? undefined : 1);
+    return wrap(`  ${rule}: ${joinSentences(finding, ...sentences)}`);
+  };
+  return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
+    const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);
+    const shown = group.filter((problem) => problems.indexOf(problem) < explained);
+    const names = group.slice(shown.length).map(({ rule }) => rule);
+    if (shown.length === 0) return wrap(`${heading} ${names.join(', ')}`).map(highlight);
+    return [
+      highlight(heading),
+      ...shown.flatMap(explain),
+      ...(names.length === 0 ? [] : wrap(`  and ${names.join(', ')}`)),
+    ];
+  });
+}
+
+/** For example `11 other invariants hold (2 are at risk).` It is empty if no invariant holds. */
+export function summariseHeld(verdicts: readonly Verdict[]): string {
+  const { held, atRisk } = splitByStanding(verdicts);
+  const count = held.length + atRisk.length;
+  if (count === 0) return '';
+  const holding =
+    count < verdicts.length
+      ? pluralise(count, 'other invariant holds', 'other invariants hold')
+      : `${count > 1 ? 'All ' : ''}${pluralise(count, 'invariant holds', 'invariants hold')}`;
+  return `${holding}${atRisk.length === 0 ? '' : ` (${pluralise(atRisk.length, 'is', 'are')} at risk)`}.`;
+}
