@@ -55,7 +55,7 @@ type ElectionVariantStep = AnyVariantStep<AnyElection>;
 
 /** The election protocol. `expiredLeaseTimer` returns the lease timer if this node leads and its lease has expired. */
 export interface ElectionProtocol extends Protocol<Election> {
-  /** Takes over from the state of another algorithm. The leader stays the same. */
+  /** Takes over from the state of another algorithm. The leader stays the same, if this algorithm allows it. */
   takeOver(earlier: ElectionState, now: Reading): Step<Election>;
   expiredLeaseTimer(state: ElectionState, now: Reading): Election['timer'] | undefined;
 }
@@ -85,7 +85,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
       if (leader === undefined) return listen(state, config.listen);
       return descriptor.anyLeads === true || leader >= member.self
         ? { state, effects: [] }
-        : requestElection(state, lowerLeaderReason(leader), now);
+        : handleLeaderLost(state, lowerLeaderReason(leader), now);
     },
 
     start(member: Member, now, stored) {

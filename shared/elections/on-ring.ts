@@ -9,7 +9,7 @@
 import type { NodeId } from '../protocol.ts';
 import { type Duration, microseconds } from '../time.ts';
 import type { Algorithm, AlgorithmTypes, ElectionAction, Move, View } from './algorithm.ts';
-import { type ElectionOptions, optionDefaults } from './options.ts';
+import type { ElectionOptions } from './options.ts';
 
 /** The direction around the ring: 1 is forwards, -1 is backwards. */
 type Direction = 1 | -1;
@@ -29,16 +29,12 @@ export type HopsTimeout = (view: View, hops: number) => Duration | undefined;
 
 /**
  * No node discards the messages of the highest live candidate, so that candidate can tell early that one was lost. It
- * uses this on slow links, where the timeout of the whole election can be a minute. It needs the failure detector to
- * know that it is the highest.
+ * needs the failure detector to know that it is the highest.
  */
 export const timeoutOfHighest =
   ({ answerWithin, begins }: ElectionOptions): HopsTimeout =>
   ({ member: { self, members }, suspects }, hops) => {
-    const applies =
-      begins === 'by-itself' &&
-      answerWithin > optionDefaults.answerWithin &&
-      members.every((id) => id <= self || suspects.has(id));
+    const applies = begins === 'by-itself' && members.every((id) => id <= self || suspects.has(id));
     // `answerWithin` covers two hops. One more of it allows for a detour around an unreachable node.
     return applies ? microseconds((hops / 2 + 1) * answerWithin) : undefined;
   };
