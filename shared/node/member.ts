@@ -9,7 +9,7 @@ import { answerTimeRequest } from '../clocks/cristian/cristian.ts';
 import { leaderMessageOf } from '../detector/discovery.ts';
 import { detectStall, type PeerRecord, peerRecordOf } from '../detector/heartbeat.ts';
 import { isStale } from '../detector/leadership.ts';
-import type { ElectionConfig } from '../elections/config.ts';
+import { type ElectionConfig, fixedLeaderConfig } from '../elections/config.ts';
 import type { Election } from '../elections/election.ts';
 import { isKindOfLock, isTimerOf, lockTimersOf } from '../locks/index.ts';
 import { type Input, type NodeId, type Reading, type Signal, unchanged, unreachable } from '../protocol.ts';
@@ -41,6 +41,8 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
   } = partsOf(config, program);
 
   return {
+    hasHeartbeats: electionConfig !== fixedLeaderConfig,
+
     start(self, now, stored) {
       const setup = initialSetup(config, electionConfig);
       const clockStart = clocks(setup.discipline).start(config.clock, self, now);
@@ -50,7 +52,12 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
       const state: MemberState = {
         role: 'member',
         setup,
-        switchProgress: { due: undefined, open: true, ready: new Set() },
+        switchProgress: {
+          due: undefined,
+          open: true,
+          nextGeneration: lockPart === undefined ? 0 : 1,
+          ready: new Set(),
+        },
         detector: detectorStart.state,
         election: electionPart.state,
         clock: clockStart.state,

@@ -84,7 +84,11 @@ export interface Switched extends SetupVersion {
   readonly open: boolean;
 }
 
-/** Reports to the leader that the ledger rejects the running lock's tokens, because it has seen a newer one. */
+/**
+ * Asks the leader to restart the lock, because the ledger has seen a newer fencing token than the lock issues. No real
+ * token has the count zero. That count means that the sender can open no generation below `generation`, and the term is
+ * then that of the sender's switch.
+ */
 export interface Outrun {
   readonly kind: 'node.outrun';
   readonly generation: number;
@@ -111,6 +115,8 @@ export interface SwitchProgress {
   readonly due: Setup | undefined;
   /** Whether the lock may be used. */
   readonly open: boolean;
+  /** The lowest generation of a lock that this member may still open. */
+  readonly nextGeneration: number;
   /** On the leader: the members that have reported their switch. */
   readonly ready: ReadonlySet<NodeId>;
 }

@@ -10,7 +10,12 @@
  * Every heartbeat names the newest switch that its sender knows. A peer that knows only an older switch is behind. Any
  * member, leader or not, sends its setup to such a peer, because the two may not understand each other's election
  * messages. Switches are totally ordered and no member returns to an older one, so all members reach the latest switch
- * if some heartbeats and replies arrive. Only the member that is behind gets a reply, so replies cannot loop.
+ * if some heartbeats and replies arrive. Only the member that is behind gets a reply, so replies cannot loop. A
+ * cluster without heartbeats repeats the switch itself instead.
+ *
+ * A later switch may come from a leader that missed a switch of the lock, and so name the lock from before. A member
+ * that has left that lock has lost its state, and its peers do not know that. So a member never opens the same
+ * generation of the lock twice, or an earlier one. It asks the leader to restart the lock with a higher generation.
  */
 import { safeVariantHint, supportsMode } from '../elections/index.ts';
 import { including } from '../model/sets.ts';
@@ -26,7 +31,7 @@ import {
   type Term,
   unchanged,
 } from '../protocol.ts';
-import { milliseconds } from '../time.ts';
+import { milliseconds, seconds } from '../time.ts';
 import { andThen, emitEvent, joinSteps, type Message, type NodeStep, sendTo } from './composition.ts';
 import { switchedPartOf } from './routing.ts';
 import {
@@ -47,7 +52,8 @@ import { newestSetup, tagOutgoing } from './setup-tags.ts';
 import type { MemberState, Node } from './types.ts';
 
 type MemberStep = NodeStep<MemberState>;
-const remindAfter = milliseconds(250);
+const reminderTimer = { kind: 'set-timer', timer: 'node.switch', after: milliseconds(250) } as const;
+const repeatTimer = { ...reminderTimer, after: seconds(1) } as const;
 
 export interface MemberNode {
   start(member: Member, now: Reading, stored?: PersistentState): MemberStep;
@@ -56,6 +62,8 @@ export interface MemberNode {
 
 /** A member whose parts can be replaced. */
 export interface SwitchableMember extends MemberNode {
+  /** False if the cluster has neither an election nor a lock. */
+  readonly hasHeartbeats: boolean;
   /** Starts to run `setup`. If the lock changes, the new one is not started yet. */
   applySetup(state: MemberState, setup: Setup, now: Reading): MemberStep;
   /** Starts the lock. */
@@ -81,7 +89,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
     if (input.kind === 'message') return receive(state, input, now);
     if (input.kind === 'command' && input.command.kind === 'node.switch')
       return handleCommand(state, input.command, now);
-    if (input.kind === 'timer' && input.timer === 'node.switch') return sendReminders(state, now);
+    if (input.kind === 'timer' && input.timer === 'node.switch')
+      return isClosed(state) ? sendReminders(state, now) : repeatSwitch(state);
     return run(state, input, now);
   }
 
@@ -91,14 +100,16 @@ export function switchable(inner: SwitchableMember): MemberNode {
     switch (kind) {
       case 'heartbeat.beat': {
         const step = run(state, input, now);
-        return isBehind(message, step.state) ? joinSteps(step, sendNewestSetup(step.state, from)) : step;
+        return isBehind(message, step.state)
+          ? joinSteps(step, sendTo(step.state, from, newestSwitchOf(step.state)))
+          : step;
       }
       case 'node.switch':
         return receiveSwitch(state, from, message, now);
       case 'node.switched':
         return handleReport(state, from, message, now);
       case 'node.outrun':
-        return handleNewerToken(state, message, now);
+        return (message.highest.count === 0 ? handleRestartRequest : handleNewerToken)(state, message, now);
       case 'ledger.refused': {
         const step = run(state, input, now);
         return joinSteps(step, handleNewerToken(step.state, message, now));
@@ -107,7 +118,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
         const part = switchedPartOf(kind);
         if (part !== undefined && (message.setup ?? 0) !== state.setup.since[part])
           return handleOtherSetup(state, input);
-        if (part !== 'mutex' || !isClosed(state)) return run(state, input, now);
+        if (part !== 'mutex' || !isClosed(state) || needsRestart(state)) return run(state, input, now);
         const opened = open(state, now);
         return joinSteps(opened, run(opened.state, input, now));
       }
@@ -117,11 +128,6 @@ export function switchable(inner: SwitchableMember): MemberNode {
   /** Passes an input to the running parts. */
   function run(state: MemberState, input: Input<Node>, now: Reading): MemberStep {
     return tagOutgoing(inner.step(state, input, now));
-  }
-
-  function sendNewestSetup(state: MemberState, to: NodeId): MemberStep {
-    const { due, open: isOpen } = state.switchProgress;
-    return sendTo(state, to, { kind: 'node.switch', ...newestSetup(state), opens: isOpen && due === undefined });
   }
 
   /**
@@ -181,7 +187,26 @@ export function switchable(inner: SwitchableMember): MemberNode {
     const missing = new Set([...suspects, ...election.awaited]);
     if (2 * missing.size >= member.members.length || switchProgress.due !== undefined || !switchProgress.open)
       return unchanged(state);
-    const number = Math.max(setup.number, generation) + 1;
+    return restartLock(state, generation, term, now);
+  }
+
+  /** Handles a member that cannot open the running lock. It repeats its request until the generation is high enough. */
+  function handleRestartRequest(state: MemberState, { generation, highest }: Outrun, now: Reading): MemberStep {
+    const { setup, switchProgress, election } = state;
+    const { term } = election.leadership;
+    // A leader that has missed the member's switch must learn it first, or the restart would undo that switch.
+    const knowsSwitch = setup.term !== null && compareTerms(setup.term, highest.term) === 0;
+    if (!isLeading(state) || term === undefined || !knowsSwitch || switchProgress.due !== undefined)
+      return unchanged(state);
+    return setup.mutex === null || generation <= setup.since.mutex
+      ? unchanged(state)
+      : restartLock(state, generation - 1, term, now);
+  }
+
+  /** Switches to the same lock, in a generation above `used`. */
+  function restartLock(state: MemberState, used: number, term: Term, now: Reading): MemberStep {
+    const { setup } = state;
+    const number = Math.max(setup.number, used) + 1;
     return startSwitch(state, { ...setup, number, since: { ...setup.since, mutex: number }, term }, now);
   }
 
@@ -195,13 +220,16 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const open = isSameLock(setup, state.setup) && state.switchProgress.open;
-    const progress = { due: undefined, open, ready: new Set<NodeId>() };
+    const progress = { ...state.switchProgress, due: undefined, open, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
     const switched = andThen(emitEvent<MemberState>({ ...state, switchProgress: progress }, event), (next) =>
       tagOutgoing(inner.applySetup(next, setup, now)),
     );
-    return open ? switched : andThen(switched, (next) => sendReminders(next, now));
+    if (open) return inner.hasHeartbeats ? switched : andThen(switched, (next) => setTimer(next, repeatTimer));
+    // The partition has only just healed. A leader that restarted the lock now would still suspect the other side, and
+    // not wait for it to leave the old lock.
+    return andThen(switched, (next) => (needsRestart(next) ? setTimer(next, reminderTimer) : sendReminders(next, now)));
   }
 
   function receiveSwitch(
@@ -215,7 +243,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
     const begun = order > 0 ? adoptWhenOutside(state, setup, now) : unchanged(state);
     return andThen(begun, (next) => {
       if (next.switchProgress.due !== undefined) return unchanged(next);
-      if (opens && !next.switchProgress.open) return order > 0 ? openLate(next, now) : open(next, now);
+      if (opens && !next.switchProgress.open && !needsRestart(next))
+        return order > 0 ? openLate(next, now) : open(next, now);
       return opens ? unchanged(next) : sendTo(next, from, reportOf(next));
     });
   }
@@ -235,6 +264,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
     if (compareSetupVersions(order, setup) !== 0 || switchProgress.due !== undefined) return unchanged(state);
     if (switchProgress.open)
       return isOpen ? tagOutgoing(inner.resend(state, from, now)) : sendTo(state, from, switchMessageOf(state));
+    if (needsRestart(state)) return unchanged(state);
     const next: MemberState = {
       ...state,
       switchProgress: { ...switchProgress, ready: including(switchProgress.ready, from) },
@@ -261,22 +291,23 @@ export function switchable(inner: SwitchableMember): MemberNode {
    */
   function sendReminders(state: MemberState, now: Reading): MemberStep {
     const { switchProgress, setup, election } = state;
-    if (!isClosed(state)) return unchanged(state);
     const { leader, member } = election.leadership;
-    const reminderTimer = { kind: 'set-timer', timer: 'node.switch', after: remindAfter } as const;
-    if (leader !== member.self) {
-      return {
-        state,
-        effects:
-          leader === undefined
-            ? [reminderTimer]
-            : [{ kind: 'send', to: leader, message: reportOf(state) }, reminderTimer],
-      };
-    }
+    if (leader === undefined) return setTimer(state, reminderTimer);
+    const request = restartRequestOf(state);
+    if (leader !== member.self)
+      return { state, effects: [{ kind: 'send', to: leader, message: request ?? reportOf(state) }, reminderTimer] };
+    if (request !== undefined) return handleRestartRequest(state, request, now);
     const asked = broadcast(state, { kind: 'node.switch', ...setup, opens: false }).filter(
       (e) => e.kind === 'send' && !switchProgress.ready.has(e.to),
     );
     return andThen({ state, effects: [...asked, reminderTimer] }, (next) => openIfAllReported(next, now));
+  }
+
+  /** Without heartbeats, nothing shows that a member has restarted or has missed the switch. */
+  function repeatSwitch(state: MemberState): MemberStep {
+    return inner.hasHeartbeats
+      ? unchanged(state)
+      : { state, effects: [...broadcast(state, newestSwitchOf(state)), repeatTimer] };
   }
 
   /**
@@ -289,9 +320,11 @@ export function switchable(inner: SwitchableMember): MemberNode {
   }
 
   function open(state: MemberState, now: Reading): MemberStep {
+    const { setup, switchProgress } = state;
+    const nextGeneration = setup.mutex === null ? switchProgress.nextGeneration : setup.since.mutex + 1;
     const opened = emitEvent<MemberState>(
-      { ...state, switchProgress: { ...state.switchProgress, open: true } },
-      { kind: 'node.opened', number: state.setup.number },
+      { ...state, switchProgress: { ...switchProgress, open: true, nextGeneration } },
+      { kind: 'node.opened', number: setup.number },
     );
     return andThen(opened, (next) => tagOutgoing(inner.open(next, now)));
   }
@@ -312,6 +345,9 @@ const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase ===
  * lock is open.
  */
 const isClosed = ({ switchProgress: { open, due } }: MemberState): boolean => !open && due === undefined;
+/** Whether the lock is closed, and this member has already run its generation or a later one. */
+const needsRestart = ({ setup, switchProgress: { open, nextGeneration } }: MemberState): boolean =>
+  !open && setup.mutex !== null && setup.since.mutex < nextGeneration;
 const isLeading = ({ election: { leadership } }: MemberState): boolean => leadership.leader === leadership.member.self;
 const reportOf = ({ setup: { number, term }, switchProgress: { open } }: MemberState): Switched => ({
   kind: 'node.switched',
@@ -319,6 +355,20 @@ const reportOf = ({ setup: { number, term }, switchProgress: { open } }: MemberS
   term,
   open,
 });
+
+function restartRequestOf(state: MemberState): Outrun | undefined {
+  const { term } = state.setup;
+  return term === null || !needsRestart(state)
+    ? undefined
+    : { kind: 'node.outrun', generation: state.switchProgress.nextGeneration, highest: { term, count: 0 } };
+}
+
+function newestSwitchOf(state: MemberState): Switch {
+  const { due, open } = state.switchProgress;
+  return { kind: 'node.switch', ...newestSetup(state), opens: open && due === undefined };
+}
+
+const setTimer = (state: MemberState, timer: Effect<Node>): MemberStep => ({ state, effects: [timer] });
 
 const switchMessageOf = ({ setup, switchProgress: { open: opens } }: MemberState): Switch => ({
   kind: 'node.switch',
