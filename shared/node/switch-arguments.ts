@@ -64,3 +64,5 @@ export function parseSwitch(args: readonly string[]): ParsedSwitch {
 /** The arguments that `parseSwitch` reads. */
 export const switchArguments = (choice: Partial<Choice>): readonly string[] =>
   Object.entries(choice).map(([part, name]) => `${part}=${name ?? 'off'}`);
+
+export const noLeaderToSwitch = 'there is no leader, and only the leader can switch algorithms';

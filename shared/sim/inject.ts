@@ -7,6 +7,8 @@ import { groupOf } from '../faults/overlap.ts';
 import { scrambleSteps } from '../faults/scramble.ts';
 import { type FaultAction, isLinkFault, type NodeFault } from '../faults/types.ts';
 import { commit } from '../host/commit.ts';
+import { noLeaderToSwitch } from '../node/switch-arguments.ts';
+import type { Choice } from '../node.ts';
 import { compareTerms, type NodeId } from '../protocol.ts';
 import type { ClusterRequest } from '../scenario/scenario.ts';
 import { none } from '../time.ts';
@@ -33,28 +35,31 @@ const isApplicable = (sim: Simulator, fault: NodeFault<NodeId>): boolean =>
 
 /**
  * Delivers a request to the node `id`, or else to the node that the console would choose. Nothing happens if there is
- * no such node.
+ * no such node, except that a switch is declined. Returns the reason for that if no member is running to record it.
  */
-export function deliverRequest(sim: Simulator, clusterRequest: ClusterRequest, id: NodeId | undefined): void {
-  if (clusterRequest.verb === 'scramble') {
-    scramble(sim);
-    return;
-  }
-  const target =
-    id ??
-    (clusterRequest.verb === 'switch'
-      ? newestLeader(sim)
-      : sim.members.find((member) => sim.process(member).up && !sim.process(member).paused));
-  if (target === undefined) return;
-  const process = sim.process(target);
-  if (clusterRequest.verb === 'commit') commit(process, sim);
-  else if (clusterRequest.verb === 'switch')
-    process.deliver({ kind: 'command', command: { kind: 'node.switch', ...clusterRequest.choice } });
+export function deliverRequest(sim: Simulator, request: ClusterRequest, id: NodeId | undefined): string | undefined {
+  if (request.verb === 'switch') return deliverSwitch(sim, request.choice, id ?? newestLeader(sim));
+  const target = id ?? sim.members.find((member) => sim.process(member).up && !sim.process(member).paused);
+  if (request.verb === 'scramble') scramble(sim);
+  else if (target === undefined) return undefined;
+  else if (request.verb === 'commit') commit(sim.process(target), sim);
   else
-    process.deliver({
-      kind: 'command',
-      command: { kind: clusterRequest.verb === 'elect' ? 'election.call' : 'mutex.enter' },
-    });
+    sim
+      .process(target)
+      .deliver({ kind: 'command', command: { kind: request.verb === 'elect' ? 'election.call' : 'mutex.enter' } });
+  return undefined;
+}
+
+function deliverSwitch(sim: Simulator, choice: Partial<Choice>, id: NodeId | undefined): string | undefined {
+  const target = id === undefined ? undefined : sim.process(id);
+  if (target?.up === true) {
+    target.deliver({ kind: 'command', command: { kind: 'node.switch', ...choice } });
+    return undefined;
+  }
+  const why = target === undefined ? noLeaderToSwitch : `${target.spec.name} is down`;
+  const witness = sim.members.map((member) => sim.process(member)).find(({ up, paused }) => up && !paused);
+  witness?.record({ kind: 'node.unswitched', why });
+  return witness === undefined ? why : undefined;
 }
 
 function scramble(sim: Simulator): void {

@@ -16,7 +16,7 @@ import {
   type TimelineEntry,
   withExpiries,
 } from '../scenario/scenario.ts';
-import { later, none, type TrueTime } from '../time.ts';
+import { type Duration, later, none, type TrueTime } from '../time.ts';
 import { deliverRequest, expireFaults, injectFault } from './inject.ts';
 import { Simulator, type SimulatorSetup } from './simulator.ts';
 
@@ -36,7 +36,19 @@ export function runScenario(
   return { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
 }
 
-type SimulatorOptions = Pick<SimulatorSetup, 'seed' | 'vectors' | 'intervene' | 'observe' | 'delayedBySender'> & {
+/** A `switch` of the timeline that changed nothing. */
+export interface DeclinedSwitch {
+  /** The time since the start of the run. */
+  readonly at: Duration;
+  readonly why: string;
+}
+
+export type SimulatorOptions = Pick<
+  SimulatorSetup,
+  'seed' | 'vectors' | 'intervene' | 'observe' | 'delayedBySender'
+> & {
+  /** Receives a declined switch that the history does not show, because no member was running. */
+  readonly onUnrecorded?: (declined: DeclinedSwitch) => void;
   readonly mutate?: (protocol: Protocol<Node>) => Protocol<Node>;
   /** Creates the protocol of each node. Default: the built-in one. */
   readonly protocolOf?: (config: NodeConfig) => Protocol<Node>;
@@ -45,7 +57,7 @@ type SimulatorOptions = Pick<SimulatorSetup, 'seed' | 'vectors' | 'intervene' | 
 /** Creates the simulator for a scenario, with its timeline scheduled. */
 export function createScenarioSimulator(
   scenario: Scenario,
-  { mutate = (p) => p, protocolOf = node, ...setup }: SimulatorOptions,
+  { mutate = (p) => p, protocolOf = node, onUnrecorded, ...setup }: SimulatorOptions,
 ): Simulator {
   const idOf = createIdLookup(scenario);
   const late =
@@ -69,7 +81,10 @@ export function createScenarioSimulator(
     ],
   });
   for (const entry of withExpiries(scenario.timeline))
-    sim.at(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));
+    sim.at(later(0 as TrueTime, entry.at), () => {
+      const why = executeEntry(sim, idOf, entry);
+      if (why !== undefined) onUnrecorded?.({ at: entry.at, why });
+    });
   return sim;
 }
 
@@ -88,12 +103,19 @@ export function scheduleEntries(sim: Simulator, scenario: Scenario, entries: rea
     sim.scheduleFirst(later(0 as TrueTime, entry.at), () => executeEntry(sim, idOf, entry));
 }
 
-function executeEntry(sim: Simulator, idOf: (name: string) => NodeId, entry: TimelineEntry | Expiry): void {
+/** Returns what `deliverRequest` returns. */
+function executeEntry(
+  sim: Simulator,
+  idOf: (name: string) => NodeId,
+  entry: TimelineEntry | Expiry,
+): string | undefined {
   if (entry.verb === 'expire') expireFaults(sim, idOf(entry.node));
   else if (isLinkFault(entry)) injectFault(sim, mapFaultNodes(entry, idOf));
-  else if (isClusterRequest(entry)) deliverRequest(sim, entry, entry.node === undefined ? undefined : idOf(entry.node));
+  else if (isClusterRequest(entry))
+    return deliverRequest(sim, entry, entry.node === undefined ? undefined : idOf(entry.node));
   else if (entry.verb === 'lie') {
     const { node: name, to, ...lie } = entry;
     injectFault(sim, { ...lie, node: idOf(name), ...(to === undefined ? {} : { to: to.map(idOf) }) });
   } else injectFault(sim, { ...entry, node: idOf(entry.node) });
+  return undefined;
 }

@@ -15,6 +15,7 @@ import {
   linkCommandNames,
 } from '../../../shared/faults/types.ts';
 import { programPartsOf } from '../../../shared/model/program.ts';
+import { noLeaderToSwitch } from '../../../shared/node/switch-arguments.ts';
 import type { Choice } from '../../../shared/node.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import type { Action } from '../../../shared/scenario/scenario.ts';
@@ -114,8 +115,7 @@ export function createCommandRouter(
         understood: true,
       };
     const name = action.node ?? (action.verb === 'switch' ? leader : lowestMemberUp(monitor));
-    if (name === null)
-      return { ok: false, error: 'there is no leader, and only the leader can switch algorithms', understood: true };
+    if (name === null) return { ok: false, error: noLeaderToSwitch, understood: true };
     const node = monitor.nodes.find((each) => each.name === name);
     if (node === undefined) return { ok: false, error: `${verb} needs a node: no member is up`, understood: true };
     const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;

@@ -1,6 +1,7 @@
 /** Runs a scenario for `lockstep run`, in any runtime, and passes its events on without retaining them. */
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
+import type { DeclinedSwitch } from '../../../shared/sim/run-scenario.ts';
 import { EndlessRunError } from '../../../shared/sim/work-limit.ts';
 import { type Duration, elapsed, formatDuration, type TrueTime } from '../../../shared/time.ts';
 import { trueNow } from '../../common/clock.ts';
@@ -27,6 +28,8 @@ export interface Playback {
 }
 
 export interface Ending {
+  /** In time order. */
+  readonly declinedSwitches: readonly DeclinedSwitch[];
   /** Present after Ctrl-C. */
   readonly interruptedAfter?: Duration | undefined;
   /** Present if the simulator stopped a run that would never end. */
@@ -58,13 +61,22 @@ async function simulate(
   const onError = (message: string): void => {
     programError = message;
   };
+  const declinedSwitches: DeclinedSwitch[] = [];
+  const setup = {
+    seed,
+    vectors,
+    observe(event: HistoryEvent): void {
+      if (event.kind === 'node.unswitched')
+        declinedSwitches.push({ at: elapsed(0 as TrueTime, event.trueUs), why: event.why });
+      observe(event);
+    },
+    onUnrecorded: (declined: DeclinedSwitch) => declinedSwitches.push(declined),
+  };
   const slices =
     program === undefined
-      ? simulateInSlices(scenario, { seed, vectors, observe })
+      ? simulateInSlices(scenario, setup)
       : (await import('./simulated-program.ts')).simulateWithProgram(scenario, program, {
-          seed,
-          vectors,
-          observe,
+          ...setup,
           onPrinted,
           onError,
         });
@@ -73,13 +85,13 @@ async function simulate(
       if (!task.shouldPause()) continue;
       showTime(task, scenario, done);
       await task.pause();
-      if (task.signal.aborted) return { interruptedAfter: done };
+      if (task.signal.aborted) return { declinedSwitches, interruptedAfter: done };
     }
   } catch (error) {
-    if (error instanceof EndlessRunError) return { endless: error };
+    if (error instanceof EndlessRunError) return { declinedSwitches, endless: error };
     throw error;
   }
-  return { programError };
+  return { declinedSwitches, programError };
 }
 
 const progressIntervalMs = 200;
@@ -100,7 +112,7 @@ async function recordCluster(
     else task.show(`Stopping the nodes of ${scenario.name}`);
   }, progressIntervalMs);
   try {
-    const { run, events, interruptedAfter } = await recordInRealTime(scenario, on, seed, {
+    const { run, events, ...ending } = await recordInRealTime(scenario, on, seed, {
       program,
       interrupt: task.signal,
       onLaunch: task.handleInterrupts,
@@ -112,7 +124,7 @@ async function recordCluster(
         observe(event);
         if (task.shouldPause()) await task.pause();
       }
-      return { interruptedAfter };
+      return ending;
     }
     return { run, play };
   } catch (error) {

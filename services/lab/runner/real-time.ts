@@ -13,6 +13,7 @@ import { workloadOf } from '../../../shared/program/member.ts';
 import { Incarnations } from '../../../shared/replay/inferred-events.ts';
 import type { Run, RunContext, Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
 import { commandOf } from '../../../shared/scenario/text.ts';
+import type { DeclinedSwitch } from '../../../shared/sim/run-scenario.ts';
 import {
   type Duration,
   elapsed,
@@ -88,6 +89,7 @@ export interface Recorded {
   readonly run: RunContext;
   /** Ordered by true time. They can be read once. */
   readonly events: Iterable<HistoryEvent>;
+  readonly declinedSwitches: readonly DeclinedSwitch[];
   /** Present if the run was interrupted. The events end there. */
   readonly interruptedAfter: Duration | undefined;
 }
@@ -161,9 +163,11 @@ async function attemptRun(
       : later(await fetchLeaderStart(scenario, cluster.console), startUpWait);
     if (!hasElections && trueNow() > from) return undefined;
     onStart?.(from, scenario);
+    const declinedSwitches: DeclinedSwitch[] = [];
     const onStep = (entry: TimelineEntry, error: string | undefined): void => {
       // The cluster may decline a `switch` or `scramble` command. That is a result of the run and not an error, as in
       // the simulator.
+      if (error !== undefined && entry.verb === 'switch') declinedSwitches.push({ at: entry.at, why: error });
       if (error === undefined || entry.verb === 'switch' || entry.verb === 'scramble') return;
       const { verb, args } = commandOf(entry);
       throw new Failure(`${[verb, ...args].join(' ')}: ${error}`);
@@ -176,7 +180,13 @@ async function attemptRun(
     await collector.finish(untilUs);
     const killed = new Set(scenario.nodes.flatMap(({ id, name }) => (down.has(name) ? [id] : [])));
     const { jitter, events } = prepareEvents(sorter, { scenario, from }, killed, untilUs);
-    return { run: { scenario, from, epoch: wallNow() - trueNow(), jitter }, events, interruptedAfter };
+    declinedSwitches.sort((a, b) => a.at - b.at);
+    return {
+      run: { scenario, from, epoch: wallNow() - trueNow(), jitter },
+      events,
+      declinedSwitches,
+      interruptedAfter,
+    };
   } catch (error) {
     sorter.close();
     // A failed program also makes later commands fail, so it is the cause to report.

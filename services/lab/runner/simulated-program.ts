@@ -3,8 +3,7 @@ import { ProgramError } from '../../../shared/program/process.ts';
 import { printable, printableLines } from '../../../shared/report/transcript.ts';
 import { namesOf, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { createProgramMembers, type ProgramStep } from '../../../shared/sim/run-program.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
-import type { SimulatorSetup } from '../../../shared/sim/simulator.ts';
+import { createScenarioSimulator, type SimulatorOptions } from '../../../shared/sim/run-scenario.ts';
 import type { Duration, TrueTime } from '../../../shared/time.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';
@@ -12,7 +11,7 @@ import { usageFailure } from '../failure.ts';
 import type { OwnProgram } from './runtimes.ts';
 import { refuseLargeRun, runWholeInstants } from './simulated.ts';
 
-interface ProgramSetup extends Pick<SimulatorSetup, 'seed' | 'vectors' | 'observe'> {
+interface ProgramSetup extends Pick<SimulatorOptions, 'seed' | 'vectors' | 'observe' | 'onUnrecorded'> {
   /** Receives each line that the program prints, with its time and node. A history does not contain these lines. */
   readonly onPrinted: (line: string) => void;
   /** Called if the program breaks the protocol, which ends the run. */

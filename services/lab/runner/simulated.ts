@@ -2,8 +2,8 @@
 import { getHeapStatistics } from 'node:v8';
 import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
 import type { RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator, labSheetEpoch } from '../../../shared/sim/run-scenario.ts';
-import type { Simulator, SimulatorSetup } from '../../../shared/sim/simulator.ts';
+import { createScenarioSimulator, labSheetEpoch, type SimulatorOptions } from '../../../shared/sim/run-scenario.ts';
+import type { Simulator } from '../../../shared/sim/simulator.ts';
 import { type Duration, elapsed, none, type TrueTime } from '../../../shared/time.ts';
 import { type Failure, usageFailure } from '../failure.ts';
 
@@ -55,7 +55,7 @@ export const simulatedContextOf = (scenario: Scenario): RunContext => ({
  */
 export function* simulateInSlices(
   scenario: Scenario,
-  setup: Pick<SimulatorSetup, 'seed' | 'vectors' | 'observe'>,
+  setup: Pick<SimulatorOptions, 'seed' | 'vectors' | 'observe' | 'onUnrecorded'>,
   limits: Limits = defaultLimits,
 ): Generator<Duration> {
   const { span } = scenario;
