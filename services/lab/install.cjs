@@ -91,7 +91,7 @@ function install() {
 removeOldPrograms();
 const problem = findProblem();
 if (problem !== undefined) {
-  console.error(`Installing the packages that Lockstep needs, because ${problem}. This takes about a minute.`);
+  console.error(`Installing the packages that Lockstep needs, because ${problem}. This can take a few minutes.`);
   if (!install()) {
     console.error('The installation failed. Check your network, stop other Lockstep commands, and try again.');
     process.exitCode = cannotStart;

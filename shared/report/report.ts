@@ -8,7 +8,7 @@ import type { ClockAt } from '../oracle.ts';
 import type { NodeId } from '../protocol.ts';
 import { type CheckResult, namesOf, type RunContext, type Scenario } from '../scenario/scenario.ts';
 import { formatTable } from '../table.ts';
-import { type Duration, formatOffset as format, formatBound } from '../time.ts';
+import { type Duration, formatOffset as format, formatBound, formatDuration } from '../time.ts';
 import { type Names, nameOf, nameWidth, printable } from './transcript.ts';
 
 export interface ReportOptions {
@@ -33,6 +33,7 @@ export interface ReportParts {
   readonly transcript: Iterable<string> | undefined;
   readonly clocks: ReadonlyMap<NodeId, ClockAt>;
   readonly labSheet: readonly string[] | undefined;
+  readonly declinedSwitches?: readonly { readonly at: Duration; readonly why: string }[];
 }
 
 export function* reportLines(run: RunContext, result: CheckResult, parts: ReportParts): Generator<string> {
@@ -47,7 +48,7 @@ export function* reportLines(run: RunContext, result: CheckResult, parts: Report
 function formatFindings(
   { scenario, jitter }: RunContext,
   result: CheckResult,
-  { clocks, labSheet }: ReportParts,
+  { clocks, labSheet, declinedSwitches = [] }: ReportParts,
 ): readonly string[] {
   const verdicts = result.verdicts.map(({ verdict, rule, detail }) => [verdict, `${rule}: ${detail}`]);
   const expected = listExpectations(scenario, result).map(({ met, text }) => `${met ? 'met    ' : 'NOT MET'} ${text}`);
@@ -56,6 +57,7 @@ function formatFindings(
     ...formatSection('Legend', legend),
     ...formatSection('Verdicts', formatLabelled(verdicts, 'expected-violation'.length)),
     ...(expected.length === 0 ? [] : formatSection('Expectations', expected)),
+    ...(declinedSwitches.length === 0 ? [] : ['', ...declinedSwitches.map(describeDeclinedSwitch)]),
     ...(jitter === 0 ? [] : ['', describeJitter(jitter)]),
     ...(labSheet === undefined ? [] : formatSection('As on the lab sheet', labSheet)),
   ].map(printable);
@@ -77,6 +79,9 @@ export function listExpectations(
     ...unexpected.map((text) => ({ met: false, text })),
   ];
 }
+
+export const describeDeclinedSwitch = ({ at, why }: NonNullable<ReportParts['declinedSwitches']>[number]): string =>
+  `At ${formatDuration(at, 's')} nothing was switched: ${why}.`;
 
 export const describeJitter = (jitter: Duration): string =>
   `Messages took up to ${format(jitter).slice(1)} longer than their link delay, so results may differ from calculated values by that much.`;

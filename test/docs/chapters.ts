@@ -6,6 +6,8 @@
  * | a `sh` block, or `npx lockstep ...` in the text | commands to run |
  * | a `yaml` block | a scenario, which is saved under its name |
  * | a `python` block | methods that replace those of the reader's program |
+ * | `<!-- output -->` and a `text` block | the whole last output |
+ * | `<!-- status: TIME; TIMELINE -->` and a `text` block | `status` of the simulated default cluster at that time |
  * | `<!-- output: PATTERN -->` and a `text` block | the parts of the last output that the regular expression matches |
  * | `<!-- live output -->` and a `text` block | lines of the last output, apart from their numbers |
  * | an SVG picture | the diagram of the last exercise, or of the last failure of `check` |
@@ -14,6 +16,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect } from 'vitest';
 import { lockstep } from '../run-command.ts';
+import { simulatedStatus } from '../simulated-status.ts';
 
 export const chapters = readdirSync('docs')
   .filter((name) => /^\d-.*\.md$/.test(name))
@@ -29,13 +32,13 @@ export interface Reader {
 }
 
 const stepPattern =
-  /^(?:<!-- (?<marker>output: [^\n]*|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+)`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
+  /^(?:<!-- (?<marker>(?:output|status): [^\n]*|output|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+)`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
 
 /** The arguments of a command that starts with `npx lockstep`. */
 export const argumentsOf = (command: string): string[] =>
   (command.match(/"[^"]*"|\S+/g) ?? []).slice(2).map((word) => word.replaceAll('"', ''));
 
-/** GitHub does not wrap a code block, and a verdict can have 300 characters. */
+/** GitHub does not wrap a code block, and a sentence can have 200 characters. */
 const wrap = (line: string): string =>
   line.length <= 110 ? line : line.replace(/(.{1,100})(?: +|$)/g, '$1\n    ').trimEnd();
 
@@ -94,13 +97,22 @@ export async function followChapter(path: string, reader: Reader): Promise<void>
     if (language === 'yaml') writeFileSync(join(reader.folder(), `${/^name: (.*)/m.exec(code)?.[1]}.yaml`), code);
     if (language === 'python') reader.editProgram?.(code);
     if (language === 'text') expect(marker, `This output has no marker, so nothing tests it:\n${code}`).toBeDefined();
+    const show = (shown: string): void => {
+      updated += `${page.slice(position, index)}<!-- ${marker} -->\n\`\`\`text\n${shown}\n\`\`\``;
+      position = index + text.length;
+    };
+    if (marker?.startsWith('status: ')) {
+      const [time, ...timeline] = marker.replace('status: ', '').split('; ');
+      const lines = simulatedStatus(Number.parseFloat(time), timeline);
+      show(lines.join('\n'));
+      // A live cluster has the same leaders and columns, but its clocks and verdicts vary.
+      if (output !== undefined) await reader.expectLiveOutput?.(command, lines.slice(0, 3));
+      continue;
+    }
     if (output === undefined) continue;
     if (marker === 'live output') await reader.expectLiveOutput?.(command, code.trimEnd().split('\n'));
-    else if (marker !== undefined) {
-      const excerpt = excerptOf(output, marker.replace('output: ', ''));
-      updated += `${page.slice(position, index)}<!-- ${marker} -->\n\`\`\`text\n${excerpt}\n\`\`\``;
-      position = index + text.length;
-    }
+    else if (marker === 'output') show(output.trimEnd());
+    else if (marker !== undefined) show(excerptOf(output, marker.replace('output: ', '')));
     if (picture === undefined) continue;
     const isExercise = argumentsOf(command)[0] === 'exercise';
     const svg = isExercise ? await drawExercise(command, reader.folder()) : readFailureDiagram(output, reader.folder());

@@ -52,7 +52,7 @@ it('gives the reason, the verdicts so far and a failing exit code in `run`', asy
   writeFileSync(path, JSON.stringify({ lockstep: 2, name: 'endless', ...timeStops }));
   const { code, out, err } = await lockstep('run', path);
   expect(code).toBe(2);
-  expect(out).toMatch(/holds +mutex\.exclusion/);
+  expect(out).toMatch(/\d+ (other )?invariants hold/);
   expect(err).toMatch(/^The run never ends, because time stops at 0\.25 s/);
 });
 

@@ -9,7 +9,8 @@ import { type ReportOptions, reportLines } from '../../../shared/report/report.t
 import { createLineFormatter } from '../../../shared/report/transcript.ts';
 import { type CheckResult, namesOf, type RunContext, type RunStart } from '../../../shared/scenario/scenario.ts';
 import { ScenarioChecker } from '../../../shared/scenario/scenario-checker.ts';
-import type { TrueTime } from '../../../shared/time.ts';
+import type { DeclinedSwitch } from '../../../shared/sim/run-scenario.ts';
+import { elapsed, type TrueTime } from '../../../shared/time.ts';
 import { Spool } from '../spool.ts';
 import { coloured, outputColumns } from '../terminal/text.ts';
 import { formatRunSummary } from './run-summary.ts';
@@ -22,12 +23,15 @@ export class RunReport {
   readonly #checker: ScenarioChecker;
   readonly #transcript: { readonly format: (event: HistoryEvent) => string; readonly spool: Spool } | undefined;
   readonly #story: Story;
+  readonly #from: TrueTime;
+  readonly #refusedSwitches: DeclinedSwitch[] = [];
   #hasExpectations = true;
   #lastUs: TrueTime | undefined;
   #lastElectionActivity: HistoryEvent | undefined;
 
   constructor(run: RunStart, { withTranscript, stamps = false }: ReportOptions) {
     this.#checker = new ScenarioChecker(run);
+    this.#from = run.from;
     this.#story = new Story(run);
     this.#transcript = withTranscript
       ? { format: createLineFormatter(namesOf(run.scenario), run.from, { stamps }), spool: new Spool() }
@@ -42,6 +46,8 @@ export class RunReport {
     if (isElectionActivity(event)) this.#lastElectionActivity = event;
     this.#checker.observe(event);
     this.#story.observe(event);
+    if (event.kind === 'node.unswitched')
+      this.#refusedSwitches.push({ at: elapsed(this.#from, event.trueUs), why: event.why });
   }
 
   /** Call this once, after the last event. */
@@ -53,15 +59,20 @@ export class RunReport {
       : resultWithoutExpectations(run, verdicts, this.#lastElectionActivity);
   }
 
-  lines(given: RunContext, result: CheckResult): Iterable<string> {
+  /** The history has only the switches that a node refused. `run` also knows those that reached no node. */
+  lines(
+    given: RunContext,
+    result: CheckResult,
+    declinedSwitches: readonly DeclinedSwitch[] = this.#refusedSwitches,
+  ): Iterable<string> {
     const run = this.#hasExpectations ? given : { ...given, scenario: { ...given.scenario, lessons: {} } };
     const clocks = this.#checker.clocks(run, this.#lastUs);
     if (this.#transcript === undefined) {
       const layout = { columns: outputColumns(), rows: summaryRows, paint: coloured };
-      return formatRunSummary(run, result, this.#story, clocks, layout);
+      return formatRunSummary(run, result, { story: this.#story, clocks, declinedSwitches }, layout);
     }
     const labSheet = this.#checker.labSheet(run);
-    return reportLines(run, result, { transcript: this.#transcript.spool.lines(), clocks, labSheet });
+    return reportLines(run, result, { transcript: this.#transcript.spool.lines(), clocks, labSheet, declinedSwitches });
   }
 
   close(): void {

@@ -5,7 +5,12 @@
 import { toOffset } from '../../../shared/offset.ts';
 import type { ClockAt } from '../../../shared/oracle.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
-import { describeJitter, listExpectations } from '../../../shared/report/report.ts';
+import {
+  describeDeclinedSwitch,
+  describeJitter,
+  listExpectations,
+  type ReportParts,
+} from '../../../shared/report/report.ts';
 import { nameOf, printable } from '../../../shared/report/transcript.ts';
 import { type CheckResult, namesOf, type RunContext, type Scenario } from '../../../shared/scenario/scenario.ts';
 import { formatTable } from '../../../shared/table.ts';
@@ -20,8 +25,11 @@ const minRows = 8;
 export function formatRunSummary(
   run: RunContext,
   result: CheckResult,
-  story: Story,
-  clocks: ReadonlyMap<NodeId, ClockAt>,
+  {
+    story,
+    clocks,
+    declinedSwitches = [],
+  }: Pick<ReportParts, 'clocks' | 'declinedSwitches'> & { readonly story: Story },
   layout: Layout,
 ): readonly string[] {
   const { scenario, jitter } = run;
@@ -35,6 +43,7 @@ export function formatRunSummary(
   const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
   const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];
   const tail = [
+    ...declinedSwitches.flatMap((declined) => wrap(describeDeclinedSwitch(declined))),
     ...(expectations.length === 0 ? [] : ['Expectations:', ...expectations]),
     ...(jitter === 0 ? [] : wrap(describeJitter(jitter))),
     ...wrap(`${summariseHeld(result.verdicts)} --transcript prints every detail.`.trimStart()),

@@ -63,7 +63,7 @@ function violationChanges(before: StateView | undefined, after: StateView): read
   return after.verdicts.flatMap(({ rule, verdict, ongoing }) => {
     const previous = before?.verdicts.find((other) => other.rule === rule);
     if (previous?.verdict !== verdict || (previous.ongoing === undefined) === (ongoing === undefined)) return [];
-    return [ongoing === undefined ? `${rule} is no longer violated` : `${rule} is violated again: ${ongoing.finding}`];
+    return [ongoing === undefined ? `${rule} holds now` : `${rule} does not hold now: ${ongoing.finding}`];
   });
 }
 

@@ -1,5 +1,5 @@
 /** Colours text, and breaks it into lines that fit the terminal. */
-import { styleText } from 'node:util';
+import { stripVTControlCharacters, styleText } from 'node:util';
 
 export type Style = Parameters<typeof styleText>[0];
 /** Applies a style to text, or returns it unchanged if colours are off. */
@@ -18,7 +18,7 @@ export interface Layout {
 export const outputColumns = (): number => Math.min(process.stdout.columns || 80, 120);
 
 /**
- * Breaks text without colours at its spaces, into lines of at most `columns`. A longer word gets a line of its own, and
+ * Breaks text at its spaces, into lines of at most `columns`. A longer word gets a line of its own, and
  * a number stays with its unit. Later lines start with `indent`, by default two spaces more than the first.
  */
 export function wrapLine(text: string, columns: number, indent = `${/^ */.exec(text)?.[0]}  `): readonly string[] {
@@ -26,7 +26,7 @@ export function wrapLine(text: string, columns: number, indent = `${/^ */.exec(t
   const lines = [first];
   for (const word of words) {
     const longer = `${lines.at(-1)}${word}`;
-    if (longer.length <= columns) lines[lines.length - 1] = longer;
+    if (stripVTControlCharacters(longer).length <= columns) lines[lines.length - 1] = longer;
     else lines.push(`${indent}${word.trimStart()}`);
   }
   return lines;

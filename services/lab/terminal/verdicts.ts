@@ -1,4 +1,4 @@
-/** The verdicts in a few lines: what is violated now, what was violated earlier, and one line for all the others. */
+/** The verdicts in a few lines: what does not hold now, what was violated earlier, and one line for all the others. */
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import {
@@ -36,7 +36,7 @@ function problemsOf(verdicts: readonly Verdict[], now: string): readonly Problem
   });
   const wasWorse = ({ verdict, ongoing }: Verdict): boolean => verdict !== ongoing?.verdict;
   return [
-    ...wrongNow.map((found) => toProblem(`Violated ${now}`, found, found.ongoing ?? found)),
+    ...wrongNow.map((found) => toProblem(`Does not hold ${now}`, found, found.ongoing ?? found)),
     ...[...wrongNow.filter(wasWorse), ...wrongEarlier].map((found) => toProblem('Violated earlier', found, found)),
     ...undecided.map((found) => toProblem('Not decided', found, found)),
   ].toSorted((a, b) => Number(b.verdict === 'bug') - Number(a.verdict === 'bug'));
@@ -73,7 +73,7 @@ function formatGroups(
     return [
       highlight(heading),
       ...shown.flatMap(explain),
-      ...(names.length === 0 ? [] : wrap(`  and ${names.join(', ')}`)),
+      ...(names.length === 0 ? [] : wrap(`  also: ${names.join(', ')}`)),
     ];
   });
 }

@@ -43,7 +43,7 @@ it('replay fails if run failed', async () => {
   expect((await lockstep('run', scenario, '--history', history)).code).toBe(1);
   expect(await lockstep('replay', history)).toMatchObject({
     code: 1,
-    out: expect.stringContaining('NOT MET all members follow kmc at the end'),
+    out: expect.stringContaining('NOT MET  all members follow kmc at the end'),
   });
 });
 

@@ -3,7 +3,7 @@
  * `npx vitest run test/unit/docs --update` generates them again. test/endurance/chapters.test.ts runs the commands that
  * take longer.
  */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { argumentsOf, chapters, followChapter } from '../../docs/chapters.ts';
@@ -13,7 +13,7 @@ const read = (path) => readFileSync(path, 'utf8');
 
 it.each(chapters)('%s has current outputs and diagrams', async (path) => {
   const folder = temporaryFolder();
-  const hasOutput = (command) => read(path).includes(`${command}\n\`\`\`\n\n<!-- output: `);
+  const hasOutput = (command) => read(path).includes(`${command}\n\`\`\`\n\n<!-- output`);
   await followChapter(path, {
     folder: () => folder,
     run: async (command) =>
@@ -21,6 +21,19 @@ it.each(chapters)('%s has current outputs and diagrams', async (path) => {
         ? lockstep(...argumentsOf(command).map((word) => (word.endsWith('.yaml') ? join(folder, word) : word)))
         : undefined,
   });
+});
+
+it.each(chapters)('%s runs only scenarios whose report fits in 25 lines of 80 columns', async (path) => {
+  const folder = temporaryFolder();
+  for (const [, text, name] of read(path).matchAll(/^```yaml\n(.*?^name: (\S+).*?)^```$/gms))
+    writeFileSync(join(folder, `${name}.yaml`), text);
+  for (const [, name] of read(path).matchAll(/npx lockstep run ([\w.-]+)/g)) {
+    const { out } = await lockstep('run', name.endsWith('.yaml') ? join(folder, name) : name);
+    const lines = out.trimEnd().split('\n');
+    expect(lines.length, out).toBeLessThanOrEqual(25);
+    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+    expect(out).not.toContain('more step');
+  }
 });
 
 it('has a picture in each chapter, and ends each with a link to the next', () => {

@@ -9,7 +9,7 @@ import { listContainerSummaries } from '../../client/container-summaries.ts';
 import { openCluster } from '../../client/open.ts';
 import { exitCodes } from '../../failure.ts';
 import { formatStatus, formatStatusTable } from '../../terminal/table.ts';
-import { coloured, type Layout, outputColumns, wrapLine } from '../../terminal/text.ts';
+import { coloured, type Layout, outputColumns, wrapForTerminal, wrapLine } from '../../terminal/text.ts';
 import { addLiveOptions, type LiveFlags } from '../live.ts';
 
 const examples = `
@@ -52,27 +52,37 @@ export function registerStatus(program: Command): void {
     .action(status);
 }
 
-async function status({ json, watch, details, ...selection }: Flags): Promise<void> {
+async function status({ json, watch, details = false, ...selection }: Flags): Promise<void> {
   const cluster = await openCluster(selection, process.env, listContainerSummaries);
-  const format = (state: StateView, { rows, columns }: Pick<Layout, 'rows' | 'columns'>): readonly string[] => {
-    const heading = wrapLine(`  ${cluster.runtime}, ${cluster.name}`, columns);
-    const layout = { rows: rows - heading.length, columns, paint: coloured };
-    const hint = '--details prints every verdict.';
-    return [...heading, ...(details ? formatStatusTable(state, coloured) : formatStatus(state, layout, hint))];
-  };
-  const print = (state: StateView): void => {
-    const size = { rows: rowsFor(state), columns: details ? Number.POSITIVE_INFINITY : outputColumns() };
+  const heading = `${cluster.runtime}, ${cluster.name}`;
+  const print = (state: StateView): void =>
     console.log(
       json
         ? JSON.stringify({ ...state, leaders: leadersOf(state).map(({ name }) => name), cluster: cluster.name })
-        : [...format(state, size), ...formatProgramFailures(state.nodes)].join('\n'),
+        : formatPrintedStatus(state, heading, details).join('\n'),
     );
-  };
-  if (watch)
-    return (await import('../../terminal/watch.ts')).watchStatus(cluster.console, print, json ? undefined : format);
+  if (watch) {
+    const { watchStatus } = await import('../../terminal/watch.ts');
+    const draw = (state: StateView, size: Size): readonly string[] => formatScreen(state, heading, details, size);
+    return watchStatus(cluster.console, print, json ? undefined : draw);
+  }
   const state = await fetchState(cluster.console);
   print(state);
   if (!isHealthy(state)) process.exitCode = exitCodes.failed;
+}
+
+type Size = Pick<Layout, 'rows' | 'columns'>;
+
+export const formatPrintedStatus = (state: StateView, heading: string, details = false): readonly string[] => [
+  ...wrapForTerminal(formatScreen(state, heading, details, { rows: rowsFor(state), columns: outputColumns() })),
+  ...formatProgramFailures(state.nodes),
+];
+
+function formatScreen(state: StateView, heading: string, details: boolean, { rows, columns }: Size): readonly string[] {
+  if (details) return [`  ${heading}`, ...formatStatusTable(state, coloured)];
+  const head = wrapLine(`  ${heading}`, columns);
+  const layout = { rows: rows - head.length, columns, paint: coloured };
+  return [...head, ...formatStatus(state, layout, '--details prints every verdict.')];
 }
 
 const isHealthy = ({ nodes, verdicts }: StateView): boolean =>

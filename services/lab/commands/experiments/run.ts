@@ -90,12 +90,10 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
   const onPrinted = (line: string): void => {
     if (withTranscript) printed.write(`${printed.size === 0 ? '\nThe program printed:\n' : ''}${line}\n`);
   };
-  // The checker of a lock has no verdict unless a node requests the lock, so a switch that the cluster declines does no
-  // harm.
   let report: RunReport | undefined;
   let events = 0;
   try {
-    const { result, interruptedAfter, endless, writeError, lines } = await runLongTask(
+    const { result, interruptedAfter, endless, declinedSwitches, writeError, lines } = await runLongTask(
       { json, defersInterrupts: program !== undefined },
       async (task) => {
         const playback = await startPlayback(
@@ -105,7 +103,7 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
         );
         const started = new RunReport(playback.run, { withTranscript, stamps });
         report = started;
-        const { interruptedAfter, endless, programError } = await playback.play((event) => {
+        const { interruptedAfter, endless, declinedSwitches, programError } = await playback.play((event) => {
           events += 1;
           started.observe(event);
           writer?.observe(event);
@@ -121,7 +119,8 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
             `${flags.history} was not written, because the run was ${endless === undefined ? 'interrupted' : 'stopped'}`;
         if (programError !== undefined)
           throw new Failure([programError, ...(writeError === undefined ? [] : [writeError])].join('\n'));
-        return { result, interruptedAfter, endless, writeError, lines: json ? [] : started.lines(run, result) };
+        const lines = json ? [] : started.lines(run, result, declinedSwitches);
+        return { result, interruptedAfter, endless, declinedSwitches, writeError, lines };
       },
     );
     // The process exits at once if the reader closes the pipe, so the exit code is set before printing.
@@ -138,6 +137,9 @@ async function runAndReport(scenario: Scenario, flags: Flags): Promise<void> {
           seed,
           events,
           ...result,
+          ...(declinedSwitches.length > 0 && {
+            declinedSwitches: declinedSwitches.map(({ at, why }) => ({ atUs: at, why })),
+          }),
           ...(isPartial && { partial: true }),
         }),
       );

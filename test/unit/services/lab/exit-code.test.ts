@@ -32,7 +32,7 @@ it('the replay of a run with an expected violation exits with 0, like the run it
   const recorded = join(folder, 'run.jsonl');
   expect(await exitCode('run', 'split-classic', '--history', recorded)).toBe(0);
   expect(await exitCode('replay', recorded)).toBe(0);
-  expect(vi.mocked(console.log).mock.lastCall?.[0]).toContain('expected-violation election.one-leader');
+  expect(vi.mocked(console.log).mock.lastCall?.[0]).toContain('(expected-violation):\n  election.one-leader');
   expect(vi.mocked(console.log).mock.lastCall?.[0]).not.toContain('NOT MET');
   expect(await exitCode('replay', recorded, '--of', 'split-classic')).toBe(0);
   expect(await exitCode('replay', recorded, '--of', 'berkeley-four')).toBe(1);

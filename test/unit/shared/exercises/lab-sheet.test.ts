@@ -46,6 +46,7 @@ describe('Berkeley', () => {
   it("ends the textbook's example at 3:05", () =>
     expect(solve('berkeley', { clocks: 'KMC=3:00,MIT=3:25,TAPMI=2:50' }).working).toEqual([
       "A positive offset means that the clock is ahead of the master's.",
+      'The clocks run on while the messages travel, so the output shows slightly later times than the table.',
       '',
       'Clock         Reads  Offset from master  Adjustment = average - offset  Ends at',
       'KMC (master)  3:00   0                   5 min - 0 = +5 min             3:05',

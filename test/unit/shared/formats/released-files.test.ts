@@ -41,10 +41,10 @@ describe('a released history', () => {
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
     const path = join(folder, '86be207/history-maekawa-deadlock.jsonl');
-    const alone = await lockstep('replay', path);
+    const alone = await lockstep('replay', path, '--transcript');
     expect(alone.out).toMatch(/inconclusive +mutex.votes: .*does not record its configuration \(replay --of/);
     expect(alone.code).toBe(1);
-    const given = await lockstep('replay', path, '--of', 'maekawa-deadlock');
+    const given = await lockstep('replay', path, '--of', 'maekawa-deadlock', '--transcript');
     expect([given.code, given.out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
   });
 
@@ -60,7 +60,11 @@ describe('a released history', () => {
   });
 
   it('is decided by its own run record from version 3 on', async () => {
-    const { code, out } = await lockstep('replay', join(folder, '6ff4177/history-maekawa-deadlock.jsonl'));
+    const { code, out } = await lockstep(
+      'replay',
+      join(folder, '6ff4177/history-maekawa-deadlock.jsonl'),
+      '--transcript',
+    );
     expect([code, out]).toEqual([0, expect.stringContaining('expected-violation mutex.votes')]);
   });
 

@@ -47,7 +47,11 @@ it.each([
 });
 
 it('does not write the report over the program', async () => {
-  const file = folderWith({ 'a.py': 'pass' })('a.py');
-  expect((await lockstep('exercise', 'bully', '--report', file, '--', 'python3', file)).code).toBe(2);
+  // A name that ends in .py would be refused for its extension.
+  const file = folderWith({ a: 'pass' })('a');
+  expect(await lockstep('exercise', 'bully', '--report', file, '--source', file, '--', 'python3', file)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('is also the input'),
+  });
   expect(readFileSync(file, 'utf8')).toBe('pass');
 });

@@ -6,8 +6,9 @@ import type { StateView } from '../../../../../services/console/protocol/live-fr
 import { formatLeaderLine, formatReadyLine, formatUrlLines, webUiUrl } from '../../../../../services/console/report.ts';
 import { checkMemory, checkSecondUp } from '../../../../../services/lab/commands/cluster/doctor.ts';
 import { changesOf } from '../../../../../services/lab/terminal/changes.ts';
-import { createScreen, truncateLine, wrapLine } from '../../../../../services/lab/terminal/screen.ts';
-import { formatStatusTable, plain } from '../../../../../services/lab/terminal/table.ts';
+import { createScreen, truncateLine } from '../../../../../services/lab/terminal/screen.ts';
+import { formatStatus, formatStatusTable, plain } from '../../../../../services/lab/terminal/table.ts';
+import { wrapLine } from '../../../../../services/lab/terminal/text.ts';
 import { verdictOf } from '../../../../../shared/checkers/verdict.ts';
 
 type Node = StateView['nodes'][number];
@@ -86,6 +87,14 @@ it('the table has a line per node, marks the leader, and shows a dash for unknow
     '',
     '  clock.bound holds: 9 of 9 readings were within their error bound',
   ]);
+});
+
+it('the changes have the end of a violation, and its return', () => {
+  const violation = { verdict: 'expected-violation', finding: 'two nodes lead' };
+  const over = { rule: 'election.one-leader', ...violation };
+  const [during, after] = [{ ...over, ongoing: violation }, over].map((verdict) => state({ verdicts: [verdict] }));
+  expect(changesOf(during, after)).toEqual(['election.one-leader holds now']);
+  expect(changesOf(after, during)).toEqual(['election.one-leader does not hold now: two nodes lead']);
 });
 
 it('calls a paused node paused, as the web UI does', () => {
@@ -252,14 +261,16 @@ describe('a screen', () => {
     expect(ups()).toEqual([undefined, '4']);
   });
 
-  it('truncates a line at the edge, and resets its colours', () => {
+  it('truncates a line after a whole word, and resets its colours', () => {
     const [red, reset] = ['31', '39'].map((code) => `${String.fromCharCode(27)}[${code}m`);
-    expect(truncateLine(`ab${red}cdef${reset}gh`, 4)).toBe(`ab${red}cd${reset}`);
+    expect(truncateLine(`ab ${red}cd efghi${reset} j`, 10)).toBe(`ab ${red}cd${reset} ...`);
     expect(truncateLine('abc', 4)).toBe('abc');
   });
 
-  it('wraps a sentence at its spaces', () =>
-    expect(wrapLine('ab cd e fghijk l', 5)).toEqual(['ab cd', 'e', 'fghijk', 'l']));
+  it('wraps a sentence at its spaces, but not before a unit', () => {
+    expect(wrapLine('ab cd e fghijk l', 5, '')).toEqual(['ab cd', 'e', 'fghijk', 'l']);
+    expect(wrapLine('  a  for 2.5 ms. b', 12)).toEqual(['  a  for', '    2.5 ms.', '    b']);
+  });
 
   it('starts again after the window is resized', () => {
     const { window, ups, resize } = terminal(24);
@@ -277,18 +288,23 @@ describe('a table in a small window', () => {
   ];
   const eight = ['kmc', 'mit', 'tapmi', 'sols', 'master', 'mobile', 'laptop', 'ledger'].map((name) => node(name));
 
-  it('fits, shows the leader and violations first, and counts the invariants that hold', () => {
-    const lines = formatStatusTable(state({ nodes: eight, verdicts }), plain, 20);
+  it('fits, shows the leader and the violations, and counts the invariants that hold', () => {
+    const lines = formatStatus(state({ nodes: eight, verdicts }), { rows: 20, columns: 80, paint: plain });
     expect(lines.length).toBeLessThanOrEqual(20);
-    expect(lines.slice(0, 2)).toEqual(['  leader master (term 1)   spread 2.500ms', '  clock.bound bug: see']);
-    expect(lines).toContain('  16 invariants hold');
+    expect(lines[0]).toBe('  leader master (term 1)   spread 2.500ms');
+    expect(lines.slice(-3)).toEqual([
+      '  Violated earlier (bug):',
+      '    clock.bound: see. Every assumption held.',
+      '  16 other invariants hold.',
+    ]);
     for (const { name } of eight) expect(lines.join('\n')).toContain(` ${name} `);
   });
 
   it.each([8, 10, 14, 18])('fits in %i rows, however many nodes and verdicts there are', (rows) => {
     const many = Array.from({ length: 23 }, (_, i) => node(`p${i}`, i === 20 ? down : {}));
-    const failing = verdicts.map((verdict) => ({ ...verdict, verdict: 'at-risk' as const }));
-    const lines = formatStatusTable(state({ nodes: [...many, node('master')], verdicts: failing }), plain, rows);
+    const failing = verdicts.map((verdict) => ({ ...verdict, verdict: 'expected-violation' as const }));
+    const crowded = state({ nodes: [...many, node('master')], verdicts: failing });
+    const lines = formatStatus(crowded, { rows, columns: 80, paint: plain });
     expect(lines.length).toBeLessThanOrEqual(rows);
     expect(lines.join('\n')).toContain('more nodes');
     if (rows >= 10) expect(lines.join('\n')).toContain('* master');

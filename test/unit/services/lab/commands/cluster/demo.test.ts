@@ -12,6 +12,10 @@ it('do not list an invariant that is only at risk', () =>
 
 it.each(['bug', 'inconclusive', 'expected-violation'])('list the verdict %s', (verdict) => {
   const lines = summarise('at-risk', verdict);
-  expect(lines.slice(0, 2)).toEqual([expect.stringMatching(/a problem with 1:$/), `  rule.1 ${verdict}: why`]);
+  expect(lines.slice(1, 3)).toEqual([
+    expect.stringContaining(`(${verdict}):`),
+    expect.stringMatching(/^ {2}rule.1: why/),
+  ]);
+  expect(lines.at(-1)).toBe('1 other invariant holds (1 is at risk).');
   expect(lines.join().includes('not a bug')).toBe(verdict === 'expected-violation');
 });

@@ -33,10 +33,31 @@ it('lists the exercises', async () => {
 
 it('writes a report with the command that repeats it', async () => {
   const path = join(temporaryFolder(), 'ring.html');
-  expect(await lockstep('exercise', 'Ring', '--down', '7', '--report', path)).toMatchObject({ code: 0, err: '' });
+  expect(await lockstep('exercise', 'Ring', '--down', '7', '--report', path)).toEqual({
+    code: 0,
+    out: expect.stringContaining(`\nWrote ${path}. `),
+    err: '',
+  });
   expect(readFileSync(path, 'utf8')).toContain(
     'npx lockstep exercise ring --order &#34;1,2,3,4,5,6,7,8&#34; --down 7 --initiator 5',
   );
+});
+
+it.each(['r.pdf', 'r.PDF', 'r.docx', 'r.html.txt', 'r.svg'])('does not write HTML into %s', async (name) => {
+  const path = join(temporaryFolder(), name);
+  for (const program of [[], ['--program', 'true']])
+    expect(await lockstep('exercise', 'bully', '--report', path, ...program)).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining(`name the file ${path.replace(/\.\w+$/, '.html')}`),
+    });
+  expect(existsSync(path)).toBe(false);
+});
+
+it.each(['r.HTM', 'report', 'lab-1.2'])('writes a report with the name %s', async (name) => {
+  const path = join(temporaryFolder(), name);
+  await lockstep('exercise', 'ring', '--report', path);
+  expect(readFileSync(path, 'utf8')).toContain('<h1>');
 });
 
 it.each([

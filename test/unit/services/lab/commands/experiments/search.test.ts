@@ -41,7 +41,7 @@ async function expectReproduced({ file, code, output }: Awaited<ReturnType<typeo
   expect(Object.values(verdicts)).not.toContain('bug');
   expect(await lockstep('run', file)).toMatchObject({
     code: 0,
-    output: expect.stringContaining(`expected-violation ${rule}`),
+    output: expect.stringContaining(`met  the verdict on ${rule} is expected-violation`),
   });
 }
 
