@@ -35,7 +35,7 @@ const headline = [
     description:
       'Writes that the ledger refused in the last minute, because their fencing token was out of date. Such a write does no harm.',
     queries: [{ expr: countInLastMinute(writes('refused')), legend: 'refused' }],
-    colours: ['green', [1, 'orange']],
+    colours: ['green', [1, 'blue']],
   }),
   stat({
     id: 6,
