@@ -9,7 +9,8 @@
 import type { HistoryEvent } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
 import type { NodeId } from '../protocol.ts';
-import { type Duration, formatDuration, later, milliseconds, seconds, type TrueTime } from '../time.ts';
+import { type Duration, formatDuration, later, type TrueTime } from '../time.ts';
+import { assumptionRetention, mergeGap } from './limits.ts';
 
 export interface BrokenAssumption {
   readonly assumption: Assumption;
@@ -39,10 +40,17 @@ export interface Cause {
 }
 
 export const forever = Number.POSITIVE_INFINITY as TrueTime;
-/** Records that are at most this far apart are merged. */
-const mergeGap: Duration = milliseconds(100);
-/** Records that ended longer ago than this are dropped: they cannot explain a new violation. */
-const retention: Duration = seconds(120);
+/** These are broken only as the result of another fault. That fault is the better cause, even if it has ended. */
+const consequences: readonly Assumption[] = ['accurate-detector', 'unexpired-lease'];
+
+/**
+ * Whether the record describes a restart that only the console inferred, to bridge missing events. Inferred events have
+ * `seq` 0. The node did not really restart, so any other cause is better.
+ */
+export const isInferredRestart = ({ assumption, from, until, proof }: BrokenAssumption): boolean =>
+  proof.some(
+    ({ seq, kind }) => seq === 0 && (kind === 'node.started' || (assumption === 'no-crash' && from === until)),
+  );
 
 export class BrokenAssumptions {
   /** How long after its end a broken assumption can still cause a violation. */
@@ -68,13 +76,14 @@ export class BrokenAssumptions {
     const byNodes = this.#records.get(broken.assumption) ?? new Map<string, readonly BrokenAssumption[]>();
     this.#records.set(broken.assumption, byNodes);
     const key = broken.of.join();
-    const earlier = (byNodes.get(key) ?? []).filter(({ until }) => later(until, retention) >= broken.from);
+    const earlier = (byNodes.get(key) ?? []).filter(({ until }) => later(until, assumptionRetention) >= broken.from);
     const last = earlier.at(-1);
     const isSame = last !== undefined && broken.from - last.until <= mergeGap && last.from - broken.until <= mergeGap;
-    // Prefer the record that has events as evidence.
+    // Prefer the record that has events as evidence. An inferred restart also replaces the crash inferred with it.
+    const isBetter = last?.proof.every(({ seq }) => seq === 0 && isInferredRestart(broken)) && broken.proof.length > 0;
     const merged = isSame
       ? {
-          ...(last.proof.length === 0 && broken.proof.length > 0 ? broken : last),
+          ...(isBetter ? broken : last),
           from: Math.min(last.from, broken.from) as TrueTime,
           until: Math.max(last.until, broken.until) as TrueTime,
         }
@@ -95,24 +104,30 @@ export class BrokenAssumptions {
 
   /**
    * Finds a broken assumption that matches the cause. An assumption that is still broken at `at` is preferred.
-   * Otherwise the order of `assumptions` decides.
+   * Otherwise the order of `assumptions` decides. Within one assumption, the nodes in `involved` come first, in order.
    */
-  findExplanation(assumptions: readonly Assumption[], { since, at, of, about }: Cause): BrokenAssumption | undefined {
+  findExplanation(
+    assumptions: readonly Assumption[],
+    { since, at, of, about }: Cause,
+    involved: readonly NodeId[] = [],
+  ): BrokenAssumption | undefined {
     const concerns = (broken: BrokenAssumption): boolean =>
       broken.of.length === 0 ||
       ((of === undefined || broken.of.every((id) => of.includes(id))) &&
         (about === undefined || broken.of.some((id) => about.includes(id))));
-    let ended: BrokenAssumption | undefined;
-    for (const assumption of assumptions)
-      for (const records of this.#records.get(assumption)?.values() ?? []) {
-        const broken = records.findLast((b) => b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b));
-        // A false suspicion is the result of another broken assumption. Prefer that other assumption, even if it holds
-        // again.
-        if (broken !== undefined && broken.until >= at && (ended === undefined || assumption !== 'accurate-detector'))
-          return broken;
-        ended ??= broken;
-      }
-    return ended;
+    const matches = (b: BrokenAssumption): boolean =>
+      b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b);
+    const closeness = ({ of: ids }: BrokenAssumption): number =>
+      ids.filter((id) => involved.includes(id)).length + (ids.length > 0 && ids[0] === involved[0] ? 0.5 : 0);
+    const found = assumptions.flatMap((assumption) =>
+      [...(this.#records.get(assumption)?.values() ?? [])]
+        .flatMap((records) => records.findLast(matches) ?? [])
+        .sort((a, b) => closeness(b) - closeness(a)),
+    );
+    const real = found.filter((broken) => !isInferredRestart(broken));
+    const isEffect = ({ assumption }: BrokenAssumption): boolean =>
+      consequences.includes(assumption) && assumption !== real[0]?.assumption;
+    return real.find((broken) => broken.until >= at && !isEffect(broken)) ?? real[0] ?? found[0];
   }
 
   findFirst(assumption: Assumption): BrokenAssumption | undefined {

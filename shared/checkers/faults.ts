@@ -7,7 +7,7 @@
  */
 import { type DetectorConfig, detectorDefaults, detectorTimeout, maxDetectorTimeout } from '../detector/heartbeat.ts';
 import { type Delay, maxDelayOf, worstDelayOf } from '../faults/delay.ts';
-import { parseLinkFaultArguments } from '../faults/link-fault-text.ts';
+import { linkFaultOfRecord } from '../faults/link-event.ts';
 import { type LinkRule, maxReorderDelay } from '../faults/link-rules.ts';
 import {
   directionsOf,
@@ -21,10 +21,11 @@ import type { EventOf, HistoryEvent } from '../history.ts';
 import { mutexDefaults } from '../locks/config.ts';
 import type { Assumption } from '../model/assumptions.ts';
 import type { NodeId } from '../protocol.ts';
-import { type Duration, later, longest, none, seconds, type TrueTime } from '../time.ts';
+import { type Duration, formatDuration, later, longest, none, type TrueTime } from '../time.ts';
 import { type BrokenAssumption, forever, formatMs } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { EventHandlers } from './invariant-checker.ts';
+import { faultRetention, lateShare, toleratedShare, toleratedTimerDrift } from './limits.ts';
 import { type ClusterSettings, findSettingsConflicts, type SettingsConflict } from './settings.ts';
 
 /** An entry of a timeline. Those that are no faults are ignored. */
@@ -60,22 +61,15 @@ interface Span {
   /** The keys of the commands and events that end the fault early. */
   readonly endedBy: readonly string[];
   readonly proof: readonly HistoryEvent[];
+  /** For a stop or a restart, which disturbs the cluster only for an instant: when the node was down. */
+  readonly outage?: Outage | undefined;
 }
+type Outage = Pick<Span, 'from' | 'until'>;
 type Fault = Span &
   (
     | { readonly rule: LinkRule }
     | { readonly node: NodeId; readonly assumption: Assumption; readonly description: string }
   );
-
-/**
- * Retransmission hides a loss of up to this share of the frames: nine losses in a row, which take ten seconds, have a
- * probability of 1e-9.
- */
-const toleratedShare = 0.1;
-/** Timers run on a counter with the configured drift. Timeouts have room for this much. */
-const toleratedTimerDrift = 10_000;
-/** How long a recorded fault is kept after its end. */
-const retention = seconds(600);
 
 export class Faults {
   /** The longest delay of the configured links. Time limits allow for it. */
@@ -92,6 +86,8 @@ export class Faults {
   #recorded: readonly Fault[] = [];
   /** The nodes that have started and have not yet reported the drift of their clock. */
   readonly #starting = new Set<NodeId>();
+  /** The nodes that are down. */
+  readonly #outages = new Map<NodeId, Outage>();
   #hasElect = false;
   /** The conflicts, and the state for which they were found. */
   #conflicts:
@@ -145,12 +141,20 @@ export class Faults {
       // only inferred.
       if (event.seq !== 0) end(this.#recorded, `links of ${node}`, at);
       this.#starting.add(node);
-      if (this.#cluster.newest[node] !== undefined)
-        this.#recordOnNode(event, 'stable-membership', `${event.name} restarted`);
+      if (this.#cluster.newest[node] === undefined) return;
+      const outage = this.#outages.get(node) ?? { from: at, until: at };
+      this.#outages.delete(node);
+      outage.until = at;
+      const downtime = at > outage.from ? ` after it was down for ${formatDuration(at - outage.from, 's', 1)}` : '';
+      const description =
+        event.seq === 0 ? `the console lost track of ${event.name} for a while` : `${event.name} restarted${downtime}`;
+      this.#recordOnNode(event, 'stable-membership', description, { outage });
     },
     'node.stopped': (event, node, at) => {
       end(this.#recorded, `timers of ${node}`, at);
-      this.#recordOnNode(event, 'stable-membership', `${this.#cluster.name(node)} ${event.how}`);
+      const outage = { from: at, until: forever };
+      this.#outages.set(node, outage);
+      this.#recordOnNode(event, 'stable-membership', `${this.#cluster.name(node)} ${event.how}`, { outage });
     },
     'node.switched': (event, node) =>
       this.#recordOnNode(event, 'stable-leader', `${this.#cluster.name(node)} switched algorithms`),
@@ -172,7 +176,7 @@ export class Faults {
         proof: [event],
       };
       if (event.verb === 'heal') end(this.#recorded, key, from);
-      else this.#record(linkFaultsOf(linkFaultOf(event), span), from);
+      else this.#record(linkFaultsOf(linkFaultOfRecord(event, node), span), from);
     },
   };
 
@@ -189,6 +193,13 @@ export class Faults {
     const found = findSettingsConflicts({ ...settings, clock, election, mutex, hasElect });
     this.#conflicts = { latestSwitch, hasElect, found };
     return found;
+  }
+
+  /** Whether the node's persisted state can have been deleted by `at`. */
+  mayHaveLostDisk(node: NodeId, at: TrueTime): boolean {
+    const isWipe = (fault: FaultAction<string>): boolean => fault.verb === 'wipe' && this.#idOf(fault.node) === node;
+    const from = this.#plan.from ?? 0;
+    return !this.isComplete || this.#timeline.some((one) => from + one.at <= at && isWipe(one as FaultAction<string>));
   }
 
   /** A link that loses frames during the period, however few. Devices do not count. */
@@ -250,23 +261,32 @@ export class Faults {
     return findFrom(some, others) ?? findFrom(others, some);
   }
 
-  /**
-   * Of the faults that match, the one that began last. A fault that is still active comes before those that have ended.
-   */
-  #find({ since, at }: Period, matches: (fault: Fault) => boolean): Fault | undefined {
-    const isBetter = (a: Fault, b: Fault): boolean =>
-      a.until >= at === b.until >= at ? a.from > b.from : a.until >= at;
+  /** Of the faults that match, the one that did the most harm during the period, or else the one that began last. */
+  #find(period: Period, matches: (fault: Fault) => boolean): Fault | undefined {
+    const isWorse = (a: Fault, b: Fault): boolean =>
+      (this.#harmOf(a, period) - this.#harmOf(b, period) || a.from - b.from) > 0;
     let found: Fault | undefined;
     for (const faults of [this.#recorded, this.#planned, this.#configured])
       for (const fault of faults)
         if (
-          fault.from <= at &&
-          fault.until >= since &&
-          (found === undefined || isBetter(fault, found)) &&
+          fault.from <= period.at &&
+          fault.until >= period.since &&
+          (!found || isWorse(fault, found)) &&
           matches(fault)
         )
           found = fault;
     return found;
+  }
+
+  /** For how long the fault blocked a node or a link during the period. A loss or a delay blocks only in part. */
+  #harmOf(fault: Fault, { since, at }: Period): number {
+    const { from, until } = fault.outage ?? fault;
+    const time = Math.min(until, at) - Math.max(from, since);
+    if (!('rule' in fault)) return time;
+    const { rule } = fault;
+    if (rule.does === 'delay') return time * Math.min(1, maxDelayOf(rule.delay) / this.detectionTime);
+    if (rule.does === 'burst') return (time * rule.begins) / (rule.begins + rule.ends || 1);
+    return 'probability' in rule ? time * rule.probability : time;
   }
 
   #faultsOf(fault: FaultAction<string>, from: TrueTime): readonly Fault[] {
@@ -296,7 +316,7 @@ export class Faults {
   }
 
   #record(faults: readonly Fault[], at: TrueTime): void {
-    this.#recorded = [...this.#recorded.filter(({ until }) => later(until, retention) >= at), ...faults];
+    this.#recorded = [...this.#recorded.filter(({ until }) => later(until, faultRetention) >= at), ...faults];
   }
 
   #idOf(name: string): NodeId {
@@ -316,8 +336,7 @@ export class Faults {
     )
       return false;
     const margin = Math.min(detectorTimeout(detector), maxDetectorTimeout(detector)) - detector.every;
-    // A share of the margin is left for the drift of the timers.
-    const isLate = (delay: number): boolean => delay > 0.9 * margin;
+    const isLate = (delay: number): boolean => delay > lateShare * margin;
     if (rule.does === 'delay') return isLate(worstDelayOf(rule.delay));
     if (rule.does === 'reorder') return isLate(maxReorderDelay + this.maxDelay);
     return rule.does === 'hold' || lossOf(rule) > 0;
@@ -368,26 +387,6 @@ function linkFaultsOf(fault: LinkFault<NodeId>, span: Span): readonly Fault[] {
   if (fault.verb === 'break')
     return directionsOf(fault.links).map((ends) => ({ ...span, until: span.from, rule: { ...ends, does: 'cut' } }));
   return rulesOfFault(fault, span.from).map((rule) => ({ ...span, rule }));
-}
-
-/** `how` is a text. It has the fault's values, followed by the message kind and `number N` if the fault has them. */
-function linkFaultOf({ node, verb, to, how, lasts }: EventOf<'link.shaped'>): LinkFault<NodeId> {
-  if (verb === 'partition') return { verb, sides: [[node], to], oneWay: true };
-  const links = { from: [node], ...(to.length > 0 && { to }) };
-  const args = how
-    .replace(/number (\d+)$/, 'nth=$1')
-    .split(' ')
-    .filter((arg) => arg !== '')
-    .map((arg) => (/^[a-z][\w-]*\.[\w-]+$/.test(arg) ? `message=${arg}` : arg));
-  // `hold` does not parse without a duration, whose value is not used here.
-  const parsed = parseLinkFaultArguments(verb, ['all', ...args, ...(verb === 'hold' ? ['1s'] : [])], {
-    node: () => undefined,
-  });
-  // `how` holds at most 256 characters. Only a `trace` delay with many values is longer, and its longest delay is then
-  // unknown.
-  return parsed.ok
-    ? ({ ...parsed.fault, links } as LinkFault<NodeId>)
-    : { verb: 'hold', links, lasts: lasts ?? retention };
 }
 
 /** The first link from one of `senders` to one of `receivers` that the rule selects. */

@@ -12,8 +12,9 @@
 import type { HistoryEvent } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
 import type { TrueTime } from '../time.ts';
-import type { BrokenAssumption, BrokenAssumptions, Cause } from './broken-assumptions.ts';
+import { type BrokenAssumption, type BrokenAssumptions, type Cause, isInferredRestart } from './broken-assumptions.ts';
 import type { Calm, CalmLevel } from './calm.ts';
+import { maxRetainedViolations, recurrenceGap } from './limits.ts';
 import {
   type Evidence,
   type Judgement,
@@ -30,8 +31,8 @@ export interface Violation extends Cause {
   readonly calm?: CalmLevel;
   /** A second possible cause, tried if the first explains nothing. */
   readonly or?: Cause | undefined;
-  /** Set if the checker cannot decide whether this is a violation. It gives the reason. */
-  readonly unsure?: BrokenAssumption;
+  /** The cause, if the checker knows it, or the reason why the checker cannot decide whether this is a violation. */
+  readonly unsure?: BrokenAssumption | undefined;
   readonly description: string;
   readonly proof: readonly HistoryEvent[];
 }
@@ -43,6 +44,8 @@ export interface Premises {
   readonly areFaultsLocal: boolean;
   /** A fault before `at` from which the invariant does not recover. */
   readonly findLastingDamage: (at: TrueTime) => BrokenAssumption | undefined;
+  /** Whether verdicts are shown while the run goes on. A bug that was shown must then not vanish when it ends. */
+  readonly isWatched?: () => boolean;
 }
 
 interface Finding {
@@ -55,8 +58,6 @@ interface Finding {
 const commonAssumptions: readonly Assumption[] = ['unique-ids', ...observerAssumptions];
 /** Without these, the order of events or the node that caused them is unknown. */
 const orderingAssumptions: readonly Assumption[] = ['unique-ids', 'common-time'];
-/** The maximum number of violations to retain for each verdict that a later report can still change. */
-const maxRetained = 50;
 
 export class Findings {
   readonly #invariant: string;
@@ -64,7 +65,10 @@ export class Findings {
   readonly #premises: Premises;
   #findings: readonly Finding[] = [];
   #count = 0;
-  #lastAt: number | undefined;
+  /** The finding that was recorded last, and the last two different times of a violation. */
+  #latest: Finding | undefined;
+  #lastAt = Number.NEGATIVE_INFINITY;
+  #previousAt = Number.NEGATIVE_INFINITY;
 
   constructor(invariant: string, assumptions: readonly Assumption[], premises: Premises) {
     this.#invariant = invariant;
@@ -83,15 +87,12 @@ export class Findings {
 
   /** Records a violation that happens now, and returns its verdict so far. */
   record(violation: Violation): VerdictKind {
-    this.#lastAt = Math.max(this.#lastAt ?? 0, violation.at);
-    const known = this.#findings.find(
-      (one) => one.verdict !== 'expected-violation' && one.violation?.description === violation.description,
-    );
-    if (known !== undefined) return known.verdict;
+    if (violation.at > this.#lastAt) [this.#previousAt, this.#lastAt] = [this.#lastAt, violation.at];
     if (this.#count === 0) this.#premises.brokenAssumptions.listen((broken) => this.#reconsider(broken));
     this.#count += 1;
     const finding = this.#judge(violation);
-    const room = finding.verdict === 'expected-violation' ? 1 : maxRetained;
+    this.#latest = finding;
+    const room = finding.verdict === 'expected-violation' ? 1 : maxRetainedViolations;
     if (this.#findings.filter(({ verdict }) => verdict === finding.verdict).length < room)
       this.#findings = [...this.#findings, finding];
     return finding.verdict;
@@ -117,24 +118,17 @@ export class Findings {
 
   /**
    * `summary` describes what was observed. The `ongoing` violations are those at this moment. Asking records none of
-   * them.
+   * them, except a bug that is watched. `risk` is a broken assumption that only the checker knows of.
    */
-  verdict(at: TrueTime, summary: string, ongoing: readonly Violation[] = []): Verdict {
-    const current = ongoing
-      .map((violation) => this.#judge(violation))
-      .reduce<Finding | undefined>(moreSevere, undefined);
-    const worst = [...this.#findings, ...(current ? [current] : [])].reduce<Finding | undefined>(moreSevere, undefined);
-    const judged = worst ?? this.#judgeRisk(at);
-    const proof = [...new Set([...(judged.cause?.proof ?? []), ...(judged.violation?.proof ?? [])])].toSorted(
-      (a, b) => a.trueUs - b.trueUs,
-    );
-    return verdictOf({
-      rule: this.#invariant,
-      ...this.#describe(judged, summary),
-      isViolated: worst !== undefined,
-      ...(worst && { lastUs: current ? at : this.#lastAt, summary }),
+  verdict(at: TrueTime, summary: string, ongoing?: readonly Violation[], risk?: BrokenAssumption): Verdict {
+    const current =
+      ongoing === undefined ? this.#findRecurring(at) : mostSevere(ongoing.map((one) => this.#recall(one)));
+    const worst = mostSevere([...this.#findings, ...(current ? [current] : [])]);
+    if (current?.verdict === 'bug' && current.violation?.at === at && at > this.#lastAt && this.#premises.isWatched?.())
+      this.record(current.violation);
+    return this.#verdictOf(worst ?? this.#judgeRisk(at, risk), summary, {
+      ...(worst && { lastUs: current && ongoing ? at : this.#lastAt }),
       ...(current && { ongoing: this.#describe(current, summary) }),
-      ...(proof.length > 0 && { evidence: proof.map(evidenceOf) }),
     });
   }
 
@@ -142,9 +136,44 @@ export class Findings {
    * Returns the verdict, or nothing if the verdict would be `holds` although no case was checked. `checked` counts the
    * cases, such as entries or terms.
    */
-  verdicts(at: TrueTime, checked: number, summary: string, ongoing?: readonly Violation[]): readonly Verdict[] {
-    const found = this.verdict(at, summary, ongoing);
+  verdicts(
+    at: TrueTime,
+    checked: number,
+    summary: string,
+    ongoing?: readonly Violation[],
+    risk?: BrokenAssumption,
+  ): readonly Verdict[] {
+    const found = this.verdict(at, summary, ongoing, risk);
     return checked === 0 && found.verdict === 'holds' ? [] : [found];
+  }
+
+  /** The verdict on one finished case, such as an election, whose `broken` assumption the checker finds itself. */
+  verdictOnCase(summary: string, violation: Violation | undefined, broken: BrokenAssumption | undefined): Verdict {
+    return violation === undefined
+      ? this.#verdictOf(findingOf(undefined, broken), summary, {})
+      : this.#verdictOf(this.#judge({ ...violation, unsure: broken }), summary, { lastUs: violation.at });
+  }
+
+  #verdictOf(finding: Finding, summary: string, present: Pick<Verdict, 'lastUs' | 'ongoing'>): Verdict {
+    const { violation, cause } = finding;
+    const proof = [...new Set([...(cause?.proof ?? []), ...(violation?.proof ?? [])])];
+    return verdictOf({
+      rule: this.#invariant,
+      ...this.#describe(finding, summary),
+      isViolated: violation !== undefined,
+      ...(violation && { summary }),
+      ...present,
+      ...(proof.length > 0 && { evidence: proof.toSorted((a, b) => a.trueUs - b.trueUs).map(evidenceOf) }),
+    });
+  }
+
+  #findRecurring(at: TrueTime): Finding | undefined {
+    return Math.max(at - this.#lastAt, this.#lastAt - this.#previousAt) <= recurrenceGap ? this.#latest : undefined;
+  }
+
+  /** A violation that was recorded keeps its finding, because the record of its cause may be gone by now. */
+  #recall(violation: Violation): Finding {
+    return [this.#latest, ...this.#findings].find((one) => one?.violation === violation) ?? this.#judge(violation);
   }
 
   #describe({ verdict, violation, cause }: Finding, summary: string): Judgement {
@@ -172,7 +201,7 @@ export class Findings {
     const disturbance =
       violation.calm && calm.findDisturbance(violation.calm, areFaultsLocal ? violation : { at, since });
     const cause = this.#explain(violation, disturbance);
-    if (cause !== undefined) return { verdict: verdictKindOf(true, cause.assumption), violation, cause };
+    if (cause !== undefined) return findingOf(violation, cause);
     const doubt = this.#findUnprovedPremise(violation);
     return { verdict: doubt === undefined ? 'bug' : 'inconclusive', violation, cause: doubt };
   }
@@ -183,17 +212,22 @@ export class Findings {
    */
   #explain({ unsure, or, ...violation }: Violation, disturbance?: BrokenAssumption): BrokenAssumption | undefined {
     const { brokenAssumptions, findLastingDamage } = this.#premises;
+    // The node whose event completed the violation comes first.
+    const involved = violation.proof.map(({ node }) => node).reverse();
     const findBroken = (of?: readonly Assumption[]): BrokenAssumption | undefined => {
       const search = (cause: Cause): BrokenAssumption | undefined =>
-        brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause);
+        brokenAssumptions.findExplanation(of ?? cause.assumptions ?? this.#assumptions, cause, involved);
       return search(violation) ?? (or && search(or));
     };
     const { at } = violation;
     const own = findBroken();
     const damage = findLastingDamage(at);
-    const best =
+    const first =
       disturbance === undefined || (own !== undefined && own.until >= at) ? (own ?? damage) : (damage ?? disturbance);
-    return unsure ?? findBroken(orderingAssumptions) ?? best ?? findBroken(observerAssumptions);
+    const best = first && isInferredRestart(first) && own !== undefined && !isInferredRestart(own) ? own : first;
+    // No event records a setting or a planned fault, so its effect is the evidence.
+    const shown = best?.proof.length === 0 ? { ...best, proof: own?.proof ?? [] } : best;
+    return unsure ?? findBroken(orderingAssumptions) ?? shown ?? findBroken(observerAssumptions);
   }
 
   #findUnprovedPremise(violation: Violation): BrokenAssumption | undefined {
@@ -212,29 +246,38 @@ export class Findings {
 
   /** A record that arrives late may explain an earlier violation, or explain a safety violation better. */
   #reconsider({ from }: BrokenAssumption): void {
-    this.#findings = this.#findings.map((finding) => {
+    const reconsider = (finding: Finding): Finding => {
       const { violation } = finding;
       const cause = violation !== undefined && from <= violation.at ? this.#explain(violation) : undefined;
       if (cause === undefined) return finding;
-      const explained = { verdict: verdictKindOf(true, cause.assumption), violation, cause };
+      const explained = findingOf(violation, cause);
       const isBetter =
         moreSevere(explained, finding) === finding ||
         (explained.verdict === finding.verdict && violation?.calm === undefined);
       return isBetter ? explained : finding;
-    });
+    };
+    this.#findings = this.#findings.map(reconsider);
+    this.#latest &&= reconsider(this.#latest);
   }
 
-  #judgeRisk(at: TrueTime): Finding {
+  #judgeRisk(at: TrueTime, risk: BrokenAssumption | undefined): Finding {
     const { brokenAssumptions } = this.#premises;
     const instant = { since: at, at };
     const cause =
       brokenAssumptions.findExplanation(commonAssumptions, instant) ??
+      risk ??
       brokenAssumptions.findExplanation(this.#assumptions, instant) ??
       // Missing events may hide a violation, however long ago they were lost.
       brokenAssumptions.findFirst('complete-history');
-    return { verdict: verdictKindOf(false, cause?.assumption), violation: undefined, cause };
+    return findingOf(undefined, cause);
   }
 }
+
+function findingOf(violation: Violation | undefined, cause: BrokenAssumption | undefined): Finding {
+  return { verdict: verdictKindOf(violation !== undefined, cause?.assumption), violation, cause };
+}
+
+const mostSevere = (findings: readonly Finding[]) => findings.reduce<Finding | undefined>(moreSevere, undefined);
 
 const evidenceOf = ({ node, incarnation, seq, kind, trueUs }: HistoryEvent): Evidence => ({
   node,

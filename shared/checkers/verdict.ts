@@ -31,9 +31,12 @@ export interface Judgement {
 /** The verdict on a whole run: its most severe violation, or else the present state of the assumptions. */
 export interface VerdictFacts extends Judgement {
   readonly rule: string;
-  /** Whether the invariant was violated at any time. An `inconclusive` verdict can have either value. */
+  /**
+   * Whether the invariant is or was violated. An `inconclusive` verdict can have either value. Once a violation is
+   * over, this stays true, except for a state that the invariant only promises to reach, such as agreement on a leader.
+   */
   readonly isViolated: boolean;
-  /** The most severe violation that still lasts. A violation that takes an instant never does. */
+  /** The most severe violation that still lasts. A violation that takes an instant lasts while it recurs. */
   readonly ongoing?: Judgement | undefined;
   /** The true time at which the invariant was last violated. */
   readonly lastUs?: number | undefined;
@@ -70,20 +73,24 @@ export const bySeverity = (a: Pick<Verdict, 'verdict'>, b: Pick<Verdict, 'verdic
 export const moreSevere = <V extends Pick<Verdict, 'verdict'>>(a: V | undefined, b: V): V =>
   a === undefined || bySeverity(a, b) > 0 ? b : a;
 
-/** Merges current verdicts with those of earlier algorithms, and keeps the most severe for each invariant. */
+/**
+ * Merges current verdicts with the `pastViolations` of earlier algorithms. For each invariant, the most severe
+ * violation decides, and the current verdict says what is true now.
+ */
 export function mergeVerdicts(verdicts: readonly Verdict[], earlier: readonly Verdict[]): readonly Verdict[] {
   const found = new Map(verdicts.map((verdict) => [verdict.rule, verdict]));
-  for (const verdict of earlier) found.set(verdict.rule, moreSevere(found.get(verdict.rule), verdict));
+  for (const past of earlier) {
+    const current = found.get(past.rule);
+    const { ongoing, lastUs = 0 } = current ?? {};
+    const worst = current?.isViolated ? moreSevere(current, past) : past;
+    found.set(past.rule, { ...worst, ongoing, lastUs: Math.max(lastUs, past.lastUs ?? 0) });
+  }
   return [...found.values()];
 }
 
-/** The verdicts that still matter after the algorithm named `under` was replaced. `holds` and `at-risk` are dropped. */
+/** The verdicts that still matter after the algorithm named `under` was replaced: those with a violation. */
 export const pastViolations = (verdicts: readonly Verdict[], under: string): readonly Verdict[] =>
-  verdicts.flatMap((found) =>
-    found.verdict === 'holds' || found.verdict === 'at-risk'
-      ? []
-      : [verdictOf({ ...found, under, ongoing: undefined })],
-  );
+  verdicts.filter(({ isViolated }) => isViolated).map((found) => verdictOf({ ...found, under, ongoing: undefined }));
 
 /**
  * Joins sentences that have no full stop yet. The first follows the name of the invariant, so it starts in lower case.

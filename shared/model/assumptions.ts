@@ -20,6 +20,7 @@ export const assumptions = {
   'stable-membership': 'no node joins or leaves',
   'stable-leader': 'all nodes follow the same leader, without a change',
   'one-coordinator': 'there is exactly one leader at a time',
+  'one-election': 'one election runs at a time, and all nodes use the same algorithm for it',
   'stable-storage': 'persisted state survives a restart',
   'unique-ids': 'no two running nodes have the same id',
   'all-permissions': 'a node enters the critical section only with every permission that it needs from running nodes',

@@ -2,13 +2,16 @@
  * Measures the message cost of simulated elections and compares it with the algorithm's formula. Some nodes are down
  * from the start, and the initiators start an election at time zero.
  */
+
+import type { BrokenAssumption } from '../checkers/broken-assumptions.ts';
 import {
   checkElectionCounts,
   type ExpectedCounts,
+  exemption,
   expectedCountsOf,
   explainMissingMajority,
 } from '../checkers/election/counts.ts';
-import { settlingTimeOf } from '../checkers/election.ts';
+import { ElectionChecker, settlingTimeOf } from '../checkers/election.ts';
 import { RunChecker } from '../checkers/run-checker.ts';
 import type { Verdict } from '../checkers/verdict.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/berkeley.ts';
@@ -154,7 +157,8 @@ export function combineElectionBatches(
     initiators,
     equalDelays: delay.distribution === 'constant',
   });
-  const brokenAssumption = findBrokenAssumption(experiment);
+  // The counts of all runs are judged together, so this observer sees no event.
+  const findings = new ElectionChecker().observer.createFindings('election.counts', []);
   return {
     seed,
     leader: batches.at(-1)?.leader ?? null,
@@ -163,20 +167,20 @@ export function combineElectionBatches(
     expected,
     verdicts: [
       ...mostSevereOf(batches.flatMap(({ verdicts }) => verdicts)),
-      checkElectionCounts(expected, messages, runs, brokenAssumption),
+      checkElectionCounts(findings, { expected, measured: messages, runs, broken: findBrokenAssumption(experiment) }),
     ],
   };
 }
 
-const minorityOf = ({ mode, nodes, down }: ElectionExperiment): string | undefined =>
+const minorityOf = ({ mode, nodes, down }: ElectionExperiment): BrokenAssumption | undefined =>
   explainMissingMajority(mode, nodes, new Set(down).size);
 
 /** Why the formula for the message counts does not apply, if it does not. */
-function findBrokenAssumption(experiment: ElectionExperiment): string | undefined {
+function findBrokenAssumption(experiment: ElectionExperiment): BrokenAssumption | undefined {
   const { loss, delay } = experiment;
-  if (loss > 0) return 'frames are lost';
+  if (loss > 0) return exemption('no-loss', 'frames are lost');
   return delay.distribution === 'normal' || delay.distribution === 'exponential'
-    ? 'delays are unbounded'
+    ? exemption('bounded-delay', 'delays are unbounded')
     : minorityOf(experiment);
 }
 

@@ -56,6 +56,7 @@ export class LiveChecker {
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
     this.#checker = new RunChecker({ ...cluster, counting: { equalDelays: false, members } });
     this.#clocks = this.#checker.clocks as ClockChecker;
+    for (const observer of this.#checker.observers) observer.isWatched = true;
     for (const { id, name } of nodes) this.#checker.cluster.setName(id, name);
     this.#merger = new EventMerger(nodes, {
       onEvent: (event) => this.#observe(event),

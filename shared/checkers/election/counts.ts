@@ -11,8 +11,13 @@ import {
 import { electionDescriptorOf } from '../../elections/index.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
 import type { MessageCount } from '../../history.ts';
+import type { Assumption } from '../../model/assumptions.ts';
+import type { TrueTime } from '../../time.ts';
+import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
+import type { Period } from '../faults.ts';
+import type { Findings } from '../findings.ts';
 import { pluralise } from '../plural.ts';
-import { joinSentences, type Verdict, verdictKindOf, verdictOf } from '../verdict.ts';
+import type { Verdict } from '../verdict.ts';
 
 export type { ExpectedCounts, Limits } from '../../elections/cost.ts';
 
@@ -32,9 +37,16 @@ export function expectedCountsOf(conditions: CountConditions): ExpectedCounts {
   });
 }
 
+/** A reason why the formulas do not apply. */
+export function exemption(assumption: Assumption, description: string): BrokenAssumption {
+  return { assumption, description, of: [], from: 0 as TrueTime, until: forever, proof: [] };
+}
+
 /** The formula of safe mode assumes that a candidate wins. Returns the reason if none can. */
-export const explainMissingMajority = (mode: Mode, members: number, down: number): string | undefined =>
-  mode === 'safe' && members - down < majority(members) ? 'only a minority is up, so no candidate can win' : undefined;
+export const explainMissingMajority = (mode: Mode, members: number, down: number): BrokenAssumption | undefined =>
+  mode === 'safe' && members - down < majority(members)
+    ? exemption('no-crash', 'only a minority is up, so no candidate can win')
+    : undefined;
 
 /** The expected number of delivered messages of all kinds together. */
 export function totalDelivered(expected: ExpectedCounts): Limits {
@@ -42,43 +54,34 @@ export function totalDelivered(expected: ExpectedCounts): Limits {
   return { least: total(all.map(({ least }) => least)), most: total(all.map(({ most }) => most)) };
 }
 
-/** A user's program has no formula, so the verdict is `holds` for any count. */
-export function reportCounts(measured: Readonly<Record<string, MessageCount>>): Verdict {
-  const sum = total(Object.values(measured).map(({ delivered }) => delivered));
-  return verdictOf({
-    rule: 'election.counts',
-    verdict: 'holds',
-    isViolated: false,
-    finding: `${pluralise(sum, 'message was', 'messages were')} delivered`,
-  });
+export interface CountedElections {
+  /** `undefined` for a user's program, which has no formula, so that any count holds. */
+  readonly expected: ExpectedCounts | undefined;
+  readonly measured: Readonly<Record<string, MessageCount>>;
+  readonly runs: number;
+  /** Why the formulas do not apply, if they do not. */
+  readonly broken: BrokenAssumption | undefined;
 }
 
-/**
- * Compares measured and expected counts over `runs` runs. `why` explains why the formulas do not apply, and `broken`
- * names the broken assumption.
- */
+/** Compares measured and expected counts. A wrong count is a bug only if the cluster was calm `during` the election. */
 export function checkElectionCounts(
-  expected: ExpectedCounts,
-  measured: Readonly<Record<string, MessageCount>>,
-  runs: number,
-  why: string | undefined,
-  broken: string | undefined = why,
+  findings: Findings,
+  { expected, measured, runs, broken }: CountedElections,
+  during: Period = { since: 0 as TrueTime, at: 0 as TrueTime },
 ): Verdict {
-  const kinds = Object.entries(expected) as [string, ExpectedCount][];
-  const wrong = kinds.flatMap(([kind, limits]) =>
+  const wrong = (Object.entries(expected ?? {}) as [string, ExpectedCount][]).flatMap(([kind, limits]) =>
     (['attempted', 'delivered'] as const).flatMap((outcome) =>
       describeMismatch(`${kind} ${outcome}`, measured[kind]?.[outcome] ?? 0, limits[outcome], runs),
     ),
   );
-  const sum = total(kinds.map(([kind]) => measured[kind]?.delivered ?? 0));
-  const finding = `${pluralise(sum, 'message was', 'messages were')} delivered, and the formula predicts ${formatLimits(totalDelivered(expected), runs)}`;
-  const isViolated = wrong.length > 0;
-  const detail = joinSentences(
-    finding,
-    why && `${wrong.length > 0 ? 'Cause:' : 'But'} ${why}`,
-    wrong.length > 0 ? `These counts differ: ${wrong.join('; ')}` : undefined,
+  const sum = total(Object.keys(expected ?? measured).map((kind) => measured[kind]?.delivered ?? 0));
+  const predicted = expected && `, and the formula predicts ${formatLimits(totalDelivered(expected), runs)}`;
+  const description = `these counts differ from the formula: ${wrong.join('; ')}`;
+  return findings.verdictOnCase(
+    `${pluralise(sum, 'message was', 'messages were')} delivered${predicted ?? ''}`,
+    wrong.length === 0 ? undefined : { ...during, calm: 'quiet', description, proof: [] },
+    expected && broken,
   );
-  return { rule: 'election.counts', verdict: verdictKindOf(isViolated, broken), isViolated, finding, detail };
 }
 
 const describeMismatch = (what: string, n: number, limits: Limits, runs: number): readonly string[] =>

@@ -17,15 +17,17 @@ import { countedNameOf, fullNameOf } from '../../model/message-names.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
+import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { maxElectionEvents } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
 import {
   checkElectionCounts,
   type ExpectedCounts,
+  exemption,
   expectedCountsOf,
   explainMissingMajority,
-  reportCounts,
 } from './counts.ts';
 
 export interface FinishedElection {
@@ -75,8 +77,6 @@ const formulaAssumptions: readonly Assumption[] = [
   'stable-membership',
 ];
 
-const maxRetainedEvents = 5_000;
-
 /** An election in progress. */
 interface RunningElection {
   readonly config: ElectionConfig;
@@ -106,11 +106,9 @@ interface RunningElection {
 }
 
 /** `configOf` returns the current configuration, which changes if the cluster switches to another algorithm. */
-export function trackElections(
-  { cluster, brokenAssumptions, calm, faults, limits }: Observer,
-  { equalDelays, quiet }: Setting,
-  configOf: () => ElectionConfig,
-) {
+export function trackElections(observer: Observer, { equalDelays, quiet }: Setting, configOf: () => ElectionConfig) {
+  const { cluster, brokenAssumptions, faults, limits } = observer;
+  const findings = observer.createFindings('election.counts', formulaAssumptions);
   /**
    * When each node last received a message that makes it join an election. A node that starts an election in that same
    * step is not an initiator.
@@ -141,7 +139,7 @@ export function trackElections(
   brokenAssumptions.listen(noteMissedEvents);
 
   function retain(event: HistoryEvent): void {
-    if (running !== undefined && running.events.length < maxRetainedEvents) running.events.push(event);
+    if (running !== undefined && running.events.length < maxElectionEvents) running.events.push(event);
   }
 
   const isDecided = ({ candidates }: RunningElection): boolean => cluster.live.every((id) => !candidates.has(id));
@@ -249,54 +247,41 @@ export function trackElections(
       running.messages.set(name, { ...before, [outcome]: before[outcome] + 1 });
     };
 
-  /**
-   * Returns the reason why the formulas do not apply, or nothing if they apply. If the reason is a broken assumption,
-   * that assumption is returned too.
-   */
-  function findExemption(election: RunningElection): readonly [why?: string, broken?: Assumption] {
-    const { config, began, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
+  /** Returns the reason why the formulas do not apply, or nothing if they apply. */
+  function findExemption(election: RunningElection, during: Period): BrokenAssumption | undefined {
+    const { config, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
     const { algorithm, mode } = config;
     const descriptor = electionDescriptorOf(algorithm, mode);
     const purposes = [...messages.keys()].map((kind) => descriptor.purposes[kind]);
-    if (purposes.includes(undefined)) return ['the nodes ran different election algorithms'];
-    if (election.isPartial) return ['some events of the election may be missing', 'awake-observer'];
-    // A fault that ended before the election began did not affect it.
-    const when = { since: later(began, limits.aftermath), at: election.last };
+    if (purposes.includes(undefined)) return exemption('one-election', 'the nodes ran different election algorithms');
+    if (election.isPartial) return exemption('awake-observer', 'some events of the election may be missing');
     // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's
     // lease.
     const broken = brokenAssumptions.findExplanation(
       descriptor.forwards || mode === 'safe' ? ['accurate-detector', ...formulaAssumptions] : formulaAssumptions,
-      when,
+      during,
     );
-    if (broken !== undefined) return [broken.description, broken.assumption];
+    if (broken !== undefined) return broken;
     const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
-    if (unknown !== undefined) return [`${cluster.name(unknown)} was up, but was believed to be down`];
+    if (unknown !== undefined)
+      return exemption('accurate-detector', `${cluster.name(unknown)} was up, but was believed to be down`);
     const minority = explainMissingMajority(mode, cluster.members.size, down.length);
-    if (minority !== undefined) return [minority];
+    if (minority !== undefined) return minority;
     // A delay is known only when the message arrives, and a pause only when it ends. Both may happen after the election
     // has ended.
-    if (outstanding !== 0) return [outstanding > 0 ? 'messages are still in flight' : 'messages arrived twice'];
+    if (outstanding > 0) return exemption('bounded-delay', 'messages are still in flight');
+    if (outstanding < 0) return exemption('no-duplication', 'messages arrived twice');
     // A higher node challenged the winner although there was no fault. So the wrong node won, and the extra messages
     // must count as a violation.
-    if (isChallenged) return [];
-    if (starts.some(({ number }) => number !== starts[0]?.number)) return ['elections overlapped'];
+    if (isChallenged) return undefined;
+    if (starts.some(({ number }) => number !== starts[0]?.number))
+      return exemption('one-election', 'elections overlapped');
     const initiators = starts.flatMap(({ node, hasJoined }) => (hasJoined ? [] : [node]));
-    if (initiators.length > new Set(initiators).size) return ['a node started more than one election'];
-    return mode === 'safe' && purposes.includes('refusal') ? ['votes were refused'] : [];
-  }
-
-  /** A wrong count is a bug only if the cluster was calm during the election. */
-  function checkCounts(
-    election: RunningElection,
-    expected: ExpectedCounts,
-    messages: FinishedElection['messages'],
-  ): Verdict {
-    const found = checkElectionCounts(expected, messages, 1, ...findExemption(election));
-    const during = { since: later(election.began, limits.aftermath), at: election.last };
-    const disturbance = found.verdict === 'bug' ? calm.findDisturbance('quiet', during) : undefined;
-    return disturbance === undefined
-      ? found
-      : checkElectionCounts(expected, messages, 1, disturbance.description, disturbance.assumption);
+    if (initiators.length > new Set(initiators).size)
+      return exemption('one-election', 'a node started more than one election');
+    return mode === 'safe' && purposes.includes('refusal')
+      ? exemption('one-election', 'votes were refused')
+      : undefined;
   }
 
   function summarise(election: RunningElection): FinishedElection {
@@ -324,7 +309,14 @@ export function trackElections(
       together: initiators.length === 1,
       confirmed: !election.hasNewTerm,
     });
-    const verdict = algorithm === 'program' ? reportCounts(messages) : checkCounts(election, expected, messages);
+    // A fault that ended before the election began did not affect it.
+    const during = { since: later(began, limits.aftermath), at: election.last };
+    const counts = { measured: messages, runs: 1, broken: findExemption(election, during) };
+    const verdict = checkElectionCounts(
+      findings,
+      { ...counts, expected: algorithm === 'program' ? undefined : expected },
+      during,
+    );
     const term = terms.toSorted(compareTerms).at(-1) ?? null;
     return {
       algorithm,

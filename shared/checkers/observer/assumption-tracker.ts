@@ -56,6 +56,8 @@ export class AssumptionTracker {
   readonly brokenAssumptions: BrokenAssumptions;
   readonly faults: Faults;
   readonly calm: Calm;
+  /** See `Premises`. */
+  isWatched = false;
 
   constructor(limits: ObserverLimits, { cluster, faults }: { readonly cluster: Cluster; readonly faults: Faults }) {
     this.cluster = cluster;
@@ -87,6 +89,7 @@ export class AssumptionTracker {
       calm,
       areFaultsLocal: limits.areFaultsLocal ?? false,
       findLastingDamage,
+      isWatched: () => this.isWatched,
     });
   }
 
