@@ -398,9 +398,12 @@ export const metrics = {
     rule: 'rules',
     verdict: verdicts,
   }),
+  lockstep_rule_violated: gauge(consoleOnly, '1 while a violation of the invariant lasts, and 0 otherwise.', {
+    rule: 'rules',
+  }),
   lockstep_rule_violations_total: counter(consoleOnly, 'Invariant violations, each counted once.', {
     rule: 'rules',
-    verdict: ['expected-violation', 'bug'],
+    verdict: ['expected-violation', 'inconclusive', 'bug'],
   }),
   lockstep_console_info: gauge(consoleOnly, 'URL of the web UI; always 1.', { url: 'own' }),
   lockstep_console_viewers: gauge(consoleOnly, 'Browsers connected to the web UI.'),

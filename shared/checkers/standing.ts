@@ -4,14 +4,14 @@
  */
 import { bySeverity, type Verdict } from './verdict.ts';
 
-/** A verdict from a release that had no fields for the present has only its kind. */
+/** The console of an earlier release sends only the kind. */
 type Judged = Pick<Verdict, 'verdict'> & Partial<Pick<Verdict, 'isViolated' | 'ongoing'>>;
 
 export type Standing = 'wrongNow' | 'wrongEarlier' | 'undecided' | 'atRisk' | 'held';
 
 /** Each verdict is in the list of its standing, most severe first. */
 export interface Standings<V> extends Readonly<Record<Standing, readonly V[]>> {
-  /** The bugs, which are also in `wrongNow` or `wrongEarlier`. A summary names a bug first, even if it is over. */
+  /** The bugs, which are also in `wrongNow` or `wrongEarlier`. A summary always names a bug, even if it is over. */
   readonly bugs: readonly V[];
 }
 
@@ -38,4 +38,11 @@ export function splitByStanding<V extends Judged>(verdicts: readonly V[]): Stand
     held: having('held'),
     bugs: sorted.filter(({ verdict }) => verdict === 'bug'),
   };
+}
+
+/** The violations that are over and that no fault explains. A milder one of the same invariant may be going on. */
+export function pastProblemsOf<V extends Judged>({ wrongNow, wrongEarlier }: Standings<V>) {
+  const over = [...wrongEarlier, ...wrongNow.filter(({ verdict, ongoing }) => ongoing?.verdict !== verdict)];
+  const having = (kind: V['verdict']): readonly V[] => over.filter(({ verdict }) => verdict === kind);
+  return { bugs: having('bug'), unexplained: having('inconclusive') };
 }

@@ -36,6 +36,12 @@ export const bans: readonly Ban[] = [
     problem: 'matches part of the name of a kind: use a closed list',
     pattern: /\b(?:kind|message)\s*\.\s*(?:starts|ends)With\b/,
   },
+  {
+    appliesTo: () => true,
+    problem: 'takes the sentence of a verdict apart: read its fields',
+    pattern:
+      /\.\s*(?:detail|finding|summary|cause\s*\??\.\s*description)\s*\??\.\s*(?:slice|substring|split|replace(?:All)?|match(?:All)?|search|includes|indexOf|(?:starts|ends)With)\b|\.\s*(?:test|exec)\s*\([\w.?]*\b(?:detail|finding)\s*\)/,
+  },
   { appliesTo: isShared, problem: 'sets a real timer', pattern: bare('(?:set|clear)(?:Timeout|Interval|Immediate)') },
   { appliesTo: isShared, problem: 'queues a microtask', pattern: bare('queueMicrotask') },
   { appliesTo: isShared, problem: 'reads the process', pattern: nodeProcess },

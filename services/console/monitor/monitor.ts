@@ -244,9 +244,10 @@ export class Monitor {
     if (snapshot.state.setup !== this.#snapshot.state.setup)
       this.#running = runningOf(snapshot.state.setup) ?? this.#running;
     const verdicts = this.#checker.verdicts();
-    for (const { rule, verdict } of verdicts) {
-      const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule)?.verdict;
-      if (verdict !== before) this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
+    for (const { rule, verdict, isViolated } of verdicts) {
+      const before = this.#snapshot.state.verdicts.find((v) => v.rule === rule);
+      if (isViolated && (verdict !== before?.verdict || !before.isViolated))
+        this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
     }
     const elections = { last: this.#checker.lastElection(this.nodes) };
     const before = this.#snapshot;
@@ -296,7 +297,7 @@ export class Monitor {
     };
   }
 
-  /** Returns how often the invariant's verdict has changed to `verdict`. */
+  /** Returns how often a violation has changed the invariant's verdict to `verdict`. */
   violations(rule: string, verdict: VerdictName): number {
     return this.#violations.get(`${rule} ${verdict}`) ?? 0;
   }

@@ -7,6 +7,7 @@
 
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
+import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
 import { type CostEdge, lastingFaults, type MetricName, shownClockStates } from '../../../shared/metrics.ts';
@@ -20,7 +21,7 @@ import type { ElectionView, StateView, VerdictName } from '../protocol/live-fram
 import type { Live } from './live.ts';
 
 const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
-const violations: readonly VerdictName[] = ['expected-violation', 'bug'];
+const violations: readonly VerdictName[] = ['expected-violation', 'inconclusive', 'bug'];
 /**
  * An election with one of these verdicts was not affected by any fault, so the formulas for message counts apply to it.
  */
@@ -75,7 +76,9 @@ export function consoleMetrics(
       {},
       monitor.nodes.reduce((sum, { unreadable }) => sum + unreadable, 0),
     );
+    const { wrongNow } = splitByStanding(verdicts);
     for (const rule of invariants) {
+      registry.set('lockstep_rule_violated', { rule }, wrongNow.some((found) => found.rule === rule) ? 1 : 0);
       const verdict = verdicts.find((found) => found.rule === rule)?.verdict;
       for (const verdictName of verdictNames)
         registry.set('lockstep_rule_verdict', { rule, verdict: verdictName }, verdictName === verdict ? 1 : 0);

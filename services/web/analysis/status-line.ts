@@ -1,11 +1,13 @@
 /**
- * The status line: one sentence about the cluster. It reports the most serious condition: a violated invariant, several
- * holders of the lock, a missing leader, an active fault, a long wait for the lock, or that all is well.
+ * The status line: one sentence about the most serious condition of the cluster now, such as a bug, several holders of
+ * the lock, a missing leader, an active fault or a long wait for the lock. An earlier violation that no fault explains
+ * follows in a second sentence.
  */
 
 import { formatAll } from '../../../shared/checkers/plural.ts';
+import { pastProblemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
-import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { StateView, VerdictView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { describeFault, isPaused } from '../text/faults.ts';
@@ -32,9 +34,26 @@ export function statusLineOf(
   atUs: number,
   showsClocks = true,
 ): StatusLine {
-  const bug = state.verdicts.find(({ verdict }) => verdict === 'bug');
-  if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.finding}.`, tone: 'bad' };
-  const problem = problemOf(state, sinceUs, atUs);
+  const standings = splitByStanding(state.verdicts);
+  const { bugs, unexplained } = pastProblemsOf(standings);
+  const [past] = [...bugs, ...unexplained];
+  const present = describePresent(state, standings.wrongNow, problemOf(state, sinceUs, atUs), showsClocks);
+  if (past === undefined) return present;
+  const isBug = past.verdict === 'bug';
+  return {
+    text: `${present.text} Earlier, ${past.rule} was violated${isBug ? '' : ', possibly'} by a bug: ${past.finding}.`,
+    tone: isBug || present.tone === 'bad' ? 'bad' : 'warn',
+  };
+}
+
+function describePresent(
+  state: StateView,
+  wrongNow: readonly VerdictView[],
+  problem: string | undefined,
+  showsClocks: boolean,
+): StatusLine {
+  const bug = wrongNow.find(({ ongoing }) => ongoing?.verdict === 'bug');
+  if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.ongoing?.finding}.`, tone: 'bad' };
   // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say
   // `bug` if a fault explains the violation. So look for several holders here. `problem` is shown too, because it is
   // often the cause.
@@ -43,6 +62,9 @@ export function statusLineOf(
     return { text: `${formatAll(holders)} hold the lock at the same time. ${problem ?? ''}`.trimEnd(), tone: 'bad' };
   if (problem !== undefined) return { text: problem, tone: 'warn' };
   const { leader, spreadUs } = state;
+  const [wrong] = wrongNow;
+  if (wrong !== undefined)
+    return { text: `The invariant ${wrong.rule} does not hold now: ${wrong.ongoing?.finding}.`, tone: 'warn' };
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
   if (convergenceOf(state) !== 'calm')
     return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
