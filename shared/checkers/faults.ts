@@ -278,11 +278,11 @@ export class Faults {
     return found;
   }
 
-  /** For how long the fault blocked a node or a link during the period. A loss or a delay blocks only in part. */
+  /** For how long the fault blocked a node or a link during the period. Loss, delay and drift block only in part. */
   #harmOf(fault: Fault, { since, at }: Period): number {
     const { from, until } = fault.outage ?? fault;
     const time = Math.min(until, at) - Math.max(from, since);
-    if (!('rule' in fault)) return time;
+    if (!('rule' in fault)) return fault.assumption === 'bounded-drift' ? time / 2 : time;
     const { rule } = fault;
     if (rule.does === 'delay') return time * Math.min(1, maxDelayOf(rule.delay) / this.detectionTime);
     if (rule.does === 'burst') return (time * rule.begins) / (rule.begins + rule.ends || 1);

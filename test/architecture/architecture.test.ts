@@ -159,8 +159,14 @@ describe('the architecture checks', () => {
     ["export const chance = Math['random']();", 'uses unseeded random numbers'],
     ['export const wait = -Math.log(0.3);', 'uses maths that differs between engines: use maths.ts'],
     ['export const area = (r: number) => r ** 2;', 'uses maths that differs between engines: use maths.ts'],
-    ["export const head = (v: Verdict) => v.detail.split('. ')[0];", 'takes the sentence of a verdict apart: read its fields'],
-    ['export const isCut = (v: Verdict) => /cut/.test(v.finding);', 'takes the sentence of a verdict apart: read its fields'],
+    [
+      "export const head = (v: Verdict) => v.detail.split('. ')[0];",
+      'takes the sentence of a verdict apart: read its fields',
+    ],
+    [
+      'export const isCut = (v: Verdict) => /cut/.test(v.finding);',
+      'takes the sentence of a verdict apart: read its fields',
+    ],
     ['setTimeout(() => {}, 1);', 'sets a real timer'],
     ['const again = setInterval;', 'sets a real timer'],
     ['setImmediate(() => {});', 'sets a real timer'],

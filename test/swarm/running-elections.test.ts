@@ -51,7 +51,8 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
         expect(crashed).toEqual([5]);
         expect(term?.node).toBe(4);
         expect(initiators).not.toContain(5);
-        if (verdict.verdict !== 'holds') expect([isFailure(verdict), verdict.detail]).toEqual([false, explanation]);
+        if (verdict.verdict !== 'holds')
+          expect([isFailure(verdict), verdict.cause?.description]).toEqual([false, explanation]);
         if (algorithm === 'bully' && mode === 'classic') expect(verdict.verdict).toBe('holds');
         return verdict.verdict;
       });
@@ -69,7 +70,8 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
         term: { node: 5, incarnation: 2 },
       });
       // On a ring, a node that still suspects it skips it. In safe mode, votes for another node have not expired yet.
-      if (verdict.verdict !== 'holds') expect([isFailure(verdict), verdict.detail]).toEqual([false, explanation]);
+      if (verdict.verdict !== 'holds')
+        expect([isFailure(verdict), verdict.cause?.description]).toEqual([false, explanation]);
       if (algorithm === 'bully' && mode === 'classic')
         expect(verdict).toMatchObject({
           verdict: 'holds',
@@ -80,7 +82,7 @@ describe.each([...algorithms.map((algorithm) => [algorithm, 'classic'] as const)
 );
 
 const explanation: unknown = expect.stringMatching(
-  /\. (?:Cause:|But) (?:votes were refused|elections overlapped|a node started more than one election|p\d suspected p\d, which was running|p5 was up, but was believed to be down)\.(?: These counts differ: .+)?$/,
+  /^(?:votes were refused|elections overlapped|a node started more than one election|p\d suspected p\d, which was running|p5 was up, but was believed to be down)$/,
 );
 
 it.each(electionNames)('under a nemesis, no %s election has an unexplained message cost', (algorithm) => {

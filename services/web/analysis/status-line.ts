@@ -53,7 +53,8 @@ function describePresent(
   showsClocks: boolean,
 ): StatusLine {
   const bug = wrongNow.find(({ ongoing }) => ongoing?.verdict === 'bug');
-  if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.ongoing?.finding}.`, tone: 'bad' };
+  if (bug !== undefined)
+    return { text: `The invariant ${bug.rule} is violated: ${bug.ongoing?.finding}.`, tone: 'bad' };
   // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say
   // `bug` if a fault explains the violation. So look for several holders here. `problem` is shown too, because it is
   // often the cause.

@@ -44,7 +44,10 @@ function describePresent({ wrongNow, undecided }: Standings<VerdictView>, total:
     return { text: `${subjectOf(wrongNow, 'does', 'do')} not hold now, ${reason}.`, tone: 'warn' };
   }
   if (undecided.length > 0)
-    return { text: `${undecided.length} of ${total} invariants cannot be decided, and the rest hold now.`, tone: 'plain' };
+    return {
+      text: `${undecided.length} of ${total} invariants cannot be decided, and the rest hold now.`,
+      tone: 'plain',
+    };
   return { text: `All ${total} invariants hold now.`, tone: 'good' };
 }
 

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { BrokenAssumptions, forever } from '../../../../shared/checkers/broken-assumptions.ts';
 import { Findings, type Violation } from '../../../../shared/checkers/findings.ts';
+import { pastProblemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from '../../../../shared/checkers/verdict.ts';
 import type { Assumption } from '../../../../shared/model/assumptions.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
@@ -162,8 +163,43 @@ describe('a violation', () => {
     (missed) =>
       expect(new Invariant().breaks(missed, 9.5).breaks('fifo', 9).violated(10).found(90)).toBe('expected-violation'),
   );
-  it('is counted once, however often it is found', () =>
-    expect(new Invariant().violated(1).violated(1).findings.count).toBe(1));
+  it('that is proved is not hidden by an unproved one with the same description', () => {
+    const rule = new Invariant().breaks('awake-observer', 9).violated(10, { description: 'a storm' });
+    expect(rule.found(10)).toBe('inconclusive');
+    expect(rule.violated(40, { description: 'a storm' }).found(40)).toBe('bug');
+  });
+  it('of an instant lasts only while it recurs', () => {
+    const rule = new Invariant().violated(10);
+    const ongoingAt = (s) => rule.findings.verdict(at(s), '').ongoing?.finding;
+    expect(ongoingAt(10)).toBeUndefined();
+    rule.violated(12);
+    expect([12, 15, 15.1].map(ongoingAt)).toEqual(['violated at 12', 'violated at 12', undefined]);
+    expect(rule.findings.verdict(at(20), '')).toMatchObject({ isViolated: true, atUs: at(10), lastUs: at(12) });
+  });
+  it('that was shown as a bug is remembered, until a late record explains it', () => {
+    const now: Violation = { at: at(10), since: at(10), description: 'now', proof: [] };
+    const rule = new Invariant({ isWatched: () => true });
+    expect([rule.found(10, now), rule.found(11)]).toEqual(['bug', 'bug']);
+    expect(rule.breaks('fifo', 9).found(12)).toBe('expected-violation');
+  });
+  it('that goes on keeps its cause after the record of that cause is dropped', () => {
+    const long: Violation = { at: at(10), since: at(10), description: 'long', proof: [] };
+    const rule = new Invariant().breaks('fifo', 9);
+    rule.findings.record(long);
+    expect(rule.breaks('fifo', 500).found(600, long)).toBe('expected-violation');
+  });
+  it('is explained by a restart that the console inferred only if nothing else explains it', () => {
+    const brokenAssumptions = new BrokenAssumptions(seconds(2));
+    const findings = new Findings('a.rule', ['stable-membership', 'no-loss'], premisesOf(brokenAssumptions));
+    const add = (assumption, description, proof) =>
+      brokenAssumptions.add({ assumption, of: [], from: at(9), until: at(9), description, proof });
+    const cause = () => findings.verdict(at(10), '', [{ at: at(10), since: at(10), proof: [] }]).cause?.description;
+    add('stable-membership', 'inferred crash', [{ kind: 'node.stopped', seq: 0 }]);
+    add('stable-membership', 'inferred start', [{ kind: 'node.started', seq: 0 }]);
+    expect(cause()).toBe('inferred start');
+    add('no-loss', 'a cut', []);
+    expect(cause()).toBe('a cut');
+  });
   it("is explained by the invariant's first assumption, once that is known to be broken", () => {
     const brokenAssumptions = new BrokenAssumptions(seconds(2));
     const findings = new Findings('a.rule', ['no-long-pause', 'accurate-detector'], premisesOf(brokenAssumptions));
@@ -240,22 +276,68 @@ it('two broken assumptions that are reported in reverse order are not merged', (
   expect([rule.found(1), rule.found(30), rule.found(60)]).toEqual(['at-risk', 'holds', 'at-risk']);
 });
 
-describe('generations', () => {
-  const verdict = (rule: string, found: Verdict['verdict']): Verdict => ({ rule, verdict: found, detail: found });
+const verdict = (rule: string, kind: Verdict['verdict'], more = {}): Verdict => ({
+  rule,
+  verdict: kind,
+  isViolated: kind !== 'holds' && kind !== 'at-risk',
+  finding: kind,
+  detail: kind,
+  ...more,
+});
+const undecided = verdict('a', 'inconclusive', { isViolated: false });
+const ongoing = { verdict: 'expected-violation', finding: 'now' };
 
+describe('generations', () => {
   it('are merged by the most severe verdict', () => {
     const order = ['holds', 'at-risk', 'expected-violation', 'inconclusive', 'bug'] as const;
+    const merged = (current, past) =>
+      mergeVerdicts([verdict('a', current)], pastViolations([verdict('a', past)], 'old'));
     for (const [i, worse] of order.entries())
       for (const milder of order.slice(0, i)) {
-        expect(mergeVerdicts([verdict('a', milder)], [verdict('a', worse)])).toEqual([verdict('a', worse)]);
-        expect(mergeVerdicts([verdict('a', worse)], [verdict('a', milder)])).toEqual([verdict('a', worse)]);
+        expect(merged(milder, worse)).toMatchObject([{ verdict: worse === 'at-risk' ? milder : worse }]);
+        expect(merged(worse, milder)).toMatchObject([{ verdict: worse }]);
       }
     expect(mergeVerdicts([verdict('a', 'holds')], [verdict('b', 'bug')]).map(({ rule }) => rule)).toEqual(['a', 'b']);
   });
-  it('keep past violations with the name of their algorithm, but no risks', () => {
-    const earlier = [verdict('a', 'holds'), verdict('b', 'at-risk'), { ...verdict('c', 'bug'), finding: 'overlap' }];
+  it('keep what is wrong now beside a more severe violation of the past', () =>
+    expect(
+      mergeVerdicts([verdict('a', 'expected-violation', { ongoing, lastUs: 9 })], [verdict('a', 'bug', { lastUs: 2 })]),
+    ).toMatchObject([{ verdict: 'bug', ongoing, lastUs: 9 }]));
+  it('keep a past violation while the present cannot be decided', () =>
+    expect(mergeVerdicts([undecided], [verdict('a', 'expected-violation')])).toMatchObject([{ isViolated: true }]));
+  it('keep past violations with the name of their algorithm, but no risks and no doubts', () => {
+    const earlier = [
+      verdict('a', 'holds'),
+      verdict('b', 'at-risk'),
+      verdict('c', 'bug', { finding: 'overlap' }),
+      undecided,
+    ];
     expect(pastViolations(earlier, 'central')).toEqual([
       { ...earlier[2], under: 'central', detail: 'under central: overlap. Every assumption held.' },
     ]);
   });
+});
+
+it('verdicts are split by what is true now, and a bug that is over is still listed', () => {
+  const standings = splitByStanding([
+    verdict('held', 'holds'),
+    verdict('risk', 'at-risk'),
+    undecided,
+    verdict('over', 'expected-violation'),
+    verdict('unproved', 'inconclusive'),
+    verdict('both', 'bug', { ongoing }),
+    // An earlier release sends no other field.
+    { rule: 'old', verdict: 'bug' },
+  ]);
+  const rulesIn = (lists) =>
+    Object.fromEntries(Object.entries(lists).map(([key, list]) => [key, list.map(({ rule }) => rule)]));
+  expect(rulesIn(standings)).toEqual({
+    wrongNow: ['both'],
+    wrongEarlier: ['old', 'unproved', 'over'],
+    undecided: ['a'],
+    atRisk: ['risk'],
+    held: ['held'],
+    bugs: ['both', 'old'],
+  });
+  expect(rulesIn(pastProblemsOf(standings))).toEqual({ bugs: ['old', 'both'], unexplained: ['unproved'] });
 });

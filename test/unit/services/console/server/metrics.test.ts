@@ -1,5 +1,6 @@
 /** The console's metrics show the same snapshot and verdicts as the web UI. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { LiveChecker } from '../../../../../services/console/monitor/live-checker.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../../services/console/server/metrics.ts';
 import { electionDefaults } from '../../../../../shared/elections/config.ts';
@@ -53,6 +54,23 @@ describe('the console exports', () => {
     expect(await statesOf('mobile')).toEqual(['synchronized']);
     expect(await statesOf('mit')).toEqual(['catching_up']);
     expect(await statesOf('kmc')).toEqual(['unknown']);
+  });
+
+  it('a violation while it lasts, and counts one that is inconclusive', async () => {
+    const { monitor, value } = setUp();
+    const verdicts = vi.spyOn(LiveChecker.prototype, 'verdicts');
+    onTestFinished(() => verdicts.mockRestore());
+    const metricsWith = async (facts) => {
+      verdicts.mockReturnValue([{ rule: 'clock.bound', verdict: 'inconclusive', ...facts }]);
+      monitor.tick(100_000);
+      return [
+        await value('lockstep_rule_violated{rule="clock.bound"}'),
+        await value('lockstep_rule_violations_total{rule="clock.bound",verdict="inconclusive"}'),
+      ];
+    };
+    expect(await metricsWith({ isViolated: false })).toEqual(['0', '0']);
+    expect(await metricsWith({ isViolated: true, ongoing: { verdict: 'inconclusive' } })).toEqual(['1', '1']);
+    expect(await metricsWith({ isViolated: true })).toEqual(['0', '1']);
   });
 
   it('a partition while it lasts', async () => {

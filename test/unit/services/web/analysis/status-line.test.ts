@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { MutexView, StateView } from '../../../../../services/console/protocol/live-frames.ts';
 import { statusLineOf } from '../../../../../services/web/analysis/status-line.ts';
+import { verdictLineOf } from '../../../../../services/web/overview/summary-lines.ts';
 import { nodeView, stateView } from '../frames.ts';
 
 const wants = (...waitingFor: readonly string[]): Partial<ReturnType<typeof nodeView>> => {
@@ -69,4 +70,67 @@ it('reports several holders of the lock before any other problem', () => {
   });
   expect(textOf({ nodes, leader: null })).toBe('kmc and mit hold the lock at the same time. There is no leader.');
   expect(textOf({ nodes: [nodeView('kmc'), nodes[1]] })).toMatch(/^All is well/);
+});
+
+const violated = (verdict, ongoing) => ({
+  verdicts: [
+    {
+      rule: 'a.rule',
+      verdict,
+      isViolated: true,
+      finding: 'first',
+      ongoing: ongoing && { verdict: ongoing, finding: 'now' },
+    },
+    { rule: 'b.rule', verdict: 'holds', isViolated: false },
+  ],
+});
+
+it.each([
+  [
+    'expected-violation',
+    undefined,
+    'good',
+    /^All is well[^.]*(?:\.\d[^.]*)?\.$/,
+    'All 2 invariants hold now. Earlier, a.rule was violated, as expected after a fault.',
+  ],
+  [
+    'inconclusive',
+    undefined,
+    'warn',
+    /Earlier, a.rule was violated, possibly by a bug: first\.$/,
+    'All 2 invariants hold now. Earlier, a.rule was violated, possibly by a bug.',
+  ],
+  [
+    'bug',
+    undefined,
+    'bad',
+    /Earlier, a.rule was violated by a bug: first\.$/,
+    'All 2 invariants hold now. Earlier, a.rule was violated by a bug.',
+  ],
+  [
+    'expected-violation',
+    'expected-violation',
+    'warn',
+    /^The invariant a.rule does not hold now: now\.$/,
+    'a.rule does not hold now, as expected after a fault.',
+  ],
+  [
+    'inconclusive',
+    'inconclusive',
+    'warn',
+    /^The invariant a.rule does not hold now: now\.$/,
+    'a.rule does not hold now, and this may be a bug.',
+  ],
+  ['bug', 'bug', 'bad', /^The invariant a.rule is violated: now\.$/, 'a.rule is violated by a bug.'],
+  [
+    'bug',
+    'expected-violation',
+    'bad',
+    /does not hold now: now\. Earlier, .* by a bug: first\.$/,
+    'a.rule does not hold now, as expected after a fault. Earlier, a.rule was violated by a bug.',
+  ],
+])('reports %s, with the ongoing violation %s, like the Overview', (verdict, ongoing, tone, status, text) => {
+  const state = stateView(violated(verdict, ongoing));
+  expect(statusLineOf(state, () => undefined, 0)).toEqual({ tone, text: expect.stringMatching(status) });
+  expect(verdictLineOf(state)).toEqual({ tone, text });
 });

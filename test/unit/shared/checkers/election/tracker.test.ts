@@ -140,11 +140,11 @@ describe('an election', () => {
 it('too few messages are a bug, like too many', () => {
   const limits = { least: 2, most: 3 };
   const verdictFor = (n: number): string =>
-    checkElectionCounts(
-      { it: { attempted: limits, delivered: limits } },
-      { it: { attempted: n, delivered: n, dropped: 0, unanswered: 0 } },
-      1,
-      undefined,
-    ).verdict;
+    checkElectionCounts(new ElectionChecker().observer.createFindings('election.counts', []), {
+      expected: { it: { attempted: limits, delivered: limits } },
+      measured: { it: { attempted: n, delivered: n, dropped: 0, unanswered: 0 } },
+      runs: 1,
+      broken: undefined,
+    }).verdict;
   expect([1, 2, 3, 4].map(verdictFor)).toEqual(['bug', 'holds', 'holds', 'bug']);
 });
