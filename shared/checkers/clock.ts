@@ -11,7 +11,9 @@ import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } f
 import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
 import { boundChecker } from './clock/bound.ts';
 import { monotonicChecker } from './clock/monotonic.ts';
-import { type ProgressLimits, progressChecker } from './clock/progress.ts';
+import { convergenceChecker } from './clock/convergence.ts';
+import { progressChecker } from './clock/progress.ts';
+import { type ClockSetup, trackWaits } from './clock/waits.ts';
 import type { Tallies } from './clock/tally.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { Hosts } from './hosts.ts';
@@ -29,8 +31,8 @@ export interface ClockAssumptions {
   readonly gamma?: Duration;
   /** The time between readings. Default: two seconds. */
   readonly period?: Duration;
-  /** Without these, `clock.progress` is not checked. */
-  readonly progress?: ProgressLimits;
+  /** Without this, `clock.progress` and `clock.convergence` are not checked. */
+  readonly setup?: ClockSetup;
 }
 
 /** The number of periods for which readings of a faulty clock still have an effect. */
@@ -57,7 +59,7 @@ export class ClockChecker {
       average: rule = 'gamma',
       gamma = berkeleyDefaults.gamma,
       period = seconds(2),
-      progress: limits,
+      setup,
     }: ClockAssumptions,
     dispatcher: Dispatcher = new Dispatcher(),
   ) {
@@ -81,9 +83,12 @@ export class ClockChecker {
     this.bound = boundChecker(observer, hosts);
     const { segments } = this.bound;
     const monotonic = monotonicChecker(segments, observer);
-    const progress = limits === undefined ? [] : [progressChecker(segments, observer, limits)];
+    const waits = setup && trackWaits(segments, observer, setup);
+    const liveness = waits
+      ? [progressChecker(observer, waits), convergenceChecker(segments, hosts, observer, waits)]
+      : [];
     const average = averageChecker(segments, hosts, observer, { configured: rule, gamma });
-    this.#invariants = combineCheckers([monotonic, ...progress, average]);
+    this.#invariants = combineCheckers([monotonic, ...liveness, average]);
     this.tallies = () => ({
       'clock.bound': this.bound.tallyOf('clock.bound'),
       'clock.steady': this.bound.tallyOf('clock.steady'),
@@ -93,7 +98,7 @@ export class ClockChecker {
     this.#dispatcher = dispatcher;
     dispatcher.subscribe({
       observer,
-      route: routeTo([...observer.handlers, ...this.#invariants.handlers, this.bound.on]),
+      route: routeTo([...observer.handlers, ...this.#invariants.handlers, ...(waits?.handlers ?? []), this.bound.on]),
     });
   }
 

@@ -71,20 +71,22 @@ export const detectorAssumptions: readonly Assumption[] = [
  * event does not record which algorithm set the clock.
  */
 const bound = [...new Set(Object.values(clockAlgorithms).flatMap(({ safety }) => safety))];
+const progress = [
+  'no-crash',
+  'stable-leader',
+  'no-loss',
+  'bounded-delay',
+  'no-long-pause',
+  'accurate-detector',
+  'agreeing-clocks',
+  'bounded-drift',
+  'continuous-clocks',
+] as const;
 export const clockAssumptions = {
   bound,
   steady: [...bound, 'steady-rates'],
   monotonic: ['continuous-clocks'],
-  progress: [
-    'no-crash',
-    'stable-leader',
-    'no-loss',
-    'bounded-delay',
-    'no-long-pause',
-    'accurate-detector',
-    'agreeing-clocks',
-    'bounded-drift',
-    'continuous-clocks',
-  ],
+  progress,
+  convergence: [...progress, 'honest-clocks', 'least-delay'],
   average: ['guarded-average'],
 } as const satisfies Readonly<Record<string, readonly Assumption[]>>;

@@ -4,6 +4,7 @@ export const invariants = [
   'clock.steady',
   'clock.monotonic',
   'clock.progress',
+  'clock.convergence',
   'berkeley.average',
   'detector.suspicions',
   'election.one-leader',

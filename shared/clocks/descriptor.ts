@@ -1,12 +1,24 @@
-/** The descriptor of a clock algorithm: its publication, messages, assumptions and message cost. */
+/** The descriptor of a clock algorithm: its publication, messages, assumptions, waits and message cost. */
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
+import type { Duration } from '../time.ts';
+
+/** How long a clock algorithm may wait, with given settings. The checkers take their time limits from this. */
+export interface ClockWaits {
+  /** The wait before the first round or reading. It begins again after each change of leader, and after a switch. */
+  readonly settle: Duration;
+  /** The longest time from the start of one round or reading to the start of the next. */
+  readonly period: Duration;
+  /** The longest round trip that the timeouts allow for. */
+  readonly roundTrip: Duration;
+}
 
 /**
  * For a clock algorithm, safety means that the error bound holds, and liveness that the clock is eventually corrected.
  * Any message may be lost. None is resent, because its timestamp would be out of date.
  */
-export interface ClockDescriptor extends Descriptor {
+export interface ClockDescriptor<Settings = never> extends Descriptor {
+  readonly waits: (settings: Settings) => ClockWaits;
   /** The number of messages in one round or reading with `others` nodes and `probes` requests per node. */
   readonly cost: (others: number, probes: number) => number;
 }

@@ -2,13 +2,32 @@
 import type { KindOf } from '../model/descriptor.ts';
 import { berkeley } from './berkeley/descriptor.ts';
 import { cristian } from './cristian/descriptor.ts';
-import type { ClockDescriptor } from './descriptor.ts';
+import type { ClockDescriptor, ClockWaits } from './descriptor.ts';
+import type { Config as BerkeleyConfig } from './berkeley/types.ts';
+import type { Config as CristianConfig } from './cristian/types.ts';
+import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './marzullo/types.ts';
 import { marzullo } from './marzullo/descriptor.ts';
 import { program } from './program.ts';
 
 export const clockAlgorithms = { cristian, berkeley, marzullo, program } as const satisfies Readonly<
   Record<string, ClockDescriptor>
 >;
+
+export interface ClockSettings {
+  readonly cristian: CristianConfig;
+  readonly berkeley: BerkeleyConfig;
+  readonly marzullo?: MarzulloConfig;
+}
+
+/** The waits that each algorithm declares for these settings. */
+export function clockWaitsOf(settings: ClockSettings): Readonly<Record<keyof typeof clockAlgorithms, ClockWaits>> {
+  const builtIn = {
+    cristian: cristian.waits(settings.cristian),
+    berkeley: berkeley.waits(settings.berkeley),
+    marzullo: marzullo.waits(settings.marzullo ?? marzulloDefaults),
+  };
+  return { ...builtIn, program: program.waits(Object.values(builtIn)) };
+}
 
 export type ClockKind = KindOf<(typeof clockAlgorithms)[keyof typeof clockAlgorithms]>;
 

@@ -1,8 +1,8 @@
 /** The descriptor and types of a clock algorithm that a user's program provides. */
 import { type ProgramMessage, type ProgramTimer, programDescriptor } from '../model/program.ts';
 import type { Member } from '../protocol.ts';
-import type { Duration } from '../time.ts';
-import { type ClockDescriptor, remoteReadingAssumptions } from './descriptor.ts';
+import { type Duration, longest, shortest } from '../time.ts';
+import { type ClockDescriptor, type ClockWaits, remoteReadingAssumptions } from './descriptor.ts';
 import type { StatusChanged, SyncState } from './sync-state.ts';
 
 /** The program has made the clock jump by `by`. `bound` is the error bound that it claims, if it claims one. */
@@ -28,5 +28,11 @@ export const program = {
   commands: [],
   safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay', 'no-crash'],
+  /** A program's own timers are unknown, so it may wait as long as any built-in algorithm. */
+  waits: (builtIn) => ({
+    settle: longest(...builtIn.map(({ settle }) => settle)),
+    period: longest(...builtIn.map(({ period }) => period)),
+    roundTrip: shortest(...builtIn.map(({ roundTrip }) => roundTrip)),
+  }),
   cost: () => Number.POSITIVE_INFINITY,
-} as const satisfies ClockDescriptor;
+} as const satisfies ClockDescriptor<readonly ClockWaits[]>;

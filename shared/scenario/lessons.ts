@@ -1,4 +1,5 @@
 /** The verdicts that a scenario expects of a run. */
+import type { ProgressVerdict } from '../checkers/clock/progress.ts';
 import type { Verdict, VerdictKind } from '../checkers/verdict.ts';
 
 export interface Lessons {
@@ -40,15 +41,42 @@ const invariantsOfVersion1: readonly string[] = [
 ];
 
 /**
- * The scenario's lessons. The author of a version 1 file could not expect the violation of a later invariant, so that
- * counts as expected too.
+ * The scenario's lessons, and the verdicts that pass in their place. The author of a version 1 file could not expect the
+ * violation of a later invariant, so that counts as expected too.
  */
 export function lessonsFor(
   { lessons = {}, isVersion1 }: Lessons,
   verdicts: readonly Verdict[],
 ): Readonly<Record<string, VerdictKind>> {
-  const explained = verdicts.filter(
-    ({ rule, verdict }) => isVersion1 && verdict === 'expected-violation' && !invariantsOfVersion1.includes(rule),
-  );
-  return { ...Object.fromEntries(explained.map(({ rule, verdict }) => [rule, verdict])), ...lessons };
+  const isAccepted = (found: Verdict): boolean => {
+    const { rule, verdict, isViolated, evidence } = found;
+    const expected = lessons[rule];
+    // Earlier releases counted the refusal of the last node to enter as a violation of fencing, and files expect that.
+    if (rule === 'mutex.fencing' && expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
+      return evidence?.some(({ kind }) => kind === 'ledger.refused') === true;
+    // No file of an earlier release could name this invariant, and every long fault keeps some clock from the others.
+    if (rule === 'clock.convergence') return expected === undefined && isViolated && verdict !== 'bug';
+    if (verdict !== 'expected-violation') return false;
+    if (isVersion1 && expected === undefined && !invariantsOfVersion1.includes(rule)) return true;
+    return isProgress(found) && isDelayAccepted(found, expected, verdicts);
+  };
+  return { ...lessons, ...Object.fromEntries(verdicts.filter(isAccepted).map(({ rule, verdict }) => [rule, verdict])) };
+}
+
+const isProgress = (found: Verdict): found is ProgressVerdict => 'corrections' in found;
+
+/**
+ * A file need not say that its faults delay corrections. Earlier releases gave `at-risk` during such a delay and `holds`
+ * after it, and files expect that. But a run fails if no follower was ever corrected, or if its clocks end far apart
+ * because the algorithm refuses to correct them.
+ */
+function isDelayAccepted(
+  { corrections, ongoing }: ProgressVerdict,
+  expected: VerdictKind | undefined,
+  verdicts: readonly Verdict[],
+): boolean {
+  if (corrections === 0) return false;
+  if (expected !== undefined) return expected === (ongoing === undefined ? 'holds' : 'at-risk');
+  const apart = verdicts.find(({ rule }) => rule === 'clock.convergence')?.ongoing;
+  return ongoing === undefined || apart?.cause?.assumption !== 'agreeing-clocks';
 }

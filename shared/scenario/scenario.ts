@@ -5,7 +5,6 @@
  * which this file checks with the same checkers and expectations.
  */
 
-import { progressLimitsOf } from '../checkers/clock/progress.ts';
 import type { ClockAssumptions } from '../checkers/clock.ts';
 import { type CheckedCluster, countAsOneElection, RunChecker } from '../checkers/run-checker.ts';
 import type { Verdict } from '../checkers/verdict.ts';
@@ -210,18 +209,17 @@ export function clockAssumptionsOf(scenario: Scenario): ClockAssumptions {
  * devices, and those that a switch may start. Every clock must keep to the lowest drift limit of them all.
  */
 export function nodeClockAssumptionsOf(
-  config: Pick<NodeConfig, 'clock' | 'cristian' | 'berkeley' | 'marzullo'>,
+  config: Pick<NodeConfig, 'clock' | 'servers' | 'cristian' | 'berkeley' | 'marzullo'>,
   heldFor: Duration = none,
   alsoUsed: readonly ('cristian' | 'berkeley' | 'marzullo')[] = ['cristian', 'berkeley', 'marzullo'],
 ): ClockAssumptions {
-  const progress = progressLimitsOf(config);
   const { rho, period } = config[settingsOf(config.clock)];
   return {
     rho: Math.min(rho, ...alsoUsed.map((name) => config[name]?.rho ?? rho)) as Ppm,
-    period,
+    period: longest(period, ...alsoUsed.map((name) => config[name]?.period ?? period)),
     leastDelay: config.cristian.leastDelay,
     average: config.berkeley.average,
-    progress: { ...progress, settle: longest(progress.settle, heldFor) },
+    setup: { ...config, heldFor },
     gamma: config.berkeley.gamma,
   };
 }

@@ -45,6 +45,9 @@ export const rulesWithoutOutlierCheck: readonly Average[] = ['mean', 'historical
 /** The averaging rules that use the largest set of agreeing clocks. */
 const majorityRules: readonly Average[] = ['gamma', 'historical'];
 
+/** The offset of a clock whose reading is missing from the history. */
+const unread = Number.POSITIVE_INFINITY as Duration;
+
 interface Settings {
   readonly configured: Average;
   readonly gamma: Duration;
@@ -54,8 +57,10 @@ interface CurrentRound {
   readonly round: number;
   /** The offsets that the coordinator has read. */
   readonly offsets: Map<NodeId, Duration>;
-  /** The clocks that changed since the round began, so that their readings are out of date. */
+  /** The clocks that were corrected, started or stopped since the round began, so that their readings are out of date. */
   readonly disturbed: Set<NodeId>;
+  /** The clocks that had a fault since it began. Each may have been read before or after its fault. */
+  readonly changed: Set<NodeId>;
   /** The clocks that were in sync when it began. */
   readonly inSync: readonly NodeId[];
 }
@@ -117,6 +122,7 @@ export function averageChecker(
         current?.inSync.includes(id) &&
         isInSync(id, at) &&
         !current.disturbed.has(id) &&
+        !current.changed.has(id) &&
         Math.abs(offset - average) > width,
     );
     const agreeing = majorityOffsets(
@@ -137,10 +143,16 @@ export function averageChecker(
     const tolerated = isFirstMean ? 0 : toleratedBy(rule, averaged.length);
     const own = segments.get(coordinator);
     const averagedSegments = averaged.flatMap((id) => segments.get(id) ?? []);
-    const isDisturbed = [coordinator, ...averaged].some((id) => currentRounds.get(coordinator)?.disturbed.has(id));
+    const current = currentRounds.get(coordinator);
+    const isDisturbed = [coordinator, ...averaged].some((id) => current?.disturbed.has(id));
     if (own === undefined || averagedSegments.length < averaged.length || isDisturbed) return;
     rounds += 1;
-    const offsetOf = (segment: SegmentEvent): Duration => minus(targetErrorAt(segment, at), targetErrorAt(own, at));
+    const readingOf = (id: NodeId): Duration => (id === coordinator ? none : (current?.offsets.get(id) ?? unread));
+    // A clock that changed during the round has no single true offset, so it counts as it was read.
+    const offsetOf = (segment: SegmentEvent): Duration =>
+      current?.changed.has(segment.node) || current?.changed.has(coordinator)
+        ? readingOf(segment.node)
+        : minus(targetErrorAt(segment, at), targetErrorAt(own, at));
     const offsets = averagedSegments.map(offsetOf);
     // Comparing clocks across hosts adds uncertainty. That uncertainty is subtracted from the reading error, and any
     // violation is then marked as unsure.
@@ -150,9 +162,14 @@ export function averageChecker(
     const agreeing = majorityOffsets(offsets, width);
     // A jump or a lie that goes unnoticed affects the readings for as long as they are remembered.
     const since = (at - boundMemory) as TrueTime;
+    const isMisread = (segment: SegmentEvent): boolean =>
+      Math.abs(readingOf(segment.node) - offsetOf(segment)) > readingError;
+    // A fault explains nothing if its clock was read correctly and still agrees with the majority.
     const meeting = (assumptions: readonly Assumption[]): readonly SegmentEvent[] =>
       averagedSegments.filter(
-        ({ node }) => observer.brokenAssumptions.findExplanation(assumptions, { since, at, of: [node] }) === undefined,
+        (segment) =>
+          (!isMisread(segment) && agreeing.includes(offsetOf(segment))) ||
+          observer.brokenAssumptions.findExplanation(assumptions, { since, at, of: [segment.node] }) === undefined,
       );
     const holdMajority = (clocks: readonly SegmentEvent[]): boolean =>
       majorityOffsets(clocks.map(offsetOf), width, offsets.length).length > 0;
@@ -166,7 +183,9 @@ export function averageChecker(
         {
           // The coordinator reads all peers against its own raw clock.
           since,
-          assumptions: [...clockAssumptions.average, 'bounded-drift', 'continuous-clocks'],
+          assumptions: averagedSegments.some(isMisread)
+            ? [...clockAssumptions.average, 'bounded-drift', 'continuous-clocks']
+            : clockAssumptions.average,
           about: [coordinator],
           // A rule tolerates clocks that lie, freeze, drift or jump only if they are few, and a majority of the
           // averaged clocks is correct and agrees.
@@ -174,7 +193,7 @@ export function averageChecker(
           ...(hostUncertainty === none ? {} : { unsure: hostClockUncertainty(averaged, at, hostUncertainty) }),
         },
       );
-    const overruled = findOverruled(event, width);
+    const overruled = current?.changed.has(coordinator) ? [] : findOverruled(event, width);
     if (overruled.length > 0) {
       const description = `a round of ${cluster.name(coordinator)} moved ${cluster.formatNames(overruled)} away from the time on which they agreed`;
       findings.recordEvent(event, `${description}, although they are a majority`, {
@@ -195,8 +214,7 @@ export function averageChecker(
     if (moved >= low - readingError && moved <= high + readingError) return;
     // A faulty clock that is read within gamma of a correct one is accepted as correct, and can pull the mean by less
     // than gamma.
-    const isAccepted = (id: NodeId): boolean =>
-      Math.abs((currentRounds.get(coordinator)?.offsets.get(id) ?? forever) - moved) < gamma;
+    const isAccepted = (id: NodeId): boolean => Math.abs(readingOf(id) - moved) < gamma;
     const isPulled =
       majorityRules.includes(rule) &&
       faulty.some(isAccepted) &&
@@ -224,12 +242,14 @@ export function averageChecker(
         else if (segment.boundUs !== null) lastBounded.set(node, segment);
       },
       'node.stopped': disturb,
-      'clock.fault': disturb,
+      'clock.fault': ({ node }) => {
+        for (const { changed } of currentRounds.values()) changed.add(node);
+      },
       'berkeley.adjusted': handleAdjustment,
       'berkeley.round-started': (event) => {
         readingErrors.set(event.node, none);
         const inSync = [...lastBounded.keys()].filter((id) => isInSync(id, event.trueUs));
-        currentRounds.set(event.node, { round: event.round, offsets: new Map(), disturbed: new Set(), inSync });
+        currentRounds.set(event.node, { round: event.round, offsets: new Map(), disturbed: new Set(), changed: new Set(), inSync });
       },
       'berkeley.sampled': ({ node, of, offset, error }) => {
         readingErrors.set(node, longest(readingErrors.get(node) ?? none, error));

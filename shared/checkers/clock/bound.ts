@@ -25,6 +25,14 @@ import { summariseBound, type Tally } from './tally.ts';
 export type SegmentEvent = EventOf<'clock.line'>;
 export type SegmentsByNode = ReadonlyMap<NodeId, SegmentEvent>;
 
+export type Correction = EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>;
+export const onCorrection = (handler: Handler<Correction>): EventHandlers => ({
+  'berkeley.adjusted': handler,
+  'cristian.read': handler,
+  'marzullo.selected': handler,
+  'program.adjusted': handler,
+});
+
 /**
  * The two latest corrections of a node, oldest first, each with the total size of the steps that the leader's program
  * has made since. The node's bound uses the readings since the older one, and those of the `boundMemory` before
@@ -137,8 +145,11 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     bases.delete(node);
   }
 
-  const recordCorrection: Handler = (_, node, at) =>
+  function recordCorrection(event: Correction, node: NodeId, at: TrueTime): void {
     bases.set(node, [...(bases.get(node) ?? []).slice(-1), { at, leaderSteps: none }]);
+    if (event.kind === 'marzullo.selected') askingAll.add(node);
+    if (event.kind === 'program.adjusted') recordProgramStep(event);
+  }
 
   /**
    * A user's program corrects the leader's clock in steps, which no device can foresee. So a device's bound covers the
@@ -175,16 +186,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     'berkeley.round-started': ({ node }) => peersRead.delete(node),
     'berkeley.sampled': ({ node, of }) => peersRead.set(node, [...(peersRead.get(node) ?? []), of]),
     'berkeley.round-finished': checkIfMisled,
-    'berkeley.adjusted': recordCorrection,
-    'cristian.read': recordCorrection,
-    'marzullo.selected': (event, node, at) => {
-      askingAll.add(node);
-      recordCorrection(event, node, at);
-    },
-    'program.adjusted': (event, node, at) => {
-      recordCorrection(event, node, at);
-      recordProgramStep(event);
-    },
+    ...onCorrection(recordCorrection),
     'clock.line': (event, node, at) => {
       // Check both the end of the old segment and the start of the new one.
       check(at, node);

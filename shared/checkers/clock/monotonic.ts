@@ -1,45 +1,47 @@
 /**
  * Checks monotonicity: a node's corrected clock never goes backwards, except in a step (an immediate correction) that
- * the history records.
+ * the history records. A built-in algorithm may step only in a node's first corrections; a user's program always steps.
  */
 
-import type { EventOf } from '../../history.ts';
 import { errorAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
 import { formatMs } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { SegmentsByNode } from './bound.ts';
+import { type Correction, onCorrection, type SegmentsByNode } from './bound.ts';
 import { summariseMonotonic, type Tally } from './tally.ts';
 
 const rounding = 3;
+/** The promise of the built-in algorithms. It is stated here, so that a wrong correction policy cannot raise it. */
+const steppedCorrections = 3;
 
 export function monotonicChecker(
   segments: SegmentsByNode,
   observer: Observer,
 ): InvariantChecker & { readonly tally: () => Tally } {
   const findings = observer.createFindings('clock.monotonic', clockAssumptions.monotonic);
-  /** The clocks that were just corrected by a step and not gradually. */
-  const stepped = new Set<NodeId>();
+  /** By node: the number of its corrections in its latest incarnation. */
+  const corrections = new Map<NodeId, { readonly count: number; readonly incarnation: number }>();
+  /** By node: a step whose effect the next segment will show. */
+  const applying = new Map<NodeId, Correction>();
   let segmentCount = 0;
-  const recordCorrection = ({
-    node,
-    how,
-  }: EventOf<'berkeley.adjusted' | 'cristian.read' | 'marzullo.selected' | 'program.adjusted'>): unknown =>
-    how === 'step' && stepped.add(node);
+  function recordCorrection(event: Correction): void {
+    const { node, incarnation } = event;
+    const before = corrections.get(node);
+    corrections.set(node, { count: before?.incarnation === incarnation ? before.count + 1 : 1, incarnation });
+    if (event.how === 'step') applying.set(node, event);
+  }
   const tally = (): Tally => ({ checked: segmentCount, violations: findings.count });
   return {
     tally,
     on: {
-      'berkeley.adjusted': recordCorrection,
-      'cristian.read': recordCorrection,
-      'marzullo.selected': recordCorrection,
-      'program.adjusted': recordCorrection,
+      ...onCorrection(recordCorrection),
       'clock.line': (segment) => {
         const { node } = segment;
         const before = segments.get(node);
-        const isRecorded = stepped.delete(node);
+        const step = applying.get(node);
+        applying.delete(node);
         const back = before === undefined ? 0 : errorAt(before, segment.trueUs) - segment.errorUs;
         const reportViolation = (problem: string): unknown =>
           findings.recordEvent(segment, `${observer.cluster.name(node)} ${problem}`, {
@@ -49,7 +51,13 @@ export function monotonicChecker(
           });
         segmentCount += 1;
         if (segment.ratePpm < -1_000_000) reportViolation('runs backwards');
-        if (back > rounding && !isRecorded) reportViolation(`went back by ${formatMs(back)}`);
+        if (back <= rounding || step?.kind === 'program.adjusted') return;
+        if (step === undefined) reportViolation(`went back by ${formatMs(back)}`);
+        else if ((corrections.get(node)?.count ?? 0) > steppedCorrections) {
+          const late = `was set back by ${formatMs(back)} after its first ${steppedCorrections} corrections`;
+          // No fault makes an algorithm step.
+          findings.recordEvent(step, `${observer.cluster.name(node)} ${late}`, { of: [node], assumptions: [] });
+        }
       },
     },
     verdicts: (at) => findings.verdicts(at, segmentCount, summariseMonotonic(tally())),

@@ -1,30 +1,21 @@
 /**
  * Tests the refusals of a clock algorithm against what really happened. An algorithm may refuse a round, a reading or a
- * late message. Such a refusal explains a missing correction only if a fault, a delay or the true state of the clocks
+ * late message. Such a refusal counts as a broken assumption only if a fault, a delay or the true state of the clocks
  * supports it. Otherwise a bug that refuses everything would not be found.
  */
 import { minClocksFor } from '../../clocks/agreement.ts';
-import { panicLimit } from '../../clocks/correction.ts';
+import { beyondPanicLimit, panicLimit } from '../../clocks/correction.ts';
 import { maxDivergenceRate } from '../../clocks/estimation/offset-bounds.ts';
 import { boundMemory } from '../../clocks/estimation/track.ts';
-import { isClockKind } from '../../clocks/index.ts';
+import { type ClockSettings, isClockKind } from '../../clocks/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
-import type { NodeConfig } from '../../node.ts';
 import { targetErrorAt } from '../../oracle.ts';
 import { linkKey, type NodeId } from '../../protocol.ts';
-import { maxDriftOver, type TrueTime } from '../../time.ts';
+import { formatDuration, maxDriftOver, type TrueTime } from '../../time.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import type { SegmentsByNode } from './bound.ts';
-
-export type ClockSettings = Pick<NodeConfig, 'cristian' | 'berkeley'>;
-
-export interface Refusal {
-  readonly at: TrueTime;
-  readonly assumption: 'agreeing-clocks' | 'bounded-delay';
-  readonly description: string;
-}
 
 /**
  * A probe of a peer's clock, in microseconds: the true offset when the poll arrived, and the delays of the poll and the
@@ -45,18 +36,22 @@ interface TrueRound {
   readonly probes: Map<NodeId, TrueProbe[]>;
 }
 
+const failures = {
+  panic: beyondPanicLimit,
+  contradiction: 'the readings of the leader contradict each other',
+  'server-not-synchronized': 'the leader is not synchronised yet',
+};
+
 export function trackRefusals(
   segments: SegmentsByNode,
-  { cluster, brokenAssumptions }: Observer,
+  observer: Observer,
   { berkeley, cristian }: ClockSettings,
-) {
+  disciplineOf: (node: NodeId) => string,
+): EventHandlers {
+  const { cluster, brokenAssumptions } = observer;
   const name = (id: NodeId): string => cluster.name(id);
   /** No reading takes longer, so none is wrong by more. */
   const longestPeriod = Math.max(berkeley.period, cristian.period);
-  /** By node: its latest refusal that is supported. */
-  const own = new Map<NodeId, Refusal>();
-  /** By coordinator: its latest refusal of a round, if that refusal is supported. */
-  const ofRounds = new Map<NodeId, Refusal>();
   const rounds = new Map<NodeId, TrueRound>();
   /** The coordinators that received no report in their last round. */
   const unanswered = new Set<NodeId>();
@@ -99,7 +94,8 @@ export function trackRefusals(
 
   /**
    * Whether too few clocks were read, or correct readings of them can differ by more than gamma. A reading is too high
-   * by at most the delay of the fastest poll, and too low by at most that of the fastest report.
+   * by at most the delay of the fastest poll, and too low by at most that of the fastest report. Only the discipline
+   * `offset` may keep refusing clocks that disagree. The others must recover, or the refusals would be their own excuse.
    */
   function mayDisagree(coordinator: NodeId, probed: TrueRound['probes'], at: TrueTime): boolean {
     const drift = maxDriftOver(berkeley.period, maxDivergenceRate(berkeley.rho));
@@ -112,45 +108,38 @@ export function trackRefusals(
       return [Math.min(...offsets) - back - drift, Math.max(...offsets) + forth + drift];
     });
     const spread = Math.max(0, ...extremes) - Math.min(0, ...extremes);
-    return probed.size + 1 < minClocksFor(berkeley.average) || spread > Math.min(berkeley.gamma, panicLimit);
+    const limit = disciplineOf(coordinator) === 'offset' ? Math.min(berkeley.gamma, panicLimit) : panicLimit;
+    return probed.size + 1 < minClocksFor(berkeley.average) || spread > limit;
   }
 
-  function handleRefusedRound({ node, trueUs: at, reason }: EventOf<'berkeley.round-refused'>): void {
+  function handleRefusedRound(event: EventOf<'berkeley.round-refused'>, node: NodeId, at: TrueTime): void {
     const probed = rounds.get(node)?.probes;
     // A round without any report gives no information about the clocks.
     if (probed === undefined || probed.size === 0) unanswered.add(node);
     else if (mayDisagree(node, probed, at) || hasFaultyClock([node, ...probed.keys()], at))
-      ofRounds.set(node, {
-        at,
-        assumption: 'agreeing-clocks',
-        description: `${name(node)} refused a round: ${reason}`,
-      });
-    else ofRounds.delete(node);
+      observer.recordBroken(event, 'agreeing-clocks', [node], `${name(node)} refused a round: ${event.reason}`);
   }
 
-  /**
-   * Records that a follower refused to correct its clock, if the clocks of `servers` support that, or if `isSupported`
-   * says so.
-   */
-  function recordRefusal(
-    { node, trueUs: at }: HistoryEvent,
-    why: string,
-    servers: readonly NodeId[],
-    isSupported = false,
-  ): void {
-    const isFarOff = Math.abs(trueOffset(node, segments.get(node)?.leader, at)) + longestPeriod > panicLimit;
+  /** Records that a follower refused to correct its clock, if the clocks of `servers` or `isSupported` support that. */
+  function recordRefusal(event: HistoryEvent, why: string, servers: readonly NodeId[], isSupported = false): void {
+    const { node, trueUs: at } = event;
+    const offset = Math.abs(trueOffset(node, segments.get(node)?.leader, at));
+    const isFarOff = why === beyondPanicLimit && offset + longestPeriod > panicLimit;
+    const refusal = isFarOff
+      ? `to move its clock by ${formatDuration(offset, 'min', 0)}, because its limit is ${formatDuration(panicLimit, 's')}`
+      : `a correction: ${why}`;
     if (isSupported || isFarOff || hasFaultyClock([node, ...servers], at))
-      own.set(node, { at, assumption: 'agreeing-clocks', description: `${name(node)} refused a correction: ${why}` });
+      observer.recordBroken(event, 'agreeing-clocks', [node], `${name(node)} refused ${refusal}`);
   }
 
   function handleIgnored(event: EventOf<'berkeley.ignored' | 'cristian.ignored'>): void {
     const { node, from, reason, trueUs: at } = event;
-    if (reason === 'panic') recordRefusal(event, 'it is beyond the panic limit', [from]);
+    if (reason === 'panic') recordRefusal(event, beyondPanicLimit, [from]);
     if (reason !== 'slow' && reason !== 'stale-round' && reason !== 'unasked') return;
     const since = at - longestPeriod;
     if (![linkKey(from, node), linkKey(node, from)].some((link) => (lastSlowAt.get(link) ?? since) > since)) return;
     const description = `a message from ${name(from)} reached ${name(node)} too late`;
-    for (const end of [node, from]) own.set(end, { at, assumption: 'bounded-delay', description });
+    observer.recordBroken(event, 'bounded-delay', [from, node], description);
   }
 
   /** Whether most members have an error bound on the clock of this node's leader, and so can serve its time. */
@@ -162,7 +151,7 @@ export function trackRefusals(
     return 2 * servers.length > cluster.members.size;
   }
 
-  const on: EventHandlers = {
+  return {
     readsMessage: isClockKind,
     'message.received': handleMessage,
     'berkeley.round-started': ({ node, round }) => rounds.set(node, { round, polls: new Map(), probes: new Map() }),
@@ -173,15 +162,9 @@ export function trackRefusals(
     'cristian.failed': (event) => {
       const { reason, of } = event;
       if (reason !== 'timeout')
-        recordRefusal(event, reason, [of], reason === 'server-not-synchronized' && unanswered.has(of));
+        recordRefusal(event, failures[reason], [of], reason === 'server-not-synchronized' && unanswered.has(of));
     },
     'marzullo.refused': (event) =>
       recordRefusal(event, event.reason, [...cluster.members], !hasEnoughServers(event.node)),
   };
-
-  /** The supported refusal, if any, that has kept `node` from a correction at or after `since`. */
-  const find = (node: NodeId, leader: NodeId, since: TrueTime): Refusal | undefined =>
-    [own.get(node), ofRounds.get(leader)].find((refusal) => refusal !== undefined && refusal.at >= since);
-
-  return { on, find };
 }

@@ -58,8 +58,8 @@ export interface TalliedVerdicts {
 }
 
 /**
- * For each invariant, returns the first of the most severe verdicts, with the counts of all parts. `clock.progress` has
- * no tally and is left out.
+ * For each invariant, returns the first of the most severe verdicts, with the counts of all parts. An invariant
+ * without a tally is left out.
  */
 export function addClockVerdicts(parts: readonly TalliedVerdicts[], configured: Average): readonly Verdict[] {
   return invariants.flatMap((invariant) => {

@@ -15,6 +15,9 @@ interface PastRate {
   readonly until: TrueTime;
 }
 
+/** The drift of a clock that stands still, in ppm. */
+const frozen = -1_000_000;
+
 export function observeClocks(tracker: AssumptionTracker): EventHandlers {
   const { cluster, brokenAssumptions } = tracker;
   const { drift: rho } = tracker.limits;
@@ -47,20 +50,22 @@ export function observeClocks(tracker: AssumptionTracker): EventHandlers {
       const { driftPpm: rate } = segment;
       if (rate === rates.get(node) && Math.abs(rate) <= rho) return;
       const clock = `the raw clock of ${cluster.name(node)}`;
+      const wasFrozen = rates.get(node) === frozen;
       const by = detectRateJump(node, rate, at);
       tracker.setBroken(
         segment,
         'bounded-drift',
         [node],
         Math.abs(rate) > rho,
-        `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
+        rate === frozen ? `${clock} is frozen` : `${clock} drifts by ${rate} ppm, more than the assumed ${rho} ppm`,
       );
       // Other nodes keep using their earlier measurements of this clock for `steadyWindow`.
       const until = later(at, steadyWindow);
-      if (by !== undefined)
-        tracker.recordBroken(segment, 'steady-rates', [node], `the rate of ${clock} jumped by ${by.toFixed(0)} ppm`, {
-          until,
-        });
+      if (by === undefined) return;
+      const change = wasFrozen
+        ? `${clock} runs again after it was frozen`
+        : `the rate of ${clock} jumped by ${by.toFixed(0)} ppm`;
+      tracker.recordBroken(segment, 'steady-rates', [node], rate === frozen ? `${clock} froze` : change, { until });
     },
     'clock.fault': (event) => {
       const { node, trueUs: at } = event;

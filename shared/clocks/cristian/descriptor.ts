@@ -1,5 +1,7 @@
-/** Descriptor of Cristian's algorithm: its publication, assumptions and message cost. */
+/** Descriptor of Cristian's algorithm: its publication, assumptions, waits and message cost. */
 import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
+import { longest, microseconds, shortest } from '../../time.ts';
+import type { Config } from './types.ts';
 
 export const cristian = {
   name: 'cristian',
@@ -11,6 +13,11 @@ export const cristian = {
   commands: ['cristian.reply'],
   safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay', 'no-crash'],
+  waits: ({ settle, period, attempts, answerWithin, acceptWithin }) => ({
+    settle,
+    period: longest(period, microseconds(attempts * answerWithin)),
+    roundTrip: shortest(answerWithin, acceptWithin, period),
+  }),
   /** A request and a reply for each sample. */
   cost: (others, probes) => 2 * others * probes,
-} as const satisfies ClockDescriptor;
+} as const satisfies ClockDescriptor<Config>;

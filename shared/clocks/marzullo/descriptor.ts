@@ -1,9 +1,11 @@
 /**
- * Descriptor of Marzullo's algorithm: its publication, assumptions and message cost. It queries several servers with
+ * Descriptor of Marzullo's algorithm: its publication, assumptions, waits and message cost. It queries several servers with
  * Cristian's messages.
  */
 import { cristian } from '../cristian/descriptor.ts';
 import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
+import { shortest } from '../../time.ts';
+import type { Config } from './types.ts';
 
 export const marzullo = {
   name: 'marzullo',
@@ -15,5 +17,6 @@ export const marzullo = {
   commands: cristian.commands,
   safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay'],
+  waits: ({ settle, period, gather }) => ({ settle, period, roundTrip: shortest(gather, period) }),
   cost: (others) => 2 * others,
-} as const satisfies ClockDescriptor;
+} as const satisfies ClockDescriptor<Config>;
