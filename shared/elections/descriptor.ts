@@ -31,6 +31,8 @@ export interface ElectionDescriptor extends Descriptor {
    * The maximum duration of an election, in laps. A lap is the time that a message needs to pass through all members.
    */
   readonly laps: number;
+  /** What the algorithm may wait for besides its laps, an answer and the announcement. */
+  readonly extraWaits?: (options: ElectionOptions) => ElectionWaits;
   /**
    * Creates the algorithm, wrapped in a `Variant`: the code that applies the algorithm's actions and decides when a
    * winner becomes leader.
@@ -52,6 +54,28 @@ export const synchronousModel: readonly Assumption[] = [
   'bounded-delay',
   'stable-membership',
 ];
+
+export interface ElectionWaits {
+  /** The longest time from the start of an election until all nodes follow the winner. It includes one retry. */
+  readonly election: Duration;
+  /** Longer than any time for which all nodes stay silent during an election. */
+  readonly silence: Duration;
+}
+
+/** How long an algorithm may wait, with these settings and this number of members. */
+export function waitsOf(
+  { laps, extraWaits }: VariantDescriptor,
+  options: ElectionOptions,
+  members: number,
+): ElectionWaits {
+  const { answerWithin, coordinatorWithin } = options;
+  const { election = 0, silence = 0 } = extraWaits?.(options) ?? {};
+  const lap = members * answerWithin;
+  return {
+    election: (answerWithin + 2 * coordinatorWithin + laps * lap + election) as Duration,
+    silence: (answerWithin + coordinatorWithin + Math.max(0, laps - 1) * lap + silence) as Duration,
+  };
+}
 
 /** A condition on a timeout: `setting` must exceed `longerThan`, which is computed from the maximum message delay. */
 export interface TimeoutCondition {

@@ -1,6 +1,7 @@
 /** The descriptor of a lock: its publication, its messages, its assumptions and its message cost. */
 import type { Assumption } from '../model/assumptions.ts';
 import type { Descriptor } from '../model/descriptor.ts';
+import type { Duration } from '../time.ts';
 import type { Lock } from './lock.ts';
 import type { LockOptions } from './options.ts';
 
@@ -19,6 +20,11 @@ export interface LockDescriptor extends Descriptor {
   readonly topology?: 'ring' | 'tree' | 'quorums';
   /** The message kinds that find and replace a lost token. They do not count towards the message cost. */
   readonly upkeep?: readonly string[];
+  /**
+   * The longest time for which the lock's own timers can keep a request waiting, among `n` nodes of which `down` have
+   * crashed. Critical sections and message delays come on top. Absent if no timer ever delays a request.
+   */
+  readonly maxWait?: (options: LockOptions, n: number, down: number) => Duration;
   /** The message cost of an entry among `n` nodes. */
   readonly cost: (n: number, options: CostOptions) => Cost;
   /** One message may serve several requests, so only the mean cost over all entries is defined. */
@@ -50,6 +56,12 @@ export const stableCluster = [
   'stable-leader',
   'bounded-delay',
 ] as const satisfies readonly Assumption[];
+
+/**
+ * How long the search for a lost token waits. A follower asks for a search after four retry intervals, the leader
+ * repeats its question after four more, and a second search confirms the loss.
+ */
+export const tokenSearchTime = ({ resend }: LockOptions): Duration => (9 * resend) as Duration;
 
 export interface CostOptions {
   readonly tree: LockOptions['tree'];

@@ -1,6 +1,8 @@
 /**
  * The descriptor of safe Bully, whose winner needs the votes of a majority: publication, assumptions and message cost.
  */
+import { detectorTimeout } from '../../detector/heartbeat.ts';
+import { type Duration, longest, sum } from '../../time.ts';
 import { bully as createAlgorithm } from '../bully/bully.ts';
 import { cost, timeoutsOf } from '../bully/cost.ts';
 import { purposes } from '../bully/purposes.ts';
@@ -40,5 +42,10 @@ export const safeBully = {
     },
   ],
   laps: 0,
+  // A candidate waits until the votes for another node have expired, and again if its first proposal fails.
+  extraWaits: ({ lease, detector }) => ({
+    election: sum(lease, lease),
+    silence: longest(lease, (2 * detectorTimeout(detector)) as Duration),
+  }),
   variant: (options) => applyMutant(options, safe(createAlgorithm(timeoutsOf(options)), options)),
 } as const satisfies VariantDescriptor;

@@ -8,6 +8,7 @@ import { central as algorithm } from './central.ts';
 export const central = {
   name: 'central',
   title: 'Central lock',
+  rule: 'a node sends REQUEST to the coordinator, enters on its GRANT, and sends RELEASE when it leaves.',
   idea: 'a central coordinator grants one request at a time',
   costInWords: (n) => `3 messages, or none for the coordinator, process ${n}`,
   source: 'M. van Steen and A. S. Tanenbaum, "Distributed Systems"',
@@ -16,6 +17,7 @@ export const central = {
   timers: ['central.open'],
   safety: ['no-long-pause', 'accurate-detector', 'one-coordinator', 'no-loss'],
   liveness: stableCluster,
+  maxWait: ({ grace }) => grace,
   cost: coordinatorCost,
   lock: ({ grace, plant = noMutation }) =>
     withLeaderEpochs(

@@ -10,6 +10,7 @@ import { quorumsOf } from './quorums.ts';
 export const maekawa = {
   name: 'maekawa',
   title: 'Maekawa',
+  rule: 'a node enters when its whole quorum has sent GRANT. Each node grants one request at a time.',
   idea: 'a node needs the grants of its quorum, a row and a column of a grid',
   costInWords: () =>
     '3(k - 1) messages with a quorum of k processes, and up to 5(k - 1) on average if requests compete',
@@ -27,6 +28,7 @@ export const maekawa = {
   timers: ['maekawa.open'],
   safety: ['no-restart'],
   liveness: ['inquiry', 'no-crash', ...stableCluster],
+  maxWait: ({ grace }) => grace,
   // When all nodes are always requesting, an arbiter (a voter) answers most requests with FAILED before it grants them.
   cost: (_, { quorum }) => ({
     least: 3 * (quorum - 1),

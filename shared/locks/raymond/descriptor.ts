@@ -1,5 +1,5 @@
 /** Descriptor of Raymond's lock: publication, assumptions and message cost. */
-import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { type LockDescriptor, stableCluster, tokenSearchTime } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { withTokenRegeneration } from '../token/regeneration.ts';
@@ -9,6 +9,7 @@ import { treeDistances } from './trees.ts';
 export const raymond = {
   name: 'raymond',
   title: 'Raymond',
+  rule: 'a REQUEST travels along a tree towards the TOKEN, which comes back on the same path.',
   idea: 'requests and the token travel along a tree',
   costInWords: () => 'up to 2 messages for each edge of the tree between the process and the token',
   source: 'K. Raymond 1989, ACM TOCS 7(1):61-77',
@@ -20,6 +21,7 @@ export const raymond = {
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: stableCluster,
+  maxWait: tokenSearchTime,
   // The request travels to the token, and the token travels back. When all nodes are always requesting, the token
   // crosses each edge twice to serve every node once, and a request precedes each crossing.
   cost(n, { tree }) {

@@ -1,5 +1,5 @@
 /** Descriptor of Suzuki and Kasami's lock: publication, assumptions and message cost. */
-import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import { type LockDescriptor, stableCluster, tokenSearchTime } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { withTokenRegeneration } from '../token/regeneration.ts';
@@ -8,6 +8,7 @@ import { suzukiKasami as algorithm } from './suzuki-kasami.ts';
 export const suzukiKasami = {
   name: 'suzuki-kasami',
   title: 'Suzuki and Kasami',
+  rule: 'a node sends REQUEST to all, and the node that has the TOKEN passes it on when it is not inside.',
   idea: 'a node broadcasts a request for the token',
   costInWords: (n) => `(n - 1) + 1 = ${n} messages, or none if the process has the token`,
   source: 'I. Suzuki and T. Kasami 1985, ACM TOCS 3(4):344-349',
@@ -18,6 +19,7 @@ export const suzukiKasami = {
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: stableCluster,
+  maxWait: tokenSearchTime,
   // If requests are rare (`light`), one request in n comes from the node that already holds the token, and costs
   // nothing.
   cost: (n) => ({

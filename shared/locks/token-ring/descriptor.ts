@@ -1,5 +1,6 @@
 /** Descriptor of the token ring: publication, assumptions and message cost. */
-import { type LockDescriptor, stableCluster } from '../descriptor.ts';
+import type { Duration } from '../../time.ts';
+import { type LockDescriptor, stableCluster, tokenSearchTime } from '../descriptor.ts';
 import { noMutation } from '../options.ts';
 import { upkeep } from '../token/kinds.ts';
 import { withTokenRegeneration } from '../token/regeneration.ts';
@@ -8,6 +9,7 @@ import { tokenRing as algorithm } from './token-ring.ts';
 export const tokenRing = {
   name: 'token-ring',
   title: 'Token ring',
+  rule: 'one TOKEN goes from node to node. Only the node that has it may enter.',
   idea: 'a token circulates around a ring',
   costInWords: (n) => `up to n = ${n} passes of the token, which also travels when no process wants it`,
   source: 'G. Le Lann 1977, IFIP Congress, pages 155-160',
@@ -20,6 +22,7 @@ export const tokenRing = {
   upkeep,
   safety: ['accurate-detector', 'one-coordinator'],
   liveness: stableCluster,
+  maxWait: (options, n) => (tokenSearchTime(options) + n * options.idlePause) as Duration,
   cost: (n) => ({ least: 0, most: Number.POSITIVE_INFINITY, each: false, ...(n === 1 ? {} : { saturated: 1 }) }),
   lock: ({ idlePause, resend, plant = noMutation }) =>
     withTokenRegeneration(plant('token-ring', algorithm(idlePause)), 'token-ring.token', resend),
