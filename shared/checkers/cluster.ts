@@ -6,12 +6,13 @@
  */
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
+import { compareSetupVersions, type SetupVersion } from '../node/setup.ts';
 import { formatTerm, linkKey, type NodeId, type Term } from '../protocol.ts';
 import { dispatchTo, type EventHandlers } from './invariant-checker.ts';
 
 /** The event by which a node accepts a leader, possibly itself. */
 export type Elected = EventOf<'election.elected'>;
-type Switched = EventOf<'node.switched'>;
+type Switched = EventOf<'node.switched'> & SetupVersion;
 /** One node's failure detector state, for each peer that it knows. */
 type DetectorState = ReadonlyMap<NodeId, 'suspected' | 'trusted'>;
 const emptyDetectorState: DetectorState = new Map();
@@ -35,6 +36,8 @@ export class Cluster {
    * that reported it.
    */
   readonly #switched = new Map<NodeId, Switched>();
+  /** The newest switch that each node has sent or received. Only the message has the term that orders it. */
+  readonly #announced = new Map<NodeId, SetupVersion>();
   /**
    * The failure detector state of each node's latest incarnation. It is retained while the node is down, because the
    * node may only have been unreachable.
@@ -48,7 +51,7 @@ export class Cluster {
   #ids: readonly NodeId[] = [];
   #ledger: readonly NodeId[] = [];
   readonly #consecutiveLosses = new Map<number, number>();
-  readonly on: EventHandlers = {
+  readonly #on: EventHandlers = {
     'node.started': ({ node, name, role, incarnation }) => {
       this.#clearNode(node);
       this.#names.set(node, name);
@@ -61,10 +64,11 @@ export class Cluster {
       this.#clearNode(node);
       this.up.delete(node);
     },
-    'node.switched': (event) => {
-      const before = this.#switched.get(event.node);
-      if (before?.incarnation !== event.incarnation || before.number <= event.number)
-        this.#switched.set(event.node, event);
+    'node.switched': (event, node) => {
+      const announced = this.#announced.get(node);
+      // A leader reports its own switch before it sends it.
+      const term = announced?.number === event.number ? announced.term : (this.follows.get(node)?.term ?? null);
+      if ((this.#switchOf(node)?.number ?? 0) <= event.number) this.#switched.set(node, { ...event, term });
     },
     'election.elected': (event) => {
       this.follows.set(event.node, event);
@@ -86,7 +90,15 @@ export class Cluster {
       if (this.#consecutiveLosses.size > 0) this.#consecutiveLosses.delete(linkKey(event.from, node));
     },
   };
-  readonly observe = dispatchTo([this.on]);
+  readonly handlers: readonly EventHandlers[] = [
+    this.#on,
+    {
+      readsMessage: (kind) => kind === 'node.switch',
+      'message.sent': (event) => this.#noteAnnounced(event),
+      'message.received': (event) => this.#noteAnnounced(event),
+    },
+  ];
+  readonly observe = dispatchTo(this.handlers);
 
   /** All members, in id order. */
   get ids(): readonly NodeId[] {
@@ -108,23 +120,19 @@ export class Cluster {
    * The latest algorithm switch known to any running node. If there is none, all nodes run their configured algorithms.
    */
   get latestSwitch(): Switched | undefined {
-    const known = [...this.#switched.values()].filter(({ node, incarnation }) => this.up.get(node) === incarnation);
-    return known.toSorted((a, b) => b.number - a.number)[0];
-  }
-  /** The election configuration in use: `configured`, with the latest switch applied. */
-  electionConfig(configured: ElectionConfig): ElectionConfig {
-    const { election: algorithm = configured.algorithm, mode = configured.mode } = this.latestSwitch ?? {};
-    return { ...configured, algorithm, mode };
+    return [...this.up.keys()]
+      .flatMap((id) => this.#switchOf(id) ?? [])
+      .toSorted(compareSetupVersions)
+      .at(-1);
   }
   /**
-   * Whether the node runs the election mode of the latest switch, if there was one. A partition can keep it from
-   * learning of a switch.
+   * The election that `node` runs, or by default that of the latest switch. A node that is cut off or has restarted may
+   * not know that switch.
    */
-  runsLatestMode(node: NodeId): boolean {
-    const [own, latest] = [this.#switched.get(node), this.latestSwitch];
-    return (
-      latest === undefined || (own !== undefined && own.incarnation === this.up.get(node) && own.mode === latest.mode)
-    );
+  electionConfig(configured: ElectionConfig, node?: NodeId): ElectionConfig {
+    const { election: algorithm = configured.algorithm, mode = configured.mode } =
+      (node === undefined ? this.latestSwitch : this.#switchOf(node)) ?? {};
+    return { ...configured, algorithm, mode };
   }
   /** The nodes that consider themselves leader. */
   get leaders(): readonly NodeId[] {
@@ -163,10 +171,24 @@ export class Cluster {
     return this.#names.get(id) ?? `node ${id}`;
   }
   formatLeader({ node, term }: { readonly node: NodeId; readonly term: Term }): string {
-    return `${this.name(node)} (term ${formatTerm(term)})`;
+    return `${this.name(node)} (term ${term.number})`;
+  }
+  describeTerm({ number, node }: Term): string {
+    return `term ${number} of ${this.name(node)}`;
   }
   formatNames(ids: readonly NodeId[]): string {
     return ids.map((id) => this.name(id)).join(', ');
+  }
+
+  #switchOf(node: NodeId): Switched | undefined {
+    const switched = this.#switched.get(node);
+    return switched?.incarnation === this.up.get(node) ? switched : undefined;
+  }
+
+  #noteAnnounced({ node, message }: EventOf<'message.sent' | 'message.received'>): void {
+    const before = this.#announced.get(node);
+    if (message.kind === 'node.switch' && (before === undefined || compareSetupVersions(message, before) > 0))
+      this.#announced.set(node, message);
   }
 
   #setPeerStatus(
@@ -185,5 +207,6 @@ export class Cluster {
     this.#allTrusted = undefined;
     this.follows.delete(node);
     this.inside.delete(node);
+    this.#announced.delete(node);
   }
 }

@@ -11,8 +11,8 @@ import { type FaultPlan, Faults } from './faults.ts';
 import { callAll, type EventKind, type Handler, type Route, RouteCache, routeTo } from './invariant-checker.ts';
 import type { Observer } from './observer.ts';
 
-/** An event that can change which algorithms the cluster runs. */
-export type SetupEvent = EventOf<'node.started' | 'node.switched' | 'node.opened'>;
+/** An event that can change which algorithms the cluster runs. A switch is lost when all nodes that know it stop. */
+export type SetupEvent = EventOf<'node.started' | 'node.stopped' | 'node.switched' | 'node.opened'>;
 
 interface Subscriber {
   readonly observer: Observer;
@@ -57,7 +57,8 @@ export class Dispatcher {
     // have the same shape.
     if (kind === 'message.sent') this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
     else if (kind === 'message.received') this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
-    else if (kind === 'node.started' || kind === 'node.switched' || kind === 'node.opened') this.#dispatchSetup(event);
+    else if (kind === 'node.started' || kind === 'node.stopped' || kind === 'node.switched' || kind === 'node.opened')
+      this.#dispatchSetup(event);
     else this.#dispatch(event, kind, event.node, event.incarnation, event.trueUs);
   }
 
@@ -75,7 +76,7 @@ export class Dispatcher {
   }
 
   #createRoutes(): RouteCache {
-    const last = [...this.#subscribers.map(({ observer }) => observer.calm.on), this.cluster.on];
+    const last = [...this.#subscribers.map(({ observer }) => observer.calm.on), ...this.cluster.handlers];
     const routes = [routeTo([this.faults.on]), ...this.#subscribers.map(({ route }) => route), routeTo(last)];
     return new RouteCache((kind, messageKind) =>
       ([] as Handler[]).concat(...routes.map((route) => route(kind, messageKind))),

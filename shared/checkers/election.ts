@@ -2,15 +2,16 @@
  * Checks the elections of a simulated or real run: safety at all times, and agreement once the cluster has been quiet
  * for a while. Events must arrive in the order of true time.
  *
- * The algorithm may be switched during the run. The invariants about terms are checked across all algorithms.
- * Violations under an earlier algorithm are retained, and the worst verdict wins.
+ * The algorithm may be switched during the run. The invariants about terms and leases are checked across all
+ * algorithms. Violations under an earlier algorithm are retained, and the worst verdict wins.
  */
 
 import { detectorTimeout } from '../detector/heartbeat.ts';
 import { type ElectionConfig, electionDefaults } from '../elections/config.ts';
+import { waitsOf } from '../elections/descriptor.ts';
 import { electionDescriptorOf, isElectionKind } from '../elections/index.ts';
 import type { HistoryEvent } from '../history.ts';
-import { type Duration, half, microseconds, minus, type TrueTime } from '../time.ts';
+import { type Duration, half, microseconds, type TrueTime } from '../time.ts';
 import { Dispatcher, type SetupEvent } from './dispatcher.ts';
 import { agreement } from './election/agreement.ts';
 import { oneLeader } from './election/one-leader.ts';
@@ -19,19 +20,14 @@ import { ringInvariants } from './election/rings.ts';
 import { detectorInvariant } from './election/suspicions.ts';
 import { termInvariants } from './election/terms.ts';
 import { type FinishedElection, type LatestElection, type Setting, trackElections } from './election/tracker.ts';
-import {
-  combineCheckers,
-  type InvariantChecker,
-  type InvariantGroup,
-  type Route,
-  routeTo,
-} from './invariant-checker.ts';
+import { combineCheckers, type InvariantGroup, type Route, routeTo } from './invariant-checker.ts';
 import { Observer } from './observer.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from './verdict.ts';
 
 export class ElectionChecker {
   readonly observer: Observer;
-  readonly #terms: InvariantChecker;
+  /** The checkers that continue across switches. */
+  readonly #permanent: InvariantGroup;
   readonly #elections: ReturnType<typeof trackElections> | undefined;
   readonly #dispatcher: Dispatcher;
   /** The current election configuration and its invariants. */
@@ -68,7 +64,11 @@ export class ElectionChecker {
       dispatcher,
     );
     for (const id of setting?.members ?? []) this.observer.cluster.members.add(id);
-    this.#terms = termInvariants(this.observer);
+    this.#permanent = combineCheckers([
+      termInvariants(this.observer),
+      oneLease(this.observer, config),
+      detectorInvariant(this.observer, config.detector),
+    ]);
     this.#elections = setting && trackElections(this.observer, setting, () => this.#config);
     this.#config = config;
     [this.#invariants, this.#route] = this.#invariantsOf(config);
@@ -88,7 +88,7 @@ export class ElectionChecker {
   /** The verdicts at time `at`, assuming that nothing has happened since the last event. */
   verdicts(at?: TrueTime): readonly Verdict[] {
     const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
-    return mergeVerdicts([...this.#terms.verdicts(now), ...this.#invariants.verdicts(now)], this.#earlierVerdicts);
+    return mergeVerdicts([...this.#permanent.verdicts(now), ...this.#invariants.verdicts(now)], this.#earlierVerdicts);
   }
 
   /** The last election that has finished by `at`. */
@@ -108,13 +108,15 @@ export class ElectionChecker {
     // leader during that wait, so the wait does not count here. Two leaders last only until one of them receives QUIT.
     const overlap = anyLeads === true ? () => settlingTimeOf(config, 0) : settle;
     const invariants = combineCheckers([
-      config.mode === 'safe' ? oneLease(observer, safety) : oneLeader(observer, safety, overlap),
-      agreement(config, observer, () => minus(settle(), settlingTimeOf(config, 0))),
+      ...(config.mode === 'safe' ? [] : [oneLeader(observer, safety, overlap)]),
+      agreement(config, observer, settle),
       ringInvariants(observer),
-      detectorInvariant(observer, config.detector),
     ]);
     const tracker = this.#elections === undefined ? [] : [this.#elections.on];
-    return [invariants, routeTo([...observer.handlers, this.#terms.on, ...tracker, ...invariants.handlers])];
+    return [
+      invariants,
+      routeTo([...observer.handlers, ...this.#permanent.handlers, ...tracker, ...invariants.handlers]),
+    ];
   }
 
   /**
@@ -143,18 +145,10 @@ export class ElectionChecker {
 
 /**
  * How long an election takes to settle among `members` nodes. This is the time to detect a failure (if elections start
- * automatically), plus the time for two elections. Safe mode, in which a leader needs a majority of votes, adds the
- * time until the old votes expire.
+ * automatically), plus the time that the algorithm declares.
  */
 export function settlingTimeOf(config: ElectionConfig, members: number): Duration {
-  const { algorithm, mode, begins, detector, coordinatorWithin, answerWithin, listen, lease } = config;
-  const { laps } = electionDescriptorOf(algorithm, mode);
+  const { algorithm, mode, begins, detector, listen } = config;
   const detection = begins === 'by-itself' ? detectorTimeout(detector) + detector.every + listen : 0;
-  return microseconds(
-    detection +
-      answerWithin +
-      2 * coordinatorWithin +
-      laps * members * answerWithin +
-      (mode === 'safe' ? 2 * lease : 0),
-  );
+  return microseconds(detection + waitsOf(electionDescriptorOf(algorithm, mode), config, members).election);
 }

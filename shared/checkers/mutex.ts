@@ -13,7 +13,7 @@ import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../locks/c
 import { isKindOfLock, isLease } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, maxDriftOver, minus, type TrueTime } from '../time.ts';
-import { Dispatcher } from './dispatcher.ts';
+import { Dispatcher, type SetupEvent } from './dispatcher.ts';
 import { lastingAssumptionsOf } from './invariant-assumptions.ts';
 import {
   callAll,
@@ -42,6 +42,7 @@ export class MutexChecker {
   readonly #config: MutexConfig;
   readonly #heartbeat: Duration;
   readonly #exclusion: ExclusionChecker;
+  readonly #fencing: ReturnType<typeof checkFencing>;
   /** The checkers that continue across lock switches. */
   readonly #permanent: InvariantGroup;
   readonly #activeLocks: ReturnType<typeof trackActiveLocks>;
@@ -64,7 +65,10 @@ export class MutexChecker {
     this.#heartbeat = heartbeat;
     this.#config = { ...mutexDefaults, ...lock };
     const { generation, algorithm, leaseRho, leaseMargin, lease, yields, links } = this.#config;
-    this.#activeLocks = trackActiveLocks({ generation, mutex: config === undefined ? null : algorithm });
+    this.#activeLocks = trackActiveLocks(
+      { generation, mutex: config === undefined ? null : algorithm },
+      dispatcher.cluster,
+    );
     this.observer = new Observer(
       {
         aftermath: recoveryTimeOf(dispatcher.faults.maxDelay),
@@ -90,9 +94,10 @@ export class MutexChecker {
     );
     const algorithmOf = (node: NodeId): MutexAlgorithm => this.#activeLocks.lockOf(node) ?? algorithm;
     this.#exclusion = checkExclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
+    this.#fencing = checkFencing(this.observer);
     this.#permanent = combineCheckers([
       this.#exclusion,
-      checkFencing(this.observer),
+      this.#fencing,
       checkLedgerValue(this.observer, this.#exclusion.causeOf),
     ]);
     this.#current = this.#createLockCheckers();
@@ -103,15 +108,7 @@ export class MutexChecker {
         ...routeToPermanent(kind, messageKind),
         ...this.#routeToCurrentLock(kind, messageKind),
       ],
-      beforeSetup: (event) => this.#activeLocks.opens(event) && this.#switchLock(event.trueUs),
-      afterSetup: ({ kind, trueUs }) => {
-        if (
-          kind === 'node.started' &&
-          dispatcher.cluster.latestSwitch === undefined &&
-          this.#activeLocks.resetToConfigured()
-        )
-          this.#switchLock(trueUs);
-      },
+      afterSetup: (event) => this.#activeLocks.changes(event) && this.#switchLock(event),
     });
   }
 
@@ -145,7 +142,11 @@ export class MutexChecker {
     if (this.observer.cluster.requested.size === 0) return [];
     const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
-    return mergeVerdicts(current, [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])]);
+    return mergeVerdicts(current, [
+      ...this.#fencing.endlessRefusals(now),
+      ...this.#earlier,
+      ...(this.#previous?.pastViolations(now) ?? []),
+    ]);
   }
 
   #routeToCurrentLock(kind: EventKind, messageKind: string | undefined): readonly Handler[] {
@@ -167,11 +168,12 @@ export class MutexChecker {
     );
   }
 
-  #switchLock(at: TrueTime): void {
+  #switchLock({ kind, trueUs: at }: SetupEvent): void {
     this.#earlier = mergeVerdicts([], [...this.#earlier, ...(this.#previous?.pastViolations(at) ?? [])]);
     this.#previous = this.#current;
     this.#previous?.close(at);
     this.#current = this.#createLockCheckers();
+    if (kind !== 'node.opened') this.#current?.resume();
     this.#dispatcher.reroute();
   }
 }

@@ -14,6 +14,7 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import { forever } from '../broken-assumptions.ts';
+import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
@@ -23,14 +24,11 @@ import type { Verdict } from '../verdict.ts';
 const maxElectionsPerMinute = 20;
 const minute = seconds(60);
 
-/**
- * `laps` returns the part of the settling time that grows with the cluster size. The observer adds the fixed part, as
- * `limits.aftermath`.
- */
+/** `settle` returns the settling time. */
 export function agreement(
   { algorithm, mode, begins }: ElectionConfig,
   observer: Observer,
-  laps: () => Duration,
+  settle: () => Duration,
 ): InvariantChecker {
   const { cluster } = observer;
   const { anyLeads, liveness } = electionDescriptorOf(algorithm, mode);
@@ -46,6 +44,7 @@ export function agreement(
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   let count = 0;
+  let storm: Violation | undefined;
   /** When the latest election began, and when a node last joined it. */
   let election = { began: -forever as TrueTime, joined: -forever as TrueTime };
 
@@ -90,7 +89,8 @@ export function agreement(
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
     const { aftermath } = observer.limits;
-    const settlingSince = at - laps();
+    // The observer adds its aftermath, which is that of the configured algorithm, to every period that it examines.
+    const settlingSince = at - Math.max(0, settle() - aftermath - 1);
     // An election that starts only on command repairs what happened before it began, and nothing later.
     const since = (
       begins === 'by-itself' ? settlingSince : Math.min(settlingSince, election.began + aftermath + 1)
@@ -126,9 +126,11 @@ export function agreement(
         election = { began: at - election.joined > observer.limits.aftermath ? at : election.began, joined: at };
         const recent = [...(recentStarts.get(node) ?? []), event].filter(({ trueUs }) => at - trueUs < minute);
         recentStarts.set(node, recent);
-        const says = `${cluster.name(node)} took part in more than ${maxElectionsPerMinute} elections within a minute`;
-        if (recent.length > maxElectionsPerMinute)
-          storms.recordEvent(event, says, { after: recent[0], calm: 'trusted' });
+        if (recent.length <= maxElectionsPerMinute) return;
+        const description = `${cluster.name(node)} took part in more than ${maxElectionsPerMinute} elections within a minute`;
+        const [first = event] = recent;
+        storm = { at, since: first.trueUs, calm: 'trusted', description, proof: [first, event] };
+        storms.record(storm);
       },
     },
     verdicts: (at) => [
@@ -137,6 +139,7 @@ export function agreement(
         at,
         count,
         `nodes started an election ${formatTimes(count)}${storms.ifNoViolation(`, and no node exceeded the limit of ${maxElectionsPerMinute} in a minute`)}`,
+        storm !== undefined && at - storm.at < maxElectionBackoff ? [storm] : [],
       ),
     ],
   };

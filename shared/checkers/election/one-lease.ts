@@ -1,24 +1,30 @@
 /**
  * One lease: two nodes never hold a lease from a majority at the same time, and no node acts as leader without one.
  * Safe mode (elections with majority votes) guarantees this under any fault, as long as clock drift is bounded.
+ * After a switch of the mode, each node is judged by the mode that it runs.
  */
 
+import type { ElectionConfig } from '../../elections/config.ts';
+import { safeBully } from '../../elections/safe-bully/descriptor.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
-import type { Assumption } from '../../model/assumptions.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, microseconds, type TrueTime } from '../../time.ts';
+import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
+import { pastViolations } from '../verdict.ts';
 import { commandTermOf, isCommandKind } from './terms.ts';
 
 type Lease = EventOf<'election.lease'>;
 
-export function oneLease(observer: Observer, safety: readonly Assumption[]): InvariantChecker {
+export function oneLease(observer: Observer, configured: ElectionConfig): InvariantChecker {
   const { cluster } = observer;
-  const findings = observer.createFindings('election.one-lease', safety);
+  const findings = observer.createFindings('election.one-lease', safeBully.safety);
   const leases = new Map<NodeId, Lease>();
   let count = 0;
+  let overlap: Violation | undefined;
+  const isSafe = (node?: NodeId): boolean => cluster.electionConfig(configured, node).mode === 'safe';
   const end = ({ node }: HistoryEvent): boolean => leases.delete(node);
   /** The holder measures its lease on its own clock, which may run slow by up to the maximum drift. */
   const latestEndOf = ({ trueUs, lasts }: Lease): TrueTime =>
@@ -28,25 +34,23 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Inv
       'node.started': end,
       'node.stopped': end,
       'election.stepped-down': end,
+      'node.switched': (event) => event.mode !== 'safe' && end(event),
       'election.lease': (event) => {
         count += 1;
         leases.set(event.node, event);
-        for (const other of leases.values())
-          if (other.node !== event.node && endOf(other) > event.trueUs)
-            findings.recordEvent(
-              event,
-              `${cluster.formatLeader(other)} and ${cluster.formatLeader(event)} both hold a lease`,
-              {
-                after: other,
-              },
-            );
+        for (const other of leases.values()) {
+          if (other.node === event.node || endOf(other) <= event.trueUs) continue;
+          const description = `${cluster.formatLeader(other)} and ${cluster.formatLeader(event)} both hold a lease`;
+          overlap = { at: event.trueUs, since: other.trueUs, description, proof: [other, event] };
+          findings.record(overlap);
+        }
       },
       readsMessage: isCommandKind,
       'message.sent': (event) => {
         const term = commandTermOf(event.message);
         if (term?.node !== event.node || cluster.members.size === 1) return;
         const lease = leases.get(event.node);
-        if ((lease === undefined || latestEndOf(lease) < event.trueUs) && cluster.runsLatestMode(event.node))
+        if ((lease === undefined || latestEndOf(lease) < event.trueUs) && isSafe(event.node))
           findings.recordEvent(
             event,
             `${cluster.formatLeader({ node: event.node, term })} sent ${event.message.kind} without a lease`,
@@ -56,12 +60,16 @@ export function oneLease(observer: Observer, safety: readonly Assumption[]): Inv
           );
       },
     },
-    verdicts: (at) =>
-      findings.verdicts(
+    verdicts(at) {
+      const holders = [...leases.values()].filter((lease) => endOf(lease) > at);
+      const found = findings.verdicts(
         at,
         count,
         `a lease was granted or renewed ${formatTimes(count)}${findings.ifNoViolation(', and only one node held a lease at a time')}`,
-      ),
+        overlap !== undefined && holders.length > 1 ? [overlap] : [],
+      );
+      return isSafe() || holders.length > 1 ? found : pastViolations(found, 'bully, safe');
+    },
   };
 }
 

@@ -3,14 +3,21 @@
  * has been calm for a while, every running node suspects every crashed node. Accuracy: a running node is suspected only
  * if a fault or a delay has held up its heartbeats, and not for longer.
  */
-import { type DetectorConfig, maxDetectorTimeout } from '../../detector/heartbeat.ts';
+import type { DetectorConfig } from '../../detector/heartbeat.ts';
+import type { HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import type { BrokenAssumption } from '../broken-assumptions.ts';
+import { type BrokenAssumption, formatMs } from '../broken-assumptions.ts';
+import type { Violation } from '../findings.ts';
 import { detectorAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import { describeCause, joinSentences, moreSevere, type Verdict } from '../verdict.ts';
+
+/**
+ * A detector may adapt its timeout up to this many heartbeat intervals. The limit is stated here, and not taken from
+ * the detector, because a mistake in the detector's timeout would otherwise move the limit too.
+ */
+const maxSilentIntervals = 12;
 
 /** A node's opinion is wrong if it suspects a running peer, or does not suspect a crashed one. */
 interface WrongOpinion {
@@ -18,10 +25,12 @@ interface WrongOpinion {
   readonly peer: NodeId;
 }
 
-export function detectorInvariant(observer: Observer, detector: DetectorConfig): InvariantChecker {
-  const { cluster, faults, calm } = observer;
+export function detectorInvariant(observer: Observer, { every, missed }: DetectorConfig): InvariantChecker {
+  const { cluster, faults, brokenAssumptions } = observer;
   const findings = observer.createFindings('detector.suspicions', detectorAssumptions);
-  const limit = 2 * (maxDetectorTimeout(detector) + faults.maxDelay);
+  const limit = 2 * (Math.max(maxSilentIntervals, missed + 1) * every + faults.maxDelay);
+  /** When an opinion last became wrong: by a start, a stop or a false suspicion. */
+  let changedAt = 0;
 
   function findWrongOpinions(): readonly WrongOpinion[] {
     const { live, members, up } = cluster;
@@ -40,62 +49,70 @@ export function detectorInvariant(observer: Observer, detector: DetectorConfig):
       : `${cluster.name(peer)} is down but is not suspected by ${observers}`;
   }
 
-  /** If `peer` is down, only a fault of `node` itself can explain why `node` does not suspect it. */
-  const causeOf = ({ node, peer }: WrongOpinion, since: TrueTime, at: TrueTime): BrokenAssumption | undefined =>
-    cluster.up.has(peer)
-      ? faults.findSilenceCause({ since, at }, peer, node)
-      : faults.findDisturbance({ since, at }, [node], () => false);
+  /** The last heartbeats of a crashed peer may be held back, and an election message may still name it. */
+  const causeOf = ({ node, peer }: WrongOpinion, at: TrueTime): BrokenAssumption | undefined => {
+    const period = { since: (at - limit) as TrueTime, at };
+    const fault = cluster.up.has(peer)
+      ? faults.findSilenceCause(period, peer, node)
+      : faults.findDisturbance(period, cluster.ids, observer.limits.isNeeded ?? (() => true));
+    // A lost message suggests that heartbeats are lost too.
+    return fault ?? brokenAssumptions.findExplanation(['no-long-pause', 'no-loss', 'bounded-delay'], period);
+  };
 
-  function verdicts(at: TrueTime): readonly Verdict[] {
-    const wrong = findWrongOpinions();
-    const [first] = wrong;
-    if (first === undefined) {
-      const pairs = cluster.live.length * (cluster.members.size - 1);
-      return findings.verdicts(
-        at,
-        pairs,
-        findings.ifNoViolation('every crashed node is suspected, and no running node is'),
-      );
-    }
-    const since = (at - limit) as TrueTime;
-    // The detectors need time to catch up with a recent change. A lost message suggests that heartbeats are lost too.
-    if (
-      calm.lastChangeAt >= since ||
-      observer.brokenAssumptions.findExplanation(detectorAssumptions, { at, since }) !== undefined
-    )
-      return findings.verdicts(
-        at,
-        0,
-        findings.ifNoViolation('the cluster has not been calm for long enough to check this'),
-      );
-    const unexplained = wrong.filter((opinion) => causeOf(opinion, since, at) === undefined);
-    const [worst] = unexplained;
-    if (worst !== undefined)
-      return [
-        findings.verdict(at, '', [
-          { at, since, assumptions: [], description: describe(unexplained, worst), proof: [] },
-        ]),
-      ];
-    const detail = joinSentences(
-      describe(wrong, first),
-      ...describeCause('expected-violation', causeOf(first, since, at)),
-    );
-    return [
-      moreSevere<Verdict>(
-        { rule: 'detector.suspicions', verdict: 'at-risk', isViolated: false, finding: describe(wrong, first), detail },
-        findings.verdict(at, describe(wrong, first)),
-      ),
-    ];
+  function findViolations(at: TrueTime): readonly Violation[] {
+    if (at - changedAt <= limit) return [];
+    const unexplained = findWrongOpinions().filter((opinion) => causeOf(opinion, at) === undefined);
+    return unexplained.slice(0, 1).map((first) => ({
+      at,
+      since: (at - limit) as TrueTime,
+      assumptions: [],
+      description: `${describe(unexplained, first)} after more than ${formatMs(limit)}`,
+      proof: [],
+    }));
+  }
+
+  /** Records the opinions that are overdue before this event can correct them. */
+  function check({ trueUs }: HistoryEvent): void {
+    for (const violation of findViolations((trueUs - 1) as TrueTime)) findings.record(violation);
+  }
+  function handleChange(event: HistoryEvent): void {
+    check(event);
+    changedAt = event.trueUs;
   }
 
   return {
     on: {
+      'node.started': handleChange,
+      'node.stopped': handleChange,
+      'heartbeat.trusted': check,
       'heartbeat.suspected': (event, node) => {
-        if (!faults.isComplete || !cluster.up.has(event.peer) || faults.findSuspicionCause(event) !== undefined) return;
+        if (!cluster.up.has(event.peer)) return check(event);
+        handleChange(event);
+        if (!faults.isComplete || faults.findSuspicionCause(event) !== undefined) return;
         const description = `${cluster.name(node)} suspected ${cluster.name(event.peer)}, although nothing held up its heartbeats`;
         findings.recordEvent(event, description, { assumptions: [] });
       },
     },
-    verdicts,
+    verdicts(at) {
+      const wrong = findWrongOpinions();
+      const [first] = wrong;
+      const pairs = cluster.live.length * (cluster.members.size - 1);
+      if (first === undefined)
+        return findings.verdicts(
+          at,
+          pairs,
+          findings.ifNoViolation('every crashed node is suspected, and no running node is'),
+        );
+      if (at - changedAt <= limit)
+        return findings.verdicts(
+          at,
+          0,
+          findings.ifNoViolation('the cluster has not been calm for long enough to check this'),
+        );
+      const violations = findViolations(at);
+      return [
+        findings.verdict(at, violations.length > 0 ? '' : describe(wrong, first), violations, causeOf(first, at)),
+      ];
+    },
   };
 }

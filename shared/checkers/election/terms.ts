@@ -47,7 +47,7 @@ export function termInvariants(observer: Observer): InvariantChecker {
     if (before !== undefined && name(before) !== name(event))
       onePerTerm.recordEvent(
         event,
-        `term ${term} was led by ${name(before)} and by ${name(event)}`,
+        `term ${event.term.number} was led by ${name(before)} and by ${name(event)}`,
         evidence(event, before),
       );
     leaders.set(term, event);
@@ -57,7 +57,7 @@ export function termInvariants(observer: Observer): InvariantChecker {
     const before = accepted.get(event.node);
     accepted.set(event.node, event);
     if (before === undefined || compareTerms(event.term, before.term) >= 0) return;
-    const says = `${cluster.name(event.node)} accepted term ${formatTerm(event.term)} after ${formatTerm(before.term)}`;
+    const says = `${cluster.name(event.node)} accepted ${cluster.describeTerm(event.term)} after ${cluster.describeTerm(before.term)}`;
     order.recordEvent(event, says, evidence(event, before));
   }
 
@@ -67,7 +67,7 @@ export function termInvariants(observer: Observer): InvariantChecker {
     if (command?.event.trueUs !== event.trueUs || newest === undefined) return;
     obeyed += 1;
     if (compareTerms(command.term, newest.term) >= 0) return;
-    const says = `${cluster.name(event.node)} obeyed term ${formatTerm(command.term)} after accepting ${formatTerm(newest.term)}`;
+    const says = `${cluster.name(event.node)} obeyed ${cluster.describeTerm(command.term)} after accepting ${cluster.describeTerm(newest.term)}`;
     noStaleCommand.recordEvent(event, says, evidence(event, newest, command.event));
   }
 

@@ -8,6 +8,8 @@ import { type EventOf, type HistoryEvent, isMessageEvent, isMutexEvent } from '.
 import type { MutexAlgorithm } from '../../locks/config.ts';
 import { isKindOfLock } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
+import type { Cluster } from '../cluster.ts';
+import type { SetupEvent } from '../dispatcher.ts';
 import type { EventKind } from '../invariant-checker.ts';
 
 interface Lock {
@@ -19,14 +21,10 @@ interface Lock {
 /** Whether the checkers of the current lock should receive an event of this node. */
 type Filter = (event: HistoryEvent, node: NodeId) => boolean;
 
-export function trackActiveLocks(configured: Lock) {
-  /**
-   * The lock being checked, the newest known lock, and the number of the latest switch. If the two locks differ, the
-   * newest one is not open yet.
-   */
-  let [checked, newest, latestSwitch] = [configured, configured, 0];
-  /** The lock that each node runs, if known. */
-  const lockByNode = new Map<NodeId, Lock & { readonly start: number }>();
+export function trackActiveLocks(configured: Lock, cluster: Cluster) {
+  let checked = configured;
+  /** The lock that each node runs, if known, and whether it is open there. */
+  const lockByNode = new Map<NodeId, Lock & { readonly start: number; readonly isOpen: boolean }>();
   /**
    * The nodes whose start or request is in the history. A critical section whose beginning is missing is not checked.
    */
@@ -41,21 +39,14 @@ export function trackActiveLocks(configured: Lock) {
    * A node that reports its own start runs the configured lock. If the console only inferred the start (`seq` is zero),
    * the node counts as running the lock that is being checked, until it reports a switch.
    */
-  function handleStart({ node, incarnation, seq }: HistoryEvent): void {
-    if (lockByNode.get(node)?.start === incarnation) return;
-    lockByNode.set(node, { start: incarnation, ...(seq === 0 ? checked : configured) });
-  }
-
-  /**
-   * During a partition, two leaders may switch to different locks under the same switch number. A lock switch may also
-   * be undone: this happens if a leader missed it, and later switches the clock or election algorithm.
-   */
-  function handleSwitch({ node, incarnation, number, generation, mutex }: EventOf<'node.switched'>): void {
-    const lock: Lock = { generation, mutex };
-    lockByNode.set(node, { start: incarnation, ...lock });
-    if (number < latestSwitch) return;
-    latestSwitch = number;
-    if (!isSame(lock, newest)) newest = lock;
+  function track(event: SetupEvent): void {
+    const { node, incarnation: start } = event;
+    const own = lockByNode.get(node);
+    if (event.kind === 'node.started' && own?.start !== start)
+      lockByNode.set(node, { ...(event.seq === 0 ? checked : configured), start, isOpen: true });
+    if (event.kind === 'node.switched' && (own === undefined || !isSame(own, event)))
+      lockByNode.set(node, { generation: event.generation, mutex: event.mutex, start, isOpen: false });
+    if (event.kind === 'node.opened' && own !== undefined) lockByNode.set(node, { ...own, isOpen: true });
   }
 
   const isOfChecked: Filter = (event) => ((event as MessageTrafficEvent).message.setup ?? 0) === checked.generation;
@@ -84,24 +75,19 @@ export function trackActiveLocks(configured: Lock) {
     lockOf: (node: NodeId): MutexAlgorithm | undefined => lockByNode.get(node)?.mutex ?? checked.mutex ?? undefined,
     isRunBy,
 
-    /** Handles the event, and returns whether it opens the next lock, which is checked from now on. */
-    opens(event: EventOf<'node.started' | 'node.switched' | 'node.opened'>): boolean {
-      const { kind } = event;
-      if (kind === 'node.started') handleStart(event);
-      if (kind === 'node.switched') handleSwitch(event);
-      if (kind !== 'node.opened' || newest === checked || !isRunBy(event.node, newest)) return false;
-      checked = newest;
-      return true;
-    },
-
     /**
-     * Returns to the configured lock, because no running node knows of a switch. Returns whether another lock was being
-     * checked.
+     * Handles the event, and returns whether another lock is checked from now on. That is the lock of the latest switch,
+     * once it is open on a running node. It can be an older lock: a leader that missed a switch may overrule it, and all
+     * nodes that know a switch may stop.
      */
-    resetToConfigured(): boolean {
-      const isAnother = !isSame(checked, configured);
-      [checked, newest, latestSwitch] = [configured, configured, 0];
-      return isAnother;
+    changes(event: SetupEvent): boolean {
+      track(event);
+      const newest = cluster.latestSwitch ?? configured;
+      const isOpenOn = (node: NodeId): boolean => lockByNode.get(node)?.isOpen === true && isRunBy(node, newest);
+      if (isSame(newest, checked) || !cluster.live.some(isOpenOn)) return false;
+      checked = { generation: newest.generation, mutex: newest.mutex };
+      known.clear();
+      return true;
     },
 
     /**

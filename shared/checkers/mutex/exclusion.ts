@@ -18,6 +18,7 @@ import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../time.ts';
 import { type Cause, formatMs, sortedPair } from '../broken-assumptions.ts';
 import type { Elected } from '../cluster.ts';
+import type { Violation } from '../findings.ts';
 import { assumptionsOf, switchAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
@@ -34,6 +35,9 @@ interface Section {
   readonly term: Term | undefined;
 }
 
+/** `note` continues the description of the overlap. */
+type Overlap = Cause & Pick<Violation, 'or'> & { readonly note?: string };
+
 const maxLeaderships = 20;
 
 export type ExclusionChecker = ReturnType<typeof checkExclusion>;
@@ -49,6 +53,7 @@ export function checkExclusion(
   tokens: () => TokenTracker | undefined,
 ) {
   const { cluster, brokenAssumptions } = observer;
+  const { aftermath } = observer.limits;
   const findings = observer.createFindings('mutex.exclusion', assumptionsOf(config).safety);
   const sections = new Map<NodeId, Section>();
   /** The possible cause of the latest overlap of each pair of nodes. */
@@ -57,9 +62,18 @@ export function checkExclusion(
   let leaderships: readonly Elected[] = [];
   /** The number of entries, and how many of them found another node in the critical section. */
   const figures = { entries: 0, overlaps: 0 };
+  /** The latest overlap, and whether it closely followed another. */
+  let latest:
+    | {
+        readonly violation: Violation;
+        readonly algorithm: MutexAlgorithm;
+        readonly isRepeated: boolean;
+        readonly at: TrueTime;
+      }
+    | undefined;
 
   /** The possible cause of an overlap in which `b` entered while `a` was inside. */
-  function causeOf(a: Section, b: Section): Cause {
+  function causeOf(a: Section, b: Section): Overlap {
     const { algorithm } = b;
     const when = { at: b.entered.trueUs, since: Math.min(a.since, b.since) as TrueTime };
     const generations = a.entered.generation - b.entered.generation;
@@ -74,7 +88,7 @@ export function checkExclusion(
     if (a.term === undefined || b.term === undefined) return { ...when, assumptions };
     const order = compareTerms(a.term, b.term);
     if (basis === 'token')
-      return order === 0 ? { ...when, assumptions: [] } : { ...when, assumptions, ...regenerationCause(a, b) };
+      return order === 0 ? { ...when, assumptions: [] } : tokenCause(a, b, { ...when, assumptions });
     const of = [...both, a.term.node, b.term.node];
     if (order === 0)
       return {
@@ -89,16 +103,33 @@ export function checkExclusion(
     return skippedGrace ? { ...when, assumptions: [] } : { ...when, of, assumptions };
   }
 
-  /** The cause if a token was regenerated while the old one still existed and admitted a node. */
-  function regenerationCause(a: Section, b: Section): Partial<Cause> {
-    const forks = [
+  /** Finds the token that was regenerated while the old one still existed and admitted a node. */
+  function findRegeneration(a: Section, b: Section) {
+    const [, last] = [
       { fork: tokens()?.findFork(a.term, b.term), other: b.entered },
       { fork: tokens()?.findFork(b.term, a.term), other: a.entered },
     ].toSorted((x, y) => (x.fork?.event.trueUs ?? 0) - (y.fork?.event.trueUs ?? 0));
-    const last = forks[1];
-    return last?.fork === undefined
-      ? {}
-      : hiddenHolderCause(last.fork, last.other.node, last.other.trueUs, observer.limits.aftermath);
+    if (last?.fork === undefined) return undefined;
+    const { fork, other } = last;
+    return {
+      creator: fork.event.node,
+      holder: other.node,
+      cause: hiddenHolderCause(fork, other.node, other.trueUs, aftermath),
+    };
+  }
+
+  function tokenCause(a: Section, b: Section, general: Cause): Overlap {
+    const regeneration = findRegeneration(a, b);
+    if (regeneration === undefined) return general;
+    const { creator, holder } = regeneration;
+    const cause = { ...general, ...regeneration.cause };
+    // A fault between the creator and the holder of the old token is the most direct cause.
+    return {
+      ...cause,
+      of: [creator, holder],
+      or: cause,
+      note: `, after ${cluster.name(creator)} had created a second token`,
+    };
   }
 
   /**
@@ -167,11 +198,32 @@ export function checkExclusion(
     if (others.length > 0) figures.overlaps += 1;
     for (const other of others) {
       const { entered: before } = other;
-      const cause = causeOf(other, section);
-      causes.set(sortedPair(before.node, node).join(), cause);
-      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatMs(trueUs - before.trueUs)}`;
-      findings.record({ ...cause, description, proof: [before, event] });
+      const { note = '', ...cause } = causeOf(other, section);
+      causes.set(sortedPair(before.node, node).join(), cause.or ?? cause);
+      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatMs(trueUs - before.trueUs)}${note}`;
+      const violation = { ...cause, description, proof: [before, event] };
+      findings.record(violation);
+      latest = {
+        violation,
+        algorithm: section.algorithm,
+        isRepeated: latest !== undefined && trueUs - latest.at <= aftermath,
+        at: trueUs,
+      };
     }
+  }
+
+  /**
+   * An overlap lasts while two nodes are inside. It also lasts while overlaps come again and again: until the cluster
+   * has recovered from the second coordinator, or the false suspicion, that was present at the latest one.
+   */
+  function findOngoing(at: TrueTime): readonly Violation[] {
+    if (latest === undefined) return [];
+    const split = locks[latest.algorithm].basis === 'coordinator' ? 'one-coordinator' : 'accurate-detector';
+    const lasts =
+      cluster.inside.size > 1 ||
+      (latest.isRepeated && at - latest.at <= aftermath) ||
+      brokenAssumptions.findExplanation([split], { at: latest.at, since: at }) !== undefined;
+    return lasts ? [latest.violation] : [];
   }
 
   const on: EventHandlers = {
@@ -191,6 +243,7 @@ export function checkExclusion(
         overlaps === 0
           ? `mutual exclusion held in ${total}, with no overlap`
           : `mutual exclusion was violated in ${overlaps} of ${total}`,
+        findOngoing(at),
       );
     },
     figures,

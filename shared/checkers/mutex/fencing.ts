@@ -3,20 +3,19 @@
  * sections. This is the only guarantee that still holds if the lock's holder is paused beyond the end of its lease. It
  * assumes only that the ledger compares tokens and persists the highest.
  *
- * The ledger must also not refuse the node with the newest grant, because such refusals would never end. But the ledger
- * may know a higher token from a second leader, or from a leader that has since crashed. The next node to enter,
- * however much later, is then refused and so learns of that token. The lock restarts, and issues higher tokens. A token
- * that the ledger persisted before the history began is found in the same way. Such a refusal is not a violation,
- * unless refusals continue.
+ * A refused write is fencing at work. Even the last node to enter can be refused, because the ledger may know a higher
+ * token from a second leader or from before a crash. The lock then restarts, and issues higher tokens. If the refusals
+ * continue in a calm cluster, no node can use the lock, which violates `mutex.progress`.
  */
 
 import type { EventOf } from '../../history.ts';
-import { compareTokens, type FencingToken, formatToken, type NodeId } from '../../protocol.ts';
-import { later, type TrueTime } from '../../time.ts';
-import type { Cause } from '../broken-assumptions.ts';
-import type { InvariantChecker } from '../invariant-checker.ts';
+import { compareTokens, describeToken, type FencingToken, type NodeId } from '../../protocol.ts';
+import type { TrueTime } from '../../time.ts';
+import type { Violation } from '../findings.ts';
+import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
+import type { Verdict } from '../verdict.ts';
 import { type Entered, isWriteOf } from './run.ts';
 
 interface AcceptedWrite {
@@ -26,32 +25,26 @@ interface AcceptedWrite {
 }
 
 /**
- * The broken assumptions that can explain why the ledger knows a higher token than the newest grant, including a lease
- * that arrived late or ended early.
+ * A refused node asks the leader for the restart with one message, which is not retransmitted. On links that lose
+ * frames, this many nodes in a row may be refused.
  */
-const higherTokenCauses = [
-  'stable-storage',
-  'one-coordinator',
-  'accurate-detector',
-  'no-long-pause',
-  'bounded-delay',
-  'bounded-drift',
-] as const;
+const maxRefusalsWithLoss = 9;
 
 const isSameSection = (a: EventOf<'ledger.accepted'>, b: EventOf<'ledger.accepted'>): boolean =>
   a.from === b.from && a.start === b.start && a.request === b.request;
 
-export function checkFencing(observer: Observer): InvariantChecker {
-  const { cluster } = observer;
+export function checkFencing(observer: Observer) {
+  const { cluster, calm, faults, limits } = observer;
   const findings = observer.createFindings('mutex.fencing', ['fencing', 'stable-storage']);
+  const progress = observer.createFindings('mutex.progress', []);
   /** Each node's latest entry. `last` is the latest entry of any node. */
   const entered = new Map<NodeId, Entered>();
   let last: Entered | undefined;
   let highest: AcceptedWrite | undefined;
-  /** Since when the ledger has been refusing the newest grants, and the write whose higher token causes that. */
-  let refusing: { readonly by: AcceptedWrite | undefined; readonly since: TrueTime } | undefined;
-  /** The token that the ledger read from its disk. `unknown` if the history does not include the ledger's start. */
-  let recovered: FencingToken | 'unknown' | null = null;
+  /** The latest refusal of the last node to enter. */
+  let refusal: EventOf<'ledger.refused'> | undefined;
+  /** The entries that were refused in a row in a calm cluster, and the time of the first refusal. */
+  let refusing: { readonly since: TrueTime; count: number; violation?: Violation } | undefined;
   let [accepted, refused] = [0, 0];
 
   function handleAccepted(event: EventOf<'ledger.accepted'>, token: FencingToken): void {
@@ -69,77 +62,57 @@ export function checkFencing(observer: Observer): InvariantChecker {
   /** Records a write whose token is stale, or has served another critical section. */
   function recordViolation(event: EventOf<'ledger.accepted'>, token: FencingToken, problem: 'stale' | 'shared'): void {
     const name = cluster.name(event.from);
-    const before = highest === undefined ? 'a higher one' : formatToken(highest.token);
+    const before = highest === undefined ? 'a higher one' : describeToken(highest.token);
     const description =
       problem === 'stale' || highest === undefined
-        ? `the ledger accepted fencing token ${formatToken(token)} from ${name} after ${before}`
+        ? `the ledger accepted fencing token ${describeToken(token)} from ${name} after ${before}`
         : `fencing token ${before} was used by both ${cluster.name(highest.event.from)} and ${name}`;
     findings.recordEvent(event, description, { after: highest?.event });
   }
 
-  /**
-   * A refusal is suspicious only if the refused node was the last to enter. The ledger's higher token must then come
-   * from an earlier leader or epoch.
-   */
   function handleRefused(event: EventOf<'ledger.refused'>): void {
     refused += 1;
-    if (last === undefined || !isWriteOf(event, last)) return;
-    const { node: ledger, trueUs: at } = event;
-    if (refusing === undefined || refusing.by !== highest) refusing = { by: highest, since: at };
-    const isOverdue = later(refusing.since, observer.limits.aftermath) < at;
-    // A leader restarts the lock only if it reaches a majority, so the recovery time begins only when a majority runs.
-    if (cluster.live.length * 2 <= cluster.members.size) refusing = undefined;
-    if (!isOverdue && predatesHistory(event.highest)) return;
-    const recentCause: Cause = { at, since: last.trueUs, assumptions: higherTokenCauses };
-    // The fault that produced the higher token explains the refusal, but only until the lock has had time to restart.
-    const originCause: Cause =
-      highest === undefined || isOverdue
-        ? recentCause
-        : {
-            at,
-            since: highest.event.trueUs,
-            about: [highest.token.term.node, ledger],
-            assumptions: [...higherTokenCauses, 'no-crash'] as const,
-          };
-    const seen = event.highest === null ? 'a higher one' : formatToken(event.highest);
-    const description = `the ledger refused the fencing token of ${cluster.name(event.from)}, the last node to enter, because it has seen ${seen}`;
-    findings.record({ ...originCause, or: recentCause, description, proof: [last, event] });
+    if (last === undefined || !isWriteOf(event, last) || (refusal !== undefined && isWriteOf(refusal, last))) return;
+    refusal = event;
+    const { trueUs: at } = event;
+    // A leader restarts the lock only if a majority is up.
+    const canRestart = (since: TrueTime): boolean =>
+      cluster.live.length * 2 > cluster.members.size && calm.findDisturbance('led', { since, at }) === undefined;
+    if (refusing === undefined || !canRestart(refusing.since)) refusing = { since: at, count: 0 };
+    refusing.count += 1;
+    const { since, count } = refusing;
+    if (at - since <= limits.aftermath || (faults.findLoss({ since, at }) && count <= maxRefusalsWithLoss)) return;
+    const seen = event.highest === null ? 'a higher one' : describeToken(event.highest);
+    const description = `the ledger keeps refusing the fencing token of the last node to enter, because it has seen ${seen}`;
+    refusing.violation = { at, since, calm: 'led', description, proof: [last, event] };
+    progress.record(refusing.violation);
   }
 
-  /** Whether the ledger accepted `token` before the first event of the history. */
-  function predatesHistory(token: FencingToken | null): boolean {
-    if (token === null || recovered === null || highest !== undefined) return false;
-    return recovered === 'unknown' || compareTokens(token, recovered) === 0;
-  }
-
-  return {
-    on: {
-      // Sequence number zero marks a start that the console inferred and did not observe.
-      'node.started': ({ role, seq }) => {
-        if (role === 'ledger' && seq === 0) recovered = 'unknown';
-      },
-      'ledger.recovered': (event) => {
-        recovered = event.highest;
-      },
-      'mutex.entered': (event) => {
-        entered.set(event.node, event);
-        last = event;
-      },
-      'ledger.refused': handleRefused,
-      // Only a leader can restart the lock, so each new leader gets the full recovery time.
-      'election.elected': ({ node, leader }) => {
-        if (node === leader) refusing = undefined;
-      },
-      'ledger.accepted': (event) => event.token !== null && handleAccepted(event, event.token),
+  const on: EventHandlers = {
+    'mutex.entered': (event) => {
+      entered.set(event.node, event);
+      last = event;
     },
-    verdicts: (at) =>
-      accepted + refused === 0
-        ? []
-        : [
-            findings.verdict(
-              at,
-              `the ledger accepted ${pluralise(accepted, 'write')} with a fencing token, and refused ${refused} as stale`,
-            ),
-          ],
+    'ledger.refused': handleRefused,
+    'ledger.accepted': (event) => {
+      refusing = undefined;
+      if (event.token !== null) handleAccepted(event, event.token);
+    },
+  };
+  return {
+    on,
+    verdicts(at: TrueTime): readonly Verdict[] {
+      if (accepted + refused === 0) return [];
+      const summary = `the ledger accepted ${pluralise(accepted, 'write')} with a fencing token, and refused ${refused} as stale`;
+      const verdict = findings.verdict(at, summary);
+      if (verdict.isViolated || refusal === undefined) return [verdict];
+      // A scenario that expects this refusal as a violation finds it in the evidence.
+      const { node, incarnation, seq, kind, trueUs } = refusal;
+      const evidence = [...(verdict.evidence ?? []), { node, incarnation, seq, kind, trueUs }];
+      return [{ ...verdict, evidence: evidence.toSorted((a, b) => a.trueUs - b.trueUs) }];
+    },
+    /** A verdict on `mutex.progress`, if the refusals did not end in time. */
+    endlessRefusals: (at: TrueTime): readonly Verdict[] =>
+      progress.count === 0 ? [] : [progress.verdict(at, '', refusing?.violation && [refusing.violation])],
   };
 }

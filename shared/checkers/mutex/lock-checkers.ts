@@ -34,18 +34,14 @@ export function createLockCheckers(
     topology === 'quorums' ? checkVotes(run) : undefined,
     tokens,
   ].filter((checker) => checker !== undefined);
-  const checkers: readonly LockChecker[] = [
-    checkProgress(run, tokens, heartbeat),
-    bypassChecker,
-    checkEntries(run),
-    ...specific,
-    costChecker,
-  ];
+  const progress = checkProgress(run, tokens, heartbeat);
+  const checkers: readonly LockChecker[] = [progress, bypassChecker, checkEntries(run), ...specific, costChecker];
   const { handlers, verdicts } = combineCheckers(checkers);
   return {
     route: routeTo([...handlers, run.on]),
     verdicts,
     tokens,
+    resume: progress.resume,
     bypass: bypassChecker.figures,
     cost: costChecker.sum,
     /** Ends the checks: a node that is still waiting now waits for the next lock. */

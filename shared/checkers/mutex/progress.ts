@@ -25,15 +25,22 @@ const messagesPerMember = 12;
 /** How often the waits are checked, in the time of the history. */
 const checkInterval = milliseconds(250);
 
+interface ProgressChecker extends LockChecker {
+  /** Called if the lock ran before its check began. Any node may then hold a grant. */
+  readonly resume: () => void;
+}
+
 /** `heartbeat` is the heartbeat interval. */
-export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, heartbeat: Duration): LockChecker {
+export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, heartbeat: Duration): ProgressChecker {
   const { lock, descriptor, observer, cluster, waiting } = run;
-  const slack = (): Duration =>
-    longer(
-      minSlack,
-      microseconds(detectionHeartbeats * heartbeat),
-      microseconds(messagesPerMember * cluster.members.size * observer.faults.maxDelay),
-    );
+  function slack(): Duration {
+    const { size } = cluster.members;
+    const messages = messagesPerMember * size * observer.faults.maxDelay;
+    const timers = descriptor.maxWait?.(lock, size, cluster.down.length);
+    // Real timers and messages are a little late, so the lock's own waits get the recovery time on top.
+    const own = timers === undefined ? messages : messages + timers + observer.limits.aftermath;
+    return longer(minSlack, microseconds(detectionHeartbeats * heartbeat), microseconds(own));
+  }
   const findings = observer.createFindings('mutex.progress', assumptionsOf(lock).liveness);
   /**
    * The total time by which critical sections have overrun. `overtimeAtRequest` holds its value at the start of each
@@ -67,8 +74,9 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
 
   function violationsOf(request: Requested, at: TrueTime): readonly Violation[] {
     const { node } = request;
+    if (at - request.trueUs <= minSlack) return [];
     const limit = slack() + run.maxQueueTime() + overtime - (overtimeAtRequest.get(node) ?? overtime);
-    if (at - request.trueUs <= limit || reported.has(request)) return [];
+    if (at - request.trueUs <= limit) return [];
     const description = `${cluster.name(node)} waited ${formatMs(at - request.trueUs)} for the critical section, longer than the limit of ${formatMs(limit)}`;
     const wait = { at, description, proof: [request] };
     const down = neededBy(node).filter((id) => !cluster.up.has(id));
@@ -77,6 +85,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       : [{ ...wait, since: (at - limit) as TrueTime, calm: run.calmLevel }];
   }
   function checkWait(request: Requested, at: TrueTime): void {
+    if (reported.has(request)) return;
     for (const violation of violationsOf(request, at)) if (findings.record(violation) === 'bug') reported.add(request);
   }
   function checkAllWaits(at: TrueTime): void {
@@ -124,6 +133,9 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
       },
     },
     close: checkAllWaits,
+    resume() {
+      for (const id of cluster.ids) unreleased.add(id);
+    },
     verdicts(at) {
       const ongoing = [...waiting.values()].flatMap((request) => violationsOf(request, at));
       const waits = [...waiting.keys()].flatMap((node) => {

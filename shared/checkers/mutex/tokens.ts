@@ -126,7 +126,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     if (location !== undefined && (hop < location.hop || (hop === location.hop && location.holder !== undefined)))
       recordViolation(
         event,
-        `accepted transfer ${hop} of token ${formatTerm(token.epoch)} again, but the token is ${describeLocation(location)}`,
+        `accepted transfer ${hop} of token ${token.epoch.number} again, but the token is ${describeLocation(location)}`,
       );
     else
       put({
@@ -149,10 +149,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
     if (location !== undefined && location.hop >= token.hop && (location.sender === sender || location.hop > token.hop))
       return;
     if (location !== undefined && (location.holder !== sender || token.hop !== location.hop + 1))
-      recordViolation(
-        event,
-        `passed on token ${formatTerm(token.epoch)}, but the token is ${describeLocation(location)}`,
-      );
+      recordViolation(event, `passed on token ${token.epoch.number}, but the token is ${describeLocation(location)}`);
     put({
       epoch: token.epoch,
       hop: token.hop,
@@ -167,7 +164,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
   /** Regenerating a token that a running node holds is a violation, unless a broken assumption hid the holder. */
   function handleRegenerated(event: EventOf<'mutex.regenerated'>): void {
     const { node, term: epoch, instead: replaced, trueUs: since } = event;
-    if (locationOf(epoch) !== undefined) recordViolation(event, `created a second token in epoch ${formatTerm(epoch)}`);
+    if (locationOf(epoch) !== undefined) recordViolation(event, `created a second token in epoch ${epoch.number}`);
     const origin = {
       event,
       trusted: new Set(
@@ -189,9 +186,7 @@ export function trackTokens({ lock, observer, cluster, purposeOf }: LockRun): To
         );
     }
     if (replaced !== null && regenerations.length < maxReported)
-      regenerations.push(
-        `${cluster.name(node)} regenerated the token, epoch ${formatTerm(replaced)} -> ${formatTerm(epoch)}`,
-      );
+      regenerations.push(`${cluster.name(node)} regenerated the token, epoch ${replaced.number} -> ${epoch.number}`);
     put({ epoch, hop: 0, holder: node, sender: node, start: undefined, since, origin });
   }
 

@@ -132,15 +132,10 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
     verdicts(at) {
       const count = findings.count + unreported.size;
       const lost = count === 0 ? 'no update was' : pluralise(count, 'update was', 'updates were');
-      return closed === 0
-        ? []
-        : [
-            findings.verdict(
-              at,
-              `${lost} lost: the ledger's value is ${value} after ${pluralise(closed, 'addition')} (${acknowledged} acknowledged)`,
-              [...unreported.values()].slice(0, 1),
-            ),
-          ];
+      if (closed === 0) return [];
+      const summary = `${lost} lost: the ledger's value is ${value} after ${pluralise(closed, 'addition')} (${acknowledged} acknowledged)`;
+      // An unreported write is not recorded yet, but like every lost update it took only an instant.
+      return [{ ...findings.verdict(at, summary, [...unreported.values()].slice(0, 1)), ongoing: undefined }];
     },
   };
 }

@@ -1,6 +1,6 @@
 /** Detects broken assumptions about nodes: starts, crashes, pauses, false suspicions and leader changes. */
 import type { EventOf } from '../../history.ts';
-import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
+import type { NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
 import { formatMs, sortedPair } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
@@ -9,8 +9,6 @@ import type { AssumptionTracker } from './assumption-tracker.ts';
 export function observeNodes(tracker: AssumptionTracker): EventHandlers {
   const { cluster, faults, limits, brokenAssumptions } = tracker;
   const name = (id: NodeId): string => cluster.name(id);
-  /** The highest term that each node has ever accepted. */
-  const terms = new Map<NodeId, Term>();
 
   /** A start or stop ends the broken assumptions that involved the node's previous incarnation. */
   function endIncarnation({ node, trueUs: at }: EventOf<'node.started' | 'node.stopped'>): void {
@@ -63,17 +61,6 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
       [node],
       `${name(node)} ${leader === undefined ? 'stepped down' : `accepted ${name(leader)} as leader`}${cutNote}`,
     );
-    // A member must persist its highest term across a crash.
-    const newest = cluster.members.has(node) ? terms.get(node) : undefined;
-    const isForgotten = newest !== undefined && compareTerms(event.term, newest) < 0;
-    if (!isForgotten) terms.set(node, event.term);
-    tracker.setBroken(
-      event,
-      'stable-storage',
-      [node],
-      isForgotten,
-      `${name(node)} has forgotten term ${formatTerm(newest ?? event.term)}`,
-    );
     for (const other of cluster.leaders) {
       const description = `${name(other)} and ${name(node)} were both leader${tracker.describeCut(event.trueUs, [other], [node])}`;
       if (other !== node)
@@ -100,6 +87,9 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     },
     'heartbeat.stalled': (event) => {
       const from = (event.trueUs - event.gap) as TrueTime;
+      // The pause is the detector's own conclusion too.
+      if (faults.isComplete && !faults.findDisturbance({ since: from, at: event.trueUs }, [event.node], () => false))
+        return;
       tracker.recordBroken(
         event,
         'no-long-pause',

@@ -1,20 +1,28 @@
 /**
  * Detects broken assumptions about critical sections: expired leases, skipped permissions, late writes, and a ledger
- * that lost its state.
+ * that lost its state. A bug in the lock or the ledger looks the same, so each of these needs a cause outside them.
  */
 import type { EventOf, HistoryEvent } from '../../history.ts';
-import { isLease } from '../../locks/index.ts';
+import { isLease, locks } from '../../locks/index.ts';
+import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
 import { later, type TrueTime } from '../../time.ts';
-import { forever } from '../broken-assumptions.ts';
+import { forever, formatMs } from '../broken-assumptions.ts';
+import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
 
+const renewalKinds = new Set(Object.values(locks).map((descriptor) => kindFor(descriptor, 'renewal')));
+/** A renewal has half of the lease for its two messages. It is in time if each takes less than this share. */
+const maxShareOfLease = 0.2;
+
 export function observeSections(tracker: AssumptionTracker): EventHandlers {
-  const { cluster, brokenAssumptions } = tracker;
-  const { lease } = tracker.limits;
+  const { cluster, faults, calm, brokenAssumptions } = tracker;
+  const { lease, isNeeded = () => true } = tracker.limits;
   /** For each node, when its lease expires at the coordinator, however late the grant arrives. */
   const leases = new Map<NodeId, TrueTime>();
+  /** For each node with a lease, the longest time that a grant or renewal took, and when the one in transit was sent. */
+  const transits = new Map<NodeId, { slowest: number; sentAt: TrueTime | undefined }>();
   /** The nodes that have entered their current critical section without the permission of a running peer. */
   const hasSkipped = new Set<NodeId>();
   /** The ledgers that have persisted a write. */
@@ -28,13 +36,45 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
     if (lease !== undefined) leases.set(to, later(at, lease));
   }
 
+  /** A fault that can have held up a message among these nodes. */
+  const findDelayingFault = (period: Period, nodes: readonly NodeId[]) =>
+    faults.findDisturbance(period, nodes, isNeeded) ?? faults.findLoss(period);
+
+  function trackTransit(event: EventOf<'message.sent' | 'message.received'>): void {
+    const isSent = event.kind === 'message.sent';
+    const isGrant = isLease(event.message.kind);
+    const holder = isSent ? (isGrant ? event.to : event.node) : isGrant ? event.node : event.from;
+    const slowest = Math.max(transits.get(holder)?.slowest ?? 0, isSent ? 0 : event.delayUs);
+    transits.set(holder, { slowest, sentAt: isSent ? event.trueUs : undefined });
+    if (isSent && isGrant) recordLease(holder, event.trueUs);
+  }
+
+  /** Why the holder could not renew its lease, as a suffix for a description. Undefined if nothing kept it from that. */
+  function explainExpiry(holder: NodeId, coordinators: readonly NodeId[], period: Period): string | undefined {
+    const nodes = [holder, ...coordinators];
+    // A lease cannot be renewed without a leader, or in a later term.
+    const fault =
+      faults.findCut(period, [holder], coordinators) ??
+      findDelayingFault(period, nodes) ??
+      brokenAssumptions.findExplanation(['accurate-detector', 'stable-leader'], { ...period, about: nodes });
+    if (fault !== undefined) return `: ${fault.description}`;
+    if (calm.conflictsAt('quiet').length > 0) return '';
+    const { slowest = 0, sentAt = period.at } = transits.get(holder) ?? {};
+    const delay = Math.max(slowest, period.at - sentAt);
+    if (delay > maxShareOfLease * (lease ?? 0)) return `: a grant or renewal was in transit for ${formatMs(delay)}`;
+    return faults.isComplete ? undefined : '';
+  }
+
   /** A node cannot be forced to exit, so another may enter while the first is still inside with an expired lease. */
   function handleEntry({ node, trueUs: at, token }: EventOf<'mutex.entered'>): void {
     for (const entered of cluster.inside.values()) {
       const from = leases.get(entered.node);
-      const cutNote = tracker.describeCut(at, [entered.node], [entered.token?.term.node ?? node, node]);
-      const description = `${cluster.name(entered.node)} was still in the critical section when its lease expired${cutNote}`;
-      if (entered.node !== node && from !== undefined && from <= at)
+      if (entered.node === node || lease === undefined || from === undefined || from > at) continue;
+      const coordinators = [entered.token?.term.node ?? node, token?.term.node ?? node];
+      // The last grant may have come too late, because the one before it was renewed too late.
+      const why = explainExpiry(entered.node, coordinators, { since: (from - 2 * lease) as TrueTime, at });
+      const description = `${cluster.name(entered.node)} was still in the critical section when its lease expired${why}`;
+      if (why !== undefined)
         tracker.recordBroken(entered, 'unexpired-lease', [entered.node], description, { from, until: forever });
     }
     // A coordinator grants its own request without a message, so its lease is recorded when it enters.
@@ -43,6 +83,7 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
 
   function handleExit(_: HistoryEvent, node: NodeId, at: TrueTime): void {
     leases.delete(node);
+    transits.delete(node);
     brokenAssumptions.end('unexpired-lease', [node], at);
     if (hasSkipped.delete(node))
       for (const peer of cluster.members) brokenAssumptions.end('all-permissions', [node, peer], at);
@@ -69,16 +110,21 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
       if (entered !== undefined) abandoned.set(node, entered);
       handleExit(event, node, at);
     },
-    'mutex.unwritten': (event) => abandoned.set(event.node, event),
-    readsMessage: isLease,
-    'message.sent': ({ to, trueUs }) => recordLease(to, trueUs),
+    'mutex.unwritten': (event, node, at) => {
+      const period = { since: cluster.inside.get(node)?.trueUs ?? at, at };
+      if (!faults.isComplete || findDelayingFault(period, cluster.membersAndLedger)) abandoned.set(node, event);
+    },
+    readsMessage: (kind) => isLease(kind) || renewalKinds.has(kind),
+    'message.sent': trackTransit,
+    'message.received': trackTransit,
     'mutex.entered': handleEntry,
     'mutex.exited': handleExit,
-    'mutex.regenerated': (_event, _node, at) => tracker.calm.noteChange(at),
+    'mutex.regenerated': (_event, _node, at) => calm.noteChange(at),
     'mutex.skipped': (event) => {
       const { node, past: skipped } = event;
       const description = `${cluster.name(node)} entered without the permission of ${cluster.name(skipped)}, which was running, so mutual exclusion depends on the failure detector`;
-      if (!cluster.up.has(skipped)) return;
+      const suspicion = { at: event.trueUs, since: event.trueUs, of: [node, skipped] };
+      if (!cluster.up.has(skipped) || !brokenAssumptions.findExplanation(['accurate-detector'], suspicion)) return;
       hasSkipped.add(node);
       tracker.beginBroken(
         event,
@@ -91,7 +137,8 @@ export function observeSections(tracker: AssumptionTracker): EventHandlers {
     'ledger.recovered': (event) => {
       const { node, stored } = event;
       const description = `${cluster.name(node)} restarted without its persisted state`;
-      if (!stored && written.has(node)) tracker.recordBroken(event, 'stable-storage', [node], description);
+      if (!stored && written.has(node) && faults.mayHaveLostDisk(node, event.trueUs))
+        tracker.recordBroken(event, 'stable-storage', [node], description);
     },
   };
 }
