@@ -14,7 +14,6 @@ import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import { forever } from '../broken-assumptions.ts';
-import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
@@ -44,7 +43,6 @@ export function agreement(
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   let count = 0;
-  let storm: Violation | undefined;
   /** When the latest election began, and when a node last joined it. */
   let election = { began: -forever as TrueTime, joined: -forever as TrueTime };
 
@@ -126,11 +124,9 @@ export function agreement(
         election = { began: at - election.joined > observer.limits.aftermath ? at : election.began, joined: at };
         const recent = [...(recentStarts.get(node) ?? []), event].filter(({ trueUs }) => at - trueUs < minute);
         recentStarts.set(node, recent);
-        if (recent.length <= maxElectionsPerMinute) return;
-        const description = `${cluster.name(node)} took part in more than ${maxElectionsPerMinute} elections within a minute`;
-        const [first = event] = recent;
-        storm = { at, since: first.trueUs, calm: 'trusted', description, proof: [first, event] };
-        storms.record(storm);
+        const says = `${cluster.name(node)} took part in more than ${maxElectionsPerMinute} elections within a minute`;
+        if (recent.length > maxElectionsPerMinute)
+          storms.recordEvent(event, says, { after: recent[0], calm: 'trusted' });
       },
     },
     verdicts: (at) => [
@@ -139,7 +135,6 @@ export function agreement(
         at,
         count,
         `nodes started an election ${formatTimes(count)}${storms.ifNoViolation(`, and no node exceeded the limit of ${maxElectionsPerMinute} in a minute`)}`,
-        storm !== undefined && at - storm.at < maxElectionBackoff ? [storm] : [],
       ),
     ],
   };

@@ -66,7 +66,7 @@ export function oneLease(observer: Observer, configured: ElectionConfig): Invari
         at,
         count,
         `a lease was granted or renewed ${formatTimes(count)}${findings.ifNoViolation(', and only one node held a lease at a time')}`,
-        overlap !== undefined && holders.length > 1 ? [overlap] : [],
+        overlap !== undefined && holders.length > 1 ? [overlap] : undefined,
       );
       return isSafe() || holders.length > 1 ? found : pastViolations(found, 'bully, safe');
     },

@@ -102,6 +102,7 @@ export function detectorInvariant(observer: Observer, { every, missed }: Detecto
           at,
           pairs,
           findings.ifNoViolation('every crashed node is suspected, and no running node is'),
+          [],
         );
       if (at - changedAt <= limit)
         return findings.verdicts(

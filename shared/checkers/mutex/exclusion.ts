@@ -53,7 +53,6 @@ export function checkExclusion(
   tokens: () => TokenTracker | undefined,
 ) {
   const { cluster, brokenAssumptions } = observer;
-  const { aftermath } = observer.limits;
   const findings = observer.createFindings('mutex.exclusion', assumptionsOf(config).safety);
   const sections = new Map<NodeId, Section>();
   /** The possible cause of the latest overlap of each pair of nodes. */
@@ -62,15 +61,8 @@ export function checkExclusion(
   let leaderships: readonly Elected[] = [];
   /** The number of entries, and how many of them found another node in the critical section. */
   const figures = { entries: 0, overlaps: 0 };
-  /** The latest overlap, and whether it closely followed another. */
-  let latest:
-    | {
-        readonly violation: Violation;
-        readonly algorithm: MutexAlgorithm;
-        readonly isRepeated: boolean;
-        readonly at: TrueTime;
-      }
-    | undefined;
+  /** The latest overlap, and the broken assumption under which the lock admits two nodes again and again. */
+  let latest: { readonly violation: Violation; readonly split: Assumption } | undefined;
 
   /** The possible cause of an overlap in which `b` entered while `a` was inside. */
   function causeOf(a: Section, b: Section): Overlap {
@@ -114,7 +106,7 @@ export function checkExclusion(
     return {
       creator: fork.event.node,
       holder: other.node,
-      cause: hiddenHolderCause(fork, other.node, other.trueUs, aftermath),
+      cause: hiddenHolderCause(fork, other.node, other.trueUs, observer.limits.aftermath),
     };
   }
 
@@ -203,27 +195,20 @@ export function checkExclusion(
       const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatMs(trueUs - before.trueUs)}${note}`;
       const violation = { ...cause, description, proof: [before, event] };
       findings.record(violation);
-      latest = {
-        violation,
-        algorithm: section.algorithm,
-        isRepeated: latest !== undefined && trueUs - latest.at <= aftermath,
-        at: trueUs,
-      };
+      const split = locks[section.algorithm].basis === 'coordinator' ? 'one-coordinator' : 'accurate-detector';
+      latest = { violation, split };
     }
   }
 
   /**
-   * An overlap lasts while two nodes are inside. It also lasts while overlaps come again and again: until the cluster
-   * has recovered from the second coordinator, or the false suspicion, that was present at the latest one.
+   * An overlap lasts while two nodes are inside. If it came with a second coordinator or a false suspicion, more will
+   * follow, so it lasts until the cluster has recovered from that.
    */
-  function findOngoing(at: TrueTime): readonly Violation[] {
-    if (latest === undefined) return [];
-    const split = locks[latest.algorithm].basis === 'coordinator' ? 'one-coordinator' : 'accurate-detector';
-    const lasts =
-      cluster.inside.size > 1 ||
-      (latest.isRepeated && at - latest.at <= aftermath) ||
-      brokenAssumptions.findExplanation([split], { at: latest.at, since: at }) !== undefined;
-    return lasts ? [latest.violation] : [];
+  function findOngoing(now: TrueTime): readonly Violation[] | undefined {
+    if (latest === undefined) return undefined;
+    const { violation, split } = latest;
+    const isSplit = brokenAssumptions.findExplanation([split], { at: violation.at, since: now }) !== undefined;
+    return isSplit || cluster.inside.size > 1 ? [violation] : undefined;
   }
 
   const on: EventHandlers = {

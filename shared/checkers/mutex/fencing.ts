@@ -113,6 +113,6 @@ export function checkFencing(observer: Observer) {
     },
     /** A verdict on `mutex.progress`, if the refusals did not end in time. */
     endlessRefusals: (at: TrueTime): readonly Verdict[] =>
-      progress.count === 0 ? [] : [progress.verdict(at, '', refusing?.violation && [refusing.violation])],
+      progress.count === 0 ? [] : [progress.verdict(at, '', refusing?.violation ? [refusing.violation] : [])],
   };
 }

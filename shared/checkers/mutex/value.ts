@@ -134,8 +134,10 @@ export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['
       const lost = count === 0 ? 'no update was' : pluralise(count, 'update was', 'updates were');
       if (closed === 0) return [];
       const summary = `${lost} lost: the ledger's value is ${value} after ${pluralise(closed, 'addition')} (${acknowledged} acknowledged)`;
+      const [pending] = unreported.values();
+      if (pending === undefined) return [findings.verdict(at, summary)];
       // An unreported write is not recorded yet, but like every lost update it took only an instant.
-      return [{ ...findings.verdict(at, summary, [...unreported.values()].slice(0, 1)), ongoing: undefined }];
+      return [{ ...findings.verdict(at, summary, [pending]), ongoing: undefined, lastUs: pending.at }];
     },
   };
 }
