@@ -23,14 +23,11 @@ import type { Verdict } from '../verdict.ts';
 const maxElectionsPerMinute = 20;
 const minute = seconds(60);
 
-/**
- * `laps` returns the part of the settling time that grows with the cluster size. The observer adds the fixed part, as
- * `limits.aftermath`.
- */
+/** `settle` returns the settling time. */
 export function agreement(
   { algorithm, mode, begins }: ElectionConfig,
   observer: Observer,
-  laps: () => Duration,
+  settle: () => Duration,
 ): InvariantChecker {
   const { cluster } = observer;
   const { anyLeads, liveness } = electionDescriptorOf(algorithm, mode);
@@ -90,7 +87,8 @@ export function agreement(
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
     const { aftermath } = observer.limits;
-    const settlingSince = at - laps();
+    // The observer adds its aftermath, which is that of the configured algorithm, to every period that it examines.
+    const settlingSince = at - Math.max(0, settle() - aftermath - 1);
     // An election that starts only on command repairs what happened before it began, and nothing later.
     const since = (
       begins === 'by-itself' ? settlingSince : Math.min(settlingSince, election.began + aftermath + 1)

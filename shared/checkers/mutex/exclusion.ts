@@ -18,6 +18,7 @@ import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { elapsed, milliseconds, minus, type TrueTime } from '../../time.ts';
 import { type Cause, formatMs, sortedPair } from '../broken-assumptions.ts';
 import type { Elected } from '../cluster.ts';
+import type { Violation } from '../findings.ts';
 import { assumptionsOf, switchAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
@@ -33,6 +34,9 @@ interface Section {
   /** The term of the coordinator, or the epoch of the token, that admitted the node. */
   readonly term: Term | undefined;
 }
+
+/** `note` continues the description of the overlap. */
+type Overlap = Cause & Pick<Violation, 'or'> & { readonly note?: string };
 
 const maxLeaderships = 20;
 
@@ -57,9 +61,11 @@ export function checkExclusion(
   let leaderships: readonly Elected[] = [];
   /** The number of entries, and how many of them found another node in the critical section. */
   const figures = { entries: 0, overlaps: 0 };
+  /** The latest overlap, and the broken assumption under which the lock admits two nodes again and again. */
+  let latest: { readonly violation: Violation; readonly split: Assumption } | undefined;
 
   /** The possible cause of an overlap in which `b` entered while `a` was inside. */
-  function causeOf(a: Section, b: Section): Cause {
+  function causeOf(a: Section, b: Section): Overlap {
     const { algorithm } = b;
     const when = { at: b.entered.trueUs, since: Math.min(a.since, b.since) as TrueTime };
     const generations = a.entered.generation - b.entered.generation;
@@ -74,7 +80,7 @@ export function checkExclusion(
     if (a.term === undefined || b.term === undefined) return { ...when, assumptions };
     const order = compareTerms(a.term, b.term);
     if (basis === 'token')
-      return order === 0 ? { ...when, assumptions: [] } : { ...when, assumptions, ...regenerationCause(a, b) };
+      return order === 0 ? { ...when, assumptions: [] } : tokenCause(a, b, { ...when, assumptions });
     const of = [...both, a.term.node, b.term.node];
     if (order === 0)
       return {
@@ -89,16 +95,33 @@ export function checkExclusion(
     return skippedGrace ? { ...when, assumptions: [] } : { ...when, of, assumptions };
   }
 
-  /** The cause if a token was regenerated while the old one still existed and admitted a node. */
-  function regenerationCause(a: Section, b: Section): Partial<Cause> {
-    const forks = [
+  /** Finds the token that was regenerated while the old one still existed and admitted a node. */
+  function findRegeneration(a: Section, b: Section) {
+    const [, last] = [
       { fork: tokens()?.findFork(a.term, b.term), other: b.entered },
       { fork: tokens()?.findFork(b.term, a.term), other: a.entered },
     ].toSorted((x, y) => (x.fork?.event.trueUs ?? 0) - (y.fork?.event.trueUs ?? 0));
-    const last = forks[1];
-    return last?.fork === undefined
-      ? {}
-      : hiddenHolderCause(last.fork, last.other.node, last.other.trueUs, observer.limits.aftermath);
+    if (last?.fork === undefined) return undefined;
+    const { fork, other } = last;
+    return {
+      creator: fork.event.node,
+      holder: other.node,
+      cause: hiddenHolderCause(fork, other.node, other.trueUs, observer.limits.aftermath),
+    };
+  }
+
+  function tokenCause(a: Section, b: Section, general: Cause): Overlap {
+    const regeneration = findRegeneration(a, b);
+    if (regeneration === undefined) return general;
+    const { creator, holder } = regeneration;
+    const cause = { ...general, ...regeneration.cause };
+    // A fault between the creator and the holder of the old token is the most direct cause.
+    return {
+      ...cause,
+      of: [creator, holder],
+      or: cause,
+      note: `, after ${cluster.name(creator)} had created a second token`,
+    };
   }
 
   /**
@@ -167,11 +190,25 @@ export function checkExclusion(
     if (others.length > 0) figures.overlaps += 1;
     for (const other of others) {
       const { entered: before } = other;
-      const cause = causeOf(other, section);
-      causes.set(sortedPair(before.node, node).join(), cause);
-      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatMs(trueUs - before.trueUs)}`;
-      findings.record({ ...cause, description, proof: [before, event] });
+      const { note = '', ...cause } = causeOf(other, section);
+      causes.set(sortedPair(before.node, node).join(), cause.or ?? cause);
+      const description = `${cluster.name(node)} entered when ${cluster.name(before.node)} had been in the critical section for ${formatMs(trueUs - before.trueUs)}${note}`;
+      const violation = { ...cause, description, proof: [before, event] };
+      findings.record(violation);
+      const split = locks[section.algorithm].basis === 'coordinator' ? 'one-coordinator' : 'accurate-detector';
+      latest = { violation, split };
     }
+  }
+
+  /**
+   * An overlap lasts while two nodes are inside. If it came with a second coordinator or a false suspicion, more will
+   * follow, so it lasts until the cluster has recovered from that.
+   */
+  function findOngoing(now: TrueTime): readonly Violation[] | undefined {
+    if (latest === undefined) return undefined;
+    const { violation, split } = latest;
+    const isSplit = brokenAssumptions.findExplanation([split], { at: violation.at, since: now }) !== undefined;
+    return isSplit || cluster.inside.size > 1 ? [violation] : undefined;
   }
 
   const on: EventHandlers = {
@@ -191,6 +228,7 @@ export function checkExclusion(
         overlaps === 0
           ? `mutual exclusion held in ${total}, with no overlap`
           : `mutual exclusion was violated in ${overlaps} of ${total}`,
+        findOngoing(at),
       );
     },
     figures,
