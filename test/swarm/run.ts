@@ -2,13 +2,14 @@
  * Runs random clusters for a given time (`node test/swarm/run.ts --budget 5m`), or repeats one seed (`--seed 17`).
  * Other arguments go to vitest. `--budget 0s` runs only the fixed seeds, which are the same on every run. Every test
  * gets an equal share of the time. With `--hours`, the clusters under a nemesis run until their simulated time adds up
- * to that many hours.
+ * to that many hours. With `--files`, that many random scenario files run from `--seed` on, and are counted.
  */
 import { spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 
 const usage =
-  'usage: npm run test:swarm -- [--budget 5m | --seed 17] [--hours 300] [files, or other options of vitest]';
+  'usage: npm run test:swarm -- [--budget 5m | --seed 17] [--hours 300] [test files, or other options of vitest]\n' +
+  '       npm run test:swarm -- --files 5000 [--seed 1]';
 const millisecondsIn = { s: 1_000, m: 60_000, h: 3_600_000 } as const;
 
 /** Removes an option and its value from the arguments. */
@@ -40,6 +41,11 @@ const args = process.argv.slice(2);
 const [, seed] = takeOption('--seed', args, /^(\d{1,10})$/) ?? [];
 const [, count = '5', unit = 'm'] = takeOption('--budget', args, /^(\d+)([smh])$/) ?? [];
 const [, hours = '0'] = takeOption('--hours', args, /^(\d{1,5})$/) ?? [];
+const [, files] = takeOption('--files', args, /^([1-9]\d{0,6})$/) ?? [];
+if (files !== undefined) {
+  const { surveyFiles } = await import('./scenario-survey.ts');
+  process.exit((await surveyFiles(Number(seed ?? 1), Number(files))) ? 0 : 1);
+}
 const swarm = ['--project', 'swarm', ...(hours === '0' ? [] : ['--testTimeout=0']), ...args];
 
 /**

@@ -1,11 +1,15 @@
 /**
  * Random scenario files that draw every setting and every command. Most files describe a small cluster that can work,
- * and some have extreme values. `test/unit/scenario-generator.test.ts` fails if the reader accepts something that is
- * never drawn.
+ * and some have extreme values. A third slow their time settings down, and a third switch algorithms around a fault.
+ * `test/unit/scenario-generator.test.ts` fails if the reader accepts something that is never drawn.
  */
 import { stringify } from 'yaml';
+import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
+import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
+import { electionDefaults } from '../../shared/elections/config.ts';
 import { nemesisKinds } from '../../shared/faults/nemesis.ts';
 import { profiles } from '../../shared/faults/profiles.ts';
+import { mutexDefaults } from '../../shared/locks/config.ts';
 import { pick, type Random, randomInteger, stream } from '../../shared/random.ts';
 import { readScenarioSource } from '../../shared/scenario/file/source.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
@@ -45,8 +49,8 @@ class Dice {
   readonly #extremeShare: number;
   readonly #refusedShare: number;
 
-  constructor(seed: number, mayBeRefused: boolean) {
-    this.random = stream(seed, 'scenario file');
+  constructor(seed: number, mayBeRefused: boolean, purpose = 'scenario file') {
+    this.random = stream(seed, purpose);
     // Most files have few odd values, because a single one can hide all the others: the cluster cannot work, or the
     // file is refused.
     this.#extremeShare = this.pick([0, 0, 0, 0.03, 0.1, 0.3]);
@@ -264,7 +268,12 @@ function drawDelay(dice: Dice): unknown {
 function commandsFor(
   dice: Dice,
   cluster: Cluster,
-): { readonly linkRules: readonly (() => string)[]; readonly others: readonly (() => string)[] } {
+): {
+  readonly linkRules: readonly (() => string)[];
+  readonly others: readonly (() => string)[];
+  /** Draws the arguments of a `switch`. */
+  readonly choice: () => string;
+} {
   const { members, names, clock, election, mutex } = cluster;
   const member = (): string => dice.pick(members);
   const node = (): string => dice.pick(dice.chance(0.7) ? members : names);
@@ -360,8 +369,100 @@ function commandsFor(
       : [1, 2].map(() => () => dice.pick(['elect', `elect ${member()}`, `elect --from ${member()}`]))),
     ...(mutex === undefined ? [] : [() => `enter ${member()}${dice.pick(['', ' --within 5s'])}`]),
   ];
-  return { linkRules, others };
+  return { linkRules, others, choice };
 }
+
+/**
+ * Each time setting of a file: its default in microseconds, and about how often a recovery waits for it. `leastDelay`
+ * is left out, because its default is zero.
+ */
+export const timeSettings: Readonly<Record<string, readonly [defaultUs: number, waits: number]>> = {
+  'election.detector.every': [electionDefaults.detector.every, 12],
+  'election.listen': [electionDefaults.listen, 2],
+  'election.answerWithin': [electionDefaults.answerWithin, 15],
+  'election.coordinatorWithin': [electionDefaults.coordinatorWithin, 4],
+  'election.lease': [electionDefaults.lease, 2],
+  'mutex.think': [mutexDefaults.workload.think as number, 1],
+  'mutex.hold': [mutexDefaults.workload.longest, 7],
+  'mutex.lease': [mutexDefaults.lease, 2],
+  'mutex.idlePause': [mutexDefaults.idlePause, 14],
+  'tuning.cristian.period': [cristian.period, 3],
+  'tuning.cristian.settle': [cristian.settle, 2],
+  'tuning.cristian.answerWithin': [cristian.answerWithin, 8],
+  'tuning.cristian.acceptWithin': [cristian.acceptWithin, 0],
+  'tuning.cristian.voidAfter': [cristian.voidAfter, 0],
+  'tuning.berkeley.period': [berkeley.period, 3],
+  'tuning.berkeley.settle': [berkeley.settle, 2],
+  'tuning.berkeley.gather': [berkeley.gather, 5],
+  'tuning.berkeley.gamma': [berkeley.gamma, 0],
+  'tuning.berkeley.voidAfter': [berkeley.voidAfter, 0],
+};
+export const maxSlowdown = 20;
+
+interface SlowSetting {
+  readonly path: string;
+  readonly ms: number;
+  /** How much longer a recovery can take with this setting. */
+  readonly addedMs: number;
+}
+
+/** Draws one, a few or all time settings, with a common factor or with one factor each. */
+function drawSlowSettings(dice: Dice, cluster: Cluster): readonly SlowSetting[] {
+  const factor = (): number => dice.pick([dice.integer(2, maxSlowdown), dice.integer(2, maxSlowdown), maxSlowdown]);
+  const common = dice.chance(0.3) ? factor() : undefined;
+  const isUsed = (path: string): boolean =>
+    path.startsWith('tuning') || cluster[path.startsWith('mutex') ? 'mutex' : 'election'] !== undefined;
+  return dice
+    .shuffled(Object.entries(timeSettings).filter(([path]) => isUsed(path)))
+    .slice(0, dice.pick([1, 2, 2, 4, 8, Infinity]))
+    .map(([path, [defaultUs, waits]]) => {
+      const ms = ((common ?? factor()) * defaultUs) / 1_000;
+      return { path, ms, addedMs: waits * ms };
+    });
+}
+
+/** Sets the field at `path`. A section that is only the name of an algorithm becomes a mapping. */
+function withField(section: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
+  if (key === undefined) return value;
+  const fields = (typeof section === 'string' ? { algorithm: section } : section) as Fields | null | undefined;
+  return { ...fields, [key]: withField(fields?.[key], rest, value) };
+}
+
+/**
+ * Switches shortly before, during and after a restart or a partition that starts at `at`. `noticeMs` is about how long
+ * the nodes need to replace a leader. A switch names a node to reach the leader of one side, who is usually its highest
+ * member. Ids may be shuffled, so it may name every member of the side.
+ */
+function drawSwitchesAroundFault(dice: Dice, cluster: Cluster, at: number, noticeMs: number): readonly TimedLine[] {
+  const { choice } = commandsFor(dice, cluster);
+  const lasts = dice.integer(noticeMs / 4, 4 * noticeMs);
+  const near = (time: number): number =>
+    Math.max(0, time + dice.pick([-1, 1]) * dice.integer(0, dice.pick([20, 1_000])));
+  const during = (): number => at + dice.integer(Math.min(noticeMs, lasts / 2), lasts);
+  const { members, names } = cluster;
+  if (members.length < 2 || dice.chance(0.4)) {
+    const node = dice.pick([members.at(-1), dice.pick(names)]);
+    const fault = dice.pick([
+      `restart ${node}`,
+      ...['kill', 'kill', 'wipe'].map((verb) => `${verb} ${node} ${lasts}ms`),
+    ]);
+    const times = dice.shuffled([near(at), Math.max(0, at - 2_000), during(), near(at + lasts)]);
+    return [[at, fault], ...times.slice(0, dice.integer(1, 3)).map((time): TimedLine => [time, `switch ${choice()}`])];
+  }
+  const order = dice.shuffled(members);
+  const cut = dice.integer(1, members.length - 1);
+  const sides = [order.slice(0, cut), order.slice(cut)];
+  const switches = sides.flatMap((side) =>
+    Array.from({ length: dice.pick([1, 1, 2]) }, () => [during(), choice()] as const).flatMap(([time, chosen]) =>
+      side.map((node): TimedLine => [time, `switch ${node} ${chosen}`]),
+    ),
+  );
+  for (const name of names.slice(members.length)) dice.pick(sides).push(name);
+  const restart: readonly TimedLine[] = dice.chance(0.3) ? [[near(at + lasts), `restart ${dice.pick(members)}`]] : [];
+  return [[at, `partition ${sides.map(String).join('/')} ${lasts}ms`], ...switches, ...restart];
+}
+
+type TimedLine = readonly [ms: number, command: string];
 
 const drawExpectations = (dice: Dice, { members }: Cluster, version: number): Fields =>
   dice.some(0.4, {
@@ -392,7 +493,18 @@ export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}):
   const { members, clock, election, mutex } = cluster;
   const version = dice.pick([1, 2, 2, 2]);
   const { linkRules, others } = commandsFor(dice, cluster);
-  const spanMs = dice.pick([20, 30, 30, 40, 60]) * 1_000;
+  const extra = new Dice(seed, false, 'slow settings and switches');
+  const slow = extra.chance(1 / 3) ? drawSlowSettings(extra, cluster) : [];
+  const addedMs = (prefix: string): number =>
+    Math.max(0, ...slow.flatMap(({ path, addedMs: ms }) => (path.startsWith(prefix) ? [ms] : [])));
+  const noticeMs = 2_000 + Math.ceil(addedMs('election') / 2_000) * 1_000;
+  const switches = extra.chance(1 / 3)
+    ? drawSwitchesAroundFault(extra, cluster, extra.integer(noticeMs, 3 * noticeMs), noticeMs)
+    : [];
+  const spanMs = Math.max(
+    dice.pick([20, 30, 30, 40, 60]) * 1_000 + Math.ceil(addedMs('') / 500) * 1_000,
+    switches.length === 0 ? 0 : 8 * noticeMs + 10_000,
+  );
   // Most timelines leave the second half of the run for the recovery.
   const lastMs = dice.chance(0.8) ? spanMs / 2 : spanMs;
   const timeline = Array.from({ length: dice.pick([0, 1, 1, 2, 2, 3, 4, 6]) }, () => dice.integer(0, lastMs))
@@ -400,8 +512,9 @@ export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}):
     .map(
       (at) =>
         `${dice.value([`${at}ms`, `${at}ms`, `${Math.floor(at / 1_000)}s`], ['0s', '1us', `${spanMs - 1}ms`], ['1h'])} ${dice.pick([...linkRules, ...others])()}`,
-    );
-  const value = {
+    )
+    .concat(switches.toSorted(([a], [b]) => a - b).map(([at, command]) => `${Math.round(at)}ms ${command}`));
+  const fields = {
     lockstep: dice.value([version], [`${version}`], [3]),
     name: dice.value([`seed-${seed}`], ['X', 7, 'a'.repeat(64)], ['a'.repeat(65)]),
     ...dice.some(0.2, { title: dice.value(['A title'], ['', 't'.repeat(256)], ['t'.repeat(257)]) }),
@@ -427,6 +540,10 @@ export function randomScenarioFile(seed: number, { mayBeRefused = false } = {}):
     timeline: dice.value([timeline]),
     ...dice.some(0.15, { expect: drawExpectations(dice, cluster, version) }),
   };
+  const value = slow.reduce<Fields>(
+    (all, { path, ms }) => withField(all, path.split('.'), `${ms}ms`) as Fields,
+    fields,
+  );
   const isJson = dice.chance(0.2);
   return {
     value,
