@@ -19,8 +19,8 @@ import { type Layout, wrapLine } from '../terminal/text.ts';
 import { formatProblems, summariseHeld } from '../terminal/verdicts.ts';
 import { isAboutClocks, type Story } from './story.ts';
 
-/** The story and the violations get at least this many lines each, even if the report then needs more than its rows. */
-const minRows = 8;
+/** The story and the violations get at least this many lines, even if the report then needs more than its rows. */
+const minRows = { story: 8, problems: 5 };
 
 export function formatRunSummary(
   run: RunContext,
@@ -51,11 +51,12 @@ export function formatRunSummary(
   const freeRows = rows - head.length - table.length - tail.length - 1;
   const problems = formatProblems(
     result.verdicts,
-    { ...layout, rows: Math.max(minRows, freeRows - minRows) },
+    { ...layout, rows: Math.max(minRows.problems, freeRows - minRows.story) },
     'at the end',
   );
-  const steps = story.lines(scenario.span, Math.max(minRows, freeRows - problems.length), columns);
-  return [...head, ...steps, ...(steps.length === 0 ? [] : ['']), ...table, ...problems, ...tail];
+  const steps = story.lines(scenario.span, Math.max(minRows.story, freeRows - problems.length), columns);
+  const lines = [...head, ...steps, ...(steps.length === 0 ? [] : ['']), ...table, ...problems, ...tail];
+  return lines.length <= rows ? lines : lines.filter((line) => line !== '');
 }
 
 /** A larger table would hide the rest of the report, so it shows the clocks with the largest errors. */

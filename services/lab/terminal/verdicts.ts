@@ -43,26 +43,27 @@ function problemsOf(verdicts: readonly Verdict[], now: string): readonly Problem
 }
 
 /**
- * The invariants that are violated or undecided. If the lines do not fit, the algorithm's assumptions are left out, and
- * then the last invariants are only named. `now` is the word for the present, such as `at the end`.
+ * The invariants that are violated or undecided. If the lines do not fit, the algorithm's assumptions are left out, then the
+ * causes, and then the last invariants are only named. `now` is the word for the present, such as `at the end`.
  */
 export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now = 'now'): readonly string[] {
   const problems = problemsOf(verdicts, now);
-  let lines = formatGroups(problems, problems.length, true, layout);
+  let lines = formatGroups(problems, problems.length, 2, layout);
+  if (lines.length > layout.rows) lines = formatGroups(problems, problems.length, 1, layout);
   for (let explained = problems.length; lines.length > layout.rows && explained >= 0; explained -= 1)
-    lines = formatGroups(problems, explained, false, layout);
+    lines = formatGroups(problems, explained, 0, layout);
   return lines;
 }
 
 function formatGroups(
   problems: readonly Problem[],
   explained: number,
-  withAssumptions: boolean,
+  causeSentences: number,
   { columns, paint }: Layout,
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
   const explain = ({ rule, verdict, finding, cause }: Problem): readonly string[] => {
-    const sentences = describeCause(verdict, cause).slice(0, withAssumptions ? undefined : 1);
+    const sentences = describeCause(verdict, cause).slice(0, causeSentences);
     return wrap(`  ${rule}: ${joinSentences(finding, ...sentences)}`);
   };
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {

@@ -28,7 +28,7 @@ it('names a bug first, even if a milder violation of its invariant lasts', () =>
 it('only names the last ones if the lines do not fit', () =>
   expect(format(5)).toEqual([
     'Violated earlier (bug):',
-    '  c: three led. Every assumption held.',
+    '  c: three led',
     'Does not hold now (expected-violation): c',
     'Violated earlier (expected-violation): b under central',
     'Not decided (inconclusive): a',
