@@ -205,6 +205,7 @@ export class Story {
         return ['entries', 'enter|s the critical section'];
       case 'mutex.written':
         this.#written.set(event.node, event.value);
+        this.#told.delete(`${event.node} fenced`);
         return undefined;
       case 'mutex.exited': {
         const value = this.#written.get(event.node);
@@ -221,7 +222,10 @@ export class Story {
       case 'mutex.regenerated':
         return ['main', 'create|s a new token'];
       case 'mutex.fenced':
-        return ['main', 'cannot write: the ledger has seen a newer fencing token'];
+        return [
+          this.#isNew(event, 'fenced') ? 'main' : 'entries',
+          'cannot write: the ledger has seen a newer fencing token',
+        ];
       default:
         return undefined;
     }

@@ -243,7 +243,7 @@ interface View {
   bindKeys(launcher: Launcher, quit: () => void): void;
   show(state: StateView, before: StateView | undefined): void;
   log(line: string): void;
-  /** Shows sentences that must not be truncated. On a terminal they stay under the table, if they fit there. */
+  /** Shows sentences that must not be truncated. On a terminal they stay under the table until a fault, if they fit. */
   explain(sentences: readonly string[]): void;
   /** Prints lines without truncating them. On a terminal they stay above the table. */
   print(lines: readonly string[]): void;
@@ -290,7 +290,7 @@ async function formatStartReport(launcher: Launcher, totalMs: number, details: b
     '',
     ...wrapForTerminal([formatReadyLine([...readyMs], totalMs)]),
     ...urlLines,
-    ...wrapForTerminal([formatLeaderLine(state, state.spreadUs, suggestion)]),
+    isTooLong ? leaderLine.replace(/ +Try:/, '\n  Try:') : leaderLine,
     '',
   ];
 }
@@ -347,6 +347,7 @@ function createPipedView(json: boolean, details: boolean): View {
 function createTerminalView(details: boolean): View {
   const window = createScreen(process.stdout);
   let messages: readonly string[] = [];
+  let explanation: readonly string[] = [];
   let urlLines: readonly string[] = [];
   const print = (lines: readonly string[]): void => {
     if (lines.length === 0) return;
@@ -372,6 +373,8 @@ function createTerminalView(details: boolean): View {
       });
     },
     show: (state) => {
+      // The effects of a fault need the room.
+      if (state.faults.length > 0) messages = messages.filter((line) => !explanation.includes(line));
       const notes =
         messages.length === 0 ? [] : ['', ...messages.flatMap((line) => wrapLine(`  ${line}`, window.columns))];
       const footer = process.stdin.isTTY
@@ -387,9 +390,9 @@ function createTerminalView(details: boolean): View {
       messages = [...messages, ...text.split('\n')].slice(-maxMessageLines);
     },
     explain: (sentences) => {
-      const lines = sentences.flatMap((sentence) => wrapLine(sentence, window.columns - 2));
-      if (messages.length + lines.length > maxMessageLines) print(sentences);
-      else messages = [...messages, ...lines];
+      explanation = sentences.flatMap((sentence) => wrapLine(sentence, window.columns - 2));
+      if (messages.length + explanation.length > maxMessageLines) print(sentences);
+      else messages = [...messages, ...explanation];
     },
     print,
   };
