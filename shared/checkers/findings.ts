@@ -22,7 +22,6 @@ import {
   observerAssumptions,
   type Verdict,
   type VerdictKind,
-  verdictKindOf,
   verdictOf,
 } from './verdict.ts';
 
@@ -274,7 +273,9 @@ export class Findings {
 }
 
 function findingOf(violation: Violation | undefined, cause: BrokenAssumption | undefined): Finding {
-  return { verdict: verdictKindOf(violation !== undefined, cause?.assumption), violation, cause };
+  if (cause === undefined) return { verdict: violation ? 'bug' : 'holds', violation, cause };
+  if (observerAssumptions.includes(cause.assumption)) return { verdict: 'inconclusive', violation, cause };
+  return { verdict: violation ? 'expected-violation' : 'at-risk', violation, cause };
 }
 
 const mostSevere = (findings: readonly Finding[]) => findings.reduce<Finding | undefined>(moreSevere, undefined);

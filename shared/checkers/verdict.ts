@@ -53,10 +53,11 @@ export interface Verdict extends VerdictFacts {
   readonly detail: string;
 }
 
-/** The only place that writes a verdict's `detail`. */
+/** The only place that writes a verdict's `detail`. It follows the name of the invariant, so it starts in lower case. */
 export function verdictOf(facts: VerdictFacts): Verdict {
   const { verdict, finding, cause, summary, under } = facts;
-  const detail = joinSentences(finding, ...describeCause(verdict, cause), summary && `In all, ${summary}`);
+  const sentences = [finding, ...describeCause(verdict, cause), summary && `In all, ${summary}`].filter(Boolean);
+  const detail = sentences.length > 1 ? `${sentences.join('. ')}.` : sentences.join('');
   return { ...facts, detail: under === undefined ? detail : `under ${under}: ${detail}` };
 }
 
@@ -92,16 +93,8 @@ export function mergeVerdicts(verdicts: readonly Verdict[], earlier: readonly Ve
 export const pastViolations = (verdicts: readonly Verdict[], under: string): readonly Verdict[] =>
   verdicts.filter(({ isViolated }) => isViolated).map((found) => verdictOf({ ...found, under, ongoing: undefined }));
 
-/**
- * Joins sentences that have no full stop yet. The first follows the name of the invariant, so it starts in lower case.
- */
-export function joinSentences(...sentences: readonly (string | undefined)[]): string {
-  const given = sentences.filter((sentence) => sentence !== undefined && sentence !== '');
-  return given.length > 1 ? `${given.join('. ')}.` : given.join('');
-}
-
 /** The sentences that follow the first one of a verdict, and give its cause. */
-export function describeCause(verdict: VerdictKind, cause: VerdictCause | undefined): readonly string[] {
+function describeCause(verdict: VerdictKind, cause: VerdictCause | undefined): readonly string[] {
   if (cause === undefined) return verdict === 'bug' ? ['Every assumption held'] : [];
   const { assumption, description } = cause;
   if (observerAssumptions.includes(assumption)) return [`This cannot be decided, because ${description}`];
@@ -110,13 +103,6 @@ export function describeCause(verdict: VerdictKind, cause: VerdictCause | undefi
     `${verdict === 'at-risk' ? 'But' : 'Cause:'} ${description}`,
     `The algorithm assumes that ${statements[assumption]}`,
   ];
-}
-
-/** The kind of verdict, given whether the invariant was violated and which of its assumptions was broken, if any. */
-export function verdictKindOf(isViolated: boolean, broken: string | undefined): VerdictKind {
-  if (broken === undefined) return isViolated ? 'bug' : 'holds';
-  if (observerAssumptions.some((assumption) => assumption === broken)) return 'inconclusive';
-  return isViolated ? 'expected-violation' : 'at-risk';
 }
 
 /**

@@ -7,8 +7,8 @@
  * election at a time. If that did not hold, the verdict gives the reason.
  */
 
-import { detectorTimeout } from '../../detector/heartbeat.ts';
 import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts';
+import { waitsOf } from '../../elections/descriptor.ts';
 import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
 import type { EventOf, HistoryEvent, MessageCount } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
@@ -173,18 +173,8 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   }
 
   /** Longer than any node stays silent during an election. */
-  function silenceLimit({
-    algorithm,
-    mode,
-    answerWithin,
-    coordinatorWithin,
-    lease,
-    detector,
-  }: ElectionConfig): Duration {
-    const laps = Math.max(0, electionDescriptorOf(algorithm, mode).laps - 1);
-    const grants = mode === 'safe' ? Math.max(lease, 2 * detectorTimeout(detector)) : 0;
-    return (answerWithin + coordinatorWithin + laps * cluster.members.size * answerWithin + grants) as Duration;
-  }
+  const silenceLimit = (config: ElectionConfig): Duration =>
+    waitsOf(electionDescriptorOf(config.algorithm, config.mode), config, cluster.members.size).silence;
 
   function recordStart(event: EventOf<'election.started'>): void {
     const { node, trueUs: at, number, why } = event;

@@ -1,6 +1,8 @@
 /** The cause that a verdict names is the fault that led to the violation, and not merely the newest one. */
 import { expect, it } from 'vitest';
+import { parseDelay } from '../../../shared/faults/delay.ts';
 import { verdictsOf } from '../../../shared/scenario/scenario.ts';
+import { measureElection } from '../../../shared/sim/measure-election.ts';
 import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
@@ -52,10 +54,23 @@ it.each([
   }),
 );
 
-it('gives a lost message as the evidence of a configured loss, which no event records', () => {
-  const election = { algorithm: 'ring', begins: 'manual' };
-  expect(verdictOn('election.agreement', { election, loss: 1, timeline: ['1s elect kmc'], span: '3s' })).toMatchObject({
-    cause: { assumption: 'no-loss' },
-    evidence: [{ kind: 'message.dropped' }],
-  });
-});
+it.each(['ring', 'bully'])(
+  'gives a lost %s message as evidence of a configured loss, which no event records',
+  (algorithm) => {
+    const experiment = {
+      algorithm,
+      mode: 'classic',
+      nodes: 5,
+      down: [5],
+      initiators: [1],
+      loss: 0.3,
+      runs: 1,
+      seed: 1,
+    };
+    const { verdicts } = measureElection({ ...experiment, delay: parseDelay('constant:10ms') });
+    expect(verdicts.find(({ rule }) => rule === 'election.agreement')).toMatchObject({
+      cause: { description: 'every link loses 30 % of its messages' },
+      evidence: [{ kind: 'message.dropped' }],
+    });
+  },
+);
