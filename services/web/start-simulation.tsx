@@ -4,8 +4,8 @@
  */
 import { render } from 'preact';
 import { App } from './components/app.tsx';
-import { OtherRun } from './components/lab/other-run.tsx';
 import { setOperating } from './control/operator.ts';
+import { OtherRun } from './scenarios/other-run.tsx';
 import { homeExperiment, isHomeRun } from './simulation/experiment/home.ts';
 import { faultLevels } from './simulation/experiment/presets.ts';
 import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';

@@ -96,7 +96,7 @@ export default defineConfig(({ mode }) => ({
                   { name: opening, test: /simulation\/opening\.ts$/ },
                   { name: 'page', tags: ['$initial' as const] },
                   { name: 'soon', test: /components\/prefetched\.tsx$/ },
-                  { name: 'further', test: /components\/(?:lazy-views|lab\/lab)\.tsx$/ },
+                  { name: 'further', test: /(?:components\/lazy-views|scenarios\/scenarios)\.tsx$/ },
                 ],
               },
             }

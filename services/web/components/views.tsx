@@ -1,25 +1,11 @@
 /** The table of views. Every view shows the cluster at the same instant, which the playback controls set. */
 import type { ComponentType } from 'preact';
+import { Cluster } from '../cluster/cluster.tsx';
 import { Overview } from '../overview/overview.tsx';
 import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import type { View } from '../state/url-state.ts';
-import { AsideNotes } from './panels/aside-notes.tsx';
-import { Inspector } from './panels/inspector.tsx';
-import { StatusPanel } from './panels/status-panel.tsx';
-import { Topology } from './topology/topology.tsx';
 import { lazy } from './widgets/lazy.tsx';
-
-const Cluster = () => (
-  <div class="with-stage">
-    <Topology />
-    <aside>
-      <AsideNotes />
-      <StatusPanel />
-      <Inspector />
-    </aside>
-  </div>
-);
 
 /** The title and component of each view. */
 export const viewDefinitions: Readonly<Record<View, { readonly title: string; readonly Content: ComponentType }>> = {
@@ -35,8 +21,8 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
     // Because this condition tests the build mode, the bundler can leave `LiveLab` out of the static site.
     Content: lazy(async () =>
       import.meta.env.MODE === 'site' || isSimulated
-        ? (await import('./lab/lab.tsx')).Lab
-        : (await import('./lab/live-lab.tsx')).LiveLab,
+        ? (await import('../scenarios/scenarios.tsx')).Lab
+        : (await import('../scenarios/live-scenarios.tsx')).LiveLab,
     ),
   },
   code: { title: 'Code', Content: lazy(async () => (await import('../editor/code-view.tsx')).CodeView) },

@@ -13,6 +13,7 @@ import {
 import { plotWidth, type SvgStyle } from '../../../../shared/exports/svg.ts';
 import { writeHistorySpan } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
+import { Choice } from '../../components/widgets/choice.tsx';
 import { fetchHistorySpan } from '../../connection/api.ts';
 import { download } from '../../input/download.ts';
 import { axisTicksOf } from '../../spacetime/axis.ts';
@@ -20,7 +21,6 @@ import { allNodes, store, utcOffsetMinutes } from '../../state/model.ts';
 import { isSimulated } from '../../state/simulated.ts';
 import { colour } from '../../styles/colours.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
-import { Choice } from '../widgets/choice.tsx';
 
 type FormatName = ExportFormatName | 'jsonl';
 const formatNames: readonly FormatName[] = ['jsonl', ...exportFormatNames];

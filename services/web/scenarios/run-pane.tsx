@@ -1,8 +1,8 @@
 /** One side of a comparison of two runs: the diagram of the run's nodes, and one sentence about their status. */
 
-import { currentStatusSentence } from '../panels/status-panel.tsx';
-import { Topology } from '../topology/topology.tsx';
-import { statusIcons } from '../widgets/icons.tsx';
+import { currentStatusSentence } from '../components/panels/status-panel.tsx';
+import { Topology } from '../components/topology/topology.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
 
 export function RunPane() {
   const { text, tone } = currentStatusSentence() ?? { text: 'Loading…', tone: 'plain' };

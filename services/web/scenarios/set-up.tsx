@@ -3,15 +3,15 @@
  * restarts the run.
  */
 import type { ComponentChildren } from 'preact';
-import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { recording } from '../../playback/run-progress.ts';
-import type { CustomCluster } from '../../simulation/experiment/custom-cluster.ts';
-import type { Experiment } from '../../simulation/experiment/experiment.ts';
-import { isFileScenario } from '../../simulation/experiment/file-scenario.ts';
-import { faultLevels, fiveMembers } from '../../simulation/experiment/presets.ts';
-import { builtInScenarios, experiment, openFile, openRun } from '../../simulation/source.ts';
-import { store } from '../../state/model.ts';
-import { Field } from '../widgets/form-dialog.tsx';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { Field } from '../components/widgets/form-dialog.tsx';
+import { recording } from '../playback/run-progress.ts';
+import type { CustomCluster } from '../simulation/experiment/custom-cluster.ts';
+import type { Experiment } from '../simulation/experiment/experiment.ts';
+import { isFileScenario } from '../simulation/experiment/file-scenario.ts';
+import { faultLevels, fiveMembers } from '../simulation/experiment/presets.ts';
+import { builtInScenarios, experiment, openFile, openRun } from '../simulation/source.ts';
+import { store } from '../state/model.ts';
 
 const customOption = '';
 const fileOption = '.';

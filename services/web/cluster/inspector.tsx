@@ -1,9 +1,12 @@
 /** The details of the selected node: its clock, its leader and its lock state. */
 import type { ComponentChildren } from 'preact';
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
-import { showsClocks } from '../../state/display.ts';
-import { clocks, nameOf, store } from '../../state/model.ts';
-import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
+import type { NodeView } from '../../console/protocol/live-frames.ts';
+import { RecentEvents } from '../components/panels/recent-events.tsx';
+import { NodeId } from '../components/widgets/node-id.tsx';
+import { TooltipText } from '../components/widgets/term.tsx';
+import { showsClocks } from '../state/display.ts';
+import { clocks, nameOf, store } from '../state/model.ts';
+import { sectionsAt, usePlayhead } from '../state/use-playhead.ts';
 import {
   formatCount,
   formatEstimate,
@@ -11,13 +14,10 @@ import {
   formatSigned,
   formatTermNumber,
   formatTrueOffset,
-} from '../../text/format.ts';
-import { clockStateOf, stateWords } from '../../text/states.ts';
-import { definitions } from '../../text/terms.ts';
-import { quorumOf } from '../../topology/structure.ts';
-import { NodeId } from '../widgets/node-id.tsx';
-import { TooltipText } from '../widgets/term.tsx';
-import { RecentEvents } from './recent-events.tsx';
+} from '../text/format.ts';
+import { clockStateOf, stateWords } from '../text/states.ts';
+import { definitions } from '../text/terms.ts';
+import { quorumOf } from '../topology/structure.ts';
 
 export function Inspector() {
   const selected = store.selected.value;

@@ -4,14 +4,14 @@
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { copyText } from '../../input/clipboard.ts';
-import { recording, runProgress } from '../../playback/run-progress.ts';
-import { comparisons } from '../../simulation/experiment/presets.ts';
-import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../../simulation/experiment/shared-run.ts';
-import { comparison, experiment, openRun, runResult } from '../../simulation/source.ts';
-import { currentUrlState, runText } from '../../state/model.ts';
-import { formatUrlState } from '../../state/url-state.ts';
-import { statusIcons } from '../widgets/icons.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
+import { copyText } from '../input/clipboard.ts';
+import { recording, runProgress } from '../playback/run-progress.ts';
+import { comparisons } from '../simulation/experiment/presets.ts';
+import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../simulation/experiment/shared-run.ts';
+import { comparison, experiment, openRun, runResult } from '../simulation/source.ts';
+import { currentUrlState, runText } from '../state/model.ts';
+import { formatUrlState } from '../state/url-state.ts';
 import { CompareMenu, compareWith } from './compare.tsx';
 
 export function RunResultPanel() {

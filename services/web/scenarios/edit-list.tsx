@@ -1,7 +1,7 @@
 /** Lists the user's changes to the simulated run. Each change can be undone. */
-import { useFocus } from '../../input/focus.ts';
-import { recording } from '../../playback/run-progress.ts';
-import { experiment, removeEdit, undoLastEdit } from '../../simulation/source.ts';
+import { useFocus } from '../input/focus.ts';
+import { recording } from '../playback/run-progress.ts';
+import { experiment, removeEdit, undoLastEdit } from '../simulation/source.ts';
 
 export function EditList() {
   const { edits } = experiment.value;

@@ -7,14 +7,14 @@
  */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { comparisonRowsOf } from '../../../../shared/report/side-by-side.ts';
-import { useFocus } from '../../input/focus.ts';
-import type { Experiment } from '../../simulation/experiment/experiment.ts';
-import type { RunResult } from '../../simulation/experiment/result.ts';
-import { encodeSharedRun } from '../../simulation/experiment/shared-run.ts';
-import { comparedExperiment, experiment, runResult } from '../../simulation/source.ts';
-import { store } from '../../state/model.ts';
-import { verdictStyles } from '../views/verdicts.tsx';
+import { comparisonRowsOf } from '../../../shared/report/side-by-side.ts';
+import { verdictStyles } from '../components/widgets/verdict-styles.ts';
+import { useFocus } from '../input/focus.ts';
+import type { Experiment } from '../simulation/experiment/experiment.ts';
+import type { RunResult } from '../simulation/experiment/result.ts';
+import { encodeSharedRun } from '../simulation/experiment/shared-run.ts';
+import { comparedExperiment, experiment, runResult } from '../simulation/source.ts';
+import { store } from '../state/model.ts';
 import { RunPane } from './run-pane.tsx';
 
 /** The settings that the second run can override, by menu label. */

@@ -4,11 +4,11 @@
  */
 import { effect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { runResult } from '../../simulation/source.ts';
-import { store } from '../../state/model.ts';
+import { runResult } from '../simulation/source.ts';
+import { store } from '../state/model.ts';
 import type { PlayheadMessage } from './compare.tsx';
 import { RunPane } from './run-pane.tsx';
-import './lab.css';
+import './scenarios.css';
 
 /**
  * The playhead is not corrected if it is this close to the parent's playhead. The tolerance is multiplied by the

@@ -2,17 +2,17 @@
  * The Scenarios view of a simulated run: its set-up, the user's changes, the result, and comparison with another run.
  */
 
-import { comparedExperiment } from '../../simulation/source.ts';
-import { isLecture } from '../../state/model.ts';
-import { AsideNotes } from '../panels/aside-notes.tsx';
-import { StatusPanel } from '../panels/status-panel.tsx';
-import { Topology } from '../topology/topology.tsx';
+import { AsideNotes } from '../components/panels/aside-notes.tsx';
+import { StatusPanel } from '../components/panels/status-panel.tsx';
+import { Topology } from '../components/topology/topology.tsx';
+import { comparedExperiment } from '../simulation/source.ts';
+import { isLecture } from '../state/model.ts';
 import { ComparisonTable, SideBySide } from './compare.tsx';
 import { EditList } from './edit-list.tsx';
 import { ModelCheckPanel } from './model-check.tsx';
 import { RunResultPanel } from './run-result.tsx';
 import { SetUp } from './set-up.tsx';
-import './lab.css';
+import './scenarios.css';
 
 export function Lab() {
   if (comparedExperiment.value !== undefined)

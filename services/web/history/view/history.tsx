@@ -6,16 +6,16 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
 import { explainEvent } from '../../analysis/explanations.ts';
-import type { Message } from '../../history/messages.ts';
-import { type Row, rowsOf } from '../../history/rows.ts';
+import { explainWithCause } from '../../components/panels/recent-events.tsx';
+import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
 import { selectMessage } from '../../input/message-selection.ts';
 import { everyInterval } from '../../state/animation.ts';
 import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
-import { explainWithCause } from '../panels/recent-events.tsx';
-import { SaveHistory } from '../panels/save-history.tsx';
-import { SelectedMessageFields } from '../widgets/message-fields.tsx';
+import type { Message } from '../messages.ts';
+import { type Row, rowsOf } from '../rows.ts';
+import { SaveHistory } from './save-history.tsx';
 
 const rowHeights = { phone: 44, desktop: 26 };
 /** The number of extra rows rendered above and below the visible ones. */

@@ -1,12 +1,12 @@
 /** The Scenarios view of a live cluster: a link that opens a simulation with the same configuration. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { experimentFromLiveCluster } from '../../simulation/experiment/from-live-cluster.ts';
-import { encodeSharedRun } from '../../simulation/experiment/shared-run.ts';
-import { store } from '../../state/model.ts';
-import { StatusPanel } from '../panels/status-panel.tsx';
-import { Topology } from '../topology/topology.tsx';
-import './lab.css';
+import { StatusPanel } from '../components/panels/status-panel.tsx';
+import { Topology } from '../components/topology/topology.tsx';
+import { experimentFromLiveCluster } from '../simulation/experiment/from-live-cluster.ts';
+import { encodeSharedRun } from '../simulation/experiment/shared-run.ts';
+import { store } from '../state/model.ts';
+import './scenarios.css';
 
 export function LiveLab() {
   const url = useSignal('');

@@ -4,13 +4,13 @@
  */
 
 import { signal, useSignal } from '@preact/signals';
-import type { FromWorker } from '../../simulation/experiment/messages.ts';
-import type { SearchOutcome, SearchRequest } from '../../simulation/experiment/search.ts';
-import { openRun } from '../../simulation/source.ts';
-import { startWorker } from '../../simulation/workers.ts';
-import { store } from '../../state/model.ts';
-import { findAlgorithm } from '../../text/algorithms.ts';
-import { Field } from '../widgets/form-dialog.tsx';
+import { Field } from '../components/widgets/form-dialog.tsx';
+import type { FromWorker } from '../simulation/experiment/messages.ts';
+import type { SearchOutcome, SearchRequest } from '../simulation/experiment/search.ts';
+import { openRun } from '../simulation/source.ts';
+import { startWorker } from '../simulation/workers.ts';
+import { store } from '../state/model.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
 
 type SearchStatus =
   | { readonly is: 'idle' }
