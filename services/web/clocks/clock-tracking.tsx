@@ -8,7 +8,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { isLeading } from '../../analysis/activity.ts';
+import { isLeading } from '../analysis/activity.ts';
 import {
   allanDeviationOf,
   type Deviation,
@@ -21,12 +21,12 @@ import {
   type Rates,
   ratesOf,
   uncorrectedErrors,
-} from '../../analysis/clock-statistics.ts';
-import { newestTime, samplesSince } from '../../history/ring.ts';
-import { everyInterval } from '../../state/animation.ts';
-import { clocks, store } from '../../state/model.ts';
-import * as format from '../../text/format.ts';
-import './clock-tracking.css';
+} from '../analysis/clock-statistics.ts';
+import { newestTime, samplesSince } from '../history/ring.ts';
+import { everyInterval } from '../state/animation.ts';
+import { clocks, store } from '../state/model.ts';
+import * as format from '../text/format.ts';
+import './clocks.css';
 
 const refreshMs = 2_000;
 const bins = 41;

@@ -3,16 +3,16 @@
  * chart of errors.
  */
 
-import { describeClockReason } from '../../../../shared/offset.ts';
-import type { NodeView } from '../../../console/protocol/live-frames.ts';
-import { isLeading } from '../../analysis/activity.ts';
-import type { Curve } from '../../charts/chart.ts';
-import { clocks, store, utcOffsetMinutes } from '../../state/model.ts';
-import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay, formatTrueOffset } from '../../text/format.ts';
-import { clockStateOf, stateWords } from '../../text/states.ts';
-import { Crown, statusIcons } from '../widgets/icons.tsx';
-import { NodeId } from '../widgets/node-id.tsx';
-import { Term } from '../widgets/term.tsx';
+import { describeClockReason } from '../../../shared/offset.ts';
+import type { NodeView } from '../../console/protocol/live-frames.ts';
+import { isLeading } from '../analysis/activity.ts';
+import type { Curve } from '../charts/chart.ts';
+import { Crown, statusIcons } from '../components/widgets/icons.tsx';
+import { NodeId } from '../components/widgets/node-id.tsx';
+import { Term } from '../components/widgets/term.tsx';
+import { clocks, store, utcOffsetMinutes } from '../state/model.ts';
+import { formatEstimate, formatPpm, formatSigned, formatTimeOfDay, formatTrueOffset } from '../text/format.ts';
+import { clockStateOf, stateWords } from '../text/states.ts';
 
 const tones = {
   synchronized: 'good',

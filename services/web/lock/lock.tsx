@@ -1,19 +1,19 @@
 /** The Lock view: the lock's messages, each member's state, the wait-for graph, and the order of critical sections. */
 
-import type { StateView } from '../../../console/protocol/live-frames.ts';
-import { tokenPathOf } from '../../analysis/token-path.ts';
-import { withLockStateAt } from '../../analysis/waits.ts';
-import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
-import { useInstant } from '../../state/use-playhead.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
-import { usesTopology } from '../../topology/structure.ts';
-import { EventLog } from '../panels/event-log.tsx';
-import { MutexPanel } from '../panels/mutex-panel.tsx';
-import { SpaceTimeDiagram } from '../panels/space-time-diagram.tsx';
-import { WaitForGraph } from '../panels/wait-for-graph.tsx';
-import { BarTimeline } from '../widgets/bar-timeline.tsx';
-import { Term } from '../widgets/term.tsx';
-import { MessageCounts } from './messages.tsx';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { tokenPathOf } from '../analysis/token-path.ts';
+import { withLockStateAt } from '../analysis/waits.ts';
+import { EventLog } from '../components/panels/event-log.tsx';
+import { MessageCounts } from '../components/panels/message-counts.tsx';
+import { MutexPanel } from '../components/panels/mutex-panel.tsx';
+import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
+import { WaitForGraph } from '../components/panels/wait-for-graph.tsx';
+import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
+import { Term } from '../components/widgets/term.tsx';
+import { allNodes, nameOf, store, utcOffsetMinutes } from '../state/model.ts';
+import { useInstant } from '../state/use-playhead.ts';
+import { formatTimeOfDay } from '../text/format.ts';
+import { usesTopology } from '../topology/structure.ts';
 
 /**
  * The measured and the predicted cost of an entry, from the `mutex.counts` verdict. `undefined` before the first entry.

@@ -2,22 +2,22 @@
  * The Elections view: the last election step by step, its messages compared with theory, the last ten elections, and
  * the leaders over time.
  */
-import type { ElectionView } from '../../../console/protocol/live-frames.ts';
-import { replaySlowly } from '../../input/actions.ts';
-import { LastElection } from '../../overview/last-election.tsx';
-import { allNodes, nameOf, store, utcOffsetMinutes } from '../../state/model.ts';
-import { isSimulated } from '../../state/simulated.ts';
-import { useInstant } from '../../state/use-playhead.ts';
-import { withMessageNames } from '../../text/algorithms.ts';
-import { electCommandFor, inLockstepFolder } from '../../text/commands.ts';
-import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
-import { EventLog } from '../panels/event-log.tsx';
-import { SpaceTimeDiagram } from '../panels/space-time-diagram.tsx';
-import { BarTimeline } from '../widgets/bar-timeline.tsx';
-import { NodeId } from '../widgets/node-id.tsx';
-import { Term } from '../widgets/term.tsx';
-import { type Column, MessageCounts } from './messages.tsx';
-import { verdictStyles } from './verdicts.tsx';
+import type { ElectionView } from '../../console/protocol/live-frames.ts';
+import { EventLog } from '../components/panels/event-log.tsx';
+import { type Column, MessageCounts } from '../components/panels/message-counts.tsx';
+import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
+import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
+import { NodeId } from '../components/widgets/node-id.tsx';
+import { Term } from '../components/widgets/term.tsx';
+import { verdictStyles } from '../components/widgets/verdict-styles.ts';
+import { replaySlowly } from '../input/actions.ts';
+import { LastElection } from '../overview/last-election.tsx';
+import { allNodes, nameOf, store, utcOffsetMinutes } from '../state/model.ts';
+import { isSimulated } from '../state/simulated.ts';
+import { useInstant } from '../state/use-playhead.ts';
+import { withMessageNames } from '../text/algorithms.ts';
+import { electCommandFor, inLockstepFolder } from '../text/commands.ts';
+import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../text/format.ts';
 
 const maxElections = 10;
 
