@@ -92,7 +92,11 @@ export function drawStepDiagram(layout: Layout, { colour, height: availableHeigh
     const style =
       kind === 'down'
         ? { stroke: colour('bad'), 'stroke-dasharray': '2 5' }
-        : { stroke: colourOf(node), 'stroke-width': kind === 'leads' ? 5 : 9 };
+        : {
+            stroke: colourOf(node),
+            'stroke-width': kind === 'leads' ? 5 : 9,
+            ...(kind === 'waits' && { opacity: 0.25 }),
+          };
     return element('line', { class: kind, x1: fromX, y1: yOf(node), x2: toX, y2: yOf(node), ...style });
   }
 

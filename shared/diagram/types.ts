@@ -38,7 +38,7 @@ export interface Bar {
   readonly node: number;
   readonly fromUs: number;
   readonly untilUs?: number | undefined;
-  readonly kind: 'down' | 'leads' | 'inside';
+  readonly kind: 'down' | 'leads' | 'waits' | 'inside';
   readonly text?: string | undefined;
 }
 

@@ -1,32 +1,18 @@
 /** The wait-for graph of the lock, and deadlock detection as a cycle in it (Coffman, Elphick and Shoshani 1971). */
 import type { NodeView } from '../../console/protocol/live-frames.ts';
-import type { Lanes } from '../history/lanes.ts';
 
 export type WaitEdge = readonly [from: string, to: string];
-
-/**
- * Corrects the lock state of a snapshot, which can be a tenth of a second old, with the node's exact bars at `atUs`. A
- * critical section is often shorter than that, so the state would otherwise contradict the space-time diagram.
- */
-export function withLockStateAt(node: NodeView, lanes: Lanes, atUs: number): NodeView {
-  const state = (['held', 'wanted'] as const).find((kind) => lanes.at(node.id, kind, atUs) !== undefined) ?? 'idle';
-  return node.mutex === null || node.mutex.state === state
-    ? node
-    : { ...node, mutex: { ...node.mutex, state, waitingFor: [] } };
-}
-
-/** Returns the members that wait to enter, even if it is unknown which nodes they wait for. */
-export const waitingNodes = (nodes: readonly NodeView[]): readonly NodeView[] =>
-  nodes.filter(({ mutex }) => mutex?.state === 'wanted');
 
 /**
  * Returns the graph's edges. In Maekawa's algorithm, a node also votes on requests, and may wait for its own vote. That
  * edge is omitted, because it is unknown here which node holds the vote.
  */
 export const waitEdgesOf = (nodes: readonly NodeView[]): readonly WaitEdge[] =>
-  waitingNodes(nodes).flatMap(({ name, mutex }) =>
-    (mutex?.waitingFor ?? []).flatMap((other): readonly WaitEdge[] => (other === name ? [] : [[name, other]])),
-  );
+  nodes
+    .filter(({ mutex }) => mutex?.state === 'wanted')
+    .flatMap(({ name, mutex }) =>
+      (mutex?.waitingFor ?? []).flatMap((other): readonly WaitEdge[] => (other === name ? [] : [[name, other]])),
+    );
 
 /**
  * A cycle may exist this long without being a deadlock, in microseconds. Two nodes wait for each other briefly while

@@ -1,12 +1,8 @@
-/**
- * One row for each clock: its state, its true error, and its offset from the leader. The table is also the legend of the
- * chart of errors.
- */
+/** One row for each clock: its state, its true error, and its offset from the leader. */
 
 import { describeClockReason } from '../../../shared/offset.ts';
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 import { isLeading } from '../analysis/activity.ts';
-import type { Curve } from '../charts/chart.ts';
 import { Crown, statusIcons } from '../components/widgets/icons.tsx';
 import { NodeId } from '../components/widgets/node-id.tsx';
 import { Term } from '../components/widgets/term.tsx';
@@ -24,8 +20,7 @@ const tones = {
   down: 'gone',
 } as const;
 
-/** `pointedMs` has each clock's error at the point of the chart that is under the pointer. */
-export const ClockTable = ({ pointedMs }: { readonly pointedMs: Curve | undefined }) => (
+export const ClockTable = () => (
   <section class="panel clocks scroll" tabIndex={0} aria-label="Clocks">
     <table>
       <thead>
@@ -48,24 +43,16 @@ export const ClockTable = ({ pointedMs }: { readonly pointedMs: Curve | undefine
         </tr>
       </thead>
       <tbody>
-        {clocks.value.map(({ name, hue }, i) => {
+        {clocks.value.map(({ name, hue }) => {
           const node = store.shown.value?.nodes.find((one) => one.name === name);
-          return node && <ClockRow key={name} node={node} hue={hue} pointedMs={pointedMs?.[i]} />;
+          return node && <ClockRow key={name} node={node} hue={hue} />;
         })}
       </tbody>
     </table>
   </section>
 );
 
-function ClockRow({
-  node,
-  hue,
-  pointedMs,
-}: {
-  readonly node: NodeView;
-  readonly hue: number;
-  readonly pointedMs: Curve[number] | undefined;
-}) {
+function ClockRow({ node, hue }: { readonly node: NodeView; readonly hue: number }) {
   const { id, name, role } = node;
   const clock = node.up ? node.clock : undefined;
   const state = clockStateOf(node, store.shown.value);
@@ -74,7 +61,7 @@ function ClockRow({
   return (
     <tr class={`hue-${hue}`}>
       <th scope="row">
-        {role === 'member' ? <NodeId id={id} /> : <span class="dashes" />}
+        {role === 'member' && <NodeId id={id} />}
         <button type="button" aria-pressed={store.selected.value === name} onClick={() => (store.chosen.value = name)}>
           {name}
           {isLeading(node) && <span class="unseen">, the leader</span>}
@@ -89,7 +76,7 @@ function ClockRow({
       <td class="reading">
         {clock?.clockUs == null ? '–' : formatTimeOfDay(wallUs + clock.clockUs, utcOffsetMinutes())}
       </td>
-      <td class="error">{formatSigned(pointedMs === undefined ? clock?.errorUs : pointedMs && pointedMs * 1_000)}</td>
+      <td class="error">{formatSigned(clock?.errorUs)}</td>
       <td>{formatPpm(clock?.driftPpm)}</td>
     </tr>
   );

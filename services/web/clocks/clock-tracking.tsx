@@ -1,13 +1,17 @@
 /**
- * Four figures that show how well the selected node's clock follows its leader's clock.
+ * Five figures that show how well the selected node's clock follows its leader's clock.
  *
- * A node fits a straight line to its exchanges (requests and replies) with the leader. The figures show the last
+ * The first shows the node's error bound as a band, in which its true offset minus its estimated offset must stay. A
+ * node fits a straight line to its exchanges (requests and replies) with the leader. The other figures show the last
  * minute's exchanges around that line, the estimated rate, a histogram of the estimation error, and the Allan deviation
  * (how much a clock's rate varies over a given time).
  */
 
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { describeClockReason } from '../../../shared/offset.ts';
+import type { CurvePoints } from '../../console/protocol/curves.ts';
+import type { NodeView } from '../../console/protocol/live-frames.ts';
 import { isLeading } from '../analysis/activity.ts';
 import {
   allanDeviationOf,
@@ -22,11 +26,10 @@ import {
   ratesOf,
   uncorrectedErrors,
 } from '../analysis/clock-statistics.ts';
-import { newestTime, samplesSince } from '../history/ring.ts';
 import { everyInterval } from '../state/animation.ts';
 import { clocks, store } from '../state/model.ts';
 import * as format from '../text/format.ts';
-import './clocks.css';
+import { absenceOf, stateWords } from '../text/states.ts';
 
 const refreshMs = 2_000;
 const bins = 41;
@@ -34,7 +37,10 @@ const minuteUs = 60e6;
 /** The size of each figure, in SVG units. */
 const [figureWidth, figureHeight] = [320, 150];
 
+type Sample = CurvePoints & { readonly agoUs: number };
+
 interface FigureData {
+  readonly samples: readonly Sample[];
   readonly residuals: FitResiduals | undefined;
   readonly rates: Rates | undefined;
   readonly histogram: Histogram | undefined;
@@ -42,7 +48,14 @@ interface FigureData {
   readonly allan: readonly Deviation[];
   readonly raw: readonly Deviation[];
 }
-const noData: FigureData = { residuals: undefined, rates: undefined, histogram: undefined, allan: [], raw: [] };
+const noData: FigureData = {
+  samples: [],
+  residuals: undefined,
+  rates: undefined,
+  histogram: undefined,
+  allan: [],
+  raw: [],
+};
 
 /**
  * Computes the figures' data for the displayed time. Nodes fit a new line every two seconds, so the figures are
@@ -56,17 +69,16 @@ function computeFigures(): FigureData {
   const atUs = store.shownUs();
   const events = store.events.between(atUs - 2 * minuteUs, atUs);
   const drifts = driftsOf(name, node?.leader ?? undefined, atUs);
-  const { ring } = store.history();
-  const { times, curves } = samplesSince(
-    ring,
-    Math.min(atUs, newestTime(ring)) - minuteUs,
-    name === undefined ? [] : [store.column(name, 'deviation'), store.column(name, 'error')],
-  );
-  const [deviations = [], errors = []] = curves.map((curve) =>
-    curve.flatMap((ms) => (ms === null ? [] : [ms * 1_000])),
-  );
-  const sampleIntervalS = ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1e6 / Math.max(1, times.length - 1);
+  const column = state?.nodes.findIndex((n) => n.name === name) ?? -1;
+  const samples = store.curves.between(atUs - minuteUs, atUs).flatMap(({ atUs: sampleUs, points }) => {
+    const own = points[column];
+    return own === undefined ? [] : [{ ...own, agoUs: atUs - sampleUs }];
+  });
+  const deviations = samples.flatMap(({ deviationUs }) => deviationUs ?? []);
+  const errors = samples.flatMap(({ errorUs }) => errorUs ?? []);
+  const sampleIntervalS = (samples[0]?.agoUs ?? 0) / 1e6 / Math.max(1, samples.length - 1);
   return {
+    samples,
     residuals: node && leader && fitResidualsOf(events, node.id, leader.id),
     rates: node && leader && ratesOf(events, node.id, leader.id, drifts, atUs),
     histogram: histogramOf(deviations, bins),
@@ -101,31 +113,69 @@ export function ClockTracking() {
     };
     refresh();
     return everyInterval(refreshMs, refresh);
-  }, [selected]);
+  }, [selected, store.playback.moved.value]);
 
-  const { residuals, rates, histogram, allan, raw } = shown.value;
+  const { samples, residuals, rates, histogram, allan, raw } = shown.value;
   const hue = clocks.value.find((n) => n.name === selected)?.hue ?? 1;
-  const isLeader = isLeading(store.shown.value?.nodes.find((n) => n.name === selected));
+  const node = store.shown.value?.nodes.find((n) => n.name === selected);
   return (
     <section class={`panel following hue-${hue}`} aria-labelledby="following-title">
       <div class="panel-head">
         <h2 id="following-title">
           How {selected ?? '–'} tracks the leader{' '}
-          <span class="soft">{isLeader ? 'this node is the leader' : 'the last minute'}</span>
+          <span class="soft">{isLeading(node) ? 'this node is the leader' : 'the last minute'}</span>
         </h2>
       </div>
       <div class="figures">
+        {node && <BoundFigure node={node} samples={samples} />}
         <FitFigure residuals={residuals} />
         <RatesFigure rates={rates} />
-        <HistogramFigure histogram={histogram} boundUs={boundOf(selected)} />
+        <HistogramFigure histogram={histogram} boundUs={node?.clock.boundUs ?? null} />
         <AllanFigure allan={allan} raw={raw} />
       </div>
     </section>
   );
 }
 
-const boundOf = (name: string | undefined): number | null =>
-  store.shown.value?.nodes.find((n) => n.name === name)?.clock.boundUs ?? null;
+function describeBound(node: NodeView): string {
+  const { offsetUs, trueOffsetUs, boundUs, steadyUs, status, why } = node.clock;
+  if (!node.up) return `The node is ${stateWords[absenceOf(store.shown.value, node.name)]} and has no error bound.`;
+  if (boundUs === null || offsetUs === null)
+    return why === null || status === 'synchronized'
+      ? 'The node has no error bound now.'
+      : `The node has no error bound now: ${describeClockReason(why)}.`;
+  if (trueOffsetUs === null)
+    return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
+  if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
+  const deviation = offsetUs - trueOffsetUs;
+  const narrower =
+    steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
+  return `The estimate is ${format.formatTimeSpan(deviation)} off, ${Math.abs(deviation) <= boundUs ? 'within' : 'which violates'} its bound of ${format.formatErrorBound(boundUs)}${narrower}.`;
+}
+
+function BoundFigure({ node, samples }: { readonly node: NodeView; readonly samples: readonly Sample[] }) {
+  const caption = describeBound(node);
+  const bounds = samples.flatMap(({ boundUs }) => boundUs || []).toSorted((a, b) => a - b);
+  // A scale for the widest bound would hide the usual ones.
+  const halfRange = 2 * (bounds[Math.floor(bounds.length / 2)] ?? 0);
+  if (halfRange === 0) return <EmptyFigure caption={caption} />;
+  const x = (i: number): string => (figureWidth * (1 - (samples[i]?.agoUs ?? 0) / minuteUs)).toFixed(1);
+  const y = (us: number): string => ((figureHeight / 2) * (1 - Math.max(-1, Math.min(1, us / halfRange)))).toFixed(1);
+  const edge = (sign: number): readonly string[] =>
+    samples.map(({ boundUs }, i) => `${x(i)},${y(sign * (boundUs ?? 0))}`);
+  const line = samples.map(({ deviationUs }, i) =>
+    deviationUs === null ? '' : `${samples[i - 1]?.deviationUs == null ? 'M' : 'L'}${x(i)} ${y(deviationUs)}`,
+  );
+  return (
+    <figure class="bound">
+      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
+        <polygon class="free" points={[...edge(1), ...edge(-1).toReversed()].join(' ')} />
+        <path class="line" d={line.join('')} />
+      </svg>
+      <figcaption>{caption} The line is the true minus the estimated offset, and the band is the bound.</figcaption>
+    </figure>
+  );
+}
 
 function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined }) {
   if (residuals === undefined) return <EmptyFigure caption="This node has not fitted a line to the leader’s clock." />;

@@ -1,25 +1,111 @@
-/** The Clocks view: each clock's true error over time, its numbers now, and the selected clock's error bound. */
+/** The Clocks view: the clocks' errors over time, beside a round or an exchange with its arithmetic. */
 import { useSignal } from '@preact/signals';
-import type { Curve } from '../charts/chart.ts';
-import { ErrorBoundPanel } from '../components/panels/error-bound-panel.tsx';
-import { ErrorPanel } from '../components/panels/error-panel.tsx';
-import { EventLog } from '../components/panels/event-log.tsx';
+import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
+import { spreadOf } from '../../console/protocol/highlights.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { leadersOf } from '../analysis/activity.ts';
+import { LessonPicture } from '../components/panels/lesson-picture.tsx';
 import { MessageCounts } from '../components/panels/message-counts.tsx';
+import { PartView } from '../components/panels/part-view.tsx';
+import { ClockPicture } from '../overview/clocks.tsx';
+import { formatAge, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { clocks, store } from '../state/model.ts';
+import { useSteady } from '../state/use-steady.ts';
+import { formatShortDuration } from '../text/format.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
+import { findCorrection, isLarge, isRefusal } from './corrections.ts';
+import { explainCorrection, explainOffsets } from './explain.ts';
+import './clocks.css';
+
+function problemOf(state: StateView): string | undefined {
+  if (store.hello.value?.hasIdleClocks) return undefined;
+  const spreadUs = spreadOf(state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)));
+  if (spreadUs > maxInSyncUs) return `the clocks are ${formatShortDuration(spreadUs)} apart`;
+  const { length } = leadersOf(state);
+  if (length === 1) return undefined;
+  return length === 0
+    ? 'there is no leader, so nobody corrects the clocks'
+    : `${length} leaders each correct their own followers, so the groups can drift apart`;
+}
 
 export function Clocks() {
-  const pointedMs = useSignal<Curve | undefined>(undefined);
-  return (
+  const state = store.shown.value;
+  if (state === undefined) return null;
+  const details = (
     <>
-      <div class="first-screen">
-        <ErrorPanel onPoint={(values) => (pointedMs.value = values)} />
-        <ClockTable pointedMs={pointedMs.value} />
-        <ErrorBoundPanel />
-        <EventLog part="clock" />
-      </div>
+      <ClockTable />
       <ClockTracking />
       <MessageCounts families={['clock']} />
     </>
+  );
+  return (
+    <PartView
+      part="clock"
+      problem={problemOf(state)}
+      summary="each clock’s numbers and error bound, messages and events"
+      details={details}
+    >
+      <ClockPicture />
+      <LastCorrection state={state} />
+    </PartView>
+  );
+}
+
+function LastCorrection({ state }: { readonly state: StateView }) {
+  const atUs = useCoarseInstant();
+  /** Devices read the leader's clock with Cristian's algorithm while the members run Berkeley's. */
+  const hasBoth = state.setup?.clock === 'berkeley' && state.nodes.some(({ role }) => role === 'device');
+  const wantsExchange = useSignal(false);
+  const algorithm = hasBoth && wantsExchange.value ? 'cristian' : (state.setup?.clock ?? '');
+  const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
+  const { correction } = useSteady(
+    atUs,
+    (isLast) => ({
+      choice: `${algorithm} ${preferred}`,
+      correction: findCorrection(store.events, state, algorithm, atUs, { preferred, isLast }),
+    }),
+    (next, shown) =>
+      next.choice !== shown.choice ||
+      shown.correction === undefined ||
+      isRefusal(shown.correction) ||
+      (next.correction !== undefined && isRefusal(next.correction)) ||
+      (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
+  );
+  const all = clocks.value.flatMap(({ id, hue }) =>
+    state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
+  );
+  const { subject, outcome, picture, working, key } =
+    (correction && explainCorrection(correction, all)) ?? explainOffsets('', 'No clock has been corrected lately', all);
+  const title =
+    correction === undefined ? outcome : `${subject}, ${formatAge(atUs - correction.event.trueUs)}: ${outcome}`;
+  const isSlewing = state.nodes.some(({ clock }) => clock.slewing) && (state.spreadUs ?? 0) > maxInSyncUs;
+  return (
+    <Picture
+      name="round"
+      title={title}
+      sentence={
+        isLarge(correction)
+          ? `This was the last large correction.${isSlewing ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
+          : ''
+      }
+      button={
+        hasBoth && (
+          <button type="button" onClick={() => (wantsExchange.value = !wantsExchange.value)}>
+            {wantsExchange.value ? 'Show Berkeley' : 'Show Cristian'}
+          </button>
+        )
+      }
+    >
+      <div class="drawing">
+        <LessonPicture picture={picture} label={title} />
+      </div>
+      <p class={`arithmetic of-${picture.kind}`}>
+        {working.map((line) => (
+          <span key={line}>{line}</span>
+        ))}
+      </p>
+      <p class="key">{key}</p>
+    </Picture>
   );
 }

@@ -1,67 +1,124 @@
-/**
- * The Elections view: the last election step by step, its messages compared with theory, the last ten elections, and
- * the leaders over time.
- */
-import type { ElectionView } from '../../console/protocol/live-frames.ts';
-import { EventLog } from '../components/panels/event-log.tsx';
-import { type Column, MessageCounts } from '../components/panels/message-counts.tsx';
+/** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
+import { formatAll } from '../../../shared/checkers/plural.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { leadersOf } from '../analysis/activity.ts';
+import { PartView } from '../components/panels/part-view.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
 import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
-import { NodeId } from '../components/widgets/node-id.tsx';
 import { Term } from '../components/widgets/term.tsx';
-import { verdictStyles } from '../components/widgets/verdict-styles.ts';
+import { killCommand } from '../control/commands.ts';
 import { replaySlowly } from '../input/actions.ts';
 import { LastElection } from '../overview/last-election.tsx';
-import { allNodes, nameOf, store, utcOffsetMinutes } from '../state/model.ts';
-import { isSimulated } from '../state/simulated.ts';
+import { describeLeaders } from '../overview/leader-layout.ts';
+import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { nameOf, store, utcOffsetMinutes } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
-import { withMessageNames } from '../text/algorithms.ts';
-import { electCommandFor, inLockstepFolder } from '../text/commands.ts';
+import { messageNameOf, withMessageNames } from '../text/algorithms.ts';
 import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../text/format.ts';
+import './elections.css';
 
 const maxElections = 10;
 
-function howToElect(): string {
-  const command = isSimulated ? undefined : electCommandFor(store.hello.value);
-  return command === undefined
-    ? 'Kill the leader to start one.'
-    : `Kill the leader, or type “${command}” ${inLockstepFolder}.`;
+function problemOf(state: StateView): string | undefined {
+  const leaders = leadersOf(state).map(({ name }) => name);
+  if (leaders.length === 1) return undefined;
+  return leaders.length === 0 ? 'there is no leader' : `${formatAll(leaders)} lead at the same time`;
 }
 
-export const Elections = () => (
-  <>
-    <div class="first-screen">
-      <LastElection />
-      <ElectionMessages />
+export function Elections() {
+  const state = store.shown.value;
+  if (state === undefined) return null;
+  const leaders = leadersOf(state);
+  const details = (
+    <>
+      <SpaceTimeDiagram />
       <RecentElections />
-    </div>
-    <SpaceTimeDiagram />
-    <div class="two-columns">
-      <BarTimeline
-        title="Leaders"
-        note="red if two nodes led at once"
-        kinds={['leads', 'election']}
-        exclusive="leads"
-      />
-      <EventLog part="election" />
-    </div>
-  </>
-);
+    </>
+  );
+  return (
+    <PartView
+      part="election"
+      problem={problemOf(state)}
+      summary="messages to scale, earlier elections and events"
+      details={details}
+    >
+      <LastElection />
+      <Picture
+        name="leaders"
+        title={`${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`}
+        sentence="A bar shows who led. It is red while two nodes led at once."
+        button={
+          <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
+            Kill the leader
+          </CommandButton>
+        }
+      >
+        <BarTimeline kinds={['leads']} exclusive="leads" />
+      </Picture>
+      <Counts state={state} />
+    </PartView>
+  );
+}
+
+/** The last election's messages, beside the formula's. */
+function Counts({ state }: { readonly state: StateView }) {
+  const atUs = useCoarseInstant();
+  const { last } = state.elections;
+  // An election is counted only after a silence, so the diagram can show a newer one.
+  const isOutdated =
+    last !== null && (store.highlights.elections.at(atUs)?.fromUs ?? 0) > last.beganUs + last.durationUs;
+  if (last === null || isOutdated)
+    return (
+      <Picture name="counts" title="No count of messages yet" sentence="They are counted when an election is over.">
+        {null}
+      </Picture>
+    );
+  const hasTheory = last.algorithm !== 'program';
+  const { cause } = last.verdict;
+  const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message was' : 'messages were'} delivered`;
+  return (
+    <Picture
+      name="counts"
+      title={hasTheory ? `${delivered}; theory says ${formatLimits(last.expected)}` : delivered}
+      sentence={`Started by ${formatAll(last.initiators)}.${cause === undefined ? '' : ` The formula does not allow for this: ${withMessageNames(cause.description)}.`}`}
+    >
+      <div class="drawing messages">
+        <table>
+          <thead>
+            <tr>
+              {['message', 'sent', 'delivered', ...(hasTheory ? ['theory'] : [])].map((heading) => (
+                <th key={heading} scope="col">
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {Object.entries(last.messages).map(([kind, counts]) => (
+              <tr key={kind}>
+                <th scope="row">{messageNameOf(kind)}</th>
+                <td>{formatCount(counts.attempted)}</td>
+                <td>{formatCount(counts.delivered)}</td>
+                {hasTheory && <td>{formatLimits(counts.expected.delivered)}</td>}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </Picture>
+  );
+}
 
 /** Lists the last elections. Each event in which a node becomes leader counts as one finished election. */
 function RecentElections() {
-  const last = store.shown.value?.elections.last ?? null;
-  const atUs = useInstant();
   const wallUs = store.hello.value?.wallUs ?? 0;
   const wins = store.events
-    .between(0, atUs)
+    .between(0, useInstant())
     .filter(({ kind, leader, node }) => kind === 'election.elected' && leader === node);
   return (
     <section class="panel" aria-labelledby="held-title">
-      <div class="panel-head">
-        <h2 id="held-title">Recent elections</h2>
-      </div>
-      <ul class="moments scroll">
+      <h2 id="held-title">Recent elections</h2>
+      <ul class="moments">
         {wins
           .slice(-maxElections)
           .reverse()
@@ -80,67 +137,8 @@ function RecentElections() {
               </button>
             </li>
           ))}
-        {wins.length === 0 && last !== null && (
-          <li>
-            <time>{formatTimeOfDay(wallUs + last.beganUs, utcOffsetMinutes())}</time>
-            <span class="text">
-              {last.leader ?? 'no node'} won, term {formatTermNumber(last.term)}{' '}
-              <span class="soft">too old to replay</span>
-            </span>
-          </li>
-        )}
-        {wins.length === 0 && last === null && <li class="soft">None yet. {howToElect()}</li>}
+        {wins.length === 0 && <li class="soft">None in the last minutes.</li>}
       </ul>
     </section>
-  );
-}
-
-/** The last election's messages: as delivered, as theory predicts, and by sender. */
-function ElectionMessages() {
-  const last = store.shown.value?.elections.last ?? null;
-  if (last === null) return <MessageCounts families={['election']} />;
-  const hasTheory = last.algorithm !== 'program';
-  const sent = store.messages
-    .between(last.beganUs, last.beganUs + last.durationUs)
-    .filter(({ sentUs }) => sentUs >= last.beganUs);
-  const column = (
-    group: string,
-    heading: Column['heading'],
-    cellOf: (counts: ElectionView['messages'][string], kind: string) => string,
-  ): Column => ({
-    group,
-    heading,
-    cellOf: (kind) => (last.messages[kind] === undefined ? '' : cellOf(last.messages[kind], kind)),
-  });
-  // The messages of an old election are no longer retained, so their senders are unknown.
-  const senders = sent.length === 0 ? [] : allNodes.value.filter(({ role }) => role === 'member');
-  const columns = [
-    column('last election', 'delivered', ({ delivered }) => formatCount(delivered)),
-    column('last election', 'theory', ({ expected }) => (hasTheory ? formatLimits(expected.delivered) : '')),
-    ...senders.map(({ id, name, hue }) =>
-      column(
-        'sent in it by',
-        <span class={`hue-${hue}`} title={name}>
-          <NodeId id={id} />
-        </span>,
-        (_, kind) => formatCount(sent.filter((message) => message.from === id && message.kind === kind).length),
-      ),
-    ),
-  ];
-  const attempted = Object.values(last.messages).reduce((sum, counts) => sum + counts.attempted, 0);
-  // The verdict's finding is the total, which the summary already has.
-  const reason = last.verdict.detail.slice(last.verdict.finding.length + 2);
-  return (
-    <MessageCounts families={['election']} columns={columns}>
-      <p class="sum">
-        Last election: started by {last.initiators.join(', ')}; {last.leader ?? 'no node'} won term{' '}
-        {formatTermNumber(last.term)}.{' '}
-        <strong>
-          {formatCount(last.delivered)} of {formatCount(attempted)} messages delivered
-          {hasTheory && `, in theory ${formatLimits(last.expected)}: ${verdictStyles[last.verdict.verdict].text}`}
-        </strong>{' '}
-        {last.verdict.verdict !== 'holds' && <span class="soft">{withMessageNames(reason)}</span>}
-      </p>
-    </MessageCounts>
   );
 }

@@ -10,7 +10,7 @@ import { shownBetween } from '../spacetime/scene.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { fitDiagram, releaseScale } from '../state/diagram-span.ts';
 import { shownFamilies } from '../state/display.ts';
-import { allNodes, diagram, store, view } from '../state/model.ts';
+import { diagram, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 
 const { playback } = store;
@@ -55,27 +55,6 @@ export function zoomToLastElection(): void {
   if (strip === null) view.value = 'room';
   else strip.scrollIntoView({ block: 'nearest' });
 }
-
-/** Pauses after the last finished critical section, and fits the space-time diagram to it, from its request on. */
-export function zoomToLastEntry(): void {
-  const atUs = playback.at(now());
-  const [held] = allNodes
-    .peek()
-    .flatMap(({ id }) => store.lanes.between(id, 'held', 0, atUs).filter(({ toUs }) => toUs + releaseUs <= atUs))
-    .sort((a, b) => b.toUs - a.toUs);
-  if (held === undefined) {
-    showNotice({ ok: false, text: 'This page has seen no node release the lock yet.' });
-    return;
-  }
-  const span = {
-    fromUs: (store.lanes.at(held.node, 'wanted', held.fromUs - 1) ?? held).fromUs,
-    toUs: held.toUs + releaseUs,
-  };
-  playback.seek(span.toUs);
-  fitDiagram(span, ['lock']);
-}
-/** The time that is shown after a critical section, for the messages that release the lock. */
-const releaseUs = 20_000;
 
 /** Replays the events before `atUs` in slow motion, then returns to live mode. */
 export function replaySlowly(atUs: number): void {

@@ -1,103 +1,158 @@
-/** The Lock view: the lock's messages, each member's state, the wait-for graph, and the order of critical sections. */
-
+/** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
+import { useEffect, useMemo } from 'preact/hooks';
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { tokenPathOf } from '../analysis/token-path.ts';
-import { withLockStateAt } from '../analysis/waits.ts';
-import { EventLog } from '../components/panels/event-log.tsx';
 import { MessageCounts } from '../components/panels/message-counts.tsx';
-import { MutexPanel } from '../components/panels/mutex-panel.tsx';
+import { PartView } from '../components/panels/part-view.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
-import { WaitForGraph } from '../components/panels/wait-for-graph.tsx';
 import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
-import { Term } from '../components/widgets/term.tsx';
-import { allNodes, nameOf, store, utcOffsetMinutes } from '../state/model.ts';
+import { StepDiagram } from '../components/widgets/step-diagram.tsx';
+import { Explained, Term } from '../components/widgets/term.tsx';
+import { enterCommand } from '../control/commands.ts';
+import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
+import { clocks, nameOf, store } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
-import { formatTimeOfDay } from '../text/format.ts';
+import { steadyUs, useSteady } from '../state/use-steady.ts';
+import { describeRule, titleOf } from '../text/algorithms.ts';
+import { formatCount } from '../text/format.ts';
 import { usesTopology } from '../topology/structure.ts';
-
-/**
- * The measured and the predicted cost of an entry, from the `mutex.counts` verdict. `undefined` before the first entry.
- */
-function describeLockCost({ verdicts }: Pick<StateView, 'verdicts'>): string | undefined {
-  const verdict = verdicts.find(({ rule }) => rule === 'mutex.counts');
-  // The part after a semicolon counts the entries that were not checked. The Verdicts view shows it.
-  return verdict && `${verdict.finding.replace(/;.*/, '')}.`;
-}
-
-const maxHolders = 12;
-const lookBackUs = 60_000_000;
+import { describeEntry, entryDiagramOf, messagesOf } from './entry-diagram.ts';
+import { Queue } from './queue.tsx';
+import { type Entry, entriesUpTo, interestOf, presentScene, recentScene, type Scene, standsStill } from './scene.ts';
+import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
+import './lock.css';
 
 export function Lock() {
+  useEffect(() => {
+    store.wantsMessages.value = true;
+  }, []);
   const state = store.shown.value;
-  const atUs = useInstant();
-  const members = (state?.nodes ?? [])
-    .filter(({ role }) => role === 'member')
-    .map((node) => withLockStateAt(node, store.lanes, atUs));
-  return (
+  if (state?.mutex == null) return <p class="waiting">This cluster runs no lock.</p>;
+  return <RunningLock state={state} algorithm={state.mutex.algorithm} />;
+}
+
+function RunningLock({ state, algorithm }: { readonly state: StateView; readonly algorithm: string }) {
+  const nowUs = useInstant();
+  const entries = entriesUpTo(store, state, nowUs);
+  // Only a lock that serves requests by their timestamps has this invariant.
+  const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
+  const interest = (scene: Scene): number =>
+    interestOf(scene, (entry) => messagesOf(store, entry, scene, nowUs).length > 0);
+  const scene = useSteady(
+    nowUs,
+    (isExact) =>
+      (isExact || standsStill(entries, nowUs)
+        ? undefined
+        : recentScene(
+            entries,
+            nowUs - steadyUs,
+            nowUs,
+            isByTimestamp,
+            (entry) => messagesOf(store, entry, { entries }, nowUs).length > 0,
+          )) ?? presentScene(entries, nowUs, isByTimestamp),
+    (next, shown) => next.isPresent || shown.isPresent || interest(next) > interest(shown) + 2,
+  );
+  const members = state.nodes.filter(({ role }) => role === 'member');
+  const coordinators = members
+    .map(({ id }) => id)
+    .filter((id) => hasCoordinator(algorithm) && store.lanes.at(id, 'leads', scene.atUs) !== undefined);
+  const title = describeScene(scene, nameOf);
+  const details = (
     <>
-      <div class="first-screen">
-        <SpaceTimeDiagram />
-        <MutexPanel members={members} atUs={atUs} />
-        <WaitForGraph nodes={members} atUs={atUs} />
-        <MessageCounts families={['lock', 'ledger']}>
-          <p class="sum">{state && describeLockCost(state)}</p>
-        </MessageCounts>
-      </div>
-      <div class="two-columns">
-        <BarTimeline
-          title="Critical sections"
-          note="pale while a node wants the lock, red for a violation"
-          kinds={['wanted', 'held', 'lapsed']}
-          exclusive="held"
-        />
-        <EventLog part="lock" />
-        <RecentHolders atUs={atUs} />
-        <Quorums />
-      </div>
+      <SpaceTimeDiagram />
+      <section class="panel" aria-labelledby="sections-title">
+        <h2 id="sections-title">
+          Critical sections <span class="soft">pale while a node waits, red for a violation</span>
+        </h2>
+        <BarTimeline kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
+        <Ledger state={state} />
+      </section>
+      <MessageCounts families={['lock', 'ledger']} />
+      <Quorums />
     </>
   );
-}
-
-/** Lists the recent lock holders with their fencing tokens. */
-function RecentHolders({ atUs }: { readonly atUs: number }) {
-  const wallUs = store.hello.value?.wallUs ?? 0;
-  const holders = allNodes.value
-    .flatMap(({ id }) => store.lanes.between(id, 'held', atUs - lookBackUs, atUs))
-    .sort((a, b) => b.fromUs - a.fromUs)
-    .slice(0, maxHolders);
   return (
-    <section class="panel" aria-labelledby="passed-title">
-      <div class="panel-head">
-        <h2 id="passed-title">
-          Lock holders{' '}
-          <span class="soft">
-            newest first, with <Term name="fencing token">fencing tokens</Term>
-          </span>
-        </h2>
-      </div>
-      <ol class="passed">
-        {holders.map(({ node, fromUs, label }) => (
-          <li
-            key={`${node} ${fromUs}`}
-            class={`hue-${allNodes.value.find(({ id }) => id === node)?.hue ?? 0}`}
-            title={formatTimeOfDay(wallUs + fromUs, utcOffsetMinutes())}
+    <PartView
+      part="lock"
+      problem={lockProblemOf(state, entries, nowUs, nameOf)}
+      summary="all entries to scale, the ledger, messages and events"
+      details={details}
+    >
+      <Picture
+        name="queue"
+        title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
+        sentence={
+          algorithm === 'program' || describeRule(algorithm) === ''
+            ? `The lock is ${titleOf(algorithm)}.`
+            : describeRule(algorithm)
+        }
+        button={
+          <CommandButton
+            commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}
+            whyOff="No member is running."
           >
-            {nameOf(node)} <span class="soft">{label}</span>
-          </li>
-        ))}
-        {holders.length === 0 && <li class="soft">No node has held the lock yet.</li>}
-      </ol>
-      <TokenPath atUs={atUs} />
-    </section>
+            Let all ask at once
+          </CommandButton>
+        }
+      >
+        <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
+      </Picture>
+      {scene.subject === undefined ? (
+        <Picture name="entry" title="No node has asked for the lock lately">
+          <p class="waiting">When a node asks, its messages are drawn here.</p>
+        </Picture>
+      ) : (
+        <EntryPicture
+          scene={scene}
+          subject={scene.subject}
+          coordinators={coordinators}
+          nowUs={scene.isPresent ? scene.atUs : nowUs}
+        />
+      )}
+    </PartView>
   );
 }
 
-/** The path of the token in a token-based algorithm. The token may pass through nodes that do not enter. */
-function TokenPath({ atUs }: { readonly atUs: number }) {
-  const path = tokenPathOf(store.messages, atUs);
-  return path.length === 0 ? null : (
-    <p class="soft">
-      Path of the <Term name="token" />: <strong>{path.map(nameOf).join(' → ')}</strong>
+interface EntryProps {
+  readonly scene: Scene;
+  readonly subject: Entry;
+  readonly coordinators: readonly number[];
+  readonly nowUs: number;
+}
+
+function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
+  const lanes = clocks.value
+    .filter(({ role }) => role === 'member')
+    .map(({ id, name, hue }) => ({ id, hue, label: `${id} ${name}` }));
+  const current = entryDiagramOf(store, scene, subject, lanes, nowUs);
+  // A new object would draw the diagram again, and reset its scrolling.
+  const diagram = useMemo(() => current, [JSON.stringify(current)]);
+  const title = describeEntry(subject, nameOf(subject.node), messagesOf(store, subject, scene, nowUs), nowUs);
+  return (
+    <Picture
+      name="entry"
+      title={title}
+      sentence={coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'}
+    >
+      <div class="drawing" style={{ '--lanes': lanes.length }}>
+        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} />
+      </div>
+      <p class="key">
+        Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
+        serves another node. A dashed arrow did not arrive.
+      </p>
+    </Picture>
+  );
+}
+
+function Ledger({ state: { ledger } }: { readonly state: StateView }) {
+  if (ledger === null) return null;
+  const { value, accepted, refused, stale, overlaps } = ledger;
+  const staleText = stale === 0 ? '' : ` (${formatCount(stale)} of them stale)`;
+  return (
+    <p class="soft ledger">
+      <Explained
+        text={`The ledger holds ${value === null ? 'nothing yet' : formatCount(value)}: ${formatCount(accepted)} writes accepted${staleText}, ${formatCount(refused)} rejected. Overlaps: ${formatCount(overlaps)}.`}
+      />
     </p>
   );
 }
@@ -108,23 +163,13 @@ function Quorums() {
   if (!usesTopology('quorums', store.shown.value)) return null;
   return (
     <section class="panel" aria-labelledby="quorums-title">
-      <div class="panel-head">
-        <h2 id="quorums-title">
-          <Term name="quorum">Quorums</Term>{' '}
-          <span class="soft">any two share a member, which grants one request at a time</span>
-        </h2>
-      </div>
-      <ul class="quorums">
+      <h2 id="quorums-title">
+        <Term name="quorum">Quorums</Term> <span class="soft">any two share a member</span>
+      </h2>
+      <ul>
         {Object.entries(quorums).map(([member, quorum]) => (
           <li key={member}>
-            <button
-              type="button"
-              aria-pressed={store.selected.value === nameOf(Number(member))}
-              onClick={() => (store.chosen.value = nameOf(Number(member)))}
-            >
-              {nameOf(Number(member))}
-            </button>{' '}
-            asks {quorum.map(nameOf).join(', ')}
+            {nameOf(Number(member))} asks {quorum.map(nameOf).join(', ')}
           </li>
         ))}
       </ul>

@@ -4,7 +4,6 @@
  */
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
 import { type ClockSample, type ConvergenceView, spreadOf } from '../../console/protocol/highlights.ts';
-import { samplesSince } from '../history/ring.ts';
 import type { Store } from '../state/store.ts';
 
 const recentUs = 30_000_000;
@@ -26,29 +25,16 @@ export interface ClockCurves {
   readonly togetherUs: number | undefined;
 }
 
-/** Snapshots exist from the time at which the page was opened. The minute before that is in the ring buffer. */
 export function recentSamples(store: Store, fromUs: number, toUs: number): readonly ClockSample[] {
   const cluster = store.hello.peek()?.cluster ?? [];
-  const { sinceUs } = store.snapshots;
-  const columns = cluster.map(({ name, role }) => (role === 'ledger' ? -1 : store.column(name, 'error')));
-  const { times, curves } =
-    fromUs < sinceUs ? samplesSince(store.history().ring, fromUs, columns, sinceUs) : { times: [], curves: [] };
-  const isKept = (atUs: number, beforeUs = 0): boolean =>
-    atUs >= fromUs && atUs <= toUs && Math.floor(atUs / sampleIntervalUs) > Math.floor(beforeUs / sampleIntervalUs);
-  return [
-    ...times.flatMap((atUs, i) =>
-      atUs < sinceUs && isKept(atUs, times[i - 1])
-        ? [{ atUs, errorsUs: curves.map((curve) => (curve[i] == null ? null : curve[i] * 1_000)) }]
-        : [],
-    ),
-    ...store.snapshots
-      .between(fromUs, toUs)
-      .filter(({ atUs }, i, all) => isKept(atUs, all[i - 1]?.atUs))
-      .map(({ atUs, state }) => ({
-        atUs,
-        errorsUs: state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)),
-      })),
-  ];
+  const intervalOf = (atUs = Number.NEGATIVE_INFINITY): number => Math.floor(atUs / sampleIntervalUs);
+  return store.curves
+    .between(fromUs, toUs)
+    .filter(({ atUs }, i, all) => intervalOf(atUs) > intervalOf(all[i - 1]?.atUs))
+    .map(({ atUs, points }) => ({
+      atUs,
+      errorsUs: points.map(({ errorUs }, i) => (cluster[i]?.role === 'ledger' ? null : errorUs)),
+    }));
 }
 
 /** `now` is the displayed sample, and `samplesBetween` returns those of the last minute. */

@@ -221,10 +221,10 @@ export class DiagramCanvas {
 const concurrentLine: Line = { colour: 'grid', width: 1 };
 
 /**
- * The selected message is thick, its causal past is solid, and its causal future is dotted. A concurrent message has no
+ * The selected message is thickest, its causal past is thick, and its causal future is thin. A concurrent message has no
  * line of its own.
  */
 function relationLine({ of, past, future }: Cone, id: number): Line | undefined {
   if (id !== of.id && !past.has(id) && !future.has(id)) return undefined;
-  return { colour: 'text', width: id === of.id ? 2.5 : 1.25, dashes: id !== of.id && future.has(id) ? [1.5, 2.5] : [] };
+  return { colour: 'text', width: id === of.id ? 3.5 : past.has(id) ? 2 : 0.75 };
 }

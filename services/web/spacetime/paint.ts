@@ -189,15 +189,11 @@ export function paintArrow(
   hasHead: boolean,
   emphasis?: Line,
 ): void {
-  const {
-    colour: colourName,
-    width,
-    dashes = message.outcome === 'flying' ? [3, 3] : [],
-  } = emphasis ?? lineOf(message.kind);
+  const { colour: colourName, width } = emphasis ?? lineOf(message.kind);
   const [x, y] = from;
   const down = Math.sign(to[1] - y);
   const drawShaft = (end: readonly [number, number]): void => {
-    ctx.setLineDash(dashes);
+    ctx.setLineDash(message.outcome === 'received' ? [] : [3, 3]);
     drawLine(ctx, from, end, colourName, width);
     ctx.setLineDash([]);
   };

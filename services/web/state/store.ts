@@ -6,20 +6,13 @@
  * numbers are those at the playhead (the displayed instant), and are updated up to four times a second in live mode.
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { type CurvePoints, pointsOf } from '../../console/protocol/curves.ts';
-import type {
-  ConsoleEvent,
-  HelloFrame,
-  PastFrame,
-  ServerFrame,
-  StateView,
-} from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, HelloFrame, ServerFrame, StateView } from '../../console/protocol/live-frames.ts';
+import { Curves } from '../history/curves.ts';
 import { Events } from '../history/events.ts';
 import { HighlightHistory } from '../history/highlights.ts';
 import { Lanes } from '../history/lanes.ts';
 import { type LogEntry, LogHistory } from '../history/log.ts';
 import { Messages } from '../history/messages.ts';
-import { createRing, mergeBacklog, pushSample, type Ring } from '../history/ring.ts';
 import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
 import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
@@ -33,22 +26,6 @@ export type Connection =
   | { readonly is: 'connecting' | 'live' | 'refused' }
   | { readonly is: 'reconnecting'; readonly attempt: number };
 
-/** An event that charts mark with a vertical line. */
-export interface Marker {
-  readonly atUs: number;
-  readonly label: string;
-  readonly tone: 'leader' | 'down' | 'up' | 'fault';
-}
-
-/**
- * The three curves that the ring buffer stores for each node, in milliseconds. `deviation` is the true offset minus
- * the estimated offset: it is positive if the clock is further ahead than its node believes. The console's
- * `deviationUs` has this sign already, because it subtracts the stored values in the opposite order.
- */
-export const curves = { error: 0, deviation: 1, bound: 2 } as const;
-const curvesPerNode = 3;
-/** A little more than two minutes at ten samples a second. */
-const maxSamples = 1_260;
 /** The minimum interval between updates of the displayed numbers, for each playback mode. */
 const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
 /**
@@ -87,10 +64,8 @@ export interface Store {
   readonly chosen: Signal<string | undefined>;
   readonly selected: ReadonlySignal<string | undefined>;
   readonly time: TrueTimeEstimator;
-  readonly history: () => { readonly ring: Ring; readonly markers: readonly Marker[] };
   readonly snapshots: SnapshotHistory;
-  /** Returns the ring column of a node's curve, or -1 if the node is not in the cluster. */
-  readonly column: (name: string, curve: keyof typeof curves) => number;
+  readonly curves: Curves;
   /** The number of the newest event received, from which the stream resumes. */
   readonly lastSeq: () => number;
   apply(frame: ServerFrame, nowMs: number): void;
@@ -114,6 +89,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const time = createTrueTimeEstimator();
   const playback = playbackFactory(time);
   const snapshots = new SnapshotHistory();
+  const curves = new Curves(snapshots);
   const messages = new Messages();
   const lanes = new Lanes();
   const events = new Events();
@@ -132,8 +108,6 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   /** The time of each node's newest event from the previous console. */
   let previousConsoleUs: ReadonlyMap<number, number> = new Map();
   let names: readonly string[] = [];
-  let ring = createRing(maxSamples, 0);
-  let markers: readonly Marker[] = [];
 
   const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
 
@@ -149,7 +123,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     if (now.join() === names.join()) return;
     names = now;
     follower.value = undefined;
-    ring = createRing(maxSamples, now.length * curvesPerNode);
+    curves.clearBacklog();
+    snapshots.clear();
   }
 
   /**
@@ -169,19 +144,9 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       highlights.clear();
       events.all.clear();
       logHistory = new LogHistory();
-      markers = [];
-      ring = createRing(maxSamples, names.length * curvesPerNode);
+      curves.clearBacklog();
     }
     previousConsoleUs = new Map(lastEventUs);
-  }
-
-  function addBacklog({ atUs, nodes }: PastFrame): void {
-    const columns = nodes.flatMap(({ errorUs, deviationUs, boundUs }) => [errorUs, deviationUs, boundUs]);
-    ring = mergeBacklog(
-      ring,
-      atUs,
-      columns.map((column) => column.map(inMs)),
-    );
   }
 
   function addState(received: StateView, atUs: number, nowMs: number): void {
@@ -194,11 +159,6 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     follower.value ??= (
       state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
     )?.name;
-    pushSample(
-      ring,
-      atUs,
-      names.flatMap((name) => curvesOf(pointsOf(state.nodes.find((n) => n.name === name)))),
-    );
     snapshots.push({ atUs, state });
     lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
     // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
@@ -207,8 +167,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       updateDisplay(nowMs);
   }
 
-  function reportChange({ text, tone, label, marks }: Change, atUs: number): void {
-    addMarker({ atUs, label, tone: marks });
+  function reportChange({ text, tone, label }: Change, atUs: number): void {
     logHistory.add({ atUs, topic: `change.${label}`, text, tone });
     // A simulated run is computed ahead, so its changes are announced only when they are shown.
     if (!isSimulatedRun()) announcement.value = text;
@@ -224,13 +183,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     events.add(event);
     const sentence = toLogSentence(event, nameOf);
     if (sentence === undefined) return;
-    if (sentence.label !== undefined) addMarker({ atUs: trueUs, label: sentence.label, tone: 'fault' });
     logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
-  }
-
-  /** Markers are sorted by time so that their labels can be laid out. An event may be older than the newest marker. */
-  function addMarker(marker: Marker): void {
-    markers = [...markers, marker].sort((a, b) => a.atUs - b.atUs).slice(-20);
   }
 
   /** Rare changes and playhead jumps are shown at once. Other numbers change only after there was time to read them. */
@@ -283,12 +236,8 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     chosen,
     selected,
     time,
-    history: () => ({ ring, markers }),
     snapshots,
-    column: (name, curve) => {
-      const at = names.indexOf(name);
-      return at === -1 ? -1 : at * curvesPerNode + curves[curve];
-    },
+    curves,
     lastSeq: () => lastSeq,
     apply(frame, nowMs) {
       batch(() => {
@@ -297,7 +246,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
             handleHello(frame);
             break;
           case 'past':
-            addBacklog(frame);
+            curves.addBacklog(frame);
             break;
           case 'state':
             addState(frame.state, frame.atUs, nowMs);
@@ -328,7 +277,3 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
 /** The leaders and the faults, which the display must not show late. */
 const outlineOf = ({ nodes, faults }: StateView): string =>
   [nodes.map(({ name, leader }) => name === leader), faults.map(({ id }) => id)].join();
-
-const inMs = (us: number | null): number | null => (us === null ? null : us / 1_000);
-const curvesOf = ({ errorUs, deviationUs, boundUs }: CurvePoints): readonly (number | null)[] =>
-  [errorUs, deviationUs, boundUs].map(inMs);

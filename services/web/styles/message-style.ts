@@ -13,7 +13,6 @@ export interface Line {
   /** The name of a colour. */
   readonly colour: string;
   readonly width: number;
-  readonly dashes?: readonly number[];
 }
 
 /** Any other purpose is drawn as an answer. */

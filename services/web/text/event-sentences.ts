@@ -16,8 +16,6 @@ export interface Sentence {
   readonly tone: Tone;
   /** The event repeats often, so the log shows it once with a count. */
   readonly routine?: true;
-  /** The short form, if the event gets a chart marker. */
-  readonly label?: string;
 }
 
 type Describer = (event: ConsoleEvent, name: string, nameOf: (id: unknown) => string) => Sentence | undefined;
@@ -44,32 +42,30 @@ function describeSelection(e: ConsoleEvent, nameOf: (id: unknown) => string): st
   return `${lengthOf(e.truechimers)} of ${serverCount} servers agree${falsetickers === '' ? '' : `, not ${falsetickers}`}`;
 }
 
-/** Describes a fault of a node's raw clock, with a label for the chart marker. */
+/** Describes a fault of a node's raw clock. */
 function describeClockFault(e: ConsoleEvent, name: string): Sentence | undefined {
   const by = formatSigned(toNumber(e.by));
   switch (e.fault) {
     case 'step':
-      return { text: `${name}’s clock jumped by ${by}`, tone: 'bad', label: `${name} ${by}` };
+      return { text: `${name}’s clock jumped by ${by}`, tone: 'bad' };
     case 'drift':
       return {
         text: `${name}’s clock runs at ${formatPpm(toNumber(e.rate))} from now on`,
         tone: 'bad',
-        label: `${name} ${formatPpm(toNumber(e.rate))}`,
       };
     case 'freeze':
-      return { text: `${name}’s clock is frozen`, tone: 'bad', label: `${name} frozen` };
+      return { text: `${name}’s clock is frozen`, tone: 'bad' };
     case 'thaw':
-      return { text: `${name}’s clock runs again from its frozen time`, tone: 'good', label: `${name} runs again` };
+      return { text: `${name}’s clock runs again from its frozen time`, tone: 'good' };
     case 'wander':
       return {
         text: `${name}’s clock wanders: its rate changes by about ${text(e.deviation)} ppm each second`,
         tone: 'bad',
-        label: `${name} wanders`,
       };
     case 'strobe':
-      return { text: `${name}’s clock repeatedly jumps by ${by} and back`, tone: 'bad', label: `${name} jumps` };
+      return { text: `${name}’s clock repeatedly jumps by ${by} and back`, tone: 'bad' };
     case 'steady':
-      return { text: `${name}’s clock runs steadily again`, tone: 'good', label: `${name} steady` };
+      return { text: `${name}’s clock runs steadily again`, tone: 'good' };
     default:
       return undefined;
   }
@@ -176,7 +172,6 @@ const mutexDescribers: Readonly<Record<string, Describer>> = {
   'mutex.fenced': (e, name) => ({
     text: `${name}’s write was rejected: it has ${describeToken(e.token)}, but the ledger has seen ${describeToken(e.highest)}`,
     tone: 'warn',
-    label: `${name} fenced`,
   }),
   'mutex.unwritten': (_, name) => ({
     text: `${name} released the lock without writing: the ledger does not answer`,
@@ -203,7 +198,7 @@ const describers: Readonly<Record<string, Describer>> = {
     tone: e.status === 'synchronized' ? 'good' : e.status === 'disrupted' ? 'bad' : 'warn',
   }),
   'berkeley.round-finished': (e, name) => ({
-    text: `${name}’s round ${text(e.round)} uses ${text(e.agreeing)} of ${text(e.heard)} clocks; their average after pending corrections is ${formatSigned(toNumber(e.average))} from its own clock`,
+    text: `${name} averaged ${text(e.agreeing)} of ${text(e.heard)} clocks in round ${text(e.round)}, and adjusts its own by ${formatSigned(toNumber(e.average))}`,
     tone: 'plain',
     routine: true,
   }),

@@ -1,30 +1,14 @@
 /** The counts of one view's messages since the start, by kind and outcome. The running algorithm comes first. */
-import type { ComponentChildren } from 'preact';
 import { parseProgramName } from '../../../../shared/model/message-names.ts';
 import { store } from '../../state/model.ts';
 import { type Family, familyOf } from '../../styles/message-style.ts';
 import { messageNameOf, senderOf, titleOf } from '../../text/algorithms.ts';
 import { formatCount } from '../../text/format.ts';
 
-export interface Column {
-  /** A heading above neighbouring columns. */
-  readonly group: string;
-  readonly heading: ComponentChildren;
-  readonly cellOf: (kind: string) => string;
-}
-
-interface MessageCountsProps {
-  readonly families: readonly Family[];
-  /** These come before the counts since the start. */
-  readonly columns?: readonly Column[];
-  /** A summary above the table. */
-  readonly children?: ComponentChildren;
-}
-
 const outcomes = ['attempted', 'delivered', 'dropped', 'unanswered'] as const;
 const algorithmOf = (kind: string): string => kind.slice(0, kind.indexOf('.'));
 
-export function MessageCounts({ families, columns = [], children }: MessageCountsProps) {
+export function MessageCounts({ families }: { readonly families: readonly Family[] }) {
   const { messages = {}, setup } = store.shown.value ?? {};
   const isRunning = (kind: string): boolean => Object.values(setup ?? {}).includes(algorithmOf(kind));
   const positionOf = (kind: string): number => Object.keys(senderOf(kind)?.purposes ?? {}).indexOf(kind);
@@ -42,30 +26,15 @@ export function MessageCounts({ families, columns = [], children }: MessageCount
   return (
     <section class="panel messages" aria-labelledby="messages-title">
       <div class="panel-head">
-        <h2 id="messages-title">Messages</h2>
+        <h2 id="messages-title">
+          Messages <span class="soft">since the start</span>
+        </h2>
       </div>
-      {children}
       <section class="scroll" tabIndex={0} aria-labelledby="messages-title">
         <table>
           <thead>
-            <tr class="groups">
-              <td />
-              {[...Map.groupBy(columns, ({ group }) => group)].map(([group, { length }]) => (
-                <th key={group} scope="colgroup" colSpan={length}>
-                  {group}
-                </th>
-              ))}
-              <th scope="colgroup" colSpan={outcomes.length}>
-                since the start
-              </th>
-            </tr>
             <tr>
               <th scope="col">message</th>
-              {columns.map(({ heading }, i) => (
-                <th key={i} scope="col">
-                  {heading}
-                </th>
-              ))}
               {outcomes.map((outcome) => (
                 <th key={outcome} scope="col">
                   {outcome}
@@ -80,9 +49,6 @@ export function MessageCounts({ families, columns = [], children }: MessageCount
                   {messageNameOf(kind)}
                   {!isRunning(kind) && <span class="soft"> {titleOf(algorithmOf(kind))}</span>}
                 </th>
-                {columns.map(({ cellOf }, i) => (
-                  <td key={i}>{cellOf(kind)}</td>
-                ))}
                 {outcomes.map((outcome) => (
                   <td key={outcome}>{formatCount(counts[outcome])}</td>
                 ))}

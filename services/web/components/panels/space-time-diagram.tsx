@@ -10,7 +10,7 @@ import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect 
 import { useEffect, useRef } from 'preact/hooks';
 import type { Cone } from '../../analysis/cone.ts';
 import type { Message } from '../../history/messages.ts';
-import { zoomToLastElection, zoomToLastEntry } from '../../input/actions.ts';
+import { zoomToLastElection } from '../../input/actions.ts';
 import { useFocus } from '../../input/focus.ts';
 import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
 import { defaultUsPerPx, followPlayhead, instantAt, type TimeSpan, zoomViewport } from '../../playback/viewport.ts';
@@ -99,15 +99,9 @@ export function SpaceTimeDiagram() {
         >
           Lamport time
         </button>
-        {view.value === 'lock' ? (
-          <button type="button" onClick={zoomToLastEntry}>
-            Zoom to the last entry
-          </button>
-        ) : (
-          <button type="button" onClick={zoomToLastElection} title="z">
-            Zoom to the last election
-          </button>
-        )}
+        <button type="button" onClick={zoomToLastElection} title="z">
+          Zoom to the last election
+        </button>
       </div>
       <ol class="lanes">
         {nodes.map(({ id, name, role, hue }) => (
@@ -178,7 +172,7 @@ function CausalitySummary() {
 
 const Counts = ({ counts: { past, future, concurrent }, hiddenEntries }: Cone) => (
   <>
-    {formatCount(past)} events happened before it (solid), {formatCount(future)} after it (dotted),{' '}
+    {formatCount(past)} events happened before it (thick), {formatCount(future)} after it (thin),{' '}
     {formatCount(concurrent)} are concurrent
     <button
       type="button"

@@ -12,14 +12,12 @@ import { NodeId } from './node-id.tsx';
 const windowUs = 60_000_000;
 
 interface BarTimelineProps {
-  readonly title: string;
-  readonly note: string;
   readonly kinds: readonly BarKind[];
   /** The kind of bar that only one member may have at a time. */
   readonly exclusive: BarKind;
 }
 
-export function BarTimeline({ title, note, kinds, exclusive }: BarTimelineProps) {
+export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   const toUs = useInstant();
   const fromUs = toUs - windowUs;
   const toPercent = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / windowUs;
@@ -34,10 +32,7 @@ export function BarTimeline({ title, note, kinds, exclusive }: BarTimelineProps)
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.between(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
-    <figure class="panel ribbons" aria-label={`${title} in the last minute`}>
-      <h2>
-        {title} <span class="soft">in the last minute; {note}</span>
-      </h2>
+    <figure class="ribbons" aria-label="The last minute">
       {members.map(({ id, name, hue }, i) => (
         <div key={name} class={`ribbon hue-${hue}`}>
           <span>
@@ -64,9 +59,9 @@ export function BarTimeline({ title, note, kinds, exclusive }: BarTimelineProps)
         </div>
       ))}
       <figcaption>
-        <span>−60 s</span>
-        <span>−30 s</span>
-        <span>{formatTimeOfDay(wallUs + toUs, utcOffsetMinutes()).slice(0, 8)}</span>
+        <span>60 s ago</span>
+        <span>30 s ago</span>
+        <span>now</span>
       </figcaption>
     </figure>
   );

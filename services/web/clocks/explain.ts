@@ -1,0 +1,181 @@
+/** Turns a correction into a title, a picture and its arithmetic, in the form of the lessons. */
+import { formatAll } from '../../../shared/checkers/plural.ts';
+import { toOffset } from '../../../shared/offset.ts';
+import type { ConsoleEvent, NodeView } from '../../console/protocol/live-frames.ts';
+import { markAt, type OffsetRow, type Picture } from '../lessons/pictures.ts';
+import { type Correction, isLarge, isRefusal } from './corrections.ts';
+
+export interface Explanation {
+  /** The subject, such as `Round 7`, and what happened. */
+  readonly subject: string;
+  readonly outcome: string;
+  readonly picture: Picture;
+  readonly working: readonly string[];
+  readonly key: string;
+}
+
+export type Clock = NodeView & { readonly hue: number };
+
+/** Formats microseconds as milliseconds, rounded to `unitUs`. */
+function formatterFor(unitUs: number) {
+  const round = (us: unknown): number => Math.round(Number(us) / unitUs) * unitUs;
+  const number = (us: number): string => `${round(us) / 1_000}`.replace('-', '−');
+  return {
+    round,
+    number,
+    operand: (us: number): string => (round(us) < 0 ? `(${number(us)})` : number(us)),
+    ms: (us: number): string => `${number(us)}\u00a0ms`,
+    signed: (us: number): string => `${round(us) > 0 ? '+' : ''}${number(us)}\u00a0ms`,
+  };
+}
+
+const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
+const includes = (ids: unknown, id: unknown): boolean => Array.isArray(ids) && ids.includes(id);
+
+function explainRound(correction: Correction, master: Clock, clocks: readonly Clock[]): Explanation {
+  const { event, samples } = correction;
+  const unitUs = isLarge(correction) ? 1_000 : 1;
+  const { round, number, operand, signed } = formatterFor(unitUs);
+  const members = clocks.filter(({ role }) => role === 'member');
+  const read = members.flatMap((clock) => {
+    const offset = clock === master ? 0 : samples.find(({ of }) => of === clock.id)?.offset;
+    return offset === undefined ? [] : [{ clock, us: round(offset) }];
+  });
+  const averageUs = round(event.average);
+  // The event lists the candidates. Those that agree are the ones nearest to the result.
+  const counted = read
+    .filter(({ clock }) => includes(event.averaged, clock.id))
+    .toSorted((a, b) => Math.abs(a.us - averageUs) - Math.abs(b.us - averageUs))
+    .slice(0, Number(event.agreeing));
+  const isMean = event.rule !== 'median' && event.rule !== 'trimmed';
+  const rule = isMean ? 'mean' : event.rule === 'median' ? 'median' : 'trimmed mean';
+  const isLeftOut = (one: (typeof read)[number]): boolean =>
+    isMean ? !counted.includes(one) : !includes(event.averaged, one.clock.id);
+  const terms = read.filter((one) => !isLeftOut(one)).map(({ us }) => us);
+  const errorUs = Math.abs(terms.reduce((sum, us) => sum + us, 0) / terms.length - averageUs);
+  // A new master may vote with the group's time instead of its own clock, and no event has that offset.
+  const average = !isMean
+    ? `${rule} of ${terms.map(number).join(', ')} =`
+    : errorUs <= unitUs
+      ? `mean = (${terms.map(operand).join(' + ')}) / ${terms.length} ${errorUs === 0 ? '=' : '≈'}`
+      : 'mean =';
+  const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
+  return {
+    subject: `Round ${event.round}`,
+    outcome: `${master.name} moved ${read.length} clocks to the ${rule}${terms.length < read.length ? ` of ${terms.length}` : ''}`,
+    picture: {
+      kind: 'offsets',
+      reference: `the clock of ${master.name}`,
+      mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
+      rows: read.map((one) => ({
+        ...rowOf(one.clock, one.us, `${signed(one.us)}${isLeftOut(one) ? ', left out' : ''}`),
+        toUs: averageUs,
+      })),
+    },
+    working: [
+      `${average} ${signed(averageUs)}`,
+      ...read.map(
+        ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
+      ),
+    ],
+    key: `Adjustment = ${rule} − offset. A clock that is ahead has a positive offset.${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+  };
+}
+
+function explainExchange(event: ConsoleEvent, sample: ConsoleEvent, client: Clock, server: Clock): Explanation {
+  const { round, number, ms, signed } = formatterFor(10);
+  const roundTripUs = 2 * round(Number(sample.roundTrip) / 2);
+  // Readings count from a whole second, because those of a real cluster have too many digits.
+  const originUs = Math.floor(Math.min(Number(sample.clockUs) - roundTripUs, Number(sample.server)) / 1e6) * 1e6;
+  const [t1, t] = [round(Number(sample.clockUs) - originUs), round(Number(sample.server) - originUs)];
+  const [t0, estimateUs] = [t1 - roundTripUs, t + roundTripUs / 2];
+  const arrow = (from: Clock, to: Clock, sentUs: number, label: string) =>
+    ({ from: from.id, to: to.id, sentUs, endUs: sentUs + 1, label, outcome: 'received' }) as const;
+  const isCombined = Number(event.samples) > 1;
+  return {
+    subject: 'An exchange',
+    outcome: `${client.name} read the clock of ${server.name}, and adjusted its own by ${signed(Number(event.by))}`,
+    picture: {
+      kind: 'diagram',
+      lanes: [server, client].map(({ id, name, hue }) => ({ id, label: name, hue })),
+      arrows: [arrow(client, server, 0, 'REQUEST'), arrow(server, client, 1, 'REPLY')],
+      marks: [
+        markAt(client.id, 0, `T0 = ${ms(t0)}`),
+        markAt(server.id, 1, `T = ${ms(t)}`),
+        markAt(client.id, 2, `T1 = ${ms(t1)}`),
+      ],
+      bars: [],
+    },
+    working: [
+      `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
+      `T + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(estimateUs)}`,
+      `offset = T1 − (T + RTT / 2) = ${signed(t1 - estimateUs)}`,
+    ],
+    key: `A clock that is ahead has a positive offset, and is moved back. The adjustment also allows for ${isCombined ? `the node’s other ${Number(event.samples) - 1} exchanges, and for ` : ''}earlier corrections.`,
+  };
+}
+
+function explainSelection({ event, samples }: Correction, client: Clock, clocks: readonly Clock[]): Explanation {
+  const { ms, signed } = formatterFor(10);
+  const rows = clocks.flatMap((server) => {
+    const sample = samples.find(({ of }) => of === server.id);
+    if (sample === undefined) return [];
+    const [us, boundUs, isLeftOut] = [
+      Number(sample.offset),
+      Number(sample.error),
+      !includes(event.truechimers, server.id),
+    ];
+    return [
+      { ...rowOf(server, us, `${signed(us)} ±${ms(boundUs)}${isLeftOut ? ', left out' : ''}`), boundUs, isLeftOut },
+    ];
+  });
+  const byUs = Number(event.by);
+  return {
+    subject: 'A reading',
+    outcome: `${client.name} followed ${rows.filter(({ isLeftOut }) => !isLeftOut).length} of ${rows.length} servers, and adjusted its clock by ${signed(byUs)}`,
+    picture: {
+      kind: 'offsets',
+      reference: `the clock of ${client.name}`,
+      rows,
+      mean: { us: byUs, text: signed(byUs) },
+    },
+    working: [],
+    key: 'Each server’s clock lies within its band. A clock that is ahead has a positive offset.',
+  };
+}
+
+/** The clocks as they are, for a correction that has no readings to draw. */
+export function explainOffsets(subject: string, outcome: string, clocks: readonly Clock[]): Explanation {
+  const { signed } = formatterFor(10);
+  const rows = clocks.flatMap((clock) => {
+    const us = clock.up ? toOffset(clock.clock.trueOffsetUs) : null;
+    return us === null ? [] : [rowOf(clock, us, signed(us))];
+  });
+  return {
+    subject,
+    outcome,
+    picture: { kind: 'offsets', reference: 'the leader’s clock', rows },
+    working: [],
+    key: 'These are the true offsets now. A clock that is ahead has a positive offset.',
+  };
+}
+
+export function explainCorrection(correction: Correction, clocks: readonly Clock[]): Explanation | undefined {
+  const { event, samples } = correction;
+  const [node, server] = [event.node, event.of].map((wanted) => clocks.find(({ id }) => id === wanted));
+  if (node === undefined) return undefined;
+  if (isRefusal(correction))
+    return explainOffsets(
+      event.round === undefined ? 'A reading' : `Round ${event.round}`,
+      `${node.name} moved no clock: ${event.reason}`,
+      clocks,
+    );
+  if (event.kind === 'berkeley.round-finished') return explainRound(correction, node, clocks);
+  if (event.kind === 'marzullo.selected') return explainSelection(correction, node, clocks);
+  if (samples[0] !== undefined && server !== undefined) return explainExchange(event, samples[0], node, server);
+  return explainOffsets(
+    'An adjustment',
+    `${node.name} moved its clock by ${formatterFor(10).signed(Number(event.by))}`,
+    clocks,
+  );
+}

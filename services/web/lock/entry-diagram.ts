@@ -1,0 +1,153 @@
+/**
+ * Turns one entry into a textbook diagram. It knows only the purposes of a lock's messages, so it works for every lock.
+ * Times are in microseconds.
+ */
+import { formatAll, pluralise } from '../../../shared/checkers/plural.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
+import { programFamilyOf } from '../../../shared/model/message-names.ts';
+import type { Message } from '../history/messages.ts';
+import { arrowsOf } from '../lessons/pictures.ts';
+import type { Store } from '../state/store.ts';
+import { familyOf } from '../styles/message-style.ts';
+import { messageNameOf, purposeOf, senderOf } from '../text/algorithms.ts';
+import { formatShortDuration } from '../text/format.ts';
+import { type Entry, hasEnded, hasEntered, type Scene } from './scene.ts';
+
+type Source = Pick<Store, 'messages' | 'lanes' | 'events'>;
+
+/** A node's step and the messages that it sends are recorded within this time. */
+const sameStepUs = 1_000;
+/** With more messages of other entries than this, only those that hand the lock on are drawn. */
+const maxOtherMessages = 8;
+const maxArrows = 60;
+
+const endOf = (entry: Entry, nowUs: number): number => Math.min(nowUs, entry.endUs + sameStepUs);
+
+/** Includes the token that was on its way when the node asked. */
+const lockMessagesDuring = ({ messages }: Source, entry: Entry, nowUs: number): readonly Message[] =>
+  messages
+    .between(entry.requestUs, endOf(entry, nowUs))
+    .filter(
+      ({ kind, from, to, sentUs, delayUs }) =>
+        familyOf(kind) === 'lock' &&
+        from !== to &&
+        sentUs + (purposeOf(kind) === 'token' ? delayUs : 0) > entry.requestUs - sameStepUs,
+    );
+
+/** A request or a release serves its sender's entry, an answer its receiver's, and a token that of a waiting node. */
+function serves({ kind, from, to, sentUs }: Message, entry: Entry, { entries }: Pick<Scene, 'entries'>): boolean {
+  const isWaiting = (one: Entry): boolean =>
+    one.requestUs <= sentUs + sameStepUs && sentUs < Math.min(one.enterUs, one.endUs);
+  const isForOther = (node: number): boolean =>
+    entries.some((one) => one !== entry && one.node === node && isWaiting(one));
+  // The purposes of a program's messages are unknown.
+  if (programFamilyOf(kind) !== undefined) return from === entry.node || to === entry.node;
+  const purpose = purposeOf(kind);
+  if (purpose === 'token') return sentUs < entry.enterUs && !isForOther(to);
+  if (purpose === 'request' && senderOf(kind)?.topology === 'tree')
+    return isWaiting(entry) && (from === entry.node || !isForOther(from));
+  return (['request', 'release', 'renewal'].includes(purpose) ? from : to) === entry.node;
+}
+
+export const messagesOf = (
+  source: Source,
+  entry: Entry,
+  scene: Pick<Scene, 'entries'>,
+  nowUs: number,
+): readonly Message[] => lockMessagesDuring(source, entry, nowUs).filter((message) => serves(message, entry, scene));
+
+/** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
+export function describeMessages(messages: readonly Message[]): string {
+  const delivered = messages.filter(({ outcome }) => outcome === 'received');
+  const kinds = [...Map.groupBy(delivered, ({ kind }) => messageNameOf(kind))];
+  if (delivered.length === 0) return 'no message';
+  const names = kinds.map(([name, { length }]) => (kinds.length === delivered.length ? name : `${length} ${name}`));
+  return kinds.length === 1 && delivered.length > 1
+    ? `${names[0]} messages`
+    : `${pluralise(delivered.length, 'message')}: ${formatAll(names)}`;
+}
+
+const eventTexts: Readonly<Record<string, string>> = {
+  'mutex.regenerated': 'creates a new token',
+  'mutex.reclaimed': 'takes the lock back',
+  'mutex.lapsed': 'lease expires',
+  'mutex.skipped': 'stops waiting for a suspect',
+  'mutex.fenced': 'write refused',
+};
+
+export function entryDiagramOf(
+  source: Source,
+  scene: Scene,
+  subject: Entry,
+  lanes: readonly Lane[],
+  nowUs: number,
+): StepDiagram {
+  const [fromUs, toUs] = [subject.requestUs, endOf(subject, nowUs)];
+  const isDuring = (us: number): boolean => us >= fromUs && us <= toUs;
+  const entries = scene.entries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs > fromUs);
+
+  // A lock repeats a message that gets no answer. Only the first attempt is drawn.
+  const seen = new Set<string>();
+  const messages = lockMessagesDuring(source, subject, nowUs).filter(({ kind, from, to, outcome }) => {
+    const key = `${kind} ${from} ${to}`;
+    return outcome === 'received' || (!seen.has(key) && seen.add(key));
+  });
+  const others = messages.filter((message) => !serves(message, subject, scene));
+  const handsOn = ({ from, sentUs }: Message): boolean =>
+    entries.some(({ node, endUs }) => node === from && Math.abs(sentUs - endUs) < sameStepUs);
+  const arrows: readonly Arrow[] = [
+    ...arrowsOf(messages.filter((message) => !others.includes(message))),
+    ...arrowsOf(others.length > maxOtherMessages ? others.filter(handsOn) : others).map((arrow) => ({
+      ...arrow,
+      isFaint: true,
+    })),
+  ].slice(0, maxArrows);
+
+  const until = (us: number): number | undefined => (us > toUs ? undefined : us);
+  const bars = entries.flatMap((entry): readonly Bar[] => {
+    const { node, requestUs, enterUs, endUs } = entry;
+    const wait = { node, kind: 'waits', fromUs: requestUs, untilUs: until(Math.min(enterUs, endUs)) } as const;
+    return [
+      ...(enterUs > Math.max(requestUs, fromUs) ? [wait] : []),
+      ...(enterUs <= toUs
+        ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text: 'inside' } as const]
+        : []),
+    ];
+  });
+  const absences = lanes.flatMap(({ id }): readonly Bar[] => {
+    if (source.lanes.at(id, 'up', toUs) !== undefined) return [];
+    const stoppedUs = source.lanes.bars(id, 'up').findLast((bar) => bar.toUs <= toUs)?.toUs ?? 0;
+    return [
+      { node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text: 'down' },
+    ];
+  });
+  const marks: readonly Mark[] = [
+    { node: subject.node, atUs: fromUs, kind: 'step', text: 'asks' },
+    ...source.events.between(fromUs, toUs).flatMap(({ node, kind, trueUs }): readonly Mark[] => {
+      const text = eventTexts[kind];
+      return text === undefined ? [] : [{ node, atUs: trueUs, kind: 'step', text }];
+    }),
+    // Without a step of its own, an overlap could have no width.
+    ...(scene.inside.length > 1
+      ? [{ node: subject.node, atUs: scene.atUs, kind: 'wait', text: 'not alone' } as const]
+      : []),
+  ];
+  const hasLane = (node: number): boolean => lanes.some(({ id }) => id === node);
+  return {
+    lanes,
+    arrows: arrows.filter(({ from, to }) => hasLane(from) && hasLane(to)),
+    marks: marks.filter(({ node }) => hasLane(node)),
+    bars: [...bars, ...absences],
+  };
+}
+
+/** The title of the diagram. `messages` are those of the entry. */
+export function describeEntry(entry: Entry, name: string, messages: readonly Message[], nowUs: number): string {
+  const wait = formatShortDuration(Math.min(entry.enterUs, entry.endUs, nowUs) - entry.requestUs);
+  if (!hasEntered(entry)) return `${name} asked for the lock ${wait} ago, and still waits`;
+  const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
+  if (!hasEnded(entry)) return `${entered}, and is still inside`;
+  return entry.isCutShort
+    ? `${entered}, and stopped while it was inside`
+    : `${entered}. Its entry took ${describeMessages(messages)}`;
+}

@@ -1,0 +1,146 @@
+/** Who is inside the critical section at one instant, who waits, and which entry is drawn. Times are in microseconds. */
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { Store } from '../state/store.ts';
+
+const never = Number.POSITIVE_INFINITY;
+
+/** One request for the lock. A time is infinite if it had not come when the entry was read. */
+export interface Entry {
+  readonly node: number;
+  readonly requestUs: number;
+  readonly enterUs: number;
+  /** When the node left, or stopped waiting. */
+  readonly endUs: number;
+  /** Whether it ended because the node crashed or was paused. */
+  readonly isCutShort: boolean;
+  /** The Lamport time of the request. */
+  readonly timestamp: number | undefined;
+  readonly token: string;
+}
+
+export interface Scene {
+  readonly atUs: number;
+  /** Whether `atUs` is the playhead's instant, and not a chosen one of the last seconds. */
+  readonly isPresent: boolean;
+  readonly inside: readonly Entry[];
+  readonly waiting: readonly Entry[];
+  /** What sorts `waiting`: the later entries, the Lamport times, or the true times of the requests. */
+  readonly order: 'entry' | 'timestamp' | 'request';
+  /** The entry to draw, and all entries that may overlap it. */
+  readonly subject: Entry | undefined;
+  readonly entries: readonly Entry[];
+}
+
+export const hasEntered = ({ enterUs }: Entry): boolean => enterUs !== never;
+export const hasEnded = ({ endUs }: Entry): boolean => endUs !== never;
+
+const lookBackUs = 30_000_000;
+
+/** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
+export function entriesUpTo(
+  { lanes, events }: Pick<Store, 'lanes' | 'events'>,
+  { nodes }: StateView,
+  nowUs: number,
+): readonly Entry[] {
+  const known = (us: number): number => (us > nowUs ? never : us);
+  const entries = nodes.flatMap(({ id, mutex }) => {
+    const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
+      lanes.between(id, kind, nowUs - lookBackUs, nowUs),
+    );
+    const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
+      const request = events
+        .between(requestUs, requestUs)
+        .find(({ node, kind }) => node === id && kind === 'mutex.requested');
+      return {
+        node: id,
+        requestUs,
+        enterUs,
+        endUs: known(endUs),
+        isCutShort: endUs <= nowUs && lanes.bars(id, 'up').some(({ toUs }) => toUs === endUs),
+        timestamp: request && Number(request.timestamp),
+        token,
+      };
+    };
+    const own = [
+      ...(holds ?? []).map(({ fromUs, toUs, label }) =>
+        entry(waits?.find((wait) => wait.toUs === fromUs)?.fromUs ?? fromUs, fromUs, toUs, label),
+      ),
+      ...(waits ?? [])
+        .filter(({ toUs }) => !holds?.some(({ fromUs }) => fromUs === toUs))
+        .map(({ fromUs, toUs }) => entry(fromUs, never, toUs)),
+    ];
+    // A request can be older than all events that the console still has.
+    const isUnrecorded = mutex?.state === 'wanted' && !lanes.isCatchingUp && lanes.bars(id, 'wanted').length === 0;
+    return isUnrecorded ? [entry(events.all.firstUs ?? nowUs, never, never)] : own;
+  });
+  return entries.sort((a, b) => a.requestUs - b.requestUs);
+}
+
+const isInside = ({ enterUs, endUs }: Entry, atUs: number): boolean => enterUs <= atUs && atUs < endUs;
+
+function sceneOf(entries: readonly Entry[], atUs: number, subject: Entry | undefined, isByTimestamp: boolean): Scene {
+  const waiting = entries.filter(
+    ({ requestUs, enterUs, endUs }) => requestUs <= atUs && atUs < Math.min(enterUs, endUs),
+  );
+  const order = waiting.every(hasEntered) ? 'entry' : isByTimestamp ? 'timestamp' : 'request';
+  if (order === 'entry') waiting.sort((a, b) => a.enterUs - b.enterUs);
+  if (order === 'timestamp') waiting.sort((a, b) => (a.timestamp ?? 0) - (b.timestamp ?? 0) || a.node - b.node);
+  const inside = entries.filter((entry) => isInside(entry, atUs));
+  const last = entries
+    .filter(hasEntered)
+    .toSorted((a, b) => a.enterUs - b.enterUs)
+    .at(-1);
+  return {
+    atUs,
+    isPresent: subject === undefined,
+    inside,
+    waiting,
+    order,
+    subject: subject ?? inside.at(-1) ?? waiting[0] ?? last,
+    entries,
+  };
+}
+
+export const presentScene = (entries: readonly Entry[], nowUs: number, isByTimestamp: boolean): Scene =>
+  sceneOf(entries, nowUs, undefined, isByTimestamp);
+
+/** Critical sections follow each other much faster than this. */
+const standstillUs = 1_500_000;
+
+/** Whether a node has been waiting or inside for a while, and nobody has entered or left meanwhile. */
+export const standsStill = (entries: readonly Entry[], nowUs: number): boolean =>
+  entries.some((entry) => !hasEnded(entry) && entry.requestUs < nowUs - standstillUs) &&
+  entries.every(({ enterUs, endUs }) => [enterUs, endUs].every((us) => us === never || us < nowUs - standstillUs));
+
+/** The time that the messages after an exit need to arrive and to be reported. */
+export const settleUs = 300_000;
+
+/** Two holders at once matter most. Then comes an entry that needed messages, and then a long queue in a known order. */
+export const interestOf = (
+  { inside, waiting, order, subject }: Scene,
+  needsMessages: (entry: Entry) => boolean,
+): number =>
+  100 * Number(inside.length > 1) +
+  10 * Number(subject !== undefined && needsMessages(subject)) +
+  Math.min(4, waiting.length) * (order === 'entry' ? 2 : 1);
+
+/**
+ * The most instructive instant of the entries that ended since `sinceUs`, or else of the last entry. That is just
+ * before the exit, when the queue is longest, or just before the end of an overlap.
+ */
+export function recentScene(
+  entries: readonly Entry[],
+  sinceUs: number,
+  nowUs: number,
+  isByTimestamp: boolean,
+  needsMessages: (entry: Entry) => boolean,
+): Scene | undefined {
+  const ended = entries
+    .filter((entry) => hasEntered(entry) && entry.endUs < nowUs - settleUs)
+    .sort((a, b) => a.endUs - b.endUs);
+  return ended
+    .filter(({ endUs }, i) => endUs >= sinceUs || i === ended.length - 1)
+    .map((entry) => sceneOf(entries, entry.endUs - 1, entry, isByTimestamp))
+    .toSorted((a, b) => interestOf(a, needsMessages) - interestOf(b, needsMessages))
+    .at(-1);
+}

@@ -1,0 +1,71 @@
+/** The Lock view's title, and what it finds wrong with the lock. */
+import { formatAll } from '../../../shared/checkers/plural.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { leadersOf } from '../analysis/activity.ts';
+import { deadlockedNodes } from '../analysis/waits.ts';
+import { findAlgorithm } from '../text/algorithms.ts';
+import { formatRoughDuration } from '../text/format.ts';
+import { absenceOf } from '../text/states.ts';
+import { type Entry, hasEnded, hasEntered, presentScene, type Scene, standsStill } from './scene.ts';
+
+type NameOf = (id: number) => string;
+
+/** Whether the leader grants the lock. In Maekawa's algorithm, the members of a quorum do. */
+export function hasCoordinator(algorithm: string | undefined): boolean {
+  const { purposes = {}, topology } = findAlgorithm(algorithm) ?? {};
+  return (
+    topology === undefined && Object.values(purposes).some((purpose) => purpose === 'grant' || purpose === 'lease')
+  );
+}
+
+const maxNames = 4;
+const namesOf = (entries: readonly Entry[], nameOf: NameOf): string =>
+  entries.length > maxNames ? `${entries.length} nodes` : formatAll(entries.map(({ node }) => nameOf(node)));
+
+export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: NameOf): string {
+  const verb = (count: number, one: string, several: string, past: string): string =>
+    !isPresent ? past : count > 1 ? several : one;
+  const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
+  const queue = `${namesOf(waiting, nameOf) || 'nobody'} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
+  return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
+}
+
+/** Critical sections last a fraction of a second, so a wait this long is not a queue. */
+const longWaitUs = 10_000_000;
+
+/** What is wrong with the lock at `nowUs`, as a clause. */
+export function lockProblemOf(
+  state: StateView,
+  entries: readonly Entry[],
+  nowUs: number,
+  nameOf: NameOf,
+): string | undefined {
+  const { inside, waiting } = presentScene(entries, nowUs, false);
+  if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
+  const leaders = leadersOf(state).map(({ name }) => name);
+  if (leaders.length > 1 && hasCoordinator(state.mutex?.algorithm))
+    return `${formatAll(leaders)} each grant the lock, so two nodes can be inside at once`;
+  const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
+  if (inside.length === 0 && standsStill(entries, nowUs)) {
+    const needed = state.nodes.filter(
+      ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
+    );
+    const [first] = needed;
+    if (first !== undefined)
+      return `nobody can enter without ${formatAll(needed.map(({ name }) => name))}, which ${needed.length === 1 ? 'is' : 'are'} ${absenceOf(state, first.name)}`;
+    // Across a faulty link, nodes wait for each other only because their messages are lost.
+    const deadlocked = state.faults.length > 0 ? [] : [...deadlockedNodes(state.nodes, sinceUs, nowUs)];
+    if (deadlocked.length > 0) return `${formatAll(deadlocked)} wait for each other, which is a deadlock`;
+    const lastUs = Math.max(
+      waiting[0]?.requestUs ?? 0,
+      ...entries
+        .filter(hasEntered)
+        .filter(hasEnded)
+        .map(({ endUs }) => endUs),
+    );
+    return `nodes wait, but nobody has entered for ${formatRoughDuration(nowUs - lastUs)}`;
+  }
+  const starving = waiting.filter(({ requestUs }) => requestUs < nowUs - longWaitUs);
+  if (starving.length === 0) return undefined;
+  return `${namesOf(starving, nameOf)} ${starving.length === 1 ? 'has' : 'have'} waited for more than ${formatRoughDuration(longWaitUs)}`;
+}
