@@ -34,6 +34,8 @@ export const simulatorApi: {
   }) => CommandResponse;
   /** Plays the run from its start, without the user's faults. */
   restart?: () => void;
+  /** Whether a command at the end of the run, which is at `endUs`, would make the run longer. */
+  canContinue?: (endUs: number) => boolean;
 } = {};
 
 /**

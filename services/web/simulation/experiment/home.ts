@@ -3,7 +3,7 @@ import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
 import { defaultNodes } from '../../../../shared/scenario/default-cluster.ts';
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
-import { milliseconds, ppm, seconds } from '../../../../shared/time.ts';
+import { type Duration, milliseconds, ppm, seconds } from '../../../../shared/time.ts';
 import type { Experiment } from './experiment.ts';
 
 /** Shared URLs name this scenario, so a change here changes their runs. */
@@ -29,6 +29,19 @@ export const homeScenario: Scenario = {
   timeline: [],
   expectations: [],
 };
+
+/** A tab keeps the whole run, and receives all of it again after each command. */
+const maxSpan = seconds(600);
+/** The clocks and the election have settled this long after any command. */
+const aftermath = seconds(60);
+
+/** The span of a scenario with a command at `atUs`. Only the home page's run grows, so that its buttons stay on. */
+export const spanWithCommandAt = ({ name, span }: Scenario, atUs: number): Duration =>
+  name === homeScenario.name ? (Math.max(span, Math.min(maxSpan, atUs + aftermath)) as Duration) : span;
+
+/** Whether a command at the end of a run, which is at `endUs`, would make it longer. */
+export const canContinue = ({ scenario }: Experiment, endUs: number): boolean =>
+  scenario === homeScenario.name && endUs < maxSpan;
 
 export const homeExperiment: Experiment = { scenario: homeScenario.name, edits: [] };
 
