@@ -1,6 +1,7 @@
 /**
  * Draws the space-time diagram of a report as SVG. It has the width of a printed page, names its messages, and can be
- * read in black and white. Lengths are in pixels.
+ * read in black and white. As in the web UI, an arrow has its sender's colour, and is dashed only if it did not arrive.
+ * Lengths are in pixels.
  */
 import { type Attributes, element, escapeXml } from '../exports/markup.ts';
 import { lightPalette } from '../exports/palette.ts';
@@ -14,22 +15,15 @@ const width = 720;
 const rightMargin = 28;
 const laneHeights = { min: 17, max: 56, total: 310 };
 const minTickDistance = 34;
+const hueCount = 12;
 const [ink, faint, shade] = ['#1b2330', '#6b7480', '#eceef1'];
 
-/** The line style of each kind of message, in the order in which the kinds first appear. */
-const lineStyles: readonly Attributes[] = [
-  ['hue-1', 'none'],
-  ['hue-3', '6 3'],
-  ['hue-4', '10 3 2 3'],
-  ['hue-5', '2 3'],
-  ['hue-2', '14 4'],
-  ['hue-12', '6 3 2 3 2 3'],
-].map(([hue = '', dashes = '']) => ({
-  stroke: lightPalette[hue] ?? ink,
-  'stroke-dasharray': dashes,
-  'stroke-width': 1.3,
-}));
-const undeliveredStyle: Attributes = { stroke: faint, 'stroke-dasharray': '1.5 2.5', 'stroke-width': 1.1 };
+/** The arrowhead of each kind of message, in the order in which the kinds first appear. Its tip is at the origin. */
+const heads: readonly Attributes[] = [
+  'M0 0l-8 -3.2v6.4z',
+  'M0 0l-5 -3.2l-5 3.2l5 3.2z',
+  'M0 0a3 3 0 1 0 0 .01z',
+].flatMap((d) => [{ d }, { d, fill: 'white' }]);
 
 interface Arrow extends Span {
   readonly message: Message;
@@ -86,6 +80,8 @@ export function drawDiagram(diagram: Diagram): string {
   const laneHeight = Math.max(laneHeights.min, Math.min(laneHeights.max, laneHeights.total / lanes.length));
   const yOf = (id: NodeId): number => 26 + laneHeight * lanes.findIndex((lane) => lane.id === id);
   const bottom = 26 + laneHeight * (lanes.length - 1) + 24;
+  const colourOf = (id: NodeId): string =>
+    lightPalette[`hue-${(lanes.filter((lane) => lane.id < id).length % hueCount) + 1}`] ?? ink;
   const labels = new Labels(left, width - 2);
   const endsOf = ({ from, to, fromUs, untilUs }: Arrow) => ({
     x1: xOf(fromUs),
@@ -99,14 +95,8 @@ export function drawDiagram(diagram: Diagram): string {
     const style = lane.isDown === true ? { stroke: faint, 'stroke-dasharray': '2 5' } : { stroke: ink };
     return (
       element('line', { x1: left, y1: y, x2: width - 4, y2: y, ...style }) +
-      text(left - 8, y + 4, laneLabel(lane), { 'text-anchor': 'end' })
+      text(left - 8, y + 4, laneLabel(lane), { 'text-anchor': 'end', fill: colourOf(lane.id) })
     );
-  }
-
-  function drawArrow(arrow: Arrow): string {
-    const ends = endsOf(arrow);
-    if (!arrow.isDelivered) return element('line', { ...ends, ...undeliveredStyle }) + cross(ends.x2, ends.y2);
-    return element('line', { ...ends, ...styleOf(kinds.indexOf(arrow.message.kind)) });
   }
 
   /** The position at which each label last appeared. A label is not repeated close by. */
@@ -124,7 +114,7 @@ export function drawDiagram(diagram: Diagram): string {
       const share = (leaving > arriving || (leaving === arriving && y2 > y1) ? crossed - i - 0.5 : i + 0.5) / crossed;
       return [x1 + share * (x2 - x1), y1 + share * (y2 - y1)];
     });
-    const markup = labels.place(label, positions, { fill: styleOf(kinds.indexOf(arrow.message.kind)).stroke ?? ink });
+    const markup = labels.place(label, positions, { fill: colourOf(arrow.from) });
     if (markup !== '') labelled.set(label, x1);
     return markup;
   }
@@ -150,14 +140,15 @@ export function drawDiagram(diagram: Diagram): string {
 
   const legend = drawLegend(kinds, arrows, axis, bottom + 54);
   const content = [
-    element('defs', {}, lineStyles.map(drawArrowhead).join('')),
     ...axis.gaps.map(({ fromUs, untilUs }) =>
       element('rect', { x: xOf(fromUs), y: 4, width: xOf(untilUs) - xOf(fromUs), height: bottom - 4, fill: shade }),
     ),
     ...drawTicks([...arrows, ...instants], xOf, bottom),
     text(left - 8, bottom + 18, 'ms', { 'text-anchor': 'end', fill: faint }),
     ...lanes.map(drawLane),
-    ...arrows.map(drawArrow),
+    ...arrows.map((arrow) =>
+      drawArrow(endsOf(arrow), colourOf(arrow.from), arrow.isDelivered ? kinds.indexOf(arrow.message.kind) : undefined),
+    ),
     ...marks.map(drawMark),
     ...marks.map(labelMark),
     ...arrows.filter(({ isDelivered }) => isDelivered).map(labelArrow),
@@ -176,22 +167,21 @@ export function drawDiagram(diagram: Diagram): string {
   );
 }
 
-const styleOf = (index: number): Attributes => ({
-  ...lineStyles[index % lineStyles.length],
-  'marker-end': `url(#head-${index % lineStyles.length})`,
-});
-
-function drawArrowhead({ stroke = ink }: Attributes, index: number): string {
-  const marker = {
-    id: `head-${index}`,
-    viewBox: '0 0 6 6',
-    refX: 6,
-    refY: 3,
-    markerWidth: 6,
-    markerHeight: 6,
-    orient: 'auto',
-  };
-  return element('marker', marker, element('path', { d: 'M0 0L6 3L0 6Z', fill: stroke }));
+/** `kindIndex` selects the head. Without one, the message was not delivered. */
+function drawArrow(
+  ends: Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>,
+  colour: string,
+  kindIndex: number | undefined,
+): string {
+  const { x1, y1, x2, y2 } = ends;
+  const style = { stroke: colour, 'stroke-width': 1.3 };
+  if (kindIndex === undefined) return element('line', { ...ends, ...style, 'stroke-dasharray': '4 3' }) + cross(x2, y2);
+  const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
+  const transform = `translate(${x2.toFixed(1)} ${y2.toFixed(1)}) rotate(${degrees.toFixed(1)})`;
+  return (
+    element('line', { ...ends, ...style }) +
+    element('path', { fill: colour, stroke: colour, ...heads[kindIndex % heads.length], transform })
+  );
 }
 
 /** Ticks are at the times of events, in milliseconds since the first. */
@@ -213,20 +203,20 @@ function drawTicks(spans: readonly Span[], xOf: (atUs: number) => number, y: num
 }
 
 function drawLegend(kinds: readonly string[], arrows: readonly Arrow[], { gaps }: TimeAxis, top: number) {
-  const line = (x: number, y: number, style: Attributes): string =>
-    element('line', { x1: x, y1: y - 4, x2: x + 34, y2: y - 4, ...style });
+  const line = (x: number, y: number, kindIndex?: number): string =>
+    drawArrow({ x1: x, y1: y - 4, x2: x + 32, y2: y - 4 }, ink, kindIndex);
   const undelivered = arrows.filter(({ isDelivered }) => !isDelivered).length;
   const entries: readonly { readonly label: string; readonly draw: (x: number, y: number) => string }[] = [
     ...kinds.map((kind, i) => ({
       label: `${messageName(kind)} (${arrows.filter(({ message, isDelivered }) => isDelivered && message.kind === kind).length})`,
-      draw: (x: number, y: number) => line(x, y, styleOf(i)),
+      draw: (x: number, y: number) => line(x, y, i),
     })),
     ...(undelivered === 0
       ? []
       : [
           {
             label: `not delivered (${undelivered})`,
-            draw: (x: number, y: number) => line(x, y, undeliveredStyle) + cross(x + 32, y - 4),
+            draw: line,
           },
         ]),
     ...(gaps.length === 0

@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { formatStatusTable, plain } from '../../services/lab/terminal/table.ts';
 import { eventLogger } from '../../services/node/log/event-log.ts';
 import { explainEvent } from '../../services/web/analysis/explanations.ts';
-import { samplesSince } from '../../services/web/history/ring.ts';
 import { createStore } from '../../services/web/state/store.ts';
 import { toLogSentence } from '../../services/web/text/event-sentences.ts';
 import { formatEstimate, formatTrueOffset } from '../../services/web/text/format.ts';
@@ -94,7 +93,7 @@ it('charts a clock above zero if it is further ahead than its node believes', ()
   store.apply(hello, 0);
   store.apply({ v: 1, seq: 1, type: 'past', atUs: [900_000], nodes: [past, past] }, 0);
   store.apply(tick(1_000_000, stateView({ nodes: [nodeView('kmc', { offsetUs: -1_000, trueOffsetUs: -4_000 })] })), 0);
-  expect(samplesSince(store.history().ring, 0, [store.column('kmc', 'deviation')]).curves).toEqual([[2, 3]]);
+  expect(store.curves.between(0, 1e6).map(({ points }) => points[0].deviationUs)).toEqual([2_000, 3_000]);
 });
 
 describe('an exercise', () => {

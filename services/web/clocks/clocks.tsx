@@ -7,6 +7,8 @@ import { leadersOf } from '../analysis/activity.ts';
 import { LessonPicture } from '../components/panels/lesson-picture.tsx';
 import { MessageCounts } from '../components/panels/message-counts.tsx';
 import { PartView } from '../components/panels/part-view.tsx';
+import { StepDiagram } from '../components/widgets/step-diagram.tsx';
+import { useSize } from '../components/widgets/use-size.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
 import { formatAge, Picture, useCoarseInstant } from '../overview/picture.tsx';
 import { clocks, store } from '../state/model.ts';
@@ -18,10 +20,14 @@ import { findCorrection, isLarge, isRefusal } from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
 import './clocks.css';
 
+/** Whether a clock is on its way to a large adjustment that it has received. */
+const isSlewing = ({ nodes }: StateView): boolean =>
+  nodes.some(({ clock }) => clock.slewing && Math.abs(clock.offsetUs ?? 0) > maxInSyncUs / 2);
+
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;
   const spreadUs = spreadOf(state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)));
-  if (spreadUs > maxInSyncUs) return `the clocks are ${formatShortDuration(spreadUs)} apart`;
+  if (spreadUs > maxInSyncUs) return `the clocks are ${formatShortDuration(spreadUs)} apart${isSlewing(state) ? ', but they are being corrected' : ''}`;
   const { length } = leadersOf(state);
   if (length === 1) return undefined;
   return length === 0
@@ -54,6 +60,7 @@ export function Clocks() {
 
 function LastCorrection({ state }: { readonly state: StateView }) {
   const atUs = useCoarseInstant();
+  const [box, { width }] = useSize<HTMLDivElement>();
   /** Devices read the leader's clock with Cristian's algorithm while the members run Berkeley's. */
   const hasBoth = state.setup?.clock === 'berkeley' && state.nodes.some(({ role }) => role === 'device');
   const wantsExchange = useSignal(false);
@@ -66,6 +73,7 @@ function LastCorrection({ state }: { readonly state: StateView }) {
       correction: findCorrection(store.events, state, algorithm, atUs, { preferred, isLast }),
     }),
     (next, shown) =>
+      store.lanes.isCatchingUp ||
       next.choice !== shown.choice ||
       shown.correction === undefined ||
       isRefusal(shown.correction) ||
@@ -79,14 +87,13 @@ function LastCorrection({ state }: { readonly state: StateView }) {
     (correction && explainCorrection(correction, all)) ?? explainOffsets('', 'No clock has been corrected lately', all);
   const title =
     correction === undefined ? outcome : `${subject}, ${formatAge(atUs - correction.event.trueUs)}: ${outcome}`;
-  const isSlewing = state.nodes.some(({ clock }) => clock.slewing) && (state.spreadUs ?? 0) > maxInSyncUs;
   return (
     <Picture
       name="round"
       title={title}
       sentence={
         isLarge(correction)
-          ? `This was the last large correction.${isSlewing ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
+          ? `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
           : ''
       }
       button={
@@ -97,8 +104,8 @@ function LastCorrection({ state }: { readonly state: StateView }) {
         )
       }
     >
-      <div class="drawing">
-        <LessonPicture picture={picture} label={title} />
+      <div class="drawing" ref={box}>
+        {picture.kind === 'diagram' ? <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} /> : <LessonPicture picture={picture} label={title} />}
       </div>
       <p class={`arithmetic of-${picture.kind}`}>
         {working.map((line) => (

@@ -59,10 +59,14 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
     : errorUs <= unitUs
       ? `mean = (${terms.map(operand).join(' + ')}) / ${terms.length} ${errorUs === 0 ? '=' : '≈'}`
       : 'mean =';
+  const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
+  const leftOut = terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,
-    outcome: `${master.name} moved ${read.length} clocks to the ${rule}${terms.length < read.length ? ` of ${terms.length}` : ''}`,
+    outcome: isOwn
+      ? `${master.name} adjusted the other clocks to its own`
+      : `${master.name} adjusted ${read.length} clocks to ${terms.length < read.length ? `the ${rule} of ${terms.length} of them` : `their ${rule}`}`,
     picture: {
       kind: 'offsets',
       reference: `the clock of ${master.name}`,
@@ -78,7 +82,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. A clock that is ahead has a positive offset.${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. A clock that is ahead has a positive offset.${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 

@@ -23,19 +23,31 @@ const maxArrows = 60;
 
 const endOf = (entry: Entry, nowUs: number): number => Math.min(nowUs, entry.endUs + sameStepUs);
 
-/** Includes the token that was on its way when the node asked. */
-const lockMessagesDuring = ({ messages }: Source, entry: Entry, nowUs: number): readonly Message[] =>
+/** Includes a token that was on its way at `fromUs`. */
+const lockMessagesBetween = ({ messages }: Source, fromUs: number, toUs: number): readonly Message[] =>
   messages
-    .between(entry.requestUs, endOf(entry, nowUs))
+    .between(fromUs, toUs)
     .filter(
       ({ kind, from, to, sentUs, delayUs }) =>
-        familyOf(kind) === 'lock' &&
-        from !== to &&
-        sentUs + (purposeOf(kind) === 'token' ? delayUs : 0) > entry.requestUs - sameStepUs,
+        familyOf(kind) === 'lock' && from !== to && sentUs + (purposeOf(kind) === 'token' ? delayUs : 0) >= fromUs,
     );
 
+/** On a ring, a node can hold the token for this long without wanting the lock. */
+const maxRestUs = 300_000;
+
+/** The time that is drawn. On a ring, it includes the token's way once round before the entry, and its next pass. */
+function spanOf(source: Source, entry: Entry, members: number, nowUs: number): readonly [fromUs: number, toUs: number] {
+  const endUs = endOf(entry, nowUs);
+  const passes = lockMessagesBetween(source, entry.requestUs - members * maxRestUs, Math.min(nowUs, endUs + maxRestUs)).filter(
+    ({ kind }) => senderOf(kind)?.topology === 'ring',
+  );
+  const [first] = passes.filter(({ sentUs }) => sentUs < entry.enterUs).slice(1 - members);
+  const next = passes.find(({ from, sentUs }) => from === entry.node && sentUs >= entry.endUs);
+  return [Math.min(entry.requestUs, first?.sentUs ?? endUs), Math.max(endUs, next?.sentUs ?? 0)];
+}
+
 /** A request or a release serves its sender's entry, an answer its receiver's, and a token that of a waiting node. */
-function serves({ kind, from, to, sentUs }: Message, entry: Entry, { entries }: Pick<Scene, 'entries'>): boolean {
+function serves({ kind, from, to, sentUs, delayUs }: Message, entry: Entry, { entries }: Pick<Scene, 'entries'>): boolean {
   const isWaiting = (one: Entry): boolean =>
     one.requestUs <= sentUs + sameStepUs && sentUs < Math.min(one.enterUs, one.endUs);
   const isForOther = (node: number): boolean =>
@@ -43,7 +55,7 @@ function serves({ kind, from, to, sentUs }: Message, entry: Entry, { entries }: 
   // The purposes of a program's messages are unknown.
   if (programFamilyOf(kind) !== undefined) return from === entry.node || to === entry.node;
   const purpose = purposeOf(kind);
-  if (purpose === 'token') return sentUs < entry.enterUs && !isForOther(to);
+  if (purpose === 'token') return sentUs < entry.enterUs && sentUs + delayUs >= entry.requestUs && !isForOther(to);
   if (purpose === 'request' && senderOf(kind)?.topology === 'tree')
     return isWaiting(entry) && (from === entry.node || !isForOther(from));
   return (['request', 'release', 'renewal'].includes(purpose) ? from : to) === entry.node;
@@ -54,7 +66,7 @@ export const messagesOf = (
   entry: Entry,
   scene: Pick<Scene, 'entries'>,
   nowUs: number,
-): readonly Message[] => lockMessagesDuring(source, entry, nowUs).filter((message) => serves(message, entry, scene));
+): readonly Message[] => lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
 
 /** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
 export function describeMessages(messages: readonly Message[]): string {
@@ -82,13 +94,13 @@ export function entryDiagramOf(
   lanes: readonly Lane[],
   nowUs: number,
 ): StepDiagram {
-  const [fromUs, toUs] = [subject.requestUs, endOf(subject, nowUs)];
+  const [fromUs, toUs] = spanOf(source, subject, lanes.length, nowUs);
   const isDuring = (us: number): boolean => us >= fromUs && us <= toUs;
   const entries = scene.entries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs > fromUs);
 
   // A lock repeats a message that gets no answer. Only the first attempt is drawn.
   const seen = new Set<string>();
-  const messages = lockMessagesDuring(source, subject, nowUs).filter(({ kind, from, to, outcome }) => {
+  const messages = lockMessagesBetween(source, fromUs, toUs).filter(({ kind, from, to, outcome }) => {
     const key = `${kind} ${from} ${to}`;
     return outcome === 'received' || (!seen.has(key) && seen.add(key));
   });
@@ -97,7 +109,7 @@ export function entryDiagramOf(
     entries.some(({ node, endUs }) => node === from && Math.abs(sentUs - endUs) < sameStepUs);
   const arrows: readonly Arrow[] = [
     ...arrowsOf(messages.filter((message) => !others.includes(message))),
-    ...arrowsOf(others.length > maxOtherMessages ? others.filter(handsOn) : others).map((arrow) => ({
+    ...arrowsOf(others.length > Math.max(maxOtherMessages, lanes.length) ? others.filter(handsOn) : others).map((arrow) => ({
       ...arrow,
       isFaint: true,
     })),
@@ -122,7 +134,7 @@ export function entryDiagramOf(
     ];
   });
   const marks: readonly Mark[] = [
-    { node: subject.node, atUs: fromUs, kind: 'step', text: 'asks' },
+    { node: subject.node, atUs: subject.requestUs, kind: 'step', text: 'asks' },
     ...source.events.between(fromUs, toUs).flatMap(({ node, kind, trueUs }): readonly Mark[] => {
       const text = eventTexts[kind];
       return text === undefined ? [] : [{ node, atUs: trueUs, kind: 'step', text }];

@@ -12,12 +12,12 @@ import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
 import { steadyUs, useSteady } from '../state/use-steady.ts';
-import { describeRule, titleOf } from '../text/algorithms.ts';
+import { describeRule } from '../text/algorithms.ts';
 import { formatCount } from '../text/format.ts';
 import { usesTopology } from '../topology/structure.ts';
 import { describeEntry, entryDiagramOf, messagesOf } from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
-import { type Entry, entriesUpTo, interestOf, presentScene, recentScene, type Scene, standsStill } from './scene.ts';
+import { type Entry, entriesUpTo, presentScene, recentScene, type Scene, standsStill } from './scene.ts';
 import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
 import './lock.css';
 
@@ -27,6 +27,7 @@ export function Lock() {
   }, []);
   const state = store.shown.value;
   if (state?.mutex == null) return <p class="waiting">This cluster runs no lock.</p>;
+  if (store.lanes.isCatchingUp) return <p class="waiting">Loading the last entries…</p>;
   return <RunningLock state={state} algorithm={state.mutex.algorithm} />;
 }
 
@@ -35,21 +36,18 @@ function RunningLock({ state, algorithm }: { readonly state: StateView; readonly
   const entries = entriesUpTo(store, state, nowUs);
   // Only a lock that serves requests by their timestamps has this invariant.
   const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
-  const interest = (scene: Scene): number =>
-    interestOf(scene, (entry) => messagesOf(store, entry, scene, nowUs).length > 0);
+  // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
+  const changeUs = store.highlights.changes.at(nowUs)?.fromUs ?? 0;
+  const hasMessages = (entry: Entry): boolean => messagesOf(store, entry, { entries }, nowUs).length > 0;
   const scene = useSteady(
     nowUs,
     (isExact) =>
       (isExact || standsStill(entries, nowUs)
         ? undefined
-        : recentScene(
-            entries,
-            nowUs - steadyUs,
-            nowUs,
-            isByTimestamp,
-            (entry) => messagesOf(store, entry, { entries }, nowUs).length > 0,
-          )) ?? presentScene(entries, nowUs, isByTimestamp),
-    (next, shown) => next.isPresent || shown.isPresent || interest(next) > interest(shown) + 2,
+        : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
+      presentScene(entries, nowUs, isByTimestamp),
+    (next, shown) =>
+      next.isPresent || shown.isPresent || shown.atUs < changeUs || (next.interest ?? 0) > (shown.interest ?? 0) + 3,
   );
   const members = state.nodes.filter(({ role }) => role === 'member');
   const coordinators = members
@@ -80,11 +78,7 @@ function RunningLock({ state, algorithm }: { readonly state: StateView; readonly
       <Picture
         name="queue"
         title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
-        sentence={
-          algorithm === 'program' || describeRule(algorithm) === ''
-            ? `The lock is ${titleOf(algorithm)}.`
-            : describeRule(algorithm)
-        }
+        sentence={describeRule(algorithm)}
         button={
           <CommandButton
             commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}

@@ -12,6 +12,10 @@ const orders = {
   request: 'longest wait first',
 } as const;
 
+const suffixes: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
+const ordinals = new Intl.PluralRules('en', { type: 'ordinal' });
+const formatPlace = (place: number): string => `${place}${suffixes[ordinals.select(place)] ?? 'th'}`;
+
 interface Props {
   readonly scene: Scene;
   readonly state: StateView;
@@ -33,7 +37,7 @@ export function Queue({
     return (
       <li key={id} class={`hue-${hue} ${isUp(id) ? '' : 'gone'}`}>
         <b>{id}</b>
-        <strong>{place === undefined ? name : `${place}. ${name}`}</strong>
+        <strong>{place === undefined ? name : `${formatPlace(place)}: ${name}`}</strong>
         {[coordinators.includes(id) && 'coordinator', ...notes].map((note) => note && <span key={note}>{note}</span>)}
       </li>
     );
@@ -44,7 +48,7 @@ export function Queue({
   function needsOf({ node }: Entry): string | false {
     const names = state.nodes.find(({ id }) => id === node)?.mutex?.waitingFor ?? [];
     return (
-      isPresent && names.length > 0 && `waits for ${names.length > 3 ? `${names.length} nodes` : formatAll(names)}`
+      isPresent && names.length > 0 && `waits for ${names.length > 4 ? `${names.length} nodes` : formatAll(names)}`
     );
   }
   function absence(id: number, name: string): string | false {

@@ -29,12 +29,16 @@ export interface Scene {
   /** The entry to draw, and all entries that may overlap it. */
   readonly subject: Entry | undefined;
   readonly entries: readonly Entry[];
+  /** How instructive a chosen instant is. */
+  readonly interest?: number;
 }
 
 export const hasEntered = ({ enterUs }: Entry): boolean => enterUs !== never;
 export const hasEnded = ({ endUs }: Entry): boolean => endUs !== never;
 
 const lookBackUs = 30_000_000;
+/** A busy lock has hundreds of entries a second. These limit the entries read for a node, and those compared. */
+const [maxEntries, maxCandidates] = [40, 20];
 
 /** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
 export function entriesUpTo(
@@ -45,7 +49,7 @@ export function entriesUpTo(
   const known = (us: number): number => (us > nowUs ? never : us);
   const entries = nodes.flatMap(({ id, mutex }) => {
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
-      lanes.between(id, kind, nowUs - lookBackUs, nowUs),
+      lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
     );
     const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
       const request = events
@@ -113,34 +117,35 @@ export const standsStill = (entries: readonly Entry[], nowUs: number): boolean =
   entries.every(({ enterUs, endUs }) => [enterUs, endUs].every((us) => us === never || us < nowUs - standstillUs));
 
 /** The time that the messages after an exit need to arrive and to be reported. */
-export const settleUs = 300_000;
+const settleUs = 300_000;
 
 /** Two holders at once matter most. Then comes an entry that needed messages, and then a long queue in a known order. */
-export const interestOf = (
-  { inside, waiting, order, subject }: Scene,
-  needsMessages: (entry: Entry) => boolean,
-): number =>
-  100 * Number(inside.length > 1) +
-  10 * Number(subject !== undefined && needsMessages(subject)) +
-  Math.min(4, waiting.length) * (order === 'entry' ? 2 : 1);
+function interestOf({ inside, waiting, order, entries }: Scene, subject: Entry, hasMessages: boolean): number {
+  const hadToWait = entries.some(({ endUs }) => endUs > subject.requestUs && endUs <= subject.enterUs);
+  const queue = Math.min(4, waiting.length) * (order === 'entry' ? 2 : 1);
+  return 100 * Number(inside.length > 1) + 10 * Number(hasMessages) + queue + Number(hadToWait);
+}
 
 /**
  * The most instructive instant of the entries that ended since `sinceUs`, or else of the last entry. That is just
- * before the exit, when the queue is longest, or just before the end of an overlap.
+ * before an exit, when the queue is longest.
  */
 export function recentScene(
   entries: readonly Entry[],
   sinceUs: number,
   nowUs: number,
   isByTimestamp: boolean,
-  needsMessages: (entry: Entry) => boolean,
+  hasMessages: (entry: Entry) => boolean,
 ): Scene | undefined {
-  const ended = entries
+  return entries
     .filter((entry) => hasEntered(entry) && entry.endUs < nowUs - settleUs)
-    .sort((a, b) => a.endUs - b.endUs);
-  return ended
-    .filter(({ endUs }, i) => endUs >= sinceUs || i === ended.length - 1)
-    .map((entry) => sceneOf(entries, entry.endUs - 1, entry, isByTimestamp))
-    .toSorted((a, b) => interestOf(a, needsMessages) - interestOf(b, needsMessages))
+    .sort((a, b) => a.endUs - b.endUs)
+    .filter(({ endUs }, i, all) => endUs >= sinceUs || i === all.length - 1)
+    .slice(-maxCandidates)
+    .map((entry) => {
+      const scene = sceneOf(entries, entry.endUs - 1, entry, isByTimestamp);
+      return { ...scene, interest: interestOf(scene, entry, hasMessages(entry)) };
+    })
+    .sort((a, b) => a.interest - b.interest)
     .at(-1);
 }

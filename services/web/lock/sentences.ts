@@ -5,7 +5,6 @@ import { leadersOf } from '../analysis/activity.ts';
 import { deadlockedNodes } from '../analysis/waits.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
 import { formatRoughDuration } from '../text/format.ts';
-import { absenceOf } from '../text/states.ts';
 import { type Entry, hasEnded, hasEntered, presentScene, type Scene, standsStill } from './scene.ts';
 
 type NameOf = (id: number) => string;
@@ -50,9 +49,7 @@ export function lockProblemOf(
     const needed = state.nodes.filter(
       ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
     );
-    const [first] = needed;
-    if (first !== undefined)
-      return `nobody can enter without ${formatAll(needed.map(({ name }) => name))}, which ${needed.length === 1 ? 'is' : 'are'} ${absenceOf(state, first.name)}`;
+    if (needed.length > 0) return `nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
     // Across a faulty link, nodes wait for each other only because their messages are lost.
     const deadlocked = state.faults.length > 0 ? [] : [...deadlockedNodes(state.nodes, sinceUs, nowUs)];
     if (deadlocked.length > 0) return `${formatAll(deadlocked)} wait for each other, which is a deadlock`;

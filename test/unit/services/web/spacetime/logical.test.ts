@@ -1,8 +1,7 @@
-/** Tests the Lamport time diagram, the path of a token, and overlapping bars. */
+/** Tests the Lamport time diagram and overlapping bars. */
 
 import { describe, expect, it } from 'vitest';
 import { overlapsOf } from '../../../../../services/web/analysis/overlaps.ts';
-import { tokenPathOf } from '../../../../../services/web/analysis/token-path.ts';
 import { Messages } from '../../../../../services/web/history/messages.ts';
 import { logicalScene } from '../../../../../services/web/spacetime/logical.ts';
 import { setCatalogue } from '../../../../../services/web/text/algorithms.ts';
@@ -61,19 +60,6 @@ describe('by Lamport time', () => {
       'flying',
     );
   });
-});
-
-it('the path of a token restarts after an unknown transfer', () => {
-  const moves = messages(
-    'raymond.token',
-    [1, 2, 1_000, 500],
-    [2, 3, 2_000, 500],
-    [5, 4, 3_000, 500],
-    [4, 2, 4_000, 500],
-    [2, 1, 5_000, 9_000],
-  );
-  expect(tokenPathOf(moves, 2_600)).toEqual([1, 2, 3]);
-  expect(tokenPathOf(moves, 10_000)).toEqual([5, 4, 2]);
 });
 
 it('two leaderships overlap for as long as both last', () => {

@@ -1,5 +1,4 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { samplesSince } from '../../../../../services/web/history/ring.ts';
 import { createStore, type Store } from '../../../../../services/web/state/store.ts';
 import { event, hello, nodeView, stateView, tick } from '../frames.ts';
 
@@ -16,11 +15,16 @@ const texts = (): readonly string[] => {
   catchUp();
   return store.log.value.map((e) => e.text.replaceAll('\u00a0', ' '));
 };
+/** In milliseconds. */
 const curve = (name: string, which: 'error' | 'deviation' | 'bound') =>
-  samplesSince(store.history().ring, 0, [store.column(name, which)]).curves[0];
+  store.curves.between(0, 1e9).map(({ points }) => {
+    const us = points[hello.cluster.findIndex((node) => node.name === name)]?.[`${which}Us`] ?? null;
+    return us === null ? null : us / 1_000;
+  });
+const curveTimes = (toUs = 1e9) => store.curves.between(0, toUs).map(({ atUs }) => atUs);
 
 describe('ticks', () => {
-  it('all go into the curves, in milliseconds, and update the numbers four times a second', () => {
+  it('all go into the curves, and update the numbers four times a second', () => {
     for (let i = 0; i < 5; i += 1)
       store.apply(tick(1_000_000 + i * 100_000, stateView({ spreadUs: i })), 1_000 + i * 100);
     expect(curve('kmc', 'error')).toEqual([1, 1, 1, 1, 1]);
@@ -64,6 +68,11 @@ describe('ticks', () => {
     expect(later.snapshots.sinceUs).toBe(9_000_000);
   });
 
+  it('still give the first seconds their curves when a simulated run is computed minutes ahead', () => {
+    for (let i = 1; i <= 3_000; i += 1) store.apply(tick(i * 100_000), 0);
+    expect(curveTimes(13e6).length).toBeGreaterThanOrEqual(12);
+  });
+
   it('give a node that is down no curve', () => {
     store.apply(tick(1_000_000, stateView({ nodes: [nodeView('kmc', {}, { up: false })] })), 0);
     expect(curve('kmc', 'error')).toEqual([null]);
@@ -86,15 +95,11 @@ describe('state changes', () => {
     nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false })],
   });
 
-  it('are announced, logged and marked when the leader crashes', () => {
+  it('are announced and logged when the leader crashes', () => {
     store.apply(tick(1_000_000), 0);
     store.apply(tick(1_100_000, leaderDown), 100);
     expect(texts()).toEqual(['There is no leader', 'mit is down']);
     expect(store.announcement.value).toBe('There is no leader');
-    expect(store.history().markers.map((m) => [m.atUs, m.label])).toEqual([
-      [1_100_000, 'mit down'],
-      [1_100_000, 'no leader'],
-    ]);
     expect(store.shown.value?.leader).toBeNull();
   });
 
@@ -128,18 +133,6 @@ describe('events', () => {
     store.apply(tick(1_000_000), 0);
     expect(texts()).toEqual(['kmc knows its offset, within an error bound', 'kmc started']);
     expect(store.lastSeq()).toBe(2);
-  });
-
-  it('of a clock fault are marked on the charts in time order', () => {
-    store.apply(tick(1_000_000), 0);
-    store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
-    store.apply(events(event(900, 'clock.fault', { fault: 'step', by: 500_000 })), 200);
-    expect(
-      store.history().markers.map(({ atUs, label, tone }) => [atUs, label.replaceAll('\u00a0', ' '), tone]),
-    ).toEqual([
-      [900_000, 'kmc +500.0 ms', 'fault'],
-      [1_100_000, 'kmc leads', 'leader'],
-    ]);
   });
 });
 
@@ -175,12 +168,12 @@ describe('a restarted console', () => {
   it('continues the curves, unless its true time has another origin', () => {
     store.apply(tick(9_000_000), 0);
     store.apply({ ...hello, epoch: 2, wallUs: 3_000 }, 0);
-    expect(store.history().ring.taken).toBe(1);
+    expect(curveTimes()).toEqual([9_000_000]);
     store.apply({ ...hello, epoch: 3, wallUs: 9_000_000 }, 0);
     store.apply(tick(2_000_000), 100);
     store.apply(events(event(1, 'node.started')), 100);
     store.apply(tick(2_300_000), 400);
-    expect(samplesSince(store.history().ring, 0, []).times).toEqual([2_000_000, 2_300_000]);
+    expect(curveTimes()).toEqual([2_000_000, 2_300_000]);
     expect(texts()).toEqual(['kmc started']);
   });
 });
@@ -212,7 +205,7 @@ describe("the console's backlog", () => {
     store.apply(tick(800_000), 100);
     store.apply(hello, 0);
     store.apply(past, 400);
-    expect(samplesSince(store.history().ring, 0, []).times).toEqual([700_000, 800_000, 900_000, 1_000_000]);
+    expect(curveTimes()).toEqual([700_000, 800_000, 900_000, 1_000_000]);
   });
 });
 
@@ -236,7 +229,6 @@ describe('another cluster at the same URL', () => {
   it('starts new curves', () => {
     store.apply(tick(1_000_000), 0);
     store.apply({ ...hello, cluster: [{ id: 9, name: 'p9', role: 'member' }] }, 0);
-    expect(store.history().ring.taken).toBe(0);
-    expect([store.column('p9', 'error'), store.column('kmc', 'error')]).toEqual([0, -1]);
+    expect(curveTimes()).toEqual([]);
   });
 });
