@@ -7,7 +7,7 @@ import { App } from './components/app.tsx';
 import { setOperating } from './control/operator.ts';
 import { OtherRun } from './scenarios/other-run.tsx';
 import { homeExperiment, isHomeRun } from './simulation/experiment/home.ts';
-import { faultLevels } from './simulation/experiment/presets.ts';
+import { withoutFaults } from './simulation/experiment/presets.ts';
 import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from './simulation/source.ts';
 import { syncWithUrl, view } from './state/model.ts';
 import { hasServedHistory } from './state/simulated.ts';
@@ -26,7 +26,7 @@ export function start(app: HTMLElement): void {
   // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web`
   // serves. So that run is shown.
   const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
-  void syncRunWithUrl(opensHome ? homeExperiment : faultLevels['No faults']).then(async () => {
+  void syncRunWithUrl(opensHome ? homeExperiment : withoutFaults).then(async () => {
     if (opensHistory)
       await (await import('./simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
   });

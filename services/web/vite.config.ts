@@ -6,6 +6,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
+import { scenarioTopics } from '../../shared/scenario/catalog/index.ts';
 import { pyodideFiles } from './pyodide-files.ts';
 import { browserCheck, buildTarget } from './supported-browsers.ts';
 
@@ -75,6 +76,8 @@ export default defineConfig(({ mode }) => ({
   root: here,
   // Relative URLs work under any path prefix of a proxy.
   base: './',
+  // See services/web/scenarios/built-in.ts.
+  define: { SCENARIO_TOPICS: JSON.stringify(scenarioTopics, ['title', 'scenarios', 'name']) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
     outDir: fileURLToPath(new URL(`../../dist/${mode === 'site' ? 'site' : 'page'}`, import.meta.url)),

@@ -5,6 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { caveatsOf } from '../../console/protocol/caveats.ts';
 import { listenToKeys } from '../input/keys.ts';
 import { clocks, isLecture, lessonName, store, view } from '../state/model.ts';
+import { isSimulated } from '../state/simulated.ts';
 import { Header } from './header.tsx';
 import { Operate } from './operate/operate.tsx';
 import { FooterNotices } from './panels/aside-notes.tsx';
@@ -72,6 +73,9 @@ export function App() {
         <LessonDialog />
       </div>
     );
+  // Verdicts are about the present. They need the controls only to return to it.
+  const hidesPlayback =
+    view.value === 'verdicts' && store.playback.motion.value === 'live' && store.playback.speed.value === 1;
   return (
     <div
       class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}
@@ -85,10 +89,12 @@ export function App() {
       {view.value !== 'home' && (
         <footer>
           <FooterNotices />
-          <PlaybackControls />
+          {!hidesPlayback && <PlaybackControls />}
         </footer>
       )}
-      {(view.value === 'room' || view.value === 'lab') && clocks.value.length > 0 && <SpaceTimeDiagram />}
+      {(view.value === 'room' || (view.value === 'lab' && isSimulated)) && clocks.value.length > 0 && (
+        <SpaceTimeDiagram />
+      )}
       <p class="unseen" role="status">
         {store.announcement}
       </p>

@@ -18,11 +18,11 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
   history: { title: 'History', Content: lazy(async () => (await import('./lazy-views.tsx')).History) },
   lab: {
     title: 'Scenarios',
-    // Because this condition tests the build mode, the bundler can leave `LiveLab` out of the static site.
+    // Because this condition tests the build mode, the bundler can leave `LiveList` out of the static site.
     Content: lazy(async () =>
       import.meta.env.MODE === 'site' || isSimulated
-        ? (await import('../scenarios/scenarios.tsx')).Lab
-        : (await import('../scenarios/live-scenarios.tsx')).LiveLab,
+        ? (await import('../scenarios/scenarios.tsx')).Scenarios
+        : (await import('../scenarios/live-list.tsx')).LiveList,
     ),
   },
   code: { title: 'Code', Content: lazy(async () => (await import('../editor/code-view.tsx')).CodeView) },
@@ -30,5 +30,5 @@ export const viewDefinitions: Readonly<Record<View, { readonly title: string; re
 
 export const waitingText = (): string =>
   store.connection.value.is === 'refused'
-    ? 'Access denied. Open the URL that the console printed at start-up.'
-    : 'Waiting for the console…';
+    ? 'Access denied. Open the URL that Lockstep printed at start-up.'
+    : 'Waiting for the cluster…';

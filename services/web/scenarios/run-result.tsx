@@ -4,7 +4,9 @@
  */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import { statusIcons } from '../components/widgets/icons.tsx';
+import { verdictStyles } from '../components/widgets/verdict-styles.ts';
 import { copyText } from '../input/clipboard.ts';
 import { recording, runProgress } from '../playback/run-progress.ts';
 import { comparisons } from '../simulation/experiment/presets.ts';
@@ -12,15 +14,18 @@ import { encodeSharedRun, maxUrlLength, provenanceOf, writeSavedRun } from '../s
 import { comparison, experiment, openRun, runResult } from '../simulation/source.ts';
 import { currentUrlState, runText } from '../state/model.ts';
 import { formatUrlState } from '../state/url-state.ts';
+import { violationTitleOf } from '../verdicts/titles.ts';
+import { toSentence } from '../verdicts/verdict-item.tsx';
 import { CompareMenu, compareWith } from './compare.tsx';
 
 export function RunResultPanel() {
   const result = runResult.value;
   if (result === undefined) return <p class="soft">The simulation is still running…</p>;
-  const problems = result.verdicts.filter(({ verdict }) => verdict !== 'holds' && verdict !== 'at-risk');
+  const { wrongNow, wrongEarlier, undecided } = splitByStanding(result.verdicts);
+  const violations = [...wrongNow, ...wrongEarlier];
   return (
     <section aria-label="Result">
-      <h3>Result</h3>
+      <h3>Result of the whole run</h3>
       <ul class="findings">
         {result.expectations.map(({ says, met, instead }) => (
           <li key={says} class={met ? 'good' : 'bad'}>
@@ -28,15 +33,22 @@ export function RunResultPanel() {
             {instead === undefined ? says : `${says}; instead, ${instead}`}
           </li>
         ))}
-        {problems.map(({ rule, verdict, detail }) => (
-          <li key={rule} class={verdict === 'bug' ? 'bad' : 'warn'}>
-            {verdict === 'bug' ? <statusIcons.bad /> : <statusIcons.warn />}
+        {violations.map(({ rule, verdict, finding }) => (
+          <li key={rule} class="bad">
+            <statusIcons.bad />
             <span>
-              <strong>{rule}</strong> {detail}
+              <strong>{violationTitleOf(rule)}</strong> <code class="soft">{rule}</code> {verdictStyles[verdict].text}:{' '}
+              {toSentence(finding)}
             </span>
           </li>
         ))}
-        {problems.length === 0 && (
+        {undecided.length > 0 && (
+          <li class="plain">
+            <statusIcons.plain />
+            inconclusive: {undecided.map(({ rule }) => rule).join(', ')}
+          </li>
+        )}
+        {violations.length + undecided.length === 0 && (
           <li class="good">
             <statusIcons.good />
             all {result.verdicts.length} invariants held

@@ -1,20 +1,18 @@
 /**
- * The set-up form of a simulated run: a built-in scenario or a custom cluster, and its algorithms. Every change
+ * The name of a simulated run, and the form that sets its cluster and its algorithms. Every change
  * restarts the run.
  */
 import type { ComponentChildren } from 'preact';
-import type { StateView } from '../../console/protocol/live-frames.ts';
 import { Field } from '../components/widgets/form-dialog.tsx';
 import { recording } from '../playback/run-progress.ts';
 import type { CustomCluster } from '../simulation/experiment/custom-cluster.ts';
 import type { Experiment } from '../simulation/experiment/experiment.ts';
 import { isFileScenario } from '../simulation/experiment/file-scenario.ts';
-import { faultLevels, fiveMembers } from '../simulation/experiment/presets.ts';
-import { builtInScenarios, experiment, openFile, openRun } from '../simulation/source.ts';
+import { homeScenario } from '../simulation/experiment/home.ts';
+import { experiment, isScenarioListOpen, openFile, openRun } from '../simulation/source.ts';
 import { store } from '../state/model.ts';
+import { scenarioTopics } from './built-in.ts';
 
-const customOption = '';
-const fileOption = '.';
 const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;
 type Setting = keyof typeof settingLabels;
 
@@ -22,49 +20,21 @@ export function SetUp() {
   const current = experiment.value;
   const { scenario, instead = {} } = current;
   const change = (changed: Partial<Experiment>): void => openRun({ ...current, ...changed });
+  const { name, title } =
+    recording.value === undefined ? describeScenario(scenario) : { name: recording.value, title: '' };
   const running = store.shown.value?.setup;
   return (
     <section aria-label="Set-up">
-      <div class="cruelties">
-        {Object.entries(faultLevels).map(([name, preset]) => (
-          <button
-            key={name}
-            type="button"
-            aria-pressed={recording.value === undefined && JSON.stringify(preset) === JSON.stringify(current)}
-            onClick={() => openRun(preset)}
-          >
-            {name}
-          </button>
-        ))}
-      </div>
+      <h3>
+        {name}
+        <button type="button" class="switches-list" onClick={() => (isScenarioListOpen.value = true)}>
+          All scenarios
+        </button>
+      </h3>
+      {title && <p>{title}</p>}
       <details>
-        <summary>{formatSummary(scenario, running)}</summary>
-        <Field label="From a file">
-          <input
-            type="file"
-            accept=".jsonl,.json,.yaml,.yml"
-            title="A scenario file, a recorded history or a saved run. You can also drop the file anywhere on the page."
-            // Choosing the same file again, after an edit, must count as a change.
-            onClick={({ currentTarget }) => (currentTarget.value = '')}
-            onChange={({ currentTarget: { files } }) => files?.[0] && void openFile(files[0])}
-          />
-        </Field>
-        <Field label="Scenario">
-          <select
-            value={typeof scenario === 'string' ? scenario : isFileScenario(scenario) ? fileOption : customOption}
-            onChange={({ currentTarget: { value } }) =>
-              openRun({ scenario: value === customOption ? fiveMembers : value, edits: [] })
-            }
-          >
-            {isFileScenario(scenario) && <option value={fileOption}>scenario file</option>}
-            <option value={customOption}>custom cluster</option>
-            {builtInScenarios.value.map(({ name, title }) => (
-              <option key={name} value={name} title={title}>
-                {name}
-              </option>
-            ))}
-          </select>
-        </Field>
+        <summary>Settings</summary>
+        <FileField />
         {typeof scenario === 'object' && !isFileScenario(scenario) && (
           <CustomClusterFields setup={scenario} change={(next) => change({ scenario: next })} />
         )}
@@ -95,17 +65,28 @@ export function SetUp() {
   );
 }
 
-/** Returns the name of the run and its algorithms, in one line. */
-function formatSummary(scenario: Experiment['scenario'], running: StateView['setup'] | undefined): string {
-  const name =
-    recording.value ??
-    (typeof scenario === 'string'
-      ? scenario
+function describeScenario(scenario: Experiment['scenario']): { readonly name: string; readonly title: string } {
+  const found =
+    typeof scenario === 'string'
+      ? [homeScenario, ...scenarioTopics.flatMap(({ scenarios }) => scenarios)].find(({ name }) => name === scenario)
       : isFileScenario(scenario)
-        ? scenario.parsed?.scenario.name
-        : 'Custom cluster');
-  return [name, running?.election, running?.mutex ?? undefined].filter((setting) => setting !== undefined).join(', ');
+        ? scenario.parsed?.scenario
+        : undefined;
+  return found ?? { name: 'A cluster of your own', title: '' };
 }
+
+export const FileField = () => (
+  <Field label="Open a file">
+    <input
+      type="file"
+      accept=".jsonl,.json,.yaml,.yml"
+      title="A scenario file, a recorded history or a saved run. You can also drop the file anywhere on the page."
+      // Choosing the same file again, after an edit, must count as a change.
+      onClick={({ currentTarget }) => (currentTarget.value = '')}
+      onChange={({ currentTarget: { files } }) => files?.[0] && void openFile(files[0])}
+    />
+  </Field>
+);
 
 const delays = {
   'constant:1ms': 'constant 1 ms',

@@ -17,6 +17,7 @@ import { runText, store, utcOffsetMinutes } from '../state/model.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import type { Experiment } from './experiment/experiment.ts';
+import { isHomeRun } from './experiment/home.ts';
 import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
 import type { RunResult } from './experiment/result.ts';
 import {
@@ -36,8 +37,8 @@ export const experiment = signal<Experiment>({ scenario: 'split-classic', edits:
 export const comparedExperiment = signal<Experiment | undefined>(undefined);
 /** `undefined` while the run is being computed. */
 export const runResult = signal<RunResult | undefined>(undefined);
-/** The built-in scenarios. */
-export const builtInScenarios = signal<Extract<FromWorker, { is: 'ready' }>['scenarios']>([]);
+/** Whether the Scenarios view shows its list in place of the run. It does until the user has chosen a run. */
+export const isScenarioListOpen = signal(false);
 /** The version of Lockstep and the digest (hash of the history) that were recorded when the run was shared. */
 const sharedProvenance = signal<Provenance | undefined>(undefined);
 /** How this run relates to the one that was shared. */
@@ -64,16 +65,13 @@ worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
   if (data.is === 'history') {
     historyRequests.get(data.ask)?.(data);
     historyRequests.delete(data.ask);
-  } else if (data.is !== 'searched' && data.is !== 'awake' && (data.is === 'ready' || data.run === run))
+  } else if (data.is !== 'searched' && data.is !== 'awake' && data.is !== 'ready' && data.run === run)
     handleWorkerMessage(data);
 });
 
-function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'history' | 'searched' }>): void {
+function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'history' | 'ready' | 'searched' }>): void {
   const nowMs = performance.now();
   switch (message.is) {
-    case 'ready':
-      builtInScenarios.value = message.scenarios;
-      break;
     case 'frames':
       repeatLastGood = repeatRequested;
       seekInFile?.();
@@ -98,15 +96,9 @@ function handleWorkerMessage(message: Exclude<FromWorker, { is: 'awake' | 'histo
       if (repeatLastGood === repeatRequested) repeatLastGood = undefined;
       repeatLastGood?.();
       labErrors.value = message.errors;
-      requestScenarios();
       break;
   }
 }
-
-/** Call this after the first run is on the screen. Otherwise that run would wait until the scenarios are loaded. */
-const requestScenarios = (): void => {
-  if (builtInScenarios.peek().length === 0) sendToWorker({ is: 'hello' });
-};
 
 /** The last run that was reported to the worker as drawn. */
 let drawnRun = 0;
@@ -115,7 +107,8 @@ function reportDrawn(runId: number): void {
   requestAnimationFrame(() =>
     setTimeout(() => {
       sendToWorker({ is: 'drawn', run: runId });
-      requestScenarios();
+      // The worker now loads the built-in scenarios, so that it needs no network later. That would delay the first run.
+      sendToWorker({ is: 'hello' });
     }),
   );
 }
@@ -173,6 +166,7 @@ function loadRun(shared: SharedRun): void {
   const { recorded, ...next } = shared;
   sharedProvenance.value = recorded;
   comparedExperiment.value = undefined;
+  if (!isHomeRun(next)) isScenarioListOpen.value = false;
   runExperiment(next);
 }
 
@@ -209,6 +203,7 @@ export const loadHistoryReader = (): Promise<typeof import('../../../shared/form
 function playRecording(name: string, file: HistoryFile): void {
   startRun(() => playRecording(name, file));
   recording.value = name;
+  isScenarioListOpen.value = false;
   sendToWorker({ is: 'recording', ...createRunRequest(), file });
 }
 
@@ -274,7 +269,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     unreadableRun = run;
   };
   const openFragment = async (openAtStart: (shared: SharedRun) => void, fragment: string): Promise<void> => {
-    const { run: text, atUs, lesson } = parseUrlState(fragment);
+    const { run: text, atUs, lesson, view } = parseUrlState(fragment);
     // A lesson opens its own run.
     if (run > 0 && (lesson !== undefined || (text !== undefined && text === runText.peek()))) return;
     // Set this first. The URL may be rewritten while the run is still being computed, and the new URL must still
@@ -283,6 +278,7 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
     const read = text === undefined ? undefined : await withParsedFile(await decodeSharedRun(text));
     batch(() => {
       (atUs === undefined ? openAtStart : loadRun)(read?.ok ? read.shared : fallback);
+      isScenarioListOpen.value = view !== 'lab' && (text === undefined || isHomeRun(experiment.peek()));
       if (read?.ok !== false) return;
       labErrors.value = [read.error, 'The page shows its default run instead, not the run that was shared.'];
       unreadableRun = run;

@@ -15,13 +15,14 @@ const viewFamilies = signal<Readonly<Partial<Record<View, readonly Family[]>>>>(
   elections: ['election'],
   lock: ['lock'],
 });
-const hasClockProgram = computed(() => store.shown.value?.setup?.clock === 'program');
-/**
- * The Overview starts without clock messages, because they are so many that they would hide an election. It does show
- * them if a user's own program sends them.
- */
+/** Whether the clocks are the subject: a user's own program synchronises them, or no election and no lock runs. */
+const isAboutClocks = computed(() => {
+  const setup = store.shown.value?.setup;
+  return setup?.clock === 'program' || (store.hello.value?.hasFixedLeader === true && setup?.mutex === null);
+});
+/** Cluster and Scenarios start without clock messages, because they are so many that they would hide all others. */
 const defaultFamilies = computed((): readonly Family[] =>
-  view.value === 'room' && !hasClockProgram.value ? ['election', 'lock', 'ledger'] : families,
+  (view.value === 'room' || view.value === 'lab') && !isAboutClocks.value ? ['election', 'lock', 'ledger'] : families,
 );
 
 export const showsClocks = computed(() => !store.hello.value?.hasIdleClocks);

@@ -1,80 +1,112 @@
-/** The Verdicts view: the result of checking each invariant against the history so far. */
-import type { EvidenceView } from '../../console/protocol/live-frames.ts';
-import { verdictStyles } from '../components/widgets/verdict-styles.ts';
-import { nameOf, store, utcOffsetMinutes } from '../state/model.ts';
-import { withMessageNames } from '../text/algorithms.ts';
-import { formatTimeOfDay, shortenTerms } from '../text/format.ts';
-import { invariantDescriptions } from '../text/invariants.ts';
-
-function summariseVerdicts(verdicts: readonly (keyof typeof verdictStyles)[]): string {
-  const holding = verdicts.filter((verdict) => verdict === 'holds').length;
-  if (holding < verdicts.length)
-    return `${holding} of ${verdicts.length} invariants hold, checked against the recorded history`;
-  return holding === 0
-    ? 'checked against the recorded history'
-    : `all ${holding} invariants hold, checked against the recorded history`;
-}
-
-const severityOrder = Object.keys(verdictStyles);
-
-/** Shows the time of an event that is evidence for a verdict, and selects the event's node. */
-function showEvidence({ node, trueUs }: EvidenceView): void {
-  store.chosen.value = nameOf(node);
-  store.playback.seek(trueUs);
-}
+/** The Verdicts view: what is wrong now, what went wrong earlier and what has held, beside the faults that led to it. */
+import { pluralise } from '../../../shared/checkers/plural.ts';
+import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import type { Verdict } from '../../../shared/checkers/verdict.ts';
+import { currentStatusSentence } from '../components/panels/status-panel.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
+import { nameOf, store } from '../state/model.ts';
+import type { Tone } from '../text/event-sentences.ts';
+import { incidentsOf } from './incidents.ts';
+import { headlineOf } from './titles.ts';
+import { formatAge, Invariant, showInstant, Violation } from './verdict-item.tsx';
+import './verdicts.css';
 
 export function Verdicts() {
-  const wallUs = store.hello.value?.wallUs ?? 0;
-  const verdicts = (store.shown.value?.verdicts ?? []).toSorted(
-    (a, b) => severityOrder.indexOf(a.verdict) - severityOrder.indexOf(b.verdict),
-  );
+  const standings = splitByStanding(store.shown.value?.verdicts ?? []);
+  const { wrongNow, wrongEarlier, undecided, atRisk, held } = standings;
+  const { text, tone } = headlineOf(standings);
+  const Icon = statusIcons[tone];
+  const other = held.length < (store.shown.value?.verdicts.length ?? 0) ? 'other ' : '';
   return (
-    <section class="panel verdicts" aria-labelledby="verdicts-title">
-      <div class="panel-head">
-        <h2 id="verdicts-title">
-          Verdicts <span class="soft">{summariseVerdicts(verdicts.map(({ verdict }) => verdict))}</span>
+    <div class="verdicts-view">
+      <section class="panel" aria-labelledby="verdicts-title">
+        <h2 id="verdicts-title" class={tone}>
+          <Icon /> {text}
         </h2>
-      </div>
-      <p class="soft">
-        Each invariant depends on assumptions, for example that no message is lost.{' '}
-        <strong>Violated, as expected</strong>: an assumption was broken and the invariant failed.{' '}
-        <strong>At risk</strong>: an assumption was broken, but the invariant has not failed. <strong>Bug</strong>: it
-        failed although its assumptions held. <strong>Inconclusive</strong>: the recorded events are not enough to
-        decide.
-      </p>
-      <ul>
-        {verdicts.map(({ rule, verdict, detail, evidence = [] }) => {
-          const { shape: Shape, tone, text } = verdictStyles[verdict];
-          return (
-            <li key={rule} class={tone}>
-              <Shape />
-              <strong>{rule}</strong> <span class="word">{text}</span>
-              {Object.hasOwn(invariantDescriptions, rule) && (
-                <span class="demands">
-                  {invariantDescriptions[rule]?.statement}{' '}
-                  <span class="soft">({invariantDescriptions[rule]?.source})</span>
-                </span>
-              )}
-              {detail !== '' && <span class="detail">{withMessageNames(shortenTerms(detail))}</span>}
-              {evidence.length > 0 && (
-                <span class="evidence">
-                  {evidence.map((item) => (
-                    <button
-                      key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`}
-                      type="button"
-                      onClick={() => showEvidence(item)}
-                    >
-                      {nameOf(item.node)}: {item.kind}{' '}
-                      <span class="soft">{formatTimeOfDay(wallUs + item.trueUs, utcOffsetMinutes())}</span>
-                    </button>
-                  ))}
-                </span>
-              )}
-            </li>
-          );
-        })}
-        {verdicts.length === 0 && <li class="plain">No invariant has been checked yet.</li>}
-      </ul>
+        <p class="soft">
+          An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break.
+        </p>
+        <Violations title="Wrong now" verdicts={wrongNow} />
+        <Violations title="Wrong earlier" verdicts={wrongEarlier} />
+        <Invariants
+          tone="plain"
+          verdicts={undecided}
+          text={`${pluralise(undecided.length, 'invariant')} cannot be decided from the recorded events`}
+        />
+        <Invariants
+          tone="warn"
+          verdicts={atRisk}
+          text={`${pluralise(atRisk.length, 'invariant')} at risk: not violated, but an assumption is broken now`}
+        />
+        <Invariants
+          tone="good"
+          verdicts={held}
+          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'has' : 'have'} held`}
+        />
+      </section>
+      <Incidents />
+    </div>
+  );
+}
+
+const Violations = ({ title, verdicts }: { readonly title: string; readonly verdicts: readonly Verdict[] }) =>
+  verdicts.length === 0 ? null : (
+    <section aria-label={title}>
+      <h3>{title}</h3>
+      {verdicts.map((verdict) => (
+        <Violation key={verdict.rule} verdict={verdict} />
+      ))}
+    </section>
+  );
+
+interface InvariantsProps {
+  readonly tone: Tone;
+  readonly text: string;
+  readonly verdicts: readonly Verdict[];
+}
+
+/** One line that opens a list of invariants. */
+function Invariants({ tone, text, verdicts }: InvariantsProps) {
+  const Icon = statusIcons[tone];
+  return verdicts.length === 0 ? null : (
+    <details class={`invariants ${tone}`}>
+      <summary>
+        <span class="line-1">
+          <Icon />
+          {text}
+        </span>
+      </summary>
+      {verdicts.map((verdict) => (
+        <Invariant key={verdict.rule} verdict={verdict} />
+      ))}
+    </details>
+  );
+}
+
+const maxIncidents = 10;
+
+function Incidents() {
+  const status = currentStatusSentence();
+  const atUs = store.shownUs();
+  const incidents = incidentsOf(store.events.between(0, atUs), atUs, nameOf).slice(-maxIncidents);
+  return (
+    <section class="panel incidents" aria-labelledby="incidents-title">
+      <h2 id="incidents-title">What happened</h2>
+      {incidents.length === 0 && <p class="soft">This page has seen no fault and no change of leader lately.</p>}
+      <ol>
+        {incidents.map(({ atUs, text, tone }) => (
+          <li key={`${atUs} ${text}`} class={tone}>
+            <button type="button" title="Show this instant in the Cluster view" onClick={() => showInstant(atUs)}>
+              {formatAge(atUs)}
+            </button>
+            {text}
+          </li>
+        ))}
+        <li class="present">
+          <span>Now</span>
+          {status?.text}
+        </li>
+      </ol>
     </section>
   );
 }

@@ -1,4 +1,4 @@
-/** All built-in scenarios. Those from the lab sheet come first. */
+/** All built-in scenarios, by topic. Those from the lab sheet come first. */
 import type { Scenario } from '../scenario.ts';
 import { berkeleyClient, berkeleyFour, berkeleyJoining } from './berkeley-four.ts';
 import {
@@ -31,53 +31,52 @@ import { deadlock, permissionMissing, permissionSkipped, tokensLost, yielding } 
 import { coordinatorKilled, holderPaused, holderPausedUnfenced } from './mutex/lease.ts';
 import { mutualExclusion, otherLocks } from './mutex/turns.ts';
 
-export const scenarios: readonly Scenario[] = [
-  cristianDevices,
-  berkeleyFour,
-  bully10Crashed,
-  bully9Crashed,
-  ring8Crashed,
-  ring678Crashed,
-  cristianClient,
-  berkeleyClient,
-  berkeleyJoining,
-  mutualExclusion,
-  ...otherLocks,
-  splitClassic,
-  splitSafe,
-  memberReturns,
-  holderPaused,
-  holderPausedUnfenced,
-  coordinatorKilled,
-  ...tokensLost,
-  permissionMissing,
-  permissionSkipped,
-  deadlock,
-  yielding,
-  containment,
-  threshold,
-  intersections,
-  noWidening,
-  asymmetry,
-  asymmetryAssumed,
-  holdover,
-  sawtooth,
-  frequency,
-  stripUniform,
-  stripTail,
-  asymmetryStrip,
-  driftChange,
-  slewForward,
-  slewBackward,
-  labSheetAverage,
-  outlier,
-  outlierByMean,
-  majorityGate,
-  majorityGateOff,
-  convergence,
-  berkeleyRates,
-  leaderChangeKeepsRate,
-  falsetickers,
-  noMajority,
-  commitWait,
+export const scenarioTopics: readonly { readonly title: string; readonly scenarios: readonly Scenario[] }[] = [
+  {
+    title: 'The lab sheet: clocks and elections',
+    scenarios: [
+      cristianDevices,
+      berkeleyFour,
+      bully10Crashed,
+      bully9Crashed,
+      ring8Crashed,
+      ring678Crashed,
+      cristianClient,
+      berkeleyClient,
+      berkeleyJoining,
+    ],
+  },
+  { title: 'Locks: each algorithm at work', scenarios: [mutualExclusion, ...otherLocks] },
+  { title: 'Partitions and restarts', scenarios: [splitClassic, splitSafe, memberReturns] },
+  {
+    title: 'Locks: crashes and deadlock',
+    scenarios: [
+      holderPaused,
+      holderPausedUnfenced,
+      coordinatorKilled,
+      ...tokensLost,
+      permissionMissing,
+      permissionSkipped,
+      deadlock,
+      yielding,
+    ],
+  },
+  {
+    title: 'Clocks: Cristian’s error bound',
+    scenarios: [containment, threshold, intersections, noWidening, asymmetry, asymmetryAssumed, holdover],
+  },
+  {
+    title: 'Clocks: drift and slewing',
+    scenarios: [sawtooth, frequency, stripUniform, stripTail, asymmetryStrip, driftChange, slewForward, slewBackward],
+  },
+  {
+    title: 'Clocks: Berkeley’s average',
+    scenarios: [labSheetAverage, outlier, outlierByMean, majorityGate, majorityGateOff, convergence, berkeleyRates],
+  },
+  {
+    title: 'Clocks: failing servers, transactions',
+    scenarios: [leaderChangeKeepsRate, falsetickers, noMajority, commitWait],
+  },
 ];
+
+export const scenarios: readonly Scenario[] = scenarioTopics.flatMap((topic) => topic.scenarios);

@@ -17,7 +17,7 @@ export interface RunRequest {
   readonly eastMinutes: number;
 }
 export type ToWorker =
-  /** The worker answers with `ready`. */
+  /** The worker loads the built-in scenarios, and answers with `ready`. */
   | { readonly is: 'hello' }
   /** The worker answers with `awake`. */
   | { readonly is: 'wake' }
@@ -34,7 +34,7 @@ export type FromWorker =
   /** The worker has started, so the web UI may now block its own thread. */
   | { readonly is: 'awake' }
   | { readonly is: 'searched'; readonly found: SearchOutcome }
-  | { readonly is: 'ready'; readonly scenarios: readonly { readonly name: string; readonly title: string }[] }
+  | { readonly is: 'ready' }
   | { readonly is: 'frames'; readonly run: number; readonly uptoUs: number; readonly frames: readonly ServerFrame[] }
   | { readonly is: 'over'; readonly run: number; readonly outcome: RunResult }
   | { readonly is: 'wrong'; readonly run: number; readonly errors: readonly string[] }

@@ -47,9 +47,7 @@ const send = (message: FromWorker): void => postMessage(message);
 
 addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   if (data.is === 'hello') {
-    void loadScenarios().then((all) =>
-      send({ is: 'ready', scenarios: all.map(({ name, title }) => ({ name, title })) }),
-    );
+    void loadScenarios().then(() => send({ is: 'ready' }));
     return;
   }
   if (data.is === 'history') {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { version } from '../../../../../../services/common/package.ts';
-import { faultLevels } from '../../../../../../services/web/simulation/experiment/presets.ts';
+import { customClusters, withoutFaults } from '../../../../../../services/web/simulation/experiment/presets.ts';
 import {
   compareWithRecorded,
   decodeSharedRun,
@@ -32,7 +32,7 @@ function randomRun(seed: number, length: number): SharedRun {
     () => `${Math.round(between(random, 0, 60e6))}us ${pick(random, faults)(pick(random, names))}`,
   );
   return {
-    ...faultLevels['No faults'],
+    ...withoutFaults,
     seed,
     instead: { mutex: 'raymond', mode: 'safe' },
     edits,
@@ -55,7 +55,7 @@ it('fits forty edits into a URL that is short enough to share', async () => {
 });
 
 it('rejects text that is not a run', async () => {
-  const text = await encodeSharedRun(faultLevels['Severe faults']);
+  const text = await encodeSharedRun(customClusters.at(-1).experiment);
   for (const wrong of ['', '2.abc', '1.', text.slice(0, -4), `1.${btoa('{}')}`])
     expect((await decodeSharedRun(wrong)).error).toContain('cut off');
   expect(readSavedRun('{"scenario":"split-classic"}', 'run.json')).toBeUndefined();

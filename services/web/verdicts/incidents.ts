@@ -1,0 +1,111 @@
+/**
+ * The faults and the changes of leader, as a short list that explains the verdicts. The event log cannot serve here:
+ * it has a line for each node, and during a partition the lock's events push the partition itself out of it.
+ */
+import { formatAll } from '../../../shared/checkers/plural.ts';
+import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
+import { type Tone, toLogSentence } from '../text/event-sentences.ts';
+
+export interface Incident {
+  readonly atUs: number;
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+type NameOf = (id: unknown) => string;
+/** Events that tell the same news about several nodes. */
+type Group = readonly [ConsoleEvent, ...ConsoleEvent[]];
+
+/** The events of one command reach their nodes within this time. */
+const groupSpanUs = 500_000;
+const incidentKinds: ReadonlySet<string> = new Set([
+  'node.started',
+  'node.stopped',
+  'node.silent',
+  'node.heard',
+  'node.lies',
+  'clock.fault',
+  'link.shaped',
+]);
+const isIncident = ({ kind, leader, node }: ConsoleEvent): boolean =>
+  incidentKinds.has(kind) || (kind === 'election.elected' && leader === node);
+
+/** The console notices a crash or a start within this time. */
+const noticeUs = 2_000_000;
+const causeKinds: Readonly<Record<string, string>> = { 'node.silent': 'node.stopped', 'node.heard': 'node.started' };
+/** A node that crashes also falls silent, and one that starts is heard again. That is no further news. */
+const isImplied = (event: ConsoleEvent, events: readonly ConsoleEvent[]): boolean =>
+  events.some(
+    ({ kind, node, trueUs }) =>
+      kind === causeKinds[event.kind] && node === event.node && Math.abs(trueUs - event.trueUs) < noticeUs,
+  );
+
+/** A link fault with a duration ends without an event. Returns one, unless the node's links were healed before. */
+function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonly ConsoleEvent[] {
+  if (fault.kind !== 'link.shaped' || typeof fault.lasts !== 'number') return [];
+  const endUs = fault.trueUs + fault.lasts;
+  const isHealed = events.some(
+    ({ node, verb, trueUs }) => node === fault.node && verb === 'heal' && trueUs > fault.trueUs && trueUs <= endUs,
+  );
+  return isHealed ? [] : [{ ...fault, trueUs: endUs, hasExpired: true }];
+}
+
+const topicOf = ({ kind, node, verb, fault, how, hasExpired }: ConsoleEvent): string =>
+  [kind, verb, fault, how, hasExpired, kind === 'election.elected' || kind === 'node.lies' ? node : ''].join();
+
+/** The incidents up to `atUs`, oldest first. `events` are in order of true time. */
+export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameOf: NameOf): readonly Incident[] {
+  const all = events.filter(isIncident);
+  const found = all.filter((event) => !isImplied(event, all));
+  const groups: [ConsoleEvent, ...ConsoleEvent[]][] = [];
+  for (const event of [...found, ...found.flatMap((one) => expiryOf(one, found))].sort((a, b) => a.trueUs - b.trueUs)) {
+    if (event.trueUs > atUs) break;
+    const group = groups.findLast(([first]) => topicOf(first) === topicOf(event));
+    if (group !== undefined && event.trueUs - group[0].trueUs <= groupSpanUs) group.push(event);
+    else groups.push([event]);
+  }
+  return groups.map((group) => ({ atUs: group[0].trueUs, ...describe(group, nameOf) }));
+}
+
+function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
+  const [first] = group;
+  const nodes = [...new Set(group.map(({ node }) => node))];
+  const names = formatAll(nodes.map(nameOf));
+  switch (first.kind) {
+    case 'node.started':
+      return { text: `${names} started`, tone: 'plain' };
+    case 'node.stopped':
+      return first.how === 'left'
+        ? { text: `${names} shut down`, tone: 'plain' }
+        : { text: `${names} crashed`, tone: 'bad' };
+    case 'node.silent':
+      return { text: `${names} stopped responding`, tone: 'bad' };
+    case 'node.heard':
+      return { text: `${names} responded again`, tone: 'good' };
+    case 'link.shaped':
+      return describeLinks(group, names, nameOf);
+    default: {
+      const { text = '', tone = 'plain' } = toLogSentence(first, nameOf) ?? {};
+      if (nodes.length === 1) return { text, tone };
+      return { text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`, tone };
+    }
+  }
+}
+
+function describeLinks(group: Group, senders: string, nameOf: NameOf): Omit<Incident, 'atUs'> {
+  const [{ verb, how, to, hasExpired }] = group;
+  if (verb === 'heal') return { text: 'The links were restored', tone: 'good' };
+  if (hasExpired)
+    return { text: verb === 'partition' ? 'The partition ended' : `The link fault ended: ${verb}`, tone: 'good' };
+  if (verb !== 'partition')
+    return { text: `A fault began on the links from ${senders}: ${verb} ${how}`.trimEnd(), tone: 'bad' };
+  // In a partition, each node cuts its links to the other side.
+  const side = group.filter((event) => `${event.to}` === `${to}`).map(({ node }) => nameOf(node));
+  const others = Array.isArray(to) && to.length > 0 ? formatAll(to.map(nameOf)) : 'all other nodes';
+  return side.length === group.length
+    ? { text: `The links from ${senders} to ${others} were cut`, tone: 'bad' }
+    : {
+        text: `The network was partitioned: ${formatAll(side)} ${side.length === 1 ? 'was' : 'were'} cut off from ${others}`,
+        tone: 'bad',
+      };
+}
