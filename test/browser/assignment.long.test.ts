@@ -30,6 +30,7 @@ it('shares an assignment without its hidden stage, and runs nothing of it before
   for (const each of [lecturer, page]) each.setDefaultTimeout(60_000);
   async function openFolder(files: Readonly<Record<string, string>>): Promise<void> {
     const chooser = lecturer.waitForEvent('filechooser');
+    await lecturer.getByRole('button', { name: 'Open an assignment' }).click();
     await lecturer.getByRole('button', { name: 'Folder' }).click();
     await (await chooser).setFiles(writeFolder(files));
   }

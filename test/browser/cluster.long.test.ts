@@ -256,13 +256,19 @@ it('loads the first view at once, and the other views on demand', () => {
   ).toHaveLength(3);
 });
 
-it('links to a simulation of the same cluster', async () => {
+it('links to a simulation of each scenario, and of the same cluster', async () => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await show('Scenarios');
+  const [scenario] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByRole('link', { name: /bully-10-crashed$/ }).click(),
+  ]);
+  await scenario.getByRole('heading', { name: /^bully-10-crashed/ }).waitFor();
+  await scenario.close();
   const labLogs: string[] = [];
   const [tab] = await Promise.all([
     page.waitForEvent('popup'),
-    page.getByRole('link', { name: 'Open it in the lab' }).click(),
+    page.getByRole('link', { name: 'Simulate this cluster' }).click(),
   ]);
   tab.on('console', (message) => labLogs.push(message.text()));
   await tab.locator('.line', { hasText: 'simulated' }).waitFor();

@@ -39,6 +39,7 @@ async function open(url) {
 
 async function saveHistory(page, format = 'JSONL') {
   const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
   await page.getByRole('button', { name: format }).click();
   const path = join(temporaryFolder(), `saved.${format.toLowerCase()}`);
   await (await download).saveAs(path);
@@ -134,7 +135,7 @@ it('shows why a URL cannot be run above any view, until the error is dismissed',
     `${site.url}#run=${await encodeSharedRun({ scenario: 'no-such-scenario', edits: [] })}&view=clocks`,
   );
   await page.getByRole('alert').getByText('no-such-scenario').waitFor();
-  await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
+  await page.locator('main .panel').first().waitFor();
   await page.getByRole('button', { name: 'Dismiss' }).click();
   await page.getByRole('alert').waitFor({ state: 'detached' });
   await page.goto(
@@ -173,9 +174,9 @@ it('saves a history of a live cluster that replay accepts', async () => {
   const lab = await startLab('--nodes', '3');
   onTestFinished(() => lab.stop());
   const page = await open(`${lab.url}&view=cluster`);
-  await page.locator('.fact.leader', { hasText: 'tapmi' }).waitFor();
+  await page.locator('.node', { hasText: 'tapmi' }).locator('.crown').waitFor();
   await lab.command('kill', 'tapmi');
-  await page.locator('.fact.leader', { hasText: 'mit' }).waitFor();
+  await page.locator('.node', { hasText: 'mit' }).locator('.crown').waitFor();
   await showView(page, 'History');
   const path = await saveHistory(page);
   const { run, events } = parseHistory(readFileSync(path, 'utf8'));

@@ -5,6 +5,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startChromium } from './chromium.ts';
+import { showView } from './navigation.ts';
 import { type SimulatedLab, startSimulated } from './simulated.ts';
 
 const widths = [390, 640, 1024, 1101, 1152, 1280, 1366, 1600, 1920];
@@ -39,10 +40,21 @@ it.each(widths)('fits a width of %i while connected', async (width) =>
   expect(await overflowAt(width)).toBeLessThanOrEqual(0),
 );
 
+it('is one row with the same tabs in every view', async () => {
+  await page.setViewportSize({ width: 1024, height: 720 });
+  const boxes = new Set<string>();
+  for (const view of ['Overview', 'Verdicts', 'Scenarios', 'Code', 'Cluster']) {
+    await showView(page, view);
+    const parts = [page.locator('.top'), page.getByRole('button', { name: 'Lock', exact: true })];
+    boxes.add(JSON.stringify(await Promise.all(parts.map((part) => part.boundingBox()))));
+  }
+  expect([...boxes]).toHaveLength(1);
+});
+
 it('reports a lost connection to the console, and still fits', async () => {
   await lab.stop();
   await page.locator('.line.reconnecting').waitFor();
-  await page.locator('.now .sentence', { hasText: 'The connection to the console is lost' }).waitFor();
+  await page.locator('.now .sentence', { hasText: 'Lockstep does not answer' }).waitFor();
   await page.locator('.instant', { hasText: /last update \d.* ago/ }).waitFor();
   for (const width of widths) expect(await overflowAt(width), `${width}`).toBeLessThanOrEqual(0);
 });

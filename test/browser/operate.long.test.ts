@@ -19,7 +19,7 @@ beforeAll(async () => {
   page.setDefaultTimeout(longTimeout.timeout);
   await page.goto(`${lab.url}&view=cluster`);
   await page.locator('.line.live').waitFor();
-  await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
+  await page.locator('.node', { hasText: 'master' }).locator('.crown').waitFor();
 });
 afterAll(async () => {
   await browser?.close();
@@ -54,10 +54,10 @@ it('ignores the command keys until the switch is on', async () => {
 it('k kills the leader, the crown moves, and the toast restarts the node', async () => {
   await page.keyboard.press('k');
   await toast('master was killed').waitFor();
-  await page.locator('.fact.leader', { hasText: 'sols' }).waitFor();
+  await page.locator('.node', { hasText: 'sols' }).locator('.crown').waitFor();
   expect((await lab.state()).leader).toBe('sols');
   await press('Restart');
-  await page.locator('.fact.leader', { hasText: 'master' }).waitFor();
+  await page.locator('.node', { hasText: 'master' }).locator('.crown').waitFor();
 });
 
 it('p partitions the nodes, and b undoes all faults', async () => {
@@ -99,7 +99,8 @@ it('n and e act on the selected node, and a line across the topology opens the p
   });
   // The page sends the term that it shows, and may lag behind the console.
   const showsCurrentTerm = async () =>
-    (await page.locator('.fact.leader').getAttribute('title')) === `term ${(await lab.state()).term}`;
+    (await page.locator('.inspector dl > div', { hasText: /^term/ }).locator('dd').textContent()) ===
+    (await lab.state()).term?.split('.')[0];
   await expect.poll(showsCurrentTerm).toBe(true);
   await page.keyboard.press('1');
   await page.keyboard.press('n');

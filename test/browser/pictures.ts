@@ -94,8 +94,9 @@ async function calm(lab: Lab): Promise<void> {
   await press('.');
   await screenshot('own-seconds');
   await press('End');
+  await page.getByText(/^All is well/).waitFor();
   await show('Clocks');
-  await page.locator('.spread.calm').waitFor();
+  await page.locator('p.waiting').waitFor({ state: 'detached' });
   await screenshot('clocks');
   await show('Cluster');
   // Wait until the start-up has scrolled out of the space-time diagram.
@@ -195,7 +196,7 @@ async function inCluster(...parts: readonly ((lab: Lab) => Promise<void>)[]): Pr
 
 /** The clocks come together, the leader is killed, and another is elected. */
 async function story(): Promise<void> {
-  await heading(/^The last election, 6.s ago/);
+  await page.getByText(/^The cluster started 6.s ago/).waitFor();
   await button('Kill the leader').click();
   await heading(/ 4.s ago: sols won/);
 }

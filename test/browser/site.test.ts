@@ -157,6 +157,7 @@ describe('the site', () => {
     expect(parseUrlState(new URL(page.url()).hash).run).toBeUndefined();
     // The Scenarios view continues the same run at normal speed.
     await showView(page, 'Scenarios');
+    await page.getByRole('button', { name: 'Show the current run' }).click();
     await page
       .getByRole('region', { name: 'Your changes' })
       .getByText(/kill master/)
@@ -165,30 +166,50 @@ describe('the site', () => {
     await page.close();
   });
 
-  it('offers to start again when the run of the home page has ended', async () => {
-    const page = await open('#view=home&at=120000000');
-    await page.getByRole('button', { name: 'Start again' }).click();
-    await page.getByText('This cluster is simulated in your browser.').waitFor();
-    expect(await page.getByRole('button', { name: 'Start again' }).count()).toBe(0);
+  it('lists the scenarios by topic, runs the chosen one, and keeps the keyboard focus', async () => {
+    const page = await open('', { reducedMotion: 'reduce' });
+    await showView(page, 'Scenarios');
+    const listed: string[] = [];
+    await page.getByRole('heading', { name: 'Choose a scenario to watch' }).waitFor();
+    for (const topic of await page.getByRole('navigation', { name: 'Topics' }).getByRole('button').all()) {
+      await topic.click();
+      listed.push(...(await page.locator('.scenario-list li').allTextContents()));
+    }
+    expect(listed.slice(0, scenarios.length)).toEqual(scenarios.map(({ name, title }) => `${title} ${name}`));
+    expect(await seriousViolationsOn(page)).toEqual([]);
+    await page.getByRole('button', { name: /^Partitions/ }).click();
+    await page.getByRole('button', { name: /split-classic$/ }).press('Enter');
+    await page.getByRole('region', { name: 'Result' }).getByText('More than one leader').waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: 'Choose a scenario to watch' }).waitFor();
     await page.close();
   });
 
-  it.each([5, 12])(
-    'keeps the header in one row beside a scroll bar, also if the leader has the longest of %i names',
-    async (nodes) => {
-      const run = await encodeSharedRun({
-        scenario: { nodes, spanS: 5 },
-        edits: nodes === 5 ? [] : ['100ms kill jim', '100ms kill nancy'],
-      });
-      const page = await open(`#run=${run}&view=lab`);
-      await page.evaluate(`document.documentElement.style.paddingRight = '15px'`);
-      await page.locator('.fact.leader', { hasText: nodes === 5 ? 'master' : 'barbara' }).waitFor();
-      const name = await page.getByRole('heading', { name: 'Lockstep' }).boundingBox();
-      const help = await page.getByRole('button', { name: 'Help', exact: true }).boundingBox();
-      expect(help?.y).toBeLessThan((name?.y ?? 0) + (name?.height ?? 0));
-      await page.close();
-    },
-  );
+  it('says in Verdicts what is wrong now, what went wrong earlier, and what happened', async () => {
+    const run = await encodeSharedRun({
+      scenario: { nodes: 5, spanS: 22 },
+      edits: ['3s partition kmc,mit,tapmi/sols,master 8s'],
+    });
+    const page = await open(`#run=${run}&view=verdicts&at=10000000`, { reducedMotion: 'reduce' });
+    await page.getByRole('heading', { name: /^\d invariants? (is|are) violated now$/ }).waitFor();
+    await page.getByText('The network was partitioned: kmc, mit and tapmi were cut off from sols and master').waitFor();
+    await page.getByRole('region', { name: 'Wrong now' }).getByText('More than one leader').click();
+    await page.getByText(/other invariants have held/).click();
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme });
+      expect(await seriousViolationsOn(page)).toEqual([]);
+    }
+    await page
+      .getByRole('button', { name: /tapmi won the election/ })
+      .first()
+      .click();
+    await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
+    await page.goto(`${site.url}#run=${run}&view=verdicts&at=21000000`);
+    await page.getByRole('heading', { name: /^No invariant is violated now/ }).waitFor();
+    await page.getByRole('region', { name: 'Wrong earlier' }).getByText('More than one leader').waitFor();
+    await page.getByText('The partition ended').waitFor();
+    await page.close();
+  });
 
   it('keeps the playback controls in one row while the playhead is behind', async () => {
     const page = await open(`${shortLab}&at=12000000`);
@@ -339,7 +360,8 @@ describe('the site', () => {
     const { history } = runScenario(scenarios.find(({ name }) => name === 'split-classic') as Scenario);
     const text = history.map((event) => JSON.stringify(event)).join('\n');
     await file.setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(text) });
-    await page.getByText(/^run\.jsonl, bully/).waitFor();
+    await page.getByRole('heading', { name: /^run\.jsonl/ }).waitFor();
+    await page.locator('.running', { hasText: 'election: Bully' }).waitFor();
     await page.getByText('This is a recording').waitFor();
     expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
     expect(await page.locator('.instant').textContent()).not.toContain('live');
@@ -403,6 +425,7 @@ describe('the site', () => {
       await showView(page, view);
       await page.locator('p.waiting').waitFor({ state: 'detached' });
     }
+    await page.getByRole('button', { name: /bully-10-crashed$/ }).click();
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
     await page.close();
   });

@@ -19,7 +19,7 @@ const shownFamilies = () => page.locator('.families [aria-pressed="true"]').allT
 
 it('explains a term on hover and on focus, until Esc', async () => {
   const tooltip = page.getByRole('tooltip');
-  await page.locator('.top .term', { hasText: /^term$/ }).hover();
+  await page.locator('.inspector .term', { hasText: /^term$/ }).hover();
   expect(await tooltip.textContent()).toBe(definitions.term);
   await page.locator('.node.ledger button').hover();
   expect(await tooltip.textContent()).toBe(definitions.ledger);
@@ -39,7 +39,7 @@ it('reports a kill beside the nodes, and zooms to its election', async () => {
   const [topology, diagram] = [await page.locator('.stage').boundingBox(), await page.locator('.strip').boundingBox()];
   expect(notice.x).toBeGreaterThan(topology.x + topology.width);
   expect(notice.y + notice.height).toBeLessThan(diagram.y);
-  await page.locator('.fact.leader', { hasText: 'sols' }).waitFor();
+  await page.locator('.node', { hasText: 'sols' }).locator('.crown').waitFor();
   await press('Zoom to the last election');
   await page.locator('.line.paused').waitFor();
   expect(await shownFamilies()).toEqual(['election']);

@@ -29,7 +29,7 @@ const shortcuts = [
 const signs = [
   [statusIcons.good, `${stateWords.synchronized}, holds`],
   [statusIcons.warn, `${stateWords['catching-up']}, ${stateWords['free-running']}, at risk`],
-  [statusIcons.bad, `${stateWords.disrupted}, ${stateWords.paused}, bug`],
+  [statusIcons.bad, `${stateWords.disrupted}, ${stateWords.paused}, violated`],
   [statusIcons.plain, `${stateWords.unknown}, inconclusive`],
   [statusIcons.gone, stateWords.down],
   [() => <NodeId id={5} />, 'the id of a member'],
@@ -58,8 +58,9 @@ export const Legend = () => (
     </dl>
     <h3>Colours and lines</h3>
     <p>
-      Each node has one colour in all views. Red marks a fault or a violation. In the Cluster view, each flashing line
-      is a message, and its thick end is the receiver. In slow motion, a message is a moving dot.
+      Each node has one colour in all views. Red marks a fault or a violation, and a green tick marks success. In the
+      Cluster view, each flashing line is a message, and its thick end is the receiver. In slow motion, a message is a
+      moving dot.
     </p>
     <p>
       In the space-time diagram, each node has a lane, which is thick while the node leads. A bar above the lane is

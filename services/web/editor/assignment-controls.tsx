@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { groupDigits, maxAssignmentUrlLength } from '../../../shared/formats/limits.ts';
+import { Menu } from '../components/widgets/menu.tsx';
 import { copyText } from '../input/clipboard.ts';
 import { maxUrlLength } from '../simulation/experiment/shared-run.ts';
 import { formatUrlState } from '../state/url-state.ts';
@@ -68,38 +69,29 @@ export function OpenButtons({ onOpen }: { readonly onOpen: (files: ChosenFiles) 
       removeEventListener('dragover', allowDrop);
     };
   }, []);
-  return (
-    <>
-      <span class="soft">Open an assignment</span>
-      <FileButton
-        text="Folder"
-        title="The folder of an assignment, with its assignment.yaml"
-        isFolder
-        onOpen={onOpen}
-      />
-      <FileButton text="Files" title="An assignment’s YAML file, with the files that it names" onOpen={onOpen} />
-    </>
-  );
-}
-
-interface FileButtonProps {
-  readonly text: string;
-  readonly title: string;
-  readonly isFolder?: boolean;
-  readonly onOpen: (files: ChosenFiles) => void;
-}
-
-function FileButton({ text, title, isFolder = false, onOpen }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
-  function choose(): void {
+  function choose(isFolder: boolean): void {
     // Choosing the same files again, after an edit, must count as a change.
     Object.assign(input.current as HTMLInputElement, { value: '', webkitdirectory: isFolder }).click();
   }
   return (
     <>
-      <button type="button" title={title} onClick={choose}>
-        {text}
-      </button>
+      <Menu label="Open an assignment">
+        <button
+          type="button"
+          title="The folder of an assignment, with its assignment.yaml"
+          onClick={() => choose(true)}
+        >
+          Folder
+        </button>
+        <button
+          type="button"
+          title="An assignment’s YAML file, with the files that it names"
+          onClick={() => choose(false)}
+        >
+          Files
+        </button>
+      </Menu>
       <input
         ref={input}
         type="file"

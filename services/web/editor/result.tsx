@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Assignment } from '../../../shared/assignments/types.ts';
 import type { Position } from '../../../shared/program/process.ts';
+import { statusIcons } from '../components/widgets/icons.tsx';
 import { inLockstepFolder } from '../text/commands.ts';
 import { pythonCommand } from '../text/platform.ts';
 import type { Check } from './checker.ts';
@@ -115,8 +116,8 @@ function summarise(
       return [
         'good',
         <>
-          <p>
-            <b>Your program passed all {stages.reduce((sum, { seeds }) => sum + seeds, 0)} runs.</b>
+          <p class="passed-title">
+            <statusIcons.good /> Your program passed all {stages.reduce((sum, { seeds }) => sum + seeds, 0)} runs.
           </p>
           <p class="soft">
             To check it on your computer, first install Lockstep. Press Download, and unpack the file {inLockstepFolder}

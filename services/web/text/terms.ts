@@ -6,7 +6,7 @@
 export const definitions = {
   id: 'A number that identifies a node. In most elections, the running member with the highest id wins.',
   leader: 'The member that won the last election. The other nodes synchronise their clocks with it.',
-  term: 'One period of leadership. Each new leader starts a term with a higher number, so nodes can tell an old leader from a new one.',
+  term: 'One period of leadership. A new leader takes a higher number than any that it has heard of. With equal numbers, the higher id has the newer term.',
   member: 'A node that takes part in elections, clock synchronisation and mutual exclusion.',
   device: 'A node that only reads the time from members.',
   ledger:

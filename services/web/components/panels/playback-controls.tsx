@@ -13,7 +13,12 @@ import { Choice } from '../widgets/choice.tsx';
 
 /** Formats a speed as `1/50`, `1` or `10`. */
 const formatSpeed = (speed: number): string => (speed < 1 ? `1/${Math.round(1 / speed)}` : `${speed}`);
-const options = speeds.map((value) => ({ value, text: formatSpeed(value) }));
+/** A speed below this has a button only while it is in use. Replays, URLs and the key `<` set such speeds. */
+const slowestButton = 0.05;
+const optionsAt = (chosen: number) =>
+  speeds
+    .filter((value) => value >= slowestButton || value === chosen)
+    .map((value) => ({ value, text: formatSpeed(value) }));
 
 export function PlaybackControls() {
   const { playback } = store;
@@ -38,7 +43,7 @@ export function PlaybackControls() {
       <Choice
         label="Speed"
         showsLabel
-        options={options}
+        options={optionsAt(playback.speed.value)}
         chosen={playback.speed.value}
         choose={(speed) => playback.setSpeed(speed, performance.now())}
       />

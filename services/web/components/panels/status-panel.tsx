@@ -1,10 +1,11 @@
-/** The cluster's status in one sentence, and its latest changes. Each change can be replayed in slow motion. */
+/** The cluster's status in one sentence, its latest changes, which can be replayed slowly, and its algorithms. */
 
 import { notableEntries, type StatusLine as StatusSummary, statusLineOf } from '../../analysis/status-line.ts';
 import { replaySlowly } from '../../input/actions.ts';
 import { showsClocks } from '../../state/display.ts';
 import { store, utcOffsetMinutes } from '../../state/model.ts';
 import { usePlayhead } from '../../state/use-playhead.ts';
+import { describeSetup } from '../../text/algorithms.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
@@ -17,7 +18,7 @@ const tones = {
 const maxChanges = 3;
 
 const disconnected: StatusSummary = {
-  text: 'The connection to the console is lost. This is the last known state.',
+  text: 'Lockstep does not answer. This is the last known state.',
   tone: 'warn',
 };
 
@@ -39,6 +40,20 @@ export function currentStatusSentence(): StatusSummary | undefined {
   return store.connection.value.is === 'reconnecting'
     ? disconnected
     : statusLineOf(state, waitingSince, atUs, showsClocks.value);
+}
+
+function RunningAlgorithms() {
+  const setup = store.shown.value?.setup;
+  if (setup == null) return null;
+  const parts = describeSetup(setup, store.hello.value?.hasFixedLeader ?? false);
+  return (
+    <p class="running">
+      {parts
+        .filter(({ part }) => part !== 'clocks' || showsClocks.value)
+        .map(({ part, title }) => `${part}: ${title}`)
+        .join(' · ')}
+    </p>
+  );
 }
 
 export function StatusPanel() {
@@ -78,6 +93,7 @@ export function StatusPanel() {
           </li>
         ))}
       </ul>
+      <RunningAlgorithms />
     </section>
   );
 }

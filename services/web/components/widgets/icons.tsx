@@ -1,5 +1,5 @@
 /**
- * Status icons. Each status has its own shape, and only a fault has a colour. Icons always accompany text, so screen
+ * Status icons. Each status has its own shape, and only a fault and a success have a colour. Icons always accompany text, so screen
  * readers skip them.
  */
 import type { ComponentChildren } from 'preact';

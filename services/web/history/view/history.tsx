@@ -1,5 +1,5 @@
 /**
- * The History view: a table of the events up to the playhead (the displayed instant), with filters and export buttons.
+ * The History view: a table of the events up to the playhead (the displayed instant), with filters and a menu to save them.
  */
 
 import { useSignal } from '@preact/signals';

@@ -1,5 +1,5 @@
 /**
- * The buttons that save a span of the history. The events are fetched from the console, which retains more detail than
+ * The menu that saves a span of the history. The events are fetched from the console, which retains more detail than
  * the web UI does.
  */
 import { useSignal } from '@preact/signals';
@@ -13,7 +13,7 @@ import {
 import { plotWidth, type SvgStyle } from '../../../../shared/exports/svg.ts';
 import { writeHistorySpan } from '../../../../shared/formats/history.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
-import { Choice } from '../../components/widgets/choice.tsx';
+import { Menu } from '../../components/widgets/menu.tsx';
 import { fetchHistorySpan } from '../../connection/api.ts';
 import { download } from '../../input/download.ts';
 import { axisTicksOf } from '../../spacetime/axis.ts';
@@ -28,11 +28,11 @@ const formats = { jsonl: { title: 'JSONL', extension: 'jsonl', mediaType: 'appli
 
 /** In seconds. */
 const spans = [
-  { value: 1, text: '1 s' },
-  { value: 10, text: '10 s' },
-  { value: 60, text: '60 s' },
+  { value: 1, text: 'last second' },
+  { value: 10, text: 'last 10 s' },
+  { value: 60, text: 'last 60 s' },
   // A simulated run is retained from its start, so all of it can be saved and opened in the Scenarios view again.
-  ...(isSimulated ? [{ value: Number.POSITIVE_INFINITY, text: 'all' }] : []),
+  ...(isSimulated ? [{ value: Number.POSITIVE_INFINITY, text: 'whole run' }] : []),
 ];
 
 export function SaveHistory() {
@@ -58,27 +58,30 @@ export function SaveHistory() {
   }
 
   return (
-    <fieldset class="save">
-      <legend class="unseen">Save</legend>
-      save the last
-      <Choice
-        label="Time span to save"
-        options={spans}
-        chosen={seconds.value}
-        choose={(value) => (seconds.value = value)}
-      />
-      as
-      {formatNames.map((name) => (
-        <button key={name} type="button" onClick={() => void save(name)}>
-          {formats[name].title}
-        </button>
-      ))}
+    <>
+      <Menu label="Save">
+        <label>
+          Time span{' '}
+          <select value={seconds.value} onChange={({ currentTarget }) => (seconds.value = +currentTarget.value)}>
+            {spans.map(({ value, text }) => (
+              <option key={value} value={value}>
+                {text}
+              </option>
+            ))}
+          </select>
+        </label>
+        {formatNames.map((name) => (
+          <button key={name} type="button" onClick={() => void save(name)}>
+            {formats[name].title}
+          </button>
+        ))}
+      </Menu>
       {problem.value !== '' && (
         <p class="error-box warn" role="alert">
           {problem.value}
         </p>
       )}
-    </fieldset>
+    </>
   );
 }
 

@@ -1,4 +1,4 @@
-/** A colour has one meaning: a hue is a node, and red is a fault. */
+/** A colour has one meaning: a hue is a node, red is a fault, and green with a tick is success. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
@@ -32,8 +32,8 @@ describe.each(Object.entries({ dark, light }))('the %s theme', (_, css) => {
     [...colours].filter(([, rgb]) => test(rgb)).map(([name]) => name);
   const hues = Array.from({ length: 12 }, (_, i) => `hue-${i + 1}`);
 
-  it('is neutral except for nodes and faults', () =>
-    expect(namesOf((rgb) => chromaOf(rgb) > 0.15)).toEqual(['bad', ...hues]));
+  it('is neutral except for nodes, faults and success', () =>
+    expect(namesOf((rgb) => chromaOf(rgb) > 0.15)).toEqual(['bad', 'good', ...hues]));
 
   it('gives no node a colour near red', () =>
     expect(namesOf((rgb) => chromaOf(rgb) > 0.15 && degreesFromRed(rgb) < 30)).toEqual(['bad']));
@@ -43,6 +43,6 @@ describe.each(Object.entries({ dark, light }))('the %s theme', (_, css) => {
       const [a = 0, b = 0] = [name, background].map((one) => luminanceOf(colours.get(one) as Rgb) + 0.05);
       return Math.max(a / b, b / a);
     };
-    expect(['bad', ...hues].filter((name) => contrastOf(name) < 4.5)).toEqual([]);
+    expect(['bad', 'good', ...hues].filter((name) => contrastOf(name) < 4.5)).toEqual([]);
   });
 });
