@@ -1,4 +1,4 @@
-/** Walks through a lesson in the web UI, as a student would. */
+/** Walks through a lesson in the web UI, as a lecturer with a presentation remote would. */
 import type { Page } from 'playwright-core';
 
 export interface ShownStep {
@@ -7,18 +7,14 @@ export interface ShownStep {
   readonly text: string;
 }
 
-/**
- * Calls `visit` at each step, when its events have happened. It answers each question with the first option, and closes
- * the lesson.
- */
+/** Calls `visit` at each step, when its events have happened. It presses only Page Down, which also closes the lesson. */
 export async function walkLesson(page: Page, visit: (step: ShownStep) => Promise<void>): Promise<void> {
   const panel = page.locator('.lesson');
   for (let number = 1, label = ''; label !== 'Done'; number += 1) {
     await panel.locator('h2 .soft', { hasText: new RegExp(`^${number} of`) }).waitFor();
-    const next = panel.locator('.onwards', { hasText: /^(Next|Skip the question|Done)$/ });
-    label = await next.textContent();
+    label = await panel.locator('.onwards', { hasText: /^(Next|Skip the question|Done)$/ }).textContent();
     await visit({ number, text: await panel.locator('.said').textContent() });
-    await (label === 'Skip the question' ? panel.locator('.options button').first() : next).click();
+    await page.keyboard.press('PageDown');
   }
   await panel.waitFor({ state: 'detached' });
 }

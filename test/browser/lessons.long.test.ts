@@ -1,6 +1,6 @@
 /**
  * Opens every step of every lesson on a 1280 by 720 projector: in a browser tab, and on a live cluster of processes.
- * Each step must be visible without scrolling. If SCREENSHOTS names a folder, a picture of each step is saved there.
+ * Page Down alone must lead through it, and each step must be visible without scrolling. If SCREENSHOTS names a folder, a picture of each step is saved there.
  */
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -42,6 +42,7 @@ async function checkLesson(page: Page, lesson, place: string): Promise<void> {
   let [count, ruleCount] = [0, 0];
   await walkLesson(page, async ({ number, text }) => {
     count = number;
+    expect(text).not.toMatch(/^Skipped/);
     const step = `${place}-${lesson.name}-${number}`;
     expect.soft(await page.evaluate(findMisfits), step).toEqual([]);
     // A live cluster has the same screen, and axe would slow its nodes down.
@@ -91,14 +92,13 @@ describe('on a live cluster', () => {
       interval: 500,
     });
     observed = await open(lab.url);
-    // The first lesson that sends a command offers to turn Operate on.
-    const operate = observed.page.getByRole('button', { name: 'Turn on Operate and run this step' });
-    await observed.page.addLocatorHandler(operate, () => operate.click());
   });
   afterAll(() => lab?.stop());
 
   // The other lessons need another cluster, and open a simulation.
-  const liveLessons = lessons.filter(({ name }) => !['holdover', 'asymmetry', 'bully', 'ring', 'lease'].includes(name));
+  const liveLessons = lessons.filter(
+    ({ name }) => !['holdover', 'asymmetry', 'bully', 'ring', 'token', 'lease'].includes(name),
+  );
   // The lessons on clocks come last. They need settled clocks, and a frozen clock takes minutes to catch up.
   it.each(liveLessons.toSorted((a, b) => Number(a.topic === 'clock') - Number(b.topic === 'clock')))(
     '$name',

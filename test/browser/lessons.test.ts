@@ -53,17 +53,38 @@ it('runs on the live cluster with the keys of a presentation remote, and shows t
   await said('How many leaders');
   expect(lab.monitor.snapshot.state.faults).toEqual([]);
   await button('one').click();
-  await button('Turn on Operate and run this step').click();
+  // The lesson waits for the partition. Impatient presses skip nothing, and a reload loses nothing.
+  await button('Waiting…').waitFor();
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => page.url()).toContain('lesson=split');
+  await page.reload();
   await said('No message crosses the partition');
   expect(await verdict().count()).toBe(0);
   await page.keyboard.press('PageDown');
   await said(/tapmi.*wins/);
   expect((await page.locator('.lesson .step-diagram').boundingBox()).height).toBeGreaterThan(250);
   expect(await verdict().textContent()).toContain('Answer: two. You predicted: one.');
+  await page.reload();
+  await said(/tapmi.*wins/);
+  expect(lab.monitor.snapshot.state.faults).toHaveLength(1);
   await page.keyboard.press('PageUp');
   await said('No message crosses the partition');
   await button('Close').click();
   await page.locator('.line.live').waitFor();
+});
+
+it('offers to send a command again that did not get through', async () => {
+  await goTo('lesson=crowd');
+  await said('Rule 1.');
+  await page.route('**/api/commands', (route) => route.fulfill({ json: { ok: false, error: 'not now' } }));
+  await button('Next').click();
+  await button('Skip the question').click();
+  await button('Try again').waitFor();
+  await page.unrouteAll();
+  const sent = page.waitForRequest('**/api/commands');
+  await page.keyboard.press('PageDown');
+  expect((await sent).postDataJSON().verb).toBe('enter');
+  await button('Close').click();
 });
 
 it('keeps the algorithm of a run in the URL of a story, moves the focus, and ends with the assignment', async () => {

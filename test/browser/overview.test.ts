@@ -10,13 +10,14 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
   const { page } = await visit();
   await heading(page, /^The clocks agree within/);
   await heading(page, 'master is the leader');
+  await page.getByText('Kill the leader, and the election is drawn here').waitFor();
   await expectOneScreen(page);
   await page.evaluate(
     `new MutationObserver(() => (globalThis.rings_ ||= document.querySelector('.timeout') !== null)).observe(document.body, { childList: true, subtree: true })`,
   );
   await press(page, 'Kill the leader');
   await heading(page, 'sols is the leader');
-  await heading(page, /sols won in \d+.ms, with \d+ messages$/);
+  await heading(page, /sols won in \d+.ms; \d+ messages delivered, \d+ lost$/);
   expect(await page.evaluate('rings_')).toBe(true);
   expect(await headingsOfSteps(page)).toEqual(expect.arrayContaining(['crash', 'ELECTION', 'OK', 'COORDINATOR']));
   expect(await page.locator('.step-diagram .wait').textContent()).toMatch(/^waits \d+.ms: no OK$/);
@@ -38,6 +39,30 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
   await heading(page, 'master is the leader');
   await press(page, 'Scramble the clocks');
   await heading(page, /^The clocks disagree: they are \d+.ms apart$/);
+});
+
+it('sends a command once, however often its button is pressed before the effect is shown', async () => {
+  const timeline = ['kmc', 'mit', 'tapmi'].map((node) => ({ at: 5e6, verb: 'kill', node }));
+  const { page } = await visit({ timeline });
+  const sent = [];
+  await page.route('**/api/commands', (route) => {
+    const { verb, args } = route.request().postDataJSON();
+    sent.push([verb, ...args].join(' '));
+    return route.fulfill({ json: { ok: true } });
+  });
+  await page.getByRole('button', { name: 'Restart all' }).dblclick();
+  for (const name of ['Restart all', 'Scramble the clocks', 'Scramble the clocks', 'Kill the leader'])
+    await press(page, name);
+  await expect.poll(() => sent).toContain('kill master');
+  expect(sent.toSorted()).toEqual(['kill master', 'restart kmc', 'restart mit', 'restart tapmi', 'scramble']);
+});
+
+it('goes on with the run of a simulated first page when a button is pressed at its end', async () => {
+  const { page } = await visit({}, 1, (url) => url.replace(/#.*/, '?simulated#view=home&at=120000000'));
+  await page.getByText('The simulation waits for you.').waitFor();
+  await press(page, 'Kill the leader');
+  await heading(page, /sols won/);
+  await page.getByText('This cluster is simulated in your browser.').waitFor();
 });
 
 it('shows two leaders as two', async () => {

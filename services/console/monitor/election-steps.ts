@@ -133,7 +133,9 @@ function messagesIn(events: readonly HistoryEvent[]): readonly ElectionMessage[]
     if (event.kind === 'message.sent' && messages.length < maxSent) {
       flying.set(event, messages.length);
       const kind = fullNameOf(event.message);
-      messages.push({ kind, from: node, to: event.to, sentUs: trueUs, delayUs: 0, outcome: 'flying' });
+      const { list } = event.message as Pick<ElectionMessage, 'list'>;
+      const payload = kind.startsWith('ring.') && list !== undefined && { list };
+      messages.push({ kind, from: node, to: event.to, sentUs: trueUs, delayUs: 0, outcome: 'flying', ...payload });
     } else if (event.kind === 'message.received') {
       const isIt = (sent: EventOf<'message.sent'>): boolean =>
         sent.node === event.from && sent.to === node && sent.lamport === event.sentLamport;

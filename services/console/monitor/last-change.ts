@@ -27,6 +27,8 @@ export class ChangeRecorder {
   addEvent({ kind, how, node, trueUs }: ConsoleEvent): void {
     if (kind === 'node.started') this.#startedUs.set(node, trueUs);
     if (kind === 'node.stopped' && how === 'left') this.#left.add(node);
+    // A quick restart falls between two snapshots, and its stop must not explain a later crash.
+    else if (kind === 'node.started') this.#left.delete(node);
   }
 
   addSnapshot(nodes: readonly NodeRecord[], before: Snapshot, { atUs, up, state }: Snapshot): void {

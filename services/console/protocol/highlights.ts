@@ -40,6 +40,8 @@ export interface ElectionMessage {
   readonly sentUs: number;
   readonly delayUs: number;
   readonly outcome: MessageRowOutcome;
+  /** The ids that a message of the ring election has collected. The first is its initiator. */
+  readonly list?: readonly number[];
 }
 
 export interface ElectionStart {

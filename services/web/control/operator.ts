@@ -4,7 +4,7 @@
  * An operator is a user who may send commands. The console tells only operators which commands it can run, so other
  * users see none of these controls.
  */
-import { computed, effect, signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import { type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { storedToken } from '../connection/token.ts';
 import { store } from '../state/model.ts';
@@ -22,7 +22,6 @@ export const setOperating = (on: boolean): void => {
   isOn.value = on;
   sessionStorage.setItem(storageKey, on ? 'on' : 'off');
 };
-effect(() => void document.documentElement.classList.toggle('armed', isOperating.value));
 
 /** The command that is waiting for the operator's confirmation. */
 export const pendingConfirmation = signal<{ readonly command: OperatorCommand; readonly reason: string } | undefined>(
@@ -34,23 +33,33 @@ export type OperatorDialog =
   | { readonly kind: 'partition'; readonly initialSide?: readonly string[] }
   | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };
 
-/** Sends the command, or asks for confirmation first if it is disruptive. */
-export function requestCommand(command: OperatorCommand, { reportsSuccess = true } = {}): void {
+/**
+ * Sends the command, or asks for confirmation first if it is disruptive. Calls `onNotDone` if the command has to be
+ * confirmed or is refused.
+ */
+export function requestCommand(
+  command: OperatorCommand,
+  { reportsSuccess = true, onNotDone = (): unknown => undefined } = {},
+): void {
   const state = store.shown.peek();
   const reason = state === undefined ? undefined : warningFor(command, state);
-  if (reason === undefined) void sendCommand(command, { reportsSuccess });
-  else pendingConfirmation.value = { command, reason };
+  if (reason === undefined) void sendCommand(command, { reportsSuccess }).then((ok) => ok || onNotDone());
+  else {
+    pendingConfirmation.value = { command, reason };
+    onNotDone();
+  }
 }
 
+/** Returns whether the command was executed. If not, a notice gives the reason. */
 export async function sendCommand(
   { verb, args, summary, guarded, undo }: OperatorCommand,
   { reportsSuccess = true } = {},
-): Promise<void> {
+): Promise<boolean> {
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
   const { ok, error, fault } = await post({ id: newId(), verb, args, ...when });
   if (!ok)
-    return showNotice({
+    showNotice({
       ok,
       text: `${verb} ${args.join(' ')}: ${error}`,
       shellCommand: /run: (.*)$/.exec(error ?? '')?.[1],
@@ -59,7 +68,8 @@ export async function sendCommand(
     label: 'Undo',
     command: { verb: 'heal', args: [fault ?? 0], summary: 'Undone' },
   };
-  if (reportsSuccess) showNotice({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
+  if (ok && reportsSuccess) showNotice({ ok, text: summary, undo: fault === undefined ? undo : undoFault });
+  return ok;
 }
 
 async function post(
@@ -76,7 +86,7 @@ async function post(
     });
     return (await answer.json()) as CommandResponse;
   } catch {
-    return { ok: false, error: 'the console does not respond' };
+    return { ok: false, error: 'Lockstep does not answer' };
   }
 }
 

@@ -147,7 +147,8 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
           <button
             type="button"
             class="primary"
-            onClick={isBusy ? checker.stop : startCheck}
+            // The second click of a double click would stop the check that the first has started.
+            onClick={({ detail }) => detail <= 1 && (isBusy ? checker.stop() : startCheck())}
             title={isBusy ? undefined : `${keyNames.modifier}+Enter`}
           >
             {isBusy ? 'Stop' : 'Check'}

@@ -224,11 +224,12 @@ function returnPicture(context: Context, timesUs: readonly number[]): OffsetPict
   const { lowest, leader } = context;
   const jumpUs = timesUs[0] ?? 0;
   const rows = timesUs.map((timeUs): OffsetRow => {
-    const nodes = findState(context, (_, atUs) => atUs >= timeUs)?.state.nodes;
+    const { atUs = timeUs, state } = findState(context, (_, us) => us >= timeUs) ?? {};
+    const nodes = state?.nodes;
     const errorOf = ({ id }: LessonNode): number => nodes?.find((node) => node.id === id)?.clock.errorUs ?? 0;
     const us = Math.round((errorOf(lowest) - errorOf(leader)) / 1_000) * 1_000;
     return {
-      label: `${lowest.name} after ${Math.round((timeUs - jumpUs) / 1e6)} s`,
+      label: `${lowest.name} after ${Math.round((atUs - jumpUs) / 1e6)} s`,
       hue: lowest.hue,
       us,
       text: formatOffset(us),
@@ -240,7 +241,8 @@ function returnPicture(context: Context, timesUs: readonly number[]): OffsetPict
 export const jumpLesson: Lesson = {
   ...berkeleyLesson,
   name: 'jump',
-  title: 'One clock jumps ahead',
+  title: 'Berkeley: one clock jumps ahead',
+  summary: 'One round of averaging, and then a faulty clock.',
   minutes: 4,
   parts: [
     roundPart(6, (context, round) => [
@@ -297,7 +299,8 @@ export const jumpLesson: Lesson = {
 export const frozenClockLesson: Lesson = {
   ...berkeleyLesson,
   name: 'frozen',
-  title: 'A clock freezes',
+  title: 'Berkeley: a clock freezes',
+  summary: 'What the master does with a clock that stops.',
   minutes: 3,
   parts: [
     roundPart(2, ({ lowest }, round) => [

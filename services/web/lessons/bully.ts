@@ -1,6 +1,6 @@
 /**
  * Lessons on the Bully algorithm: in a cluster with heartbeats, and as in the lab sheet, where only one node notices
- * the crash.
+ * the crash. The rules have the numbers of docs/3-elections.md.
  */
 import { electCommand, killCommand, restartCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
@@ -32,8 +32,7 @@ import {
 } from './pictures.ts';
 
 const leaderStep = ({ leader, members }: Roles): Step => ({
-  rule: 'In the Bully algorithm, the running node with the highest id is the leader.',
-  text: `${leader.label} has the highest id. Each line is one node, and time runs from left to right.`,
+  text: `In the Bully algorithm, the running node with the highest id is the leader: here ${leader.label}. Each line is one node, and time runs from left to right.`,
   picture: diagramOf(members, { bars: [barOf('leads', leader.id, 'leader', 0)] }),
 });
 
@@ -45,7 +44,7 @@ interface Election extends Explanation {
   readonly layers: readonly Layer[];
 }
 
-/** Explains the election after the leader's crash, in six steps. */
+/** Explains the election after the leader's crash, in five steps. */
 function findElection(context: Context): Election | undefined {
   const { leader, members, node } = context;
   const win = findWin(context, leader);
@@ -78,13 +77,13 @@ function findElection(context: Context): Election | undefined {
   const layers: readonly Layer[] = [
     { ...crashOf(context), arrows: arrowsOf(asked) },
     { arrows: arrowsOf(answers) },
-    { arrows: without(elections, asked) },
-    { arrows: without(oks, answers), marks: losers.map(({ id }) => markAt(id, firstOkUs(id), 'gives up')) },
+    { arrows: [...without(elections, asked), ...without(oks, answers)] },
     {
       marks: [markAt(winner.id, win.trueUs, `no OK in ${formatWait(waitedUs)}`, 'wait')],
       bars: [barOf('leads', winner.id, 'leader', win.trueUs)],
+      arrows: arrowsOf(coordinators),
     },
-    { arrows: arrowsOf(coordinators) },
+    { marks: losers.map(({ id }) => markAt(id, firstOkUs(id), 'waits')) },
   ];
   const higherIds = (messages: readonly Message[], end: 'from' | 'to'): readonly string[] => {
     const ids = nodesOf(messages.map((message) => message[end])).map(({ id }) => id);
@@ -97,7 +96,7 @@ function findElection(context: Context): Election | undefined {
       working: higherIds(asked, 'to'),
     },
     {
-      rule: 'A node that receives ELECTION from a lower id answers OK.',
+      rule: 'A node that receives ELECTION answers OK. It then starts its own election, unless it has already done so.',
       text:
         answers.length === 0
           ? `No higher node is running, so ${starter.label} gets no OK.`
@@ -105,27 +104,22 @@ function findElection(context: Context): Election | undefined {
       working: higherIds(answers, 'from'),
     },
     {
-      rule: 'A node that answers OK holds its own election, unless it has already started one.',
       text:
         followers.length === 0
-          ? 'In this run, no other node had to.'
-          : `ELECTION also goes from ${labelsOf(followers)} to the higher ids.${earlyNote}`,
+          ? 'In this run, no other node had to start an election.'
+          : `The same two rules apply to ${labelsOf(followers)}.${earlyNote}`,
     },
     {
-      rule: 'A node that receives OK gives up. It waits for the winner’s COORDINATOR message.',
-      text:
-        losers.length === 0
-          ? 'In this run, no node received OK.'
-          : `A higher node has answered ${labelsOf(losers)}. If no COORDINATOR came, they would start again.`,
-    },
-    {
-      rule: 'A node that receives no OK before its timeout wins the election.',
-      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. So it is the highest running node.`,
+      rule: 'A node that gets no OK before its timeout has won. It sends COORDINATOR to all other nodes.',
+      text: `${winner.label} waits ${formatWait(waitedUs)}, and no higher node answers. ${coordinators.filter(isDelivered).length} nodes receive its COORDINATOR, and follow it.`,
       answer: winner.label,
     },
     {
-      rule: 'The winner sends COORDINATOR to all other nodes. They accept it as their leader.',
-      text: `${coordinators.filter(isDelivered).length} nodes receive the message, and follow ${winner.label}.`,
+      rule: 'A node that gets an OK waits for COORDINATOR. If none arrives in time, it starts again.',
+      text:
+        losers.length === 0
+          ? 'In this run, no node got an OK.'
+          : `${labelsOf(losers)} got an OK. COORDINATOR came in time, so none of them starts again.`,
     },
   ];
   const pictureOf = (step: number) =>
@@ -150,7 +144,7 @@ const returnPart: Part = {
       text: `${leader.label} has no higher node to ask. It sends COORDINATOR, and takes over from ${successor.label}.`,
       picture: diagramOf(members, {
         arrows: arrowsOf(coordinators),
-        // With `elect`, the restart and the win have the same time.
+        // The restart and the win may have the same time.
         marks: [markAt(leader.id, started.trueUs - 1, 'restarts')],
         bars: [
           barOf('down', leader.id, '', 0, started.trueUs - 1),
@@ -167,7 +161,8 @@ const returnPart: Part = {
 export const leaderCrashLesson: Lesson = {
   ...electionLesson,
   name: 'leader',
-  title: 'The leader crashes',
+  title: 'Bully: the leader crashes',
+  summary: 'ELECTION, OK and COORDINATOR, one rule at a time.',
   assignment: 'bully',
   needs: ({ setup }) =>
     setup?.election === 'bully' && setup.mode === 'classic' ? undefined : 'the Bully algorithm in classic mode',
@@ -176,14 +171,13 @@ export const leaderCrashLesson: Lesson = {
     {
       preview: ({ leader }) => `${leader.label} is killed.`,
       commands: ({ leader }) => [killCommand(leader.name)],
-      stepCount: 7,
+      stepCount: 6,
       explain(context) {
         const election = findElection(context);
         const suspicion = suspicionOf(context, election?.starter) ?? suspicionOf(context);
         if (suspicion === undefined || election === undefined) return undefined;
         const step = {
-          rule: 'The leader sends heartbeats. If they stop, a node suspects that the leader is down.',
-          text: `${context.leader.label} crashes without a warning. ${suspicion.text}`,
+          text: `${context.leader.label} crashes without a warning, and its heartbeats stop. ${suspicion.text}`,
           picture: diagramOf(context.members, crashOf(context), suspicion.layer),
         };
         return { atUs: election.atUs, steps: [step, ...election.steps] };
@@ -196,19 +190,14 @@ export const leaderCrashLesson: Lesson = {
 export const bullyLesson: Lesson = {
   ...electionLesson,
   name: 'bully',
-  title: 'Bully: the highest node crashes',
+  title: 'Bully: counting the messages',
+  summary: 'The exercise of the lab sheet, with ten nodes.',
   assignment: 'bully',
   experiment: textbookCluster(10, 'bully'),
   startUs: 500_000,
   needs: () => 'ten nodes, of which only one notices a crash',
   parts: [
-    immediately(2, (roles) => [
-      leaderStep(roles),
-      {
-        text: `Suppose that ${roles.leader.label} crashes, and only p5 notices. How many messages are delivered until all know the new leader?`,
-        options: ['9', '14', '28', '45'],
-      },
-    ]),
+    immediately(1, (roles) => [leaderStep(roles)]),
     {
       preview: ({ leader }) => `${leader.label} is killed, and p5 starts an election.`,
       commands: ({ leader }) => [killCommand(leader.name), electCommand('p5')],
@@ -226,10 +215,14 @@ export const bullyLesson: Lesson = {
           working: [countMessages(delivered)],
           answer: `${delivered.length}`,
         };
+        const question = {
+          text: 'Each of p6 to p9 now asks the nodes above it, and each running one answers. The winner then tells all other nodes. How many messages are delivered in the whole election?',
+          options: ['16', '20', '28', '45'],
+        };
         // This lesson's question is about the count, not about the winner.
-        return { atUs: election.atUs, steps: [...election.steps.map(({ answer, ...step }) => step), count] };
+        const steps = election.steps.map(({ answer, ...step }) => step);
+        return { atUs: election.atUs, steps: [...steps.toSpliced(2, 0, question), count] };
       },
     },
-    { ...returnPart, commands: ({ leader }) => [restartCommand(leader.name), electCommand(leader.name)] },
   ],
 };

@@ -48,6 +48,20 @@ export const lockCluster: Experiment = {
   edits: [],
 };
 
+/** A token ring in which the token moves so slowly that the lesson can place its requests between two passes. */
+export const tokenRingCluster: Experiment = {
+  scenario: {
+    file: `lockstep: 2
+name: token-ring-lesson
+nodes: { p1: {}, p2: {}, p3: {}, p4: {}, p5: {}, p6: {} }
+election: {}
+mutex: { algorithm: token-ring, think: off, idlePause: 800ms }
+delay: 10ms
+span: 8s`,
+  },
+  edits: [],
+};
+
 /**
  * As in a textbook, nodes are named by their ids, all messages take equally long, and only the node that is told to
  * starts an election.

@@ -128,7 +128,8 @@ const extraDelayMs = 20;
 export const asymmetryLesson: Lesson = {
   ...cristianLesson,
   name: 'asymmetry',
-  title: 'The path that is slower one way',
+  title: 'Cristian: a path that is slower one way',
+  summary: 'Set a clock from a time server, and bound its error.',
   experiment: cristianCluster(0, 0, 7),
   needs: () => 'a device with a slow path back from its server',
   parts: [
@@ -222,7 +223,8 @@ const rhoPpm = 50;
 export const holdoverLesson: Lesson = {
   ...cristianLesson,
   name: 'holdover',
-  title: 'A clock without corrections',
+  title: 'Cristian: a clock without corrections',
+  summary: 'What drift does to a clock and to its error bound.',
   experiment: cristianCluster(45, rhoPpm, 72),
   needs: () => 'a device that withdraws its bound after about a minute',
   parts: [
@@ -235,8 +237,8 @@ export const holdoverLesson: Lesson = {
       },
       boundStep(context, exchange),
       {
-        text: 'Suppose that the client is cut off from its server. What error bound does it report 70 seconds later?',
-        options: ['the same bound', 'a wider bound', 'no bound'],
+        text: 'Suppose that the client is cut off from its server. Both clocks drift, and the client does not know by how much. What error bound must it report a minute later?',
+        options: ['a narrower bound', 'the same bound', 'a wider bound'],
       },
     ]),
     {
@@ -273,12 +275,12 @@ export const holdoverLesson: Lesson = {
             working: [
               `${inMs(Number(first.boundUs))} + 2 × ${inMs(rhoPpm)} × 60 = ${formatMs(Number(minute.boundUs))}`,
             ],
+            answer: Number(minute.boundUs) > Number(first.boundUs) ? 'a wider bound' : 'the same bound',
           },
           {
             rule: 'If its last correction is too old, the client withdraws its bound.',
             text: 'In this lesson the limit is about a minute. The clock still runs, but it promises nothing.',
             picture: offsetsOf(...bounds),
-            answer: last.boundUs === undefined ? 'no bound' : 'a wider bound',
           },
         ];
         return { atUs: context.sinceUs + 70e6, steps };

@@ -152,7 +152,7 @@ export const discussions: Readonly<Record<string, Discussion>> = {
     ],
   },
   crowd: {
-    mistake: '"The lowest id": this lock does not compare ids.',
+    mistake: '"As long as the longest stay": true only without a lock.',
     questions: [
       [
         'Why does an entry take 2.4 messages on average?',
@@ -161,6 +161,19 @@ export const discussions: Readonly<Record<string, Discussion>> = {
       [
         'What happens if the coordinator crashes?',
         'The members elect another one. It waits until every lease must have expired, and then grants the lock again. `npx lockstep run coordinator-killed` shows this.',
+      ],
+    ],
+  },
+  token: {
+    mistake: '"p5, which asked first": the token does not know who has asked.',
+    questions: [
+      [
+        'How many messages does an entry cost if every node wants to enter, and how many if only one does?',
+        'One if every node wants to enter. Otherwise there is no upper limit, because the token also travels while no node wants it.',
+      ],
+      [
+        'What happens if the node with the token crashes?',
+        'The token is lost, and no node can enter. In Lockstep, the leader asks all nodes, and creates a new token if none has it. `npx lockstep run holder-killed-token-ring` shows this.',
       ],
     ],
   },

@@ -105,7 +105,7 @@ const announcementsOf = (context: Context, { trueUs }: ConsoleEvent): readonly M
   );
 
 const termStep = (context: Context): Step => ({
-  rule: 'Each leader has a term: a number that grows with every election.',
+  rule: 'Each leader has a term. A new leader takes a higher term number than any that it has heard of.',
   text: `All ${context.members.length} nodes follow ${context.leader.label}. Each line is one node, and time runs from left to right.`,
   picture: diagramOf(context.members, { bars: leadersUntil(context, 0) }),
 });
@@ -124,6 +124,7 @@ function findReunion(
   context: Context,
   afterUs: number,
   cause: string,
+  rule = 'If two nodes claim to lead, the newer term wins: the one with the higher number or, if the numbers are equal, the higher id.',
 ): { readonly atUs: number; readonly step: Step } | undefined {
   const { leader, members, node, setup } = context;
   // In most algorithms, the highest node takes over again.
@@ -144,18 +145,20 @@ function findReunion(
       ? []
       : announcementsOf(context, win).filter((m) => m.to === loser.node && m.sentUs >= win.trueUs && isDelivered(m));
   const [winnerLabel, loserLabel] = [node(winner.node).label, node(loser.node).label];
+  const isTie = winner.term === loser.term;
+  const election = isTie
+    ? `${winnerLabel} has not heard of the other term ${loser.term}, so it takes the same number.`
+    : `${winnerLabel} holds a new election, in term ${winner.term}.`;
   const step = {
-    rule: 'If two nodes claim to lead, the higher term wins. If the terms are equal, the higher id wins.',
-    text: `${cause} ${win === undefined ? '' : `${winnerLabel} holds a new election, in term ${winner.term}. `}${loserLabel} steps down, and all follow ${winnerLabel}.`,
+    rule,
+    text: `${cause} ${win === undefined ? '' : `${election} `}${loserLabel} steps down, and all follow ${winnerLabel}.`,
     picture: diagramOf(members, {
       bars: [{ ...loser, text: '' }, winner],
-      marks: loser.untilUs === undefined ? [] : [markAt(loser.node, loser.untilUs, `term ${loser.term} ends`)],
+      marks: loser.untilUs === undefined ? [] : [markAt(loser.node, loser.untilUs, 'steps down')],
       arrows: arrowsOf(announcements, (m) => `${messageName(m)} (term ${winner.term})`),
     }),
     working: [
-      winner.term === loser.term
-        ? `term ${winner.term} = term ${loser.term}, and id ${winner.node} > id ${loser.node}`
-        : `term ${winner.term} > term ${loser.term}`,
+      `term ${winner.term} of ${node(winner.node).name} is newer than term ${loser.term} of ${node(loser.node).name}${isTie ? `, because id ${winner.node} > id ${loser.node}` : ''}`,
     ],
   };
   return { atUs: settled.atUs, step };
@@ -165,6 +168,7 @@ export const leaderPauseLesson: Lesson = {
   ...electionLesson,
   name: 'pause',
   title: 'A pause is not a crash',
+  summary: 'Timeouts, terms, and a leader that comes back.',
   assignment: 'election',
   parts: [
     immediately(2, (context) => [termStep(context), successorQuestion(context, 'is paused for five seconds')]),
@@ -248,6 +252,7 @@ export const worstCaseLesson: Lesson = {
   ...electionLesson,
   name: 'worst',
   title: 'The worst case of an election',
+  summary: 'How many messages an election can cost.',
   minutes: 2,
   assignment: 'election',
   keeps: 'election',
@@ -351,20 +356,21 @@ const partitionPart = (
   },
 });
 
-const healPart: Part = {
+const healPart = (rule?: string): Part => ({
   preview: () => 'The partition heals.',
   commands: () => [{ verb: 'heal', args: [], summary: 'The partition was healed' }],
   stepCount: 1,
   explain(context) {
-    const reunion = findReunion(context, context.sinceUs, 'The partition heals.');
+    const reunion = findReunion(context, context.sinceUs, 'The partition heals.', rule);
     return reunion && { atUs: reunion.atUs, steps: [reunion.step] };
   },
-};
+});
 
 export const splitBrainLesson: Lesson = {
   ...electionLesson,
   name: 'split',
   title: 'Split brain',
+  summary: 'An election in a network that is cut in two.',
   assignment: 'bully',
   needs: ({ setup }) => (setup?.mode === 'safe' ? 'classic mode' : undefined),
   parts: [
@@ -395,7 +401,7 @@ export const splitBrainLesson: Lesson = {
         ]
       );
     }),
-    healPart,
+    healPart(),
   ],
 };
 
@@ -428,10 +434,12 @@ export const majorityLesson: Lesson = {
   ...electionLesson,
   name: 'majority',
   title: 'Elections with a majority',
+  summary: 'The same cut, if a leader needs votes.',
   minutes: 5,
   assignment: 'election',
   needs: ({ setup }) => (findAlgorithm(setup?.election)?.safe ? undefined : 'an election algorithm with a safe mode'),
   parts: [
+    immediately(1, (context) => [termStep(context)]),
     {
       preview: () => 'The cluster switches to safe mode.',
       commands: (roles) => [switchCommand({ mode: 'safe' }, roles)],
@@ -486,7 +494,7 @@ export const majorityLesson: Lesson = {
         },
       ];
     }),
-    healPart,
+    healPart('A higher node that returns needs a majority too, and a newer term. The old leader steps down first.'),
     {
       preview: ({ setup }) => `The cluster returns to ${setup.mode} mode.`,
       commands: (roles) => [switchCommand({ mode: roles.setup.mode }, roles)],

@@ -7,6 +7,7 @@ import type { Lesson } from './lesson.ts';
 import { contentionLesson, leaseLesson } from './locks.ts';
 import { permissionLesson } from './ricart-agrawala.ts';
 import { ringLesson } from './ring.ts';
+import { tokenRingLesson } from './token-ring.ts';
 
 export const lessons: readonly Lesson[] = [
   asymmetryLesson,
@@ -21,6 +22,7 @@ export const lessons: readonly Lesson[] = [
   splitBrainLesson,
   majorityLesson,
   contentionLesson,
+  tokenRingLesson,
   permissionLesson,
   leaseLesson,
 ];

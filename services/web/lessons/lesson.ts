@@ -67,7 +67,7 @@ export interface Explanation {
 export interface Part {
   /** Describes what the lesson waits for. It must not give an answer away. */
   readonly preview: (roles: Roles) => string;
-  /** Omitted if the part follows from earlier commands. */
+  /** Omitted if the part follows from earlier commands, and in the first part: opening a link changes nothing. */
   readonly commands?: (roles: Roles) => readonly OperatorCommand[];
   /** The number of steps that `explain` returns. A part that only tidies up has none. */
   readonly stepCount: number;
@@ -79,6 +79,10 @@ export interface Lesson {
   /** The name in the URL. */
   readonly name: string;
   readonly title: string;
+  /** The title while the lesson runs, if that depends on the cluster. */
+  readonly titleFor?: (roles: Roles) => string;
+  /** What the lesson teaches, for the list. It must not give an answer away. */
+  readonly summary: string;
   readonly minutes: number;
   readonly topic: 'clock' | 'election' | 'lock';
   /** The assignment in which the student writes the lesson's algorithm. */
@@ -99,7 +103,7 @@ export interface LessonCluster {
   /** The history is complete up to this time. It is `undefined` while a simulation is being computed. */
   knownUs(): number | undefined;
   /** Sends commands, and returns a time before their effect. `afterUs` is the end of the previous part. */
-  send(commands: readonly OperatorCommand[], afterUs: number): number;
+  send(commands: readonly OperatorCommand[], afterUs: number, onRefusal: () => void): number;
   close(): void;
 }
 
@@ -154,11 +158,12 @@ export function explainPart(
   roles: Roles,
   sinceUs: number,
   untilUs: number,
+  before = store.snapshots.at(Math.max(0, sinceUs - 1))?.state,
 ): Explanation | undefined {
   const explanation = part.explain({
     ...roles,
     sinceUs,
-    before: store.snapshots.at(Math.max(0, sinceUs - 1))?.state,
+    before,
     events: store.events.between(sinceUs, untilUs),
     messages: store.messages.between(sinceUs, untilUs).filter(({ sentUs }) => sentUs >= sinceUs),
     states: store.snapshots.between(sinceUs, untilUs).filter(({ atUs }) => atUs >= sinceUs && atUs <= untilUs),

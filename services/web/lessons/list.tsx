@@ -46,17 +46,18 @@ const LessonList = () => (
 function LessonEntry({ lesson }: { readonly lesson: Lesson }) {
   const state = isSimulated ? undefined : store.shown.value;
   const obstacle = state && obstacleOf(lesson, state);
-  return obstacle === undefined ? (
+  return (
     <li>
-      <a href={`#lesson=${lesson.name}`} onClick={closeList}>
-        {lesson.title}
-      </a>{' '}
-      <span class="soft">{lesson.minutes} min</span>
-    </li>
-  ) : (
-    <li>
-      <SimulationLink lesson={lesson}>{lesson.title}</SimulationLink> <span class="soft">{lesson.minutes} min</span>
-      <p class="soft">Simulated in a new tab, because it needs {obstacle}.</p>
+      {obstacle === undefined ? (
+        <a href={`#lesson=${lesson.name}`} onClick={closeList}>
+          {lesson.title}
+        </a>
+      ) : (
+        <SimulationLink lesson={lesson}>{lesson.title}</SimulationLink>
+      )}
+      <p class="soft">
+        {lesson.summary} {lesson.minutes}&nbsp;min{obstacle === undefined ? '' : ', simulated in a new tab'}.
+      </p>
     </li>
   );
 }

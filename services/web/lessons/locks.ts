@@ -3,12 +3,13 @@ import type { Bar } from '../../../shared/diagram/types.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
 import { enterCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
-import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { findAlgorithm, purposeOf, titleOf } from '../text/algorithms.ts';
 import { formatRoughDuration } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';
 import {
   type Context,
   findEvent,
+  formatMs,
   immediately,
   isDelivered,
   type Lesson,
@@ -79,10 +80,15 @@ function rulesOf({ setup }: Roles): readonly [request: string, grant: string, re
   ];
 }
 
+const durations = ['as long as the longest stay', 'at least the sum of all stays'] as const;
+
 export const contentionLesson: Lesson = {
   ...lockLesson,
   name: 'crowd',
-  title: 'One at a time',
+  title: 'Central lock: one at a time',
+  titleFor: ({ setup: { mutex } }) =>
+    `${mutex === null || mutex.startsWith('central') ? 'Central lock' : titleOf(mutex)}: one at a time`,
+  summary: 'All nodes ask at once. It shows another lock if the cluster runs one.',
   minutes: 2,
   keeps: 'mutex',
   parts: [
@@ -93,8 +99,8 @@ export const contentionLesson: Lesson = {
         picture: diagramOf(members, { marks: members.map(({ id }) => markAt(id, 0, 'wants the lock')) }),
       },
       {
-        text: 'Suppose that all nodes request the lock at once. Which one enters first?',
-        options: members.map(({ label }) => label),
+        text: 'Suppose that all nodes request the lock at once, and each stays inside for a while. How long does it take until the last one has left?',
+        options: durations,
       },
     ]),
     {
@@ -124,6 +130,8 @@ export const contentionLesson: Lesson = {
         const requests = { arrows: arrowsOf(sentIn(fromUs, first.exitedUs - 1).filter(isRequest)) };
         const grants = arrowsOf(sentIn(fromUs, first.enteredUs).filter((message) => !isRequest(message)));
         const [requestRule, grantRule, releaseRule] = rulesOf(context);
+        const staysMs = served.map(({ enteredUs, exitedUs }) => Math.floor((exitedUs - enteredUs) / 1_000));
+        const [sumMs, totalMs] = [staysMs.reduce((a, b) => a + b), Math.floor((last.exitedUs - fromUs) / 1_000)];
         const steps = [
           {
             rule: requestRule,
@@ -134,7 +142,6 @@ export const contentionLesson: Lesson = {
             rule: grantRule,
             text: `${node(first.node).label} enters first. ${labelsOf(served.slice(1).map((entry) => node(entry.node)))} wait.`,
             picture: diagramOf(members, requests, { arrows: grants, bars: [insideBar(first)] }),
-            answer: node(first.node).label,
           },
           {
             rule: releaseRule,
@@ -151,6 +158,11 @@ export const contentionLesson: Lesson = {
               marks: served.map((entry, i) => markAt(entry.node, entry.enteredUs, `entry ${i + 1}`)),
               bars: served.map((entry) => ({ ...insideBar(entry, entry.exitedUs), text: '' })),
             }),
+            working: [
+              `stays: ${staysMs.join(' + ')} = ${formatMs(sumMs * 1_000)}`,
+              `in all: ${formatMs(totalMs * 1_000)}`,
+            ],
+            answer: durations[totalMs >= sumMs ? 1 : 0],
           },
         ];
         return { atUs: last.exitedUs, steps };
@@ -166,6 +178,7 @@ export const leaseLesson: Lesson = {
   ...lockLesson,
   name: 'lease',
   title: 'A write after the lease',
+  summary: 'Leases and fencing tokens, when a holder is paused.',
   experiment: { scenario: 'holder-paused', edits: [] },
   startUs: 2_900_000,
   needs: () => 'a pause in the middle of a critical section',

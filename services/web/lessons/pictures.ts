@@ -17,7 +17,9 @@ export type Picture = ({ readonly kind: 'diagram' } & StepDiagram) | RingPicture
 /** Nodes on a circle, clockwise from the top. */
 export interface RingPicture {
   readonly kind: 'ring';
-  readonly nodes: readonly (LessonNode & { readonly state?: 'down' | 'leader' | undefined })[];
+  readonly nodes: readonly (LessonNode & {
+    readonly state?: 'down' | 'leader' | 'token' | 'inside' | 'waits' | undefined;
+  })[];
   readonly arrows: readonly Pick<Arrow, 'from' | 'to' | 'label' | 'outcome' | 'isFaint'>[];
 }
 

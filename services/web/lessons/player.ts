@@ -3,36 +3,18 @@
  * back between the steps.
  */
 import { computed, effect, untracked } from '@preact/signals';
-import { isOperating, sendCommand } from '../control/operator.ts';
 import { lessonName, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import { lessons } from './index.ts';
 import { assignRoles, type Explanation, explainPart, type Lesson, type LessonCluster, obstacleOf } from './lesson.ts';
+import { liveCluster, restoreProgress, storeProgress } from './live.ts';
 import { isLessonListOpen, type LessonProgress, lessonProgress } from './progress.ts';
 
-const { playback, snapshots } = store;
-const now = (): number => performance.now();
+const { snapshots } = store;
 const pollIntervalMs = 150;
-/** A part cannot be skipped during this time, so that a double key press does not skip it by accident. */
-const minWaitMs = 4_000;
-
-const liveCluster: LessonCluster = {
-  startUs: () => playback.live(now()),
-  // All nodes have reported their events up to the live position.
-  knownUs: () => playback.live(now()),
-  send(commands) {
-    // A command names the term that the operator sees, so the display must be current.
-    playback.toLive();
-    store.updateDisplay(now());
-    if (isOperating.peek()) for (const command of commands) void sendCommand(command, { reportsSuccess: false });
-    return snapshots.last?.atUs ?? 0;
-  },
-  close: () => playback.toLive(),
-};
 
 let cluster: LessonCluster | undefined;
 let pollTimer = 0;
-let waitingSinceMs = 0;
 
 /** The lesson that the URL names. */
 export const requestedLesson = computed(() => lessons.find(({ name }) => name === lessonName.value));
@@ -47,9 +29,10 @@ function poll(attempt: () => boolean): void {
 async function startLesson(lesson: Lesson): Promise<void> {
   const simulate = isSimulated ? await (await import('./simulated.ts')).prepareSimulation(lesson) : undefined;
   if (requestedLesson.peek() !== lesson) return;
-  const chosen = simulate?.() ?? liveCluster;
+  const [restored, chosen] = simulate ? [undefined, simulate()] : (restoreProgress(lesson) ?? [undefined, liveCluster]);
   cluster = chosen;
   store.wantsMessages.value = true;
+  if (restored !== undefined) return showStep(restored);
   poll(() => {
     const start = chosen.knownUs() === undefined ? undefined : snapshots.at(chosen.startUs());
     const roles =
@@ -57,14 +40,16 @@ async function startLesson(lesson: Lesson): Promise<void> {
     if (start === undefined || roles === undefined) return false;
     showStep({
       lesson,
+      start: start.state,
       roles,
       steps: [],
       predictions: {},
       index: 0,
       partIndex: 0,
-      hasSent: false,
+      commands: 'unsent',
       sinceUs: start.atUs,
       endUs: start.atUs,
+      before: start.state,
     });
     return true;
   });
@@ -75,21 +60,15 @@ export function endLesson(): void {
 }
 
 /**
- * Goes to the next step. That skips an open question, or a part whose events do not happen. Opens the list if no lesson
- * is running.
+ * Goes to the next step, and sends the commands that it needs. While the lesson waits for their effect, this does
+ * nothing. Opens the list if no lesson is running.
  */
 export function nextStep(): void {
   const progress = lessonProgress.peek();
-  if (progress === undefined) {
-    isLessonListOpen.value = true;
-    return;
-  }
-  const { lesson, roles, steps, index, partIndex, endUs } = progress;
-  const part = lesson.parts[partIndex];
-  if (index < steps.length) showStep({ ...progress, index: index + 1 });
-  else if (part === undefined) endLesson();
-  else if (now() - waitingSinceMs > minWaitMs)
-    finishPart(progress, { atUs: endUs, steps: [{ text: `Skipped: ${part.preview(roles)}` }] });
+  if (progress === undefined) isLessonListOpen.value = true;
+  else if (progress.index < progress.steps.length) showStep({ ...progress, index: progress.index + 1 });
+  else if (progress.partIndex === progress.lesson.parts.length) endLesson();
+  else if (progress.commands === 'refused') showStep({ ...progress, commands: 'unsent' });
 }
 
 export function previousStep(): void {
@@ -108,10 +87,12 @@ export function predict(prediction: string): void {
     });
 }
 
-/** Sends the commands of the awaited part again. A user who has just turned Operate on needs this. */
-export function repeatCommands(): void {
+/** Gives up on the part whose events do not happen. */
+export function skipPart(): void {
   const progress = lessonProgress.peek();
-  if (progress !== undefined) showStep({ ...progress, hasSent: false });
+  const preview = progress?.lesson.parts[progress.partIndex]?.preview(progress.roles);
+  if (progress !== undefined && preview !== undefined)
+    finishPart(progress, { atUs: progress.endUs, steps: [{ text: `Skipped: ${preview}` }] });
 }
 
 function finishPart(progress: LessonProgress, { atUs, steps }: Explanation): void {
@@ -120,31 +101,37 @@ function finishPart(progress: LessonProgress, { atUs, steps }: Explanation): voi
     ...progress,
     steps: [...progress.steps, ...steps],
     partIndex: partIndex + 1,
-    hasSent: false,
+    commands: 'unsent',
     endUs: Math.max(endUs, atUs),
   });
 }
 
-function showStep(progress: LessonProgress): void {
+/** Sends the commands of the next part, if the user has reached it. */
+function sendCommands(progress: LessonProgress): LessonProgress {
+  const { lesson, roles, steps, index, partIndex, endUs } = progress;
+  const commands = lesson.parts[partIndex]?.commands?.(roles);
+  if (cluster === undefined || commands === undefined || progress.commands !== 'unsent' || index < steps.length)
+    return progress;
+  const sinceUs = cluster.send(commands, endUs, () => {
+    const current = lessonProgress.peek();
+    if (current?.lesson === lesson && current.partIndex === partIndex) showStep({ ...current, commands: 'refused' });
+  });
+  return { ...progress, commands: 'sent', sinceUs, before: snapshots.at(sinceUs - 1)?.state };
+}
+
+/** A part is explained as soon as it has happened, even while the user reads an earlier step. */
+function showStep(wanted: LessonProgress): void {
   clearTimeout(pollTimer);
-  const { lesson, roles, steps, index, partIndex, hasSent, endUs } = progress;
-  const part = index < steps.length ? undefined : lesson.parts[partIndex];
-  if (part === undefined) {
-    lessonProgress.value = progress;
-    return;
-  }
-  const commands = hasSent ? undefined : part.commands?.(roles);
-  const waiting = {
-    ...progress,
-    hasSent: true,
-    sinceUs: (commands && cluster?.send(commands, endUs)) ?? progress.sinceUs,
-  };
-  lessonProgress.value = waiting;
-  waitingSinceMs = now();
+  const progress = sendCommands(wanted);
+  lessonProgress.value = progress;
+  if (!isSimulated) storeProgress(progress);
+  const { lesson, roles, partIndex, commands, sinceUs, before } = progress;
+  const part = lesson.parts[partIndex];
+  if (part === undefined || (part.commands !== undefined && commands === 'unsent')) return;
   poll(() => {
     const knownUs = cluster?.knownUs();
-    const explanation = knownUs === undefined ? undefined : explainPart(part, store, roles, waiting.sinceUs, knownUs);
-    if (explanation !== undefined) finishPart(waiting, explanation);
+    const explanation = knownUs === undefined ? undefined : explainPart(part, store, roles, sinceUs, knownUs, before);
+    if (explanation !== undefined) finishPart(progress, explanation);
     return explanation !== undefined;
   });
 }

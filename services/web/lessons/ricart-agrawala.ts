@@ -6,6 +6,7 @@ import {
   type Context,
   findEvent,
   findState,
+  immediately,
   isDelivered,
   type Lesson,
   labelsOf,
@@ -138,35 +139,35 @@ function describeConflict(context: Context, first: Entry, next: Entry): readonly
 export const permissionLesson: Lesson = {
   ...lockLesson,
   name: 'permission',
-  title: 'Permission from every node',
+  title: 'Ricart-Agrawala: permission from every node',
+  summary: 'A lock without a coordinator, ordered by timestamps.',
   assignment: 'ricart-agrawala',
   // With this start, the node with the higher id gets the smaller timestamp. That shows that the timestamp decides.
   startUs: 4_500_000,
   parts: [
+    immediately(2, ({ members, lowest }) => {
+      const n = members.length;
+      return [
+        {
+          rule: 'In Ricart and Agrawala’s algorithm, a node needs the permission of all other nodes to enter the critical section.',
+          text: 'There is no coordinator and no token. Each line is one node, and time runs from left to right.',
+          picture: diagramOf(members, {
+            marks: members.map(({ id }) => markAt(id, 0, id === lowest.id ? 'wants to enter' : 'must agree')),
+          }),
+        },
+        {
+          text: `There are ${n} nodes. How many messages does one entry of ${lowest.label} take?`,
+          options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
+        },
+      ];
+    }),
     {
       preview: () => 'The lock switches to the algorithm of Ricart and Agrawala.',
       commands: (roles) => [switchCommand({ mutex: algorithm }, roles)],
-      stepCount: 2,
+      stepCount: 0,
       explain(context) {
-        const { members, lowest } = context;
-        const n = members.length;
         const switched = findState(context, ({ setup }) => setup?.mutex === algorithm);
-        const steps = [
-          {
-            rule: 'In Ricart and Agrawala’s algorithm, a node needs the permission of all other nodes to enter the critical section.',
-            text: 'There is no coordinator and no token. Each line is one node, and time runs from left to right.',
-            picture: diagramOf(members, {
-              marks: members.map(({ id }) =>
-                id === lowest.id ? markAt(id, 0, 'wants to enter') : markAt(id, 0, 'must agree'),
-              ),
-            }),
-          },
-          {
-            text: `There are ${n} nodes. How many messages does one entry of ${lowest.label} take?`,
-            options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
-          },
-        ];
-        return switched && { atUs: switched.atUs, steps };
+        return switched && { atUs: switched.atUs, steps: [] };
       },
     },
     {

@@ -26,6 +26,7 @@ export const ringLesson: Lesson = {
   ...electionLesson,
   name: 'ring',
   title: 'Ring: three nodes crash',
+  summary: 'A list of ids goes round the ring.',
   assignment: 'ring',
   experiment: textbookCluster(8, 'ring'),
   startUs: 500_000,

@@ -1,11 +1,12 @@
 /** The screen of the running lesson: one rule, one picture that shows it acting, and buttons that never move. */
 
+import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { Notices } from '../components/operate/notices.tsx';
 import { LessonPicture } from '../components/panels/lesson-picture.tsx';
 import { statusIcons } from '../components/widgets/icons.tsx';
-import { isOperating, operatorCapabilities, setOperating } from '../control/operator.ts';
+import { operatorCapabilities } from '../control/operator.ts';
 import { download } from '../input/download.ts';
 import { useFocus } from '../input/focus.ts';
 import { everyInterval } from '../state/animation.ts';
@@ -15,7 +16,7 @@ import { inLockstepFolder } from '../text/commands.ts';
 import { keyNames } from '../text/platform.ts';
 import { type Lesson, obstacleOf, type Part, type Step } from './lesson.ts';
 import { SimulationLink } from './list.tsx';
-import { endLesson, nextStep, predict, previousStep, repeatCommands, requestedLesson } from './player.ts';
+import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart } from './player.ts';
 import { type LessonProgress, lessonProgress } from './progress.ts';
 
 export function LessonScreen() {
@@ -42,10 +43,11 @@ interface FrameProps {
   readonly position?: string;
   readonly canGoBack?: boolean;
   readonly nextLabel: string;
+  readonly isWaiting?: boolean;
   readonly children: ComponentChildren;
 }
 
-const Frame = ({ title, position, canGoBack = false, nextLabel, children }: FrameProps) => (
+const Frame = ({ title, position, canGoBack = false, nextLabel, isWaiting = false, children }: FrameProps) => (
   <section class="panel lesson" aria-labelledby="lesson-title" ref={useFocus(position, nextLabel)}>
     <h2 id="lesson-title">
       {title} <span class="soft">{position}</span>
@@ -62,7 +64,14 @@ const Frame = ({ title, position, canGoBack = false, nextLabel, children }: Fram
       >
         Back
       </button>
-      <button type="button" class="onwards" onClick={nextStep} aria-keyshortcuts="PageDown" title={keyNames.pageDown}>
+      <button
+        type="button"
+        class="onwards"
+        onClick={nextStep}
+        aria-disabled={isWaiting}
+        aria-keyshortcuts="PageDown"
+        title={keyNames.pageDown}
+      >
         {nextLabel}
       </button>
       <button type="button" class="leave" onClick={endLesson}>
@@ -91,25 +100,30 @@ function Obstacle({ lesson }: { readonly lesson: Lesson }) {
 const rulesIn = (steps: readonly Step[]): readonly string[] => steps.flatMap(({ rule }) => rule ?? []);
 
 function Progress(progress: LessonProgress) {
-  const { lesson, steps, index, partIndex } = progress;
+  const { lesson, roles, steps, index, partIndex, commands } = progress;
   const [step, part] = [steps[index], lesson.parts[partIndex]];
   const seen = steps.slice(0, index + 1);
   const isEnd = step === undefined && part === undefined;
   const total = lesson.parts.slice(partIndex).reduce((sum, { stepCount }) => sum + stepCount, steps.length + 1);
   const pictured = isEnd ? undefined : seen.findLast(({ picture }) => picture !== undefined);
-  const nextLabel = isEnd
-    ? 'Done'
-    : step === undefined
-      ? 'Do not wait'
-      : step.options === undefined
-        ? 'Next'
-        : 'Skip the question';
+  const isWaiting = step === undefined && !isEnd && commands !== 'refused';
+  const stepLabel = step?.options === undefined ? 'Next' : 'Skip the question';
   return (
-    <Frame title={lesson.title} position={`${index + 1} of ${total}`} canGoBack={index > 0} nextLabel={nextLabel}>
+    <Frame
+      title={lesson.titleFor?.(roles) ?? lesson.title}
+      position={`${index + 1} of ${total}`}
+      canGoBack={index > 0}
+      nextLabel={isEnd ? 'Done' : isWaiting ? 'Waiting…' : step === undefined ? 'Try again' : stepLabel}
+      isWaiting={isWaiting}
+    >
       <div class="said" role="status">
         {step !== undefined && <StepText step={step} ruleNumber={rulesIn(seen).length} />}
         {step === undefined &&
-          (part === undefined ? <Summary {...progress} /> : <AwaitedPart part={part} progress={progress} />)}
+          (part === undefined ? (
+            <Summary {...progress} />
+          ) : (
+            <AwaitedPart key={partIndex} part={part} progress={progress} />
+          ))}
       </div>
       {pictured?.picture && <LessonPicture picture={pictured.picture} label={`Diagram: ${pictured.text}`} />}
       {!isEnd && (
@@ -168,37 +182,39 @@ function Answer({ answer, prediction }: { readonly answer: string; readonly pred
   );
 }
 
-/**
- * Shows what the lesson waits for. If that needs commands and the Operate switch is off, explains how to run the
- * commands.
- */
+/** The events of every part happen within this time, unless something else disturbs the cluster. */
+const overdueMs = 20_000;
+
+/** Shows what the lesson waits for. */
 function AwaitedPart({
   part,
-  progress: { lesson, roles },
+  progress: { lesson, roles, commands },
 }: {
   readonly part: Part;
   readonly progress: LessonProgress;
 }) {
-  const needsOperator = part.commands !== undefined && !isSimulated && !isOperating.value;
-  const operate = (): void => {
-    setOperating(true);
-    repeatCommands();
-  };
+  const isOverdue = useSignal(false);
+  useEffect(() => {
+    const timer = setTimeout(() => (isOverdue.value = true), overdueMs);
+    return () => clearTimeout(timer);
+  }, []);
+  const isWatching = part.commands !== undefined && operatorCapabilities.value === null;
   return (
     <>
       <p class="main plain">
-        <statusIcons.plain /> {part.preview(roles)}
+        <statusIcons.plain /> {isWatching || commands === 'refused' ? 'This has not happened yet: ' : ''}
+        {part.preview(roles)}
       </p>
-      {needsOperator && operatorCapabilities.value === null && (
+      {isWatching && (
         <p>
           Wait for the cluster’s operator to do this, or{' '}
           <SimulationLink lesson={lesson}>play the lesson on a simulated cluster</SimulationLink>.
         </p>
       )}
-      {needsOperator && operatorCapabilities.value !== null && (
+      {isOverdue.value && (
         <div class="options">
-          <button type="button" onClick={operate}>
-            Turn on Operate and run this step
+          <button type="button" onClick={skipPart}>
+            Skip this part of the lesson
           </button>
         </div>
       )}

@@ -41,6 +41,7 @@ export function ClockPicture() {
       : spreadUs > maxInSyncUs
         ? `The clocks disagree: they are ${spread} apart`
         : `The clocks agree within ${spread}`;
+  const isScrambled = convergence?.cause === 'jump' && convergence.nodes.length > 1 && spreadUs > maxInSyncUs;
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
     : describeRule(state?.setup?.clock);
@@ -51,8 +52,12 @@ export function ClockPicture() {
       sentence={`${convergence && curves ? describePast(convergence, curves.peakUs, atUs) : ''} ${rule}`}
       button={
         <CommandButton
-          commands={state?.leader ? [scrambleCommand] : []}
-          whyOff="There is no leader to bring the clocks together again."
+          commands={state?.leader && !isScrambled ? [scrambleCommand] : []}
+          whyOff={
+            isScrambled
+              ? 'Wait until the clocks agree again.'
+              : 'There is no leader to bring the clocks together again.'
+          }
         >
           Scramble the clocks
         </CommandButton>

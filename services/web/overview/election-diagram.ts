@@ -9,7 +9,7 @@ import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagra
 import { reasonKindOf } from '../../../shared/model/election-reasons.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../console/protocol/highlights.ts';
 import { findAlgorithm, messageNameOf, purposeOf } from '../text/algorithms.ts';
-import { formatShortDuration } from '../text/format.ts';
+import { formatCount, formatShortDuration } from '../text/format.ts';
 
 type NameOf = (id: number) => string;
 
@@ -18,6 +18,9 @@ const sameStepUs = 1_000;
 /** A shorter pause is not marked as a wait. */
 const minWaitUs = 20_000;
 const maxNameLength = 14;
+const maxNamedLists = 5;
+/** With more messages, the arrows of an election hide each other. */
+const maxArrows = 50;
 
 function labelOf(kind: string): string {
   const name = messageNameOf(kind);
@@ -51,6 +54,36 @@ const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atU
       (outcome === 'received' ? to : outcome === 'unanswered' ? from : undefined) === node &&
       Math.abs(atUs - sentUs - delayUs) < sameStepUs,
   );
+
+/**
+ * Whether this is the election with which the cluster started. Each node then starts one by itself, and the highest
+ * wins before the others have asked it.
+ */
+export function isStartUp({ absences, starts: [first] }: ElectionSteps): boolean {
+  const hasStarted = absences.filter(({ fromUs, toUs }) => fromUs === null && toUs !== null);
+  const reason = reasonKindOf(first?.why ?? '');
+  return (
+    hasStarted.length > 1 &&
+    !absences.some(({ isCrash }) => isCrash) &&
+    (reason === 'no-leader' || reason === 'lower-leader')
+  );
+}
+
+/** `sols won in 120 ms; 15 messages delivered, 5 lost`. Formulas count the delivered ones. */
+export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string {
+  const { fromUs, toUs, starts, messages, messageCount } = election;
+  const winners = winnersOf(election).map(({ node }) => nameOf(node));
+  const waitedUs = Math.max(0, ...starts.map(({ suspicion }) => fromUs - (suspicion?.atUs ?? fromUs)));
+  // An election's duration leaves out the wait before its start, which the diagram shows.
+  const duration = toUs - fromUs > waitedUs ? ` in ${formatShortDuration(toUs - fromUs)}` : '';
+  const count = (n: number): string => `${formatCount(n)} ${n === 1 ? 'message' : 'messages'}`;
+  const delivered = messages.filter(({ outcome }) => outcome === 'received').length;
+  const cost =
+    messages.length < messageCount
+      ? `${count(messageCount)} sent`
+      : `${count(delivered)} delivered${delivered < messageCount ? `, ${messageCount - delivered} lost` : ''}`;
+  return `${winners.length === 0 ? 'nobody won' : `${formatAll(winners)} won${duration}`}; ${cost}`;
+}
 
 function causeOf({ why, suspicion }: ElectionStart): string {
   if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
@@ -88,7 +121,13 @@ function waitsOf({ messages, results, starts, algorithm }: ElectionSteps, causes
   });
 }
 
-export function electionDiagramOf(election: ElectionSteps, lanes: readonly Lane[], nameOf: NameOf): StepDiagram {
+/** The diagram has the messages in `shown`, and the causes of these. */
+export function electionDiagramOf(
+  election: ElectionSteps,
+  lanes: readonly Lane[],
+  nameOf: NameOf,
+  shown = election.messages,
+): StepDiagram {
   const { messages, starts, absences } = election;
   const causes = starts
     .filter(({ node, atUs }) => !reactsToMessage(messages, node, atUs))
@@ -106,13 +145,17 @@ export function electionDiagramOf(election: ElectionSteps, lanes: readonly Lane[
       ? []
       : [{ node, atUs: toUs, kind: 'step', text: fromUs === null || isCrash ? 'starts' : 'resumes' } as const]),
   ]);
-  const arrows = messages.map(({ kind, from, to, sentUs, delayUs, outcome }): Arrow => {
+  const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
+  const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
+    const ids = hasOneList && list !== undefined && purposeOf(kind) === 'request' ? `[${list.join(', ')}]` : '';
+    // A large ring has space for the name only beside the first list.
+    const name = ids !== '' && lanes.length > maxNamedLists && list?.length !== 1 ? '' : labelOf(kind);
     return {
       from,
       to,
       sentUs,
       endUs: sentUs + delayUs,
-      label: labelOf(kind),
+      label: `${name} ${ids}`.trim(),
       outcome: outcome === 'received' ? 'received' : 'lost',
     };
   });
@@ -125,21 +168,73 @@ export function electionDiagramOf(election: ElectionSteps, lanes: readonly Lane[
       ({ node, atUs }): Bar => ({ node, kind: 'leads', fromUs: atUs, text: `${nameOf(node)} wins` }),
     ),
   ];
-  return { lanes, arrows, marks: [...presence, ...causes, ...waitsOf(election, causes)], bars };
+  const isOmitted = ({ node, atUs }: Mark): boolean => {
+    const next = messages.find(({ from, sentUs }) => from === node && sentUs >= atUs);
+    const isOfThatStep = ({ from, sentUs }: ElectionMessage): boolean =>
+      from === node && Math.abs(sentUs - Number(next?.sentUs)) < sameStepUs;
+    return next !== undefined && !shown.some(isOfThatStep);
+  };
+  const marks = [...causes, ...waitsOf(election, causes)].filter((mark) => !isOmitted(mark));
+  return { lanes, arrows, marks: [...presence, ...marks], bars };
+}
+
+/** The messages to draw, and a sentence if those are not all. */
+export interface Selection {
+  readonly messages: readonly ElectionMessage[];
+  readonly note: string;
+}
+
+/**
+ * Chooses the messages that a reader can follow: of a ring election the two laps of one initiator, and of another large
+ * election the messages of its winner. `fits` says whether a diagram of some messages needs no scrolling.
+ */
+export function selectMessages(
+  election: ElectionSteps,
+  nameOf: NameOf,
+  fits: (messages: readonly ElectionMessage[]) => boolean,
+): Selection {
+  const { messages, messageCount, algorithm } = election;
+  const initiators = new Set(messages.flatMap(({ list }) => list?.[0] ?? []));
+  const initiator = (messages.find(({ kind }) => purposeOf(kind) === 'announcement') ?? messages[0])?.list?.[0];
+  if (initiator !== undefined && initiators.size > 1)
+    return {
+      messages: messages.filter(({ list }) => list?.[0] === initiator),
+      note: `${initiators.size} nodes sent a list each. Only that of ${nameOf(initiator)} is drawn.`,
+    };
+  const winners = winnersOf(election).map(({ node }) => node);
+  const entry = findAlgorithm(algorithm);
+  // A forwarded message makes no sense without its other hops, and a user's program may forward too.
+  const canSelect = entry !== undefined && entry.topology !== 'ring' && winners.length > 0;
+  if (canSelect && (messages.length > maxArrows || !fits(messages)))
+    return {
+      messages: messages.filter(({ from, to }) => winners.includes(from) || winners.includes(to)),
+      note: `Only the messages to and from ${formatAll(winners.map(nameOf))} are drawn.`,
+    };
+  return { messages, note: messages.length < messageCount ? `The first ${messages.length} messages are drawn.` : '' };
 }
 
 /** The predicates for one node and for several, by the text of their mark. */
 const markPhrases: Readonly<Record<string, readonly [one: string, several: string]>> = {
   crash: ['crashes', 'crash'],
   silent: ['stops answering', 'stop answering'],
-  starts: ['starts', 'start'],
+  starts: ['is switched on', 'are switched on'],
   resumes: ['answers again', 'answer again'],
   'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
   'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
   'no leader': ['knows no leader', 'know no leader'],
-  'lower leader': ['has a higher number than the leader', 'have a higher number than the leader'],
+  'lower leader': ['has a higher id than the leader', 'have a higher id than the leader'],
   begins: ['begins an election', 'begin an election'],
 };
+
+/** The marks whose text is too short for a new reader. */
+const explainedMarks = ['no heartbeat', 'no connection', 'no leader', 'lower leader', 'begins', 'silent', 'starts'];
+
+/** Explains the marks that a diagram has, such as `“no leader”: the node knows no leader.` */
+export const keyOf = ({ marks }: StepDiagram): string =>
+  explainedMarks
+    .filter((label) => marks.some(({ text }) => text === label))
+    .map((label) => `“${label}”: the node ${markPhrases[label]?.[0]}.`)
+    .join(' ');
 
 /** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
 export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): string {

@@ -1,26 +1,59 @@
 /** The last election as a textbook diagram. It can be played one step at a time, which does not move the playhead. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
-import { formatAll } from '../../../shared/checkers/plural.ts';
 import { namesWidthOf } from '../../../shared/diagram/draw.ts';
 import { layOutInGroups, stepsFor } from '../../../shared/diagram/in-groups.ts';
-import type { ElectionSteps } from '../../console/protocol/highlights.ts';
+import type { Arrow, StepDiagram } from '../../../shared/diagram/types.ts';
+import type { ElectionMessage, ElectionSteps } from '../../console/protocol/highlights.ts';
+import { Ring } from '../components/widgets/ring.tsx';
 import { StepDrawing } from '../components/widgets/step-diagram.tsx';
 import { useSize } from '../components/widgets/use-size.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
-import { describeRule } from '../text/algorithms.ts';
-import { formatCount, formatShortDuration } from '../text/format.ts';
-import { describeStep, electionDiagramOf, electionUpTo, winnersOf } from './election-diagram.ts';
+import { describeRule, findAlgorithm } from '../text/algorithms.ts';
+import {
+  describeOutcome,
+  describeStep,
+  electionDiagramOf,
+  electionUpTo,
+  isStartUp,
+  keyOf,
+  selectMessages,
+  winnersOf,
+} from './election-diagram.ts';
 import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
 /** Long enough to read the sentence of a step. */
 const stepMs = 2_200;
 /** On a narrower screen the diagram scrolls. In pixels. */
 const minWidth = 760;
+/** The nodes of a larger ring would touch each other. */
+const maxRingSize = 12;
 
 export function LastElection() {
   const atUs = useCoarseInstant();
   const election = store.highlights.elections.at(atUs);
+  const showsStartUp = useSignal(false);
+  if (election !== undefined && isStartUp(election) && !showsStartUp.value) {
+    const [winner] = winnersOf(electionUpTo(election, atUs)).toReversed();
+    return (
+      <Picture
+        name="election"
+        title={winner ? `The last election, at the start: ${nameOf(winner.node)} won` : 'An election is running'}
+        sentence={describeRule(election.algorithm, election.mode)}
+        button={
+          <button type="button" onClick={() => (showsStartUp.value = true)}>
+            Draw this one
+          </button>
+        }
+      >
+        <p class="waiting">
+          <strong>Kill the leader, and the election is drawn here step by step.</strong>
+          <br />
+          At the start, every node held an election at once, so their messages are hard to follow.
+        </p>
+      </Picture>
+    );
+  }
   if (election !== undefined) return <Election key={election.fromUs} election={election} atUs={atUs} />;
   return (
     <Picture name="election" title="No election seen yet">
@@ -34,15 +67,9 @@ export function LastElection() {
 }
 
 function titleOf(election: ElectionSteps, atUs: number): string {
-  const { fromUs, toUs, messageCount, isOver, isPartial } = election;
-  const winners = winnersOf(election).map(({ node }) => nameOf(node));
-  if (atUs < toUs || (winners.length === 0 && !isOver)) return 'An election is running';
-  if (isPartial) return `The last election, ${formatAge(atUs - toUs)}: the console saw only a part of it`;
-  const messages = `${formatCount(messageCount)} ${messageCount === 1 ? 'message' : 'messages'}`;
-  const outcome =
-    winners.length === 0
-      ? `nobody won, after ${messages}`
-      : `${formatAll(winners)} won in ${formatShortDuration(toUs - fromUs)}, with ${messages}`;
+  const { toUs, isOver, isPartial } = election;
+  if (atUs < toUs || (winnersOf(election).length === 0 && !isOver)) return 'An election is running';
+  const outcome = isPartial ? 'only a part of it was recorded' : describeOutcome(election, nameOf);
   return `The last election, ${formatAge(atUs - toUs)}: ${outcome}`;
 }
 
@@ -52,13 +79,21 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   const played = useSignal<number | undefined>(undefined);
   const members = clocks.value.filter(({ role }) => role === 'member');
   const fontSize = members.length > 7 ? 11 : 13;
-  const { diagram, steps } = useMemo(() => {
+  const { diagram, steps, note, scrolls } = useMemo(() => {
     const lanes = members.map(({ id, name, hue }) => ({ id, label: `${id} ${name}`, hue }));
-    const whole = electionDiagramOf(electionUpTo(election, atUs), lanes, nameOf);
-    return {
-      diagram: whole,
-      steps: stepsFor(whole, Math.max(minWidth, width - namesWidthOf(lanes, fontSize)), fontSize),
+    const freeWidth = width - namesWidthOf(lanes, fontSize);
+    const plotWidth = Math.max(minWidth, freeWidth);
+    const draw = (shown: ElectionSteps, messages: readonly ElectionMessage[]) => {
+      const diagram = electionDiagramOf(shown, lanes, nameOf, messages);
+      const steps = stepsFor(diagram, plotWidth, fontSize);
+      return { diagram, steps, neededWidth: layOutInGroups(diagram, steps, plotWidth, fontSize).width };
     };
+    const { messages, note } = selectMessages(election, nameOf, (all) => draw(election, all).neededWidth <= plotWidth);
+    const drawn = draw(
+      electionUpTo(election, atUs),
+      messages.filter(({ sentUs }) => sentUs <= atUs),
+    );
+    return { ...drawn, note, scrolls: drawn.neededWidth > freeWidth };
   }, [election, Math.min(atUs, election.toUs), width, clocks.value]);
   const count = played.value;
   const layOut = useMemo(
@@ -72,10 +107,6 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   }, [count, steps]);
 
   const step = count === undefined ? undefined : steps[count - 1];
-  const omitted =
-    election.messages.length < election.messageCount
-      ? ` The first ${election.messages.length} messages are drawn.`
-      : '';
   return (
     <Picture
       name="election"
@@ -83,7 +114,7 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
       sentence={
         <span role="status">
           {step === undefined ? (
-            `${describeRule(election.algorithm, election.mode)}${omitted}`
+            `${describeRule(election.algorithm, election.mode)} ${note}`
           ) : (
             <strong>{`Step ${count} of ${steps.length}: ${describeStep(step, nameOf)}`}</strong>
           )}
@@ -95,20 +126,35 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
         </button>
       }
     >
-      <div class="drawing" ref={box} style={{ '--lanes': Math.min(members.length, 12) }}>
-        <StepDrawing
-          lanes={diagram.lanes}
-          layOut={layOut}
-          fontSize={fontSize}
-          showsEnd={count !== undefined}
-          label={steps.map((one) => describeStep(one, nameOf)).join(' ') || 'The election needed no message.'}
-        />
+      <div class="drawing" style={{ '--lanes': Math.min(members.length, 12) }}>
+        {findAlgorithm(election.algorithm)?.topology === 'ring' && members.length <= maxRingSize && (
+          <ElectionRing diagram={diagram} arrows={step?.arrows ?? diagram.arrows} />
+        )}
+        <div class="steps" ref={box}>
+          <StepDrawing
+            lanes={diagram.lanes}
+            layOut={layOut}
+            fontSize={fontSize}
+            showsEnd={count !== undefined}
+            label={steps.map((one) => describeStep(one, nameOf)).join(' ') || 'The election needed no message.'}
+          />
+        </div>
       </div>
       <p class="key">
-        Time runs to the right in even steps, not to scale. An arrow has its sender’s colour. A dashed arrow did not
-        arrive.
-        {width < minWidth && ' Scroll to the right for the later steps.'}
+        {scrolls && <strong>Scroll to the right for the later steps. </strong>}
+        Time runs to the right, not to scale. An arrow has its sender’s colour. A dashed arrow did not arrive.{' '}
+        {keyOf(diagram)}
       </p>
     </Picture>
   );
+}
+
+/** The ring of a ring election, with one arrow for each link over which one of `arrows` arrived. */
+function ElectionRing({ diagram, arrows }: { readonly diagram: StepDiagram; readonly arrows: readonly Arrow[] }) {
+  const nodes = diagram.lanes.map(({ id, label, hue = 0 }) => {
+    const kind = diagram.bars.findLast(({ node, untilUs }) => node === id && untilUs === undefined)?.kind;
+    return { id, name: `${id}`, label, hue, state: kind && (kind === 'down' ? kind : ('leader' as const)) };
+  });
+  const links = new Map(arrows.filter(({ outcome }) => outcome === 'received').map((a) => [`${a.from} ${a.to}`, a]));
+  return <Ring nodes={nodes} arrows={[...links.values()]} shape="small" label="The ring of the members" />;
 }

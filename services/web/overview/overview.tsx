@@ -11,7 +11,7 @@ import { placeOf, shellCommandFor } from '../text/commands.ts';
 import { ClockPicture } from './clocks.tsx';
 import { LastElection } from './last-election.tsx';
 import { LeaderPicture } from './leader.tsx';
-import { resumePlayback, useHasRunEnded, watchingNoteId } from './picture.tsx';
+import { resumePlayback, useRunState, watchingNoteId } from './picture.tsx';
 import { lockLineOf, verdictLineOf } from './summary-lines.ts';
 
 export const Overview = () => (
@@ -26,7 +26,7 @@ export const Overview = () => (
 
 /** Says why the pictures do not move, why the buttons are off, or that the cluster is simulated. */
 function Note() {
-  const hasRunEnded = useHasRunEnded();
+  const runState = useRunState();
   const { motion, speed } = store.playback;
   const hello = store.hello.value;
   const note = (text: ComponentChildren, button?: readonly [string, () => unknown]) => (
@@ -40,17 +40,30 @@ function Note() {
     </p>
   );
   if (store.connection.value.is === 'reconnecting')
-    return note('The connection to the console is lost. This is the last known state.');
+    return note(
+      <>
+        Lockstep does not answer, so this is the last known state.
+        {hello?.orchestrator === undefined && (
+          <>
+            {' '}
+            If it was stopped, type <code>{hello?.world === 'docker' ? 'docker compose up' : 'npm start'}</code> again,
+            and open the URL that it prints.
+          </>
+        )}
+      </>,
+    );
   if (recording.value !== undefined)
     return note(
       'This is a recorded run. It cannot be changed, so the buttons are off.',
       motion.value === 'still' ? ['Play', resumePlayback] : undefined,
     );
-  if (hasRunEnded)
-    return note('The simulated run has ended, so the buttons are off.', [
-      'Start again',
-      () => simulatorApi.restart?.(),
-    ]);
+  if (runState !== 'runs')
+    return note(
+      runState === 'waits'
+        ? 'The simulation waits for you. It goes on when you press one of the buttons below.'
+        : 'The simulated run has ended, so the buttons are off.',
+      ['Start again', () => simulatorApi.restart?.()],
+    );
   if (motion.value === 'still' || speed.value !== 1 || (motion.value !== 'live' && !isSimulated))
     return note(motion.value === 'still' ? 'Playback is paused.' : 'This is a replay.', [
       isSimulated ? 'Play at normal speed' : 'Go live',

@@ -1,5 +1,7 @@
 /** What the three pictures of the Overview share: their frame, their button, and the instant that they show. */
 import type { ComponentChildren } from 'preact';
+import { useRef } from 'preact/hooks';
+import { simulatorApi } from '../connection/api.ts';
 import type { OperatorCommand } from '../control/commands.ts';
 import { operatorCapabilities, requestCommand } from '../control/operator.ts';
 import { runProgress } from '../playback/run-progress.ts';
@@ -41,9 +43,11 @@ export function useCoarseInstant(): number {
 export const formatAge = (us: number): string =>
   us < 1e6 ? 'just now' : `${formatRoughDuration(us).replace(/\.\d/, '')} ago`;
 
-/** Whether a simulated run has been played to its end. */
-export const useHasRunEnded = (): boolean =>
-  usePlayhead((atUs) => isSimulated && runProgress.isOver && atUs >= runProgress.uptoUs, []);
+const isAtEnd = (atUs: number): boolean => isSimulated && runProgress.isOver && atUs >= runProgress.uptoUs;
+
+/** A simulated run that has been played to its end `waits` if a command would make it longer. */
+export const useRunState = (): 'runs' | 'waits' | 'ended' =>
+  usePlayhead((atUs) => (!isAtEnd(atUs) ? 'runs' : simulatorApi.canContinue?.(atUs) ? 'waits' : 'ended'), []);
 
 /** Plays at normal speed. A live cluster is shown as it is now, and a simulated run continues from the playhead. */
 export function resumePlayback(): void {
@@ -64,17 +68,29 @@ interface ButtonProps {
   readonly children: ComponentChildren;
 }
 
+/** The effect of a command is displayed within this time. */
+const effectMs = 10_000;
+
 /**
  * A button that acts on the cluster. It keeps the keyboard focus when it goes off. The picture shows its result, so
- * only an error gets a notice.
+ * only an error gets a notice. Until then, another click does not repeat the command.
  */
 export function CommandButton({ commands, whyOff, label, children }: ButtonProps) {
-  const isWatching = useHasRunEnded() || operatorCapabilities.value === null;
+  const isWatching =
+    useRunState() === 'ended' || operatorCapabilities.value === null || store.connection.value.is === 'reconnecting';
   const isOff = isWatching || commands.length === 0;
-  const onClick = (): void => {
-    if (isOff) return;
-    resumePlayback();
-    for (const command of commands) requestCommand(command, { reportsSuccess: false });
+  // When each command was sent, by its summary. A command has had its effect when the button no longer offers it.
+  const sentMs = useRef(new Map<string, number>()).current;
+  for (const key of sentMs.keys()) if (!commands.some(({ summary }) => summary === key)) sentMs.delete(key);
+  const onClick = ({ detail }: MouseEvent): void => {
+    if (isOff || detail > 1) return;
+    const nowMs = performance.now();
+    for (const command of commands) {
+      if (nowMs - (sentMs.get(command.summary) ?? -effectMs) < effectMs) continue;
+      sentMs.set(command.summary, nowMs);
+      requestCommand(command, { reportsSuccess: false, onNotDone: () => sentMs.delete(command.summary) });
+    }
+    if (!isAtEnd(store.playback.at(nowMs))) resumePlayback();
   };
   return (
     <button

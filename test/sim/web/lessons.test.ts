@@ -1,5 +1,6 @@
 /** Every lesson finishes in a browser tab, shows the numbers of its run, and has a sheet. */
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { discussions } from '../../../services/web/lessons/discussions.ts';
 import { lessons } from '../../../services/web/lessons/index.ts';
@@ -11,7 +12,7 @@ import { answersOf, inTab, live, play } from './lesson-play.ts';
 const lessonOf = (wanted) => lessons.find(({ name }) => name === wanted);
 const answers = {
   asymmetry: ['about half of it'],
-  holdover: ['no bound'],
+  holdover: ['a wider bound'],
   jump: ['not at all', '20 to 400 ms'],
   frozen: ['they keep their pace'],
   leader: ['sols (id 4)'],
@@ -21,7 +22,8 @@ const answers = {
   worst: ['13 to 24'],
   split: ['two'],
   majority: ['one'],
-  crowd: ['master (id 5)'],
+  crowd: ['at least the sum of all stays'],
+  token: ['p3'],
   permission: ['8', 'sols (id 4)'],
   lease: ['it is rejected'],
 };
@@ -50,13 +52,14 @@ it('leaves a question out of the sheet if its answer was skipped, and escapes th
   expect(sheet).not.toMatch(/Skipped|<b>/);
 });
 
-it('needs a simulation for only five lessons, if the default cluster is running', () => {
+it('needs a simulation for only six lessons, if the default cluster is running', () => {
   const { state } = live().store.snapshots.last;
   expect(lessons.filter((lesson) => obstacleOf(lesson, state) !== undefined).map(({ name }) => name)).toEqual([
     'asymmetry',
     'holdover',
     'bully',
     'ring',
+    'token',
     'lease',
   ]);
 });
@@ -67,6 +70,11 @@ it.each(['jump', 'frozen', 'leader', 'pause', 'split', 'majority', 'crowd', 'per
     expect(lessons.map((lesson) => lesson.name)).toContain(parseUrlState(`#view=room&story=${name}`).lesson);
   },
 );
+
+it('sends no command before the user has pressed Next, because anyone can send a link to a lesson', () => {
+  for (const { name, parts } of lessons)
+    expect([parts[0].commands, parts[0].stepCount > 0], name).toEqual([undefined, true]);
+});
 
 it('plays a lesson on a live cluster', async () => {
   expect(answersOf(await play(lessonOf('leader'), live()))).toEqual(['sols (id 4)']);
@@ -106,6 +114,25 @@ describe('the steps show what the nodes really sent and computed', () => {
       }
     },
   );
+
+  it('leader and bully: the same rules, in the order of the chapter', async () => {
+    const [leader, bully] = [await run('leader'), await run('bully')].map(({ steps }) =>
+      steps.flatMap(({ rule }) => rule ?? []),
+    );
+    expect(leader.slice(0, 4)).toEqual(bully);
+    const chapter = readFileSync('docs/3-elections.md', 'utf8').replaceAll('time-out', 'timeout');
+    for (const number of [2, 3, 4]) expect(chapter).toContain(`${number}. ${bully[number - 1]}`);
+  });
+
+  it('pause: why two terms have one number, and which is newer', async () => {
+    const { steps, working } = await run('pause');
+    expect(steps.at(-1).text).toContain('has not heard of the other term 2');
+    expect(working).toEqual(['term 2 of master is newer than term 2 of sols, because id 5 > id 4']);
+  });
+
+  it('token: the passes for which each node waits', async () => {
+    expect((await run('token')).working).toEqual(['p3: 2 passes', 'p5: 4 passes']);
+  });
 
   it('ring: the lists', async () => {
     const { labels, working, received } = await run('ring');

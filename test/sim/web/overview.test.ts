@@ -5,7 +5,15 @@
 import { describe, expect, it } from 'vitest';
 import { spreadOf } from '../../../services/console/protocol/highlights.ts';
 import { clockCurvesOf, recentSamples } from '../../../services/web/overview/clock-curves.ts';
-import { describeStep, electionDiagramOf, winnersOf } from '../../../services/web/overview/election-diagram.ts';
+import {
+  describeOutcome,
+  describeStep,
+  electionDiagramOf,
+  isStartUp,
+  keyOf,
+  selectMessages,
+  winnersOf,
+} from '../../../services/web/overview/election-diagram.ts';
 import { describeChange, layOutMembers, sidesOf } from '../../../services/web/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../services/web/overview/summary-lines.ts';
 import { timeLeft } from '../../../services/web/overview/timeouts.ts';
@@ -75,6 +83,16 @@ describe('the clocks', () => {
 
 it('blames no fault while the nodes start', () => {
   expect(verdictLineOf(storeAfter(0.1).state).tone).not.toBe('warn');
+});
+
+it.each([
+  [[], 120],
+  [['30s kill master'], 120],
+  [['120s kill master'], 180],
+  [['590s kill master'], 600],
+])('lets the home page’s run with %j last %i seconds', (edits, spanS) => {
+  const cluster = new SimulatedCluster(prepareExperiment({ scenario: homeScenario.name, edits }, [homeScenario]));
+  expect(cluster.run.scenario.span).toBe(spanS * 1e6);
 });
 
 describe('a time-out', () => {
@@ -177,6 +195,67 @@ describe('the last election', () => {
     expect(absences[0].toUs).toBeLessThanOrEqual(messages[0].sentUs);
   });
 
+  it.each([
+    [[], true],
+    [['4s kill kmc'], true],
+    [['2s kill master'], false],
+    [['3s elect kmc'], false],
+    [['1s pause master 8s'], false],
+    [['1s kill master 3s', '1s kill sols 3s'], false],
+  ])('after %j is that of the start: %s', (edits, expected) => {
+    expect(isStartUp(storeAfter(11, edits).store.highlights.elections.at(11e6))).toBe(expected);
+  });
+
+  it('counts the delivered and the lost messages as the checker does, and explains its marks', () => {
+    const { store, nameOf, state } = storeAfter(10, ['6s kill master']);
+    const election = store.highlights.elections.at(10e6);
+    const { delivered } = state.elections.last;
+    expect(describeOutcome(election, nameOf)).toMatch(
+      new RegExp(`^sols won in \\d+.ms; ${delivered} messages delivered, ${election.messageCount - delivered} lost$`),
+    );
+    expect(keyOf(electionDiagramOf(election, [], nameOf))).toContain('“no heartbeat”: the node gets no heartbeat');
+  });
+
+  it('has no duration if its winner waited longer before it began', () => {
+    const election = {
+      fromUs: 467_000,
+      toUs: 467_000,
+      starts: [{ node: 1, atUs: 467_000, suspicion: { atUs: 0 } }],
+      results: [{ node: 1, leader: 1 }],
+      messages: [],
+      messageCount: 0,
+    };
+    expect(describeOutcome(election, () => 'kmc')).toBe('kmc won; 0 messages delivered');
+  });
+
+  function selectionAfterCrash(nodes, election) {
+    const options = { scenario: { nodes, spanS: 10 }, instead: { election, mutex: null } };
+    const { store, nameOf } = storeAfter(10, [`6s kill ${nodes}`], options);
+    const whole = store.highlights.elections.at(10e6);
+    const { messages, note } = selectMessages(whole, nameOf, () => true);
+    return { note, ...electionDiagramOf(whole, [], nameOf, messages) };
+  }
+
+  it('of the ring follows one list, which grows by the id of each sender', () => {
+    const { arrows, marks, note } = selectionAfterCrash(5, 'ring');
+    const delivered = arrows.filter(({ outcome }) => outcome === 'received');
+    const senders = delivered.slice(0, 4).map(({ from }) => from);
+    expect(delivered.map(({ label }) => label)).toEqual([
+      ...senders.map((_, i) => `ELECTION [${senders.slice(0, i + 1).join(', ')}]`),
+      ...senders.map(() => 'COORDINATOR'),
+    ]);
+    expect(marks.filter(({ kind }) => kind === 'step').map(({ node }) => node)).toEqual([senders[0]]);
+    expect(note).toMatch(/^\d nodes sent a list each/);
+  });
+
+  it('of ten members has only the messages of the winner', () => {
+    const { arrows, note } = selectionAfterCrash(10, 'bully');
+    expect(arrows.filter(({ from, to }) => from !== 9 && to !== 9)).toEqual([]);
+    expect(new Set(arrows.map(({ label }) => label))).toEqual(new Set(['ELECTION', 'OK', 'COORDINATOR']));
+    expect(note).toBe('Only the messages to and from leslie are drawn.');
+    expect(selectionAfterCrash(5, 'bully').note).toBe('');
+  });
+
   it('is forgotten when a console that knows none takes over', () => {
     const { highlights } = storeAfter(3).store;
     expect(highlights.elections.at(3e6)).toBeDefined();
@@ -227,6 +306,7 @@ describe('the leader', () => {
     [['14s pause master 2s'], 'master resumed'],
     [['1s pause master 2s'], 'The cluster started'],
     [['6s stop mit'], 'mit stopped'],
+    [['6s stop mit', '6s restart mit', '12s kill mit'], 'mit crashed'],
     [['4s kill master 2s'], 'master restarted'],
     [['6s partition kmc/mit'], 'The network was split'],
     [['4s partition kmc/mit 2s'], 'The network was healed'],

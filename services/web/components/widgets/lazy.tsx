@@ -10,17 +10,21 @@ import { useEffect } from 'preact/hooks';
 export function lazy(load: () => Promise<ComponentType>, isHidden = false): ComponentType {
   let loaded: ComponentType | undefined;
   return function Lazy() {
-    const content = useSignal({ part: loaded });
+    const content = useSignal({ part: loaded, hasFailed: false });
     useEffect(() => {
       // Test this instance's own state: another instance may have finished loading since the first render.
       if (content.peek().part !== undefined) return;
-      void load().then((part) => {
-        loaded = part;
-        content.value = { part };
-      });
+      load().then(
+        (part) => {
+          loaded = part;
+          content.value = { part, hasFailed: false };
+        },
+        () => (content.value = { part: undefined, hasFailed: true }),
+      );
     }, []);
     const Part = content.value.part;
     if (Part !== undefined) return <Part />;
-    return isHidden ? null : <p class="waiting">Loading…</p>;
+    const failure = 'This view could not be loaded. Check that Lockstep is running, and reload the page.';
+    return isHidden ? null : <p class="waiting">{content.value.hasFailed ? failure : 'Loading…'}</p>;
   };
 }

@@ -122,6 +122,13 @@ export type Edit =
   | { readonly entries: readonly TimelineEntry[] }
   | { readonly leaderCommand: LeaderCommand };
 
+export const startTimeOf = (edit: Edit): number =>
+  'messageFault' in edit
+    ? edit.messageFault.sent
+    : 'leaderCommand' in edit
+      ? edit.leaderCommand.at
+      : Math.min(...edit.entries.map(({ at }) => at));
+
 const messageFaultPattern = /^(\S+) (drop|delay|duplicate) ([\w-]+\.[\w-]+) ([\w-]+):([\w-]+) (\S+)(?: (\S+))?$/;
 const defaultDelay = '100ms';
 

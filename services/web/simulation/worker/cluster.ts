@@ -22,7 +22,14 @@ import { mutexConfigOf } from '../../../../shared/tuning.ts';
 import { awaitedBy } from '../../../../shared/view.ts';
 import { processCommands, recordProcessFault } from '../../../console/control/process-control.ts';
 import type { CommandExecutor, ServerFrame, SetupView } from '../../../console/protocol/live-frames.ts';
-import { createMessageHook, type Edit, type MessageFault, type PreparedExperiment } from '../experiment/experiment.ts';
+import {
+  createMessageHook,
+  type Edit,
+  type MessageFault,
+  type PreparedExperiment,
+  startTimeOf,
+} from '../experiment/experiment.ts';
+import { spanWithCommandAt } from '../experiment/home.ts';
 import type { RunSource } from '../experiment/run-source.ts';
 import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
 
@@ -50,7 +57,7 @@ const maxStepsPerTick = 200_000;
 
 export class SimulatedCluster implements RunSource {
   readonly history: HistoryEvent[] = [];
-  readonly #scenario: Scenario;
+  #scenario: Scenario;
   readonly #feed: MonitorFeed;
   readonly #sim: Simulator;
   readonly #awaits: ReturnType<typeof awaitedBy>;
@@ -86,6 +93,7 @@ export class SimulatedCluster implements RunSource {
    * start.
    */
   applyEdit(edit: Edit): void {
+    this.#scenario = { ...this.#scenario, span: spanWithCommandAt(this.#scenario, startTimeOf(edit)) };
     if ('messageFault' in edit) this.#messageFaults.push(edit.messageFault);
     else if ('entries' in edit) {
       scheduleEntries(this.#sim, this.#scenario, edit.entries);
@@ -157,7 +165,7 @@ export class SimulatedCluster implements RunSource {
       const { up, paused, state } = sim.process(node.id);
       if (up && !paused) this.#feed.reportWatermark(node, sim.now(), state && this.#awaits(state));
     }
-    return this.#feed.frames(sim.now(), sim.counts);
+    return this.#feed.frames(sim.now(), sim.counts, sim.now() >= this.#scenario.span);
   }
 
   #advance(): void {

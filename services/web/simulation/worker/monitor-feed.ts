@@ -144,7 +144,11 @@ export class MonitorFeed {
   }
 
   /** Returns the snapshot at `now` and the events since the last call. `counts` are the message totals up to `now`. */
-  frames(now: TrueTime, counts: ReadonlyMap<string, MessageCount>): readonly ServerFrame[] {
+  frames(
+    now: TrueTime,
+    counts: ReadonlyMap<string, MessageCount>,
+    isLast = now >= this.#scenario.span,
+  ): readonly ServerFrame[] {
     const { monitor } = this;
     const { atUs, state: snapshotState } = monitor.tick(now);
     const state = {
@@ -153,8 +157,7 @@ export class MonitorFeed {
       messages: Object.fromEntries(counts),
     };
     const summary = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
-    const isFullState =
-      summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || now >= this.#scenario.span;
+    const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || isLast;
     this.#lastSummary = summary;
     const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);
     this.#sentSeq = next;

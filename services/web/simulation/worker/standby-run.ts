@@ -5,7 +5,7 @@
  */
 import type { Scenario } from '../../../../shared/scenario/scenario.ts';
 import type { ServerFrame } from '../../../console/protocol/live-frames.ts';
-import { type Experiment, parseEdit, prepareExperiment } from '../experiment/experiment.ts';
+import { type Experiment, parseEdit, prepareExperiment, startTimeOf } from '../experiment/experiment.ts';
 import { SimulatedCluster } from './cluster.ts';
 
 /**
@@ -61,10 +61,3 @@ export class StandbyRun {
     return { cluster: this.#cluster, frames: this.#frames };
   }
 }
-
-const startTimeOf = (edit: Exclude<ReturnType<typeof parseEdit>, string>): number =>
-  'messageFault' in edit
-    ? edit.messageFault.sent
-    : 'leaderCommand' in edit
-      ? edit.leaderCommand.at
-      : Math.min(...edit.entries.map(({ at }) => at));

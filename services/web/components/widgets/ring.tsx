@@ -1,0 +1,59 @@
+/** Nodes on a ring, and messages between them. The picture scales to its box. */
+import type { RingPicture } from '../../lessons/pictures.ts';
+import './ring.css';
+
+/**
+ * A `wide` ring has the label of an arrow on its right, and a `tall` one has it inside. A `small` one has no space for
+ * labels.
+ */
+const shapes = {
+  wide: { viewBox: '-275 -225 740 450', radiusX: 235, radiusY: 165, nodeRadius: 28, fontSize: 20 },
+  tall: { viewBox: '-175 -245 350 490', radiusX: 148, radiusY: 195, nodeRadius: 20, fontSize: 14 },
+  small: { viewBox: '-150 -150 300 300', radiusX: 124, radiusY: 124, nodeRadius: 22, fontSize: 24 },
+} as const;
+
+interface Props extends Omit<RingPicture, 'kind'> {
+  readonly shape: keyof typeof shapes;
+  readonly label: string;
+}
+
+export function Ring({ nodes, arrows, shape, label }: Props) {
+  const { viewBox, radiusX, radiusY, nodeRadius, fontSize } = shapes[shape];
+  const centreOf = (node: number): readonly [x: number, y: number] => {
+    const angle = (2 * Math.PI * nodes.findIndex(({ id }) => id === node)) / nodes.length;
+    return [radiusX * Math.sin(angle), -radiusY * Math.cos(angle)];
+  };
+  return (
+    <svg class="node-ring" viewBox={viewBox} font-size={fontSize} role="img" aria-label={label}>
+      <polygon points={nodes.map(({ id }) => centreOf(id)).join(' ')} />
+      {arrows.map(({ from, to, label: text, outcome, isFaint }) => {
+        const [[x1, y1], [x2, y2]] = [centreOf(from), centreOf(to)];
+        const [end, angle] = [Math.hypot(x2 - x1, y2 - y1) - nodeRadius - 4, Math.atan2(y2 - y1, x2 - x1)];
+        const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2];
+        // The label of a flat arrow moves up or down, to clear the node at the arrow's right end.
+        const shift = shape === 'wide' && Math.abs(Math.cos(angle)) > 0.8 ? 32 * Math.sign(x * y) : 0;
+        const isLeft = shape === 'tall' && x > -1;
+        return (
+          <g key={`${from} ${to}`} class={`arrow ${outcome} ${isFaint ? 'faint' : ''}`}>
+            <g transform={`translate(${x1} ${y1}) rotate(${(angle * 180) / Math.PI})`}>
+              <line x1={nodeRadius + 4} x2={end - 8} />
+              <path d={`M${end} 0l-14 -6v12z`} />
+            </g>
+            {shape !== 'small' && (
+              <text x={x + (isLeft || shift !== 0 ? -16 : 16)} y={y + shift} text-anchor={isLeft ? 'end' : 'start'}>
+                {text}
+              </text>
+            )}
+          </g>
+        );
+      })}
+      {nodes.map(({ id, name, hue, state }) => (
+        <g key={id} class={`ring-node hue-${hue} ${state ?? ''}`} transform={`translate(${centreOf(id).join(' ')})`}>
+          <circle r={nodeRadius} />
+          <text class="name">{name}</text>
+          {shape !== 'small' && <text y={(centreOf(id)[1] > 1 ? 1 : -1) * (nodeRadius + 0.8 * fontSize)}>{state}</text>}
+        </g>
+      ))}
+    </svg>
+  );
+}
