@@ -30,7 +30,7 @@ import { createLockCheckers, type LockCheckers } from './mutex/lock-checkers.ts'
 import { recoveryTimeOf } from './mutex/run.ts';
 import { checkLedgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
-import { mergeVerdicts, type Verdict } from './verdict.ts';
+import { mergeVerdicts, moreSevere, type Verdict } from './verdict.ts';
 
 export interface MutexCheckerConfig extends Partial<MutexConfig> {
   /** Whether the ledger refuses stale writes. Defaults to true. */
@@ -142,11 +142,11 @@ export class MutexChecker {
     if (this.observer.cluster.requested.size === 0) return [];
     const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
-    return mergeVerdicts(current, [
-      ...this.#fencing.endlessRefusals(now),
-      ...this.#earlier,
-      ...(this.#previous?.pastViolations(now) ?? []),
-    ]);
+    const refusals = this.#fencing.endlessRefusals(now);
+    return mergeVerdicts(
+      current.map((verdict) => (verdict.rule === refusals?.rule ? moreSevere(verdict, refusals) : verdict)),
+      [...(refusals ? [refusals] : []), ...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])],
+    );
   }
 
   #routeToCurrentLock(kind: EventKind, messageKind: string | undefined): readonly Handler[] {

@@ -26,11 +26,13 @@ interface WrongOpinion {
 }
 
 export function detectorInvariant(observer: Observer, { every, missed }: DetectorConfig): InvariantChecker {
-  const { cluster, faults, brokenAssumptions } = observer;
+  const { cluster, faults, calm, brokenAssumptions } = observer;
   const findings = observer.createFindings('detector.suspicions', detectorAssumptions);
   const limit = 2 * (Math.max(maxSilentIntervals, missed + 1) * every + faults.maxDelay);
   /** When an opinion last became wrong: by a start, a stop or a false suspicion. */
   let changedAt = 0;
+  /** Outside the simulator some faults are unknown, so any change, such as a lost message, may be a sign of one. */
+  const isDue = (at: TrueTime): boolean => at - (faults.isComplete ? changedAt : calm.lastChangeAt) > limit;
 
   function findWrongOpinions(): readonly WrongOpinion[] {
     const { live, members, up } = cluster;
@@ -55,12 +57,11 @@ export function detectorInvariant(observer: Observer, { every, missed }: Detecto
     const fault = cluster.up.has(peer)
       ? faults.findSilenceCause(period, peer, node)
       : faults.findDisturbance(period, cluster.ids, observer.limits.isNeeded ?? (() => true));
-    // A lost message suggests that heartbeats are lost too.
     return fault ?? brokenAssumptions.findExplanation(['no-long-pause', 'no-loss', 'bounded-delay'], period);
   };
 
   function findViolations(at: TrueTime): readonly Violation[] {
-    if (at - changedAt <= limit) return [];
+    if (!isDue(at)) return [];
     const unexplained = findWrongOpinions().filter((opinion) => causeOf(opinion, at) === undefined);
     return unexplained.slice(0, 1).map((first) => ({
       at,
@@ -104,7 +105,7 @@ export function detectorInvariant(observer: Observer, { every, missed }: Detecto
           findings.ifNoViolation('every crashed node is suspected, and no running node is'),
           [],
         );
-      if (at - changedAt <= limit)
+      if (!isDue(at))
         return findings.verdicts(
           at,
           0,

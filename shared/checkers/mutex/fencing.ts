@@ -112,7 +112,7 @@ export function checkFencing(observer: Observer) {
       return [{ ...verdict, evidence: evidence.toSorted((a, b) => a.trueUs - b.trueUs) }];
     },
     /** A verdict on `mutex.progress`, if the refusals did not end in time. */
-    endlessRefusals: (at: TrueTime): readonly Verdict[] =>
-      progress.count === 0 ? [] : [progress.verdict(at, '', refusing?.violation ? [refusing.violation] : [])],
+    endlessRefusals: (at: TrueTime): Verdict | undefined =>
+      progress.count === 0 ? undefined : progress.verdict(at, '', refusing?.violation ? [refusing.violation] : []),
   };
 }

@@ -23,7 +23,9 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
   /** A peer that correctly suspected the node while it was down is wrong from now on. */
   function handleRestart(event: EventOf<'node.started'>): void {
     const { node, name: nodeName } = event;
-    tracker.recordBroken(event, 'no-restart', [node], `${nodeName} restarted`);
+    // A start with `seq` 0 is only inferred.
+    const description = event.seq === 0 ? `the console lost track of ${nodeName} for a while` : `${nodeName} restarted`;
+    tracker.recordBroken(event, 'no-restart', [node], description);
     const suspecting =
       limits.countsRestartSuspicion === true
         ? cluster.live.filter((id) => cluster.detectorStateOf(id).get(node) === 'suspected')

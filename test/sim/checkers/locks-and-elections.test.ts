@@ -60,7 +60,8 @@ describe('a node is judged by the mode that it runs', () => {
   it('if the only node that knows a new lock stops', () => {
     const timeline = ['3s partition a,b/c', '3.2s switch c --mutex lamport', '9s kill c'];
     const verdictOn = check({ nodes: ['a', 'b', 'c'], election: 'bully', mutex: 'central', timeline, span: '20s' });
-    expect(verdictOn('mutex.counts')?.finding).toContain('3');
+    // Lamport's lock admitted no node, so the entries are those of the central lock.
+    expect([verdictOn('mutex.entries')?.verdict, verdictOn('mutex.progress')?.ongoing]).toEqual(['holds', undefined]);
   });
 });
 
@@ -68,7 +69,7 @@ describe('the cause of an overlap', () => {
   it('is the link that held a grant back', () => {
     const timeline = ['5s hold master:kmc 1050ms', '5s enter kmc', '5.1s enter mit'];
     const verdictOn = check({ mutex: { algorithm: 'central-lease', hold: '200ms' }, timeline, span: '10s' });
-    expect(verdictOn('mutex.exclusion')?.cause?.description).toContain('the link from master to kmc holds');
+    expect(verdictOn('mutex.exclusion')?.cause?.description).toMatch(/grant from master to kmc took 10\d\d/);
   });
 
   it('is a new coordinator, which renews no earlier lease', () => {

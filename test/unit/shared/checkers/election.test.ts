@@ -68,7 +68,7 @@ describe('terms', () => {
     expect(led.found('one-per-term')).toBe('holds');
     expect(led.emit(3, 'election.elected', { leader: 3, term: term(1) }).verdict('one-per-term')).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('term 1.5.1 was led by p5/1 and by p3/1'),
+      detail: expect.stringContaining('term 1 was led by p5/1 and by p3/1'),
     });
   });
   it('never decrease at a node, unless it restarts or forgets the term', () => {
@@ -125,7 +125,7 @@ describe('election.one-leader', () => {
     expect(two().after(2_326).verdict('one-leader')).toMatchObject({
       verdict: 'bug',
       detail:
-        'p5 (term 1.5.1) and p3 (term 2.3.1) both led for more than 2325.0 ms. Every assumption held. In all, 2 terms had a leader.',
+        'p5 (term 1) and p3 (term 2) both led for more than 2325.0 ms. Every assumption held. In all, 2 terms had a leader.',
       evidence: [expect.objectContaining({ node: 5 }), expect.objectContaining({ node: 3 })],
     });
     expect(two().after(2_300).follows(5, 3, 2).after(9_000).found('one-leader')).toBe('holds');
@@ -140,7 +140,7 @@ describe('election.one-leader', () => {
   });
   it('is violated by two of three leaders, although the third has only just begun', () => {
     expect(two().after(2_000).follows(2, 2, 3).after(400).verdict('one-leader').detail).toContain(
-      'p5 (term 1.5.1) and p3 (term 2.3.1) both led',
+      'p5 (term 1) and p3 (term 2) both led',
     );
   });
   it('is explained by a fault that hid the two leaders from each other', () => {
@@ -205,7 +205,7 @@ describe('election.one-lease', () => {
   it('is violated by a leader that acts without a lease', () => {
     expect(acts(lease(safe(), 5).after(1_000)).found('one-lease')).toBe('holds');
     expect(acts(lease(safe(), 5).after(1_001)).found('one-lease')).toBe('bug');
-    expect(acts(safe()).verdict('one-lease').detail).toContain('p5 (term 5.5.1) sent berkeley.poll without a lease');
+    expect(acts(safe()).verdict('one-lease').detail).toContain('p5 (term 5) sent berkeley.poll without a lease');
   });
 });
 
@@ -281,13 +281,13 @@ describe('detector.suspicions', () => {
     expect(killed(1, 2, 3).found('detector.suspicions')).toBe('holds');
     expect(killed(1, 2).verdict('detector.suspicions')).toMatchObject({
       verdict: 'bug',
-      detail: 'p5 is down but is not suspected by p3. Every assumption held.',
+      detail: 'p5 is down but is not suspected by p3 after more than 6000.0 ms. Every assumption held.',
     });
   });
   it('requires every node to suspect a node that never started', () =>
     expect(new ElectionHistory().suspects(1, 9).after(20_000).verdict('detector.suspicions')).toMatchObject({
       verdict: 'bug',
-      detail: 'node 9 is down but is not suspected by p2, p3, p5. Every assumption held.',
+      detail: 'node 9 is down but is not suspected by p2, p3, p5 after more than 6000.0 ms. Every assumption held.',
     }));
   it('names a cut only while it lasts', () => {
     const cut = (lasts: number | null) =>
@@ -340,7 +340,7 @@ it('a switch of the election algorithm resets the checks and keeps past violatio
   switched(apart.follows(3, 5, 3), 1, 'ring');
   expect(apart.verdict('one-leader')).toMatchObject({
     verdict: 'bug',
-    detail: expect.stringContaining('under bully: p5 (term 1.5.1) and p3'),
+    detail: expect.stringContaining('under bully: p5 (term 1) and p3'),
   });
   // A late report of an outdated switch changes nothing: an election on a ring of four takes 3.125 s.
   const late = switched(switched(new ElectionHistory(), 2, 'ring'), 1, 'bully')

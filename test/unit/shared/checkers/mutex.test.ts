@@ -57,7 +57,7 @@ describe('mutex.fencing and ledger.value', () => {
     );
     expect(history.verdict('mutex.fencing')).toMatchObject({
       verdict,
-      detail: expect.stringContaining('accepted fencing token 1.3.1/1 from p1 after 1.3.1/2'),
+      detail: expect.stringContaining('accepted fencing token 1/1 from p1 after 1/2'),
     });
     expect(history.verdict('ledger.value')).toMatchObject({
       verdict,
@@ -715,157 +715,57 @@ describe('a ledger that restarts', () => {
 });
 
 describe('a refused write', () => {
-  const refused = (history: MutexHistory): MutexHistory =>
+  const calm = (): MutexHistory => new MutexHistory({ algorithm: 'central-lease' }).elects(3).after(600_000);
+  const refuses = (history: MutexHistory, request: number): MutexHistory =>
     history.emit(103, {
       kind: 'ledger.refused',
       from: nodeId(1),
       start: 1,
-      request: 1,
+      request,
       part: 'open',
-      token: token(1),
+      token: token(request),
       highest: token(9),
     });
+  /** Node 1 enters and is refused. Then the recovery time passes. */
+  const isRefused = (history: MutexHistory, request: number): MutexHistory =>
+    refuses(history.requests(1, request).enters(1, request, token(request)), request)
+      .leaves(1, request)
+      .after(2_001);
+  const verdictsOf = (history: MutexHistory) =>
+    ['mutex.fencing', 'mutex.progress'].map((rule) => verdictOf(history, rule));
 
-  it('is a bug if no node has entered since, because the ledger will refuse every node', () => {
-    const history = new MutexHistory({ algorithm: 'central-lease' }).after(600_000).requests(1).enters(1, 1, token(1));
-    expect(refused(history).verdict('mutex.fencing')).toMatchObject({
-      verdict: 'bug',
-      detail: expect.stringContaining(
-        'the ledger refused the fencing token of p1, the last node to enter, because it has seen 1.3.1/9',
-      ),
-    });
+  it('violates nothing, because the ledger may know a token from an earlier leader', () =>
+    expect(verdictsOf(isRefused(calm(), 1))).toEqual(['holds', 'holds']));
+  it('violates progress if it happens again after the recovery time, until a write is accepted', () => {
+    const history = isRefused(isRefused(calm(), 1), 2);
+    expect(verdictsOf(history)).toEqual(['holds', 'bug']);
+    expect(history.verdict('mutex.progress').ongoing?.finding).toContain('the ledger keeps refusing');
+    history.requests(1, 3).enters(1, 3, token(10)).accepts(1, 3, 'open', token(10), 0);
+    expect(history.verdict('mutex.progress')).toMatchObject({ verdict: 'bug', isViolated: true });
+    expect(history.verdict('mutex.progress').ongoing).toBeUndefined();
   });
-  it('is expected if the members have forgotten a term that the ledger knows', () => {
-    const follows = (number: number) => ({ kind: 'election.elected', leader: nodeId(3), term: term(number) }) as never;
-    const history = new MutexHistory({ algorithm: 'central-lease' })
-      .emit(1, follows(7))
-      .emit(1, { kind: 'node.stopped', how: 'crashed' });
-    history
-      .emit(1, { kind: 'node.started', name: 'p1', role: 'member' }, 2)
-      .emit(1, follows(1))
-      .after(600_000)
-      .requests(1)
-      .enters(1, 1, token(1));
-    history.emit(103, {
-      kind: 'ledger.refused',
-      from: nodeId(1),
-      start: 2,
-      request: 1,
-      part: 'open',
-      token: token(1),
-      highest: token(9),
-    });
-    expect(history.verdict('mutex.fencing')).toMatchObject({
-      verdict: 'expected-violation',
-      detail: expect.stringContaining('p1 has forgotten term 7.3.1'),
-    });
+  it('counts once for each entry', () => {
+    const history = refuses(calm().requests(1).enters(1, 1, token(1)), 1).after(2_001);
+    expect(verdictsOf(refuses(history, 1))).toEqual(['holds', 'holds']);
   });
-  it('is expected for the first entry after a second leader, but not once the lock had time to recover', () => {
-    const leads = (node: number) =>
-      ({ kind: 'election.elected', leader: nodeId(node), term: term(node, node) }) as never;
-    const alone = { term: term(2, 2), count: 1 };
-    const history = new MutexHistory({ algorithm: 'raymond' })
-      .emit(1, leads(1))
-      .emit(2, leads(2))
-      .requests(2)
-      .enters(2, 1, alone)
-      .accepts(2, 1, 'open', alone, 0);
-    history.emit(2, { kind: 'node.stopped', how: 'crashed' }).after(60_000);
-    const verdicts = [1, 2].map((request) => {
-      history.requests(3, request).enters(3, request, token(request)).after(10);
-      history.emit(103, {
-        kind: 'ledger.refused',
-        from: nodeId(3),
-        start: 1,
-        request,
-        part: 'open',
-        token: token(request),
-        highest: alone,
-      });
-      const { verdict } = history.leaves(3, request).after(2_000).verdict('mutex.fencing');
-      return verdict;
-    });
-    expect(verdicts).toEqual(['expected-violation', 'bug']);
+  it('gives each new leader the whole recovery time', () => {
+    const history = isRefused(isRefused(calm(), 1).elects(3).after(2_001), 2);
+    expect(verdictsOf(history)).toEqual(['holds', 'holds']);
+    expect(verdictsOf(isRefused(history, 3))).toEqual(['holds', 'bug']);
   });
-  const recovering = (count: number): MutexHistory =>
-    new MutexHistory({ algorithm: 'central-lease' }).emit(103, {
-      kind: 'ledger.recovered',
-      stored: true,
-      value: 7,
-      generation: 4,
-      highest: token(count),
-    });
-
-  it('is no violation if the ledger persisted the higher token before the history began, and a bug if refusals continue', () => {
-    const history = recovering(9).after(600_000);
-    const verdicts = [1, 2].map((request) => {
-      history.requests(1, request).enters(1, request, token(request));
-      history.emit(103, {
-        kind: 'ledger.refused',
-        from: nodeId(1),
-        start: 1,
-        request,
-        part: 'open',
-        token: token(request),
-        highest: token(9),
-      });
-      return history.leaves(1, request).after(2_001).verdict('mutex.fencing').verdict;
-    });
-    expect(verdicts).toEqual(['holds', 'bug']);
-  });
-  it('is no violation while a majority is down, because the lock cannot restart without one', () => {
-    const history = recovering(9);
+  it('may continue while a majority is down, because the lock cannot restart without one', () => {
+    const history = calm();
     for (const id of [2, 3]) history.emit(id, { kind: 'node.stopped', how: 'crashed' });
-    history.after(600_000);
-    const verdicts = [1, 2, 3].map((request) => {
-      history.requests(1, request).enters(1, request, token(request));
-      history.emit(103, {
-        kind: 'ledger.refused',
-        from: nodeId(1),
-        start: 1,
-        request,
-        part: 'open',
-        token: token(request),
-        highest: token(9),
-      });
-      return history.leaves(1, request).after(2_001).verdict('mutex.fencing').verdict;
-    });
-    expect(verdicts).not.toContain('bug');
+    history.elects(1, [1]).after(600_000);
+    expect(verdictsOf([1, 2, 3].reduce(isRefused, history))).toEqual(['holds', 'holds']);
   });
-  it('is a bug if the ledger names a token that it neither recovered nor accepted', () => {
-    expect(verdictOf(refused(recovering(8).after(600_000).requests(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe(
-      'bug',
-    );
-  });
-  it('is no violation if the history lacks the start of the ledger, which may have accepted the higher token', () => {
-    const history = new MutexHistory({ algorithm: 'central-lease' }).emit(103, {
-      kind: 'node.started',
-      name: 'ledger',
-      role: 'ledger',
-      seq: 0,
-    } as never);
-    expect(verdictOf(refused(history.after(600_000).requests(1).enters(1, 1, token(1))), 'mutex.fencing')).toBe(
-      'holds',
-    );
-  });
-  it('is a bug if a node only followed the same leader again', () => {
-    const follows = { kind: 'election.elected', leader: nodeId(3), term: term(7) } as never;
-    const history = new MutexHistory({ algorithm: 'central-lease' })
-      .emit(1, follows)
-      .emit(1, follows)
-      .after(600_000)
-      .requests(1)
-      .enters(1, 1, token(1));
-    expect(refused(history).verdict('mutex.fencing').verdict).toBe('bug');
-  });
-  it('is correct if another node has entered since', () => {
-    const history = new MutexHistory({ algorithm: 'central-lease' })
-      .after(600_000)
-      .requests(1)
-      .enters(1, 1, token(1))
-      .requests(2)
-      .enters(2, 1, token(9));
-    expect(verdictOf(refused(history), 'mutex.fencing')).toBe('holds');
+  it('may continue if another node has entered each time', () => {
+    const history = calm();
+    for (const request of [1, 2]) {
+      history.requests(1, request).enters(1, request, token(request)).leaves(1, request);
+      refuses(history.runsSection(2, request), request).after(2_001);
+    }
+    expect(verdictsOf(history)).toEqual(['holds', 'holds']);
   });
 });
 

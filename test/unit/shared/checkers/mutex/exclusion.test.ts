@@ -128,8 +128,11 @@ describe('a Maekawa arbiter that restarts', () => {
 
 describe('a skipped permission', () => {
   const skips = (past: number) => [1, { kind: 'mutex.skipped', request: 1, past: nodeId(past) }] as const;
-  const overlap = (onCrash: 'suspect' | 'block', past: number): MutexHistory =>
+  const suspects = (peer: number) =>
+    [1, { kind: 'heartbeat.suspected', peer: nodeId(peer), silent: 0, why: 'missed' } as never] as const;
+  const overlap = (onCrash: 'suspect' | 'block', past: number, suspected = past): MutexHistory =>
     historyOf({ algorithm: 'ricart-agrawala', onCrash })
+      .emit(...suspects(suspected))
       .requests(2)
       .enters(2)
       .after(5)
@@ -145,11 +148,15 @@ describe('a skipped permission', () => {
     expect(verdictOf(overlap('suspect', 3))).toBe('inconclusive');
     expect(verdictOf(overlap('block', 2))).toBe('bug');
   });
+  it('explains nothing if the skipped node was not suspected', () =>
+    expect(verdictOf(overlap('suspect', 2, 3))).toBe('bug'));
   it('explains nothing after its critical section has ended', () => {
     const later = historyOf({ algorithm: 'ricart-agrawala', onCrash: 'suspect' })
+      .emit(...suspects(2))
       .requests(1)
       .emit(...skips(2))
-      .enters(1);
+      .enters(1)
+      .emit(1, { kind: 'heartbeat.trusted', peer: nodeId(2), start: 1 } as never);
     expect(verdictOf(later)).toBe('at-risk');
     later.after(5).leaves(1).after(2_001);
     expect(verdictOf(later)).toBe('holds');

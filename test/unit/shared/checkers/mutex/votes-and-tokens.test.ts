@@ -154,7 +154,7 @@ describe('mutex.census', () => {
       history.after(1).emit(1, { kind: 'mutex.requested', request: 1, timestamp: 1 }).verdict('mutex.census'),
     ).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p1 accepted transfer 1 of token 1.3.1 again'),
+      detail: expect.stringContaining('p1 accepted transfer 1 of token 1 again'),
     });
   });
   it('is a bug if two nodes accept copies of one transfer', () => {
@@ -163,7 +163,7 @@ describe('mutex.census', () => {
       history.emit(2, { kind: 'mutex.requested', request: 2, timestamp: 1 }).verdict('mutex.census'),
     ).toMatchObject({
       verdict: 'bug',
-      detail: expect.stringContaining('p2 accepted transfer 1 of token 1.3.1 again, but the token is held by p1'),
+      detail: expect.stringContaining('p2 accepted transfer 1 of token 1 again, but the token is held by p1'),
     });
   });
   it('is a bug if a node enters or sends the token without holding it', () => {
@@ -205,7 +205,7 @@ describe('mutex.census', () => {
       .emit(1, { kind: 'node.stopped', how: 'crashed' });
     expect(regenerate(crashed, 3, 2, 1).verdict('mutex.census')).toMatchObject({
       verdict: 'holds',
-      detail: expect.stringContaining('epoch 1.3.1 -> 2.3.1'),
+      detail: expect.stringContaining('epoch 1 -> 2'),
     });
     const paused = withToken()
       .delivers(3, 1, tokenMessage(1))
