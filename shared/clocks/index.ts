@@ -1,12 +1,12 @@
 /** The registry of clock algorithms. All other code takes their names, message kinds and timers from here. */
 import type { KindOf } from '../model/descriptor.ts';
 import { berkeley } from './berkeley/descriptor.ts';
-import { cristian } from './cristian/descriptor.ts';
-import type { ClockDescriptor, ClockWaits } from './descriptor.ts';
 import type { Config as BerkeleyConfig } from './berkeley/types.ts';
+import { cristian } from './cristian/descriptor.ts';
 import type { Config as CristianConfig } from './cristian/types.ts';
-import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './marzullo/types.ts';
+import type { ClockDescriptor, ClockWaits } from './descriptor.ts';
 import { marzullo } from './marzullo/descriptor.ts';
+import { type Config as MarzulloConfig, defaults as marzulloDefaults } from './marzullo/types.ts';
 import { program } from './program.ts';
 
 export const clockAlgorithms = { cristian, berkeley, marzullo, program } as const satisfies Readonly<

@@ -66,17 +66,17 @@ export function lessonsFor(
 const isProgress = (found: Verdict): found is ProgressVerdict => 'corrections' in found;
 
 /**
- * A file need not say that its faults delay corrections. Earlier releases gave `at-risk` during such a delay and `holds`
- * after it, and files expect that. But a run fails if no follower was ever corrected, or if its clocks end far apart
+ * A file need not say that its faults delay corrections. Earlier releases gave `at-risk` during such a delay,
+ * and files expect that. But a run fails if no follower was ever corrected, or if its clocks end far apart
  * because the algorithm refuses to correct them.
  */
 function isDelayAccepted(
-  { corrections, ongoing }: ProgressVerdict,
+  { corrections }: ProgressVerdict,
   expected: VerdictKind | undefined,
   verdicts: readonly Verdict[],
 ): boolean {
   if (corrections === 0) return false;
-  if (expected !== undefined) return expected === (ongoing === undefined ? 'holds' : 'at-risk');
+  if (expected !== undefined) return expected === 'at-risk';
   const apart = verdicts.find(({ rule }) => rule === 'clock.convergence')?.ongoing;
-  return ongoing === undefined || apart?.cause?.assumption !== 'agreeing-clocks';
+  return apart?.cause?.assumption !== 'agreeing-clocks';
 }

@@ -74,6 +74,11 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
     ],
   },
   'berkeley/refuses-later-rounds': { ...berkeleyCluster, span: seconds(30) },
+  'berkeley/averages-every-clock': {
+    ...berkeleyCluster,
+    timeline: [{ at: seconds(6), verb: 'clock', node: 'p1', fault: { fault: 'step', by: seconds(60) } }],
+  },
+  'berkeley/slews-too-slowly': { ...clockScenario('berkeley', -60, 0, 70), span: seconds(30) },
   'cristian/guesses-least-delay': asymmetric,
   'cristian/claims-by-the-line': asymmetric,
   'cristian/claims-steadily-by-the-line': asymmetric,

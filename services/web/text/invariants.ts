@@ -18,13 +18,18 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': {
-    statement: 'Monotonicity: a clock never goes backwards, except in a step that its node reports.',
+    statement: 'Monotonicity: a clock never goes backwards, except in a step that its node reports. A built-in algorithm may step only in a node’s first three corrections.',
     source: 'Gusella and Zatti 1989',
   },
   'clock.progress': {
     statement:
       'Liveness of synchronisation: every running follower is corrected at least once in five synchronisation periods (the time between two rounds or readings).',
     source: 'after Cristian 1989',
+  },
+  'clock.convergence': {
+    statement:
+      'Convergence: the clocks come together. A clock that is further from the leader’s than delays and drift explain keeps coming closer.',
+    source: 'after Gusella and Zatti 1989',
   },
   'berkeley.average': {
     statement: 'Validity: the average of a round stays within the range of the correct clocks.',
@@ -77,7 +82,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'mutex.progress': {
     statement:
-      'No starvation: every request is eventually granted, if all nodes whose permission it needs are running.',
+      'No starvation: every request is eventually granted, if all nodes whose permission it needs are running. The ledger does not keep refusing the writes of the node that holds the lock.',
     source: 'Dijkstra 1965',
   },
   'mutex.entries': {

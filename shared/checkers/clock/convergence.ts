@@ -18,7 +18,7 @@ import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
-import { lastingViolations, type Waits } from './waits.ts';
+import { recordUnexplained, type Waits } from './waits.ts';
 
 /**
  * The slew rates that the manual promises, in ppm. They are stated here, so that a wrong correction policy cannot lower
@@ -78,14 +78,6 @@ export function convergenceChecker(
   const slewOf = (segment: SegmentEvent): number =>
     Math.abs(pendingAt(segment, (segment.trueUs + 1e9) as TrueTime) - segment.pendingUs) / 1e9;
 
-  function updateLag(node: NodeId, at: TrueTime): void {
-    const [now, before] = [positionOf(node, at), far.get(node)];
-    const lag = now?.isFar ? lagOf(now, before, at) : undefined;
-    if (now === undefined || lag === undefined || lag < maxLagOf(now)) lasting.end(node, before?.at ?? at);
-    if (now === undefined || lag === undefined) far.delete(node);
-    else far.set(node, { at, distance: now.distance, lag });
-  }
-
   function lagOf(now: Position, before: ReturnType<typeof far.get>, at: TrueTime): number {
     const { segment, leader, distance } = now;
     if (before === undefined) return 0;
@@ -98,13 +90,13 @@ export function convergenceChecker(
     return Math.min(Math.max(0, before.lag + Math.min(passed - gain / rate, 2 * passed)), maxLagOf(now));
   }
 
-  const describe = ({ segment, leader }: Position, distance: number, verb: string): string =>
+  const describe = ({ segment, leader, distance }: Position, verb: string): string =>
     `${cluster.name(segment.node)} ${verb} ${formatSpan(distance)} from ${segment === leader ? "the group's time" : `the clock of ${cluster.name(leader.node)}`}`;
 
   function findStuck(node: NodeId, at: TrueTime): Violation | undefined {
     const known = far.get(node);
     const now = known && positionOf(node, at);
-    if (known === undefined || now === undefined || known.lag < maxLagOf(now)) return undefined;
+    if (known === undefined || !now?.isFar || known.lag < maxLagOf(now)) return undefined;
     const since = (at - maxLagOf(now)) as TrueTime;
     const all = [node, ...cluster.ids];
     if (!waits.isObserved(all, since, at)) return undefined;
@@ -113,14 +105,21 @@ export function convergenceChecker(
       assumptions: clockAssumptions.convergence,
       // Any member's clock can move the group's time, for as long as its readings are remembered.
       or: { since: (since - boundMemory) as TrueTime, at, of: all, assumptions: clockAssumptions.bound },
-      description: `${describe(now, known.distance, 'was')}, and did not catch up`,
+      description: `${describe(now, 'was')}, and did not catch up`,
       proof: [now.segment],
     };
   }
 
-  const lasting = lastingViolations(findings, waits, findStuck, (at) => {
-    for (const node of waits.clocks.keys()) updateLag(node, at);
-  });
+  const findAll = (at: TrueTime): readonly Violation[] => [...far.keys()].flatMap((node) => findStuck(node, at) ?? []);
+
+  function check(at: TrueTime): readonly Violation[] {
+    for (const node of waits.clocks.keys()) {
+      const now = positionOf(node, at);
+      if (now?.isFar) far.set(node, { at, distance: now.distance, lag: lagOf(now, far.get(node), at) });
+      else far.delete(node);
+    }
+    return findAll(at);
+  }
 
   /** Names the clock that needs the most time to catch up, or else the farthest. */
   function summarise(at: TrueTime): string {
@@ -133,16 +132,13 @@ export function convergenceChecker(
     if (last === undefined || (far.get(last.segment.node)?.lag ?? 0) >= maxLagOf(last))
       return `the clocks are now up to ${formatSpan(errors.length > 0 ? Math.max(...errors) - Math.min(...errors) : 0)} apart`;
     const outlook = Number.isFinite(needed(last)) ? `needs ${formatSpan(needed(last))} more` : 'waits for a correction';
-    return `${describe(last, last.distance, 'is still')}, and ${outlook}`;
+    return `${describe(last, 'is still')}, and ${outlook}`;
   }
 
   return {
     on: {
-      each: lasting.onEach,
-      'node.stopped': (_, node, at) => {
-        lasting.end(node, at);
-        far.delete(node);
-      },
+      each: recordUnexplained(findings, check),
+      'node.stopped': ({ node }) => far.delete(node),
       readsMessage: isClockKind,
       'message.received': ({ from, delayUs: delay }, node, at) => {
         if (delay >= slowest.delay || at > slowest.until) slowest = { delay, until: at + waits.limitOf(node, from) };
@@ -152,9 +148,9 @@ export function convergenceChecker(
       }),
     },
     verdicts: (at) =>
-      corrections === 0 && far.size === 0 && findings.count === 0
-        ? []
-        : findings.verdicts(at, corrections, summarise(at), lasting.at(at)),
+      findings
+        .verdicts(at, corrections, summarise(at), findAll(at))
+        .filter(({ isViolated }) => isViolated || corrections > 0),
   };
 }
 

@@ -11,7 +11,7 @@ import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
 import { onCorrection } from './bound.ts';
-import { lastingViolations, type Waits } from './waits.ts';
+import { recordUnexplained, type Waits } from './waits.ts';
 
 export interface ProgressVerdict extends Verdict {
   /** How often followers were corrected. A run without any correction has not tested the algorithm. */
@@ -39,22 +39,19 @@ export function progressChecker(observer: Observer, waits: Waits): InvariantChec
     };
   }
 
-  const overdue = lastingViolations(findings, waits, findOverdue);
+  const findAll = (at: TrueTime): readonly Violation[] =>
+    [...waits.clocks.keys()].flatMap((node) => findOverdue(node, at) ?? []);
 
   return {
     on: {
-      each: overdue.onEach,
-      'node.stopped': (_, node, at) => overdue.end(node, at),
-      // The election that ends a wait is not its cause.
-      'election.elected': ({ leader }, node, at) => leader === node && overdue.end(node, (at - 1) as TrueTime),
-      ...onCorrection((_, node, at) => {
-        overdue.end(node, at);
+      each: recordUnexplained(findings, findAll),
+      ...onCorrection((_, node) => {
         if (waits.leaderOf(node) !== node) corrections += 1;
       }),
     },
     verdicts(at): readonly ProgressVerdict[] {
-      const ongoing = overdue.at(at);
-      const outcome = ongoing.length === 0 ? ', and no correction is overdue' : '';
+      const ongoing = findAll(at);
+      const outcome = ongoing.length === 0 ? findings.ifNoViolation(', and no correction is overdue') : '';
       const summary = `followers were corrected ${formatTimes(corrections)}${outcome}`;
       return findings.verdicts(at, corrections, summary, ongoing).map((verdict) => ({ ...verdict, corrections }));
     },

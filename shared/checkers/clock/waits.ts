@@ -39,6 +39,8 @@ interface Clock {
   last: HistoryEvent;
   /** When its next correction is due. */
   due: number;
+  /** The sum of the settle times since `last`. They do not count towards its time limit. */
+  settled: number;
   /** Until its first correction: when the runtime has stopped delaying its readings. */
   heldUntil: number;
   /** The time that its algorithm may take after the latest start, switch or change of leader, until a correction. */
@@ -67,7 +69,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
 
   function startWait(last: HistoryEvent, node: NodeId, at: TrueTime): void {
     const clock = clocks.get(node);
-    if (clock !== undefined) Object.assign(clock, { last, due: at + limitOf(node) });
+    if (clock !== undefined) Object.assign(clock, { last, due: at + limitOf(node), settled: 0 });
   }
 
   /** The node's algorithm begins again, and so does that of its followers. A clock that is overdue stays overdue. */
@@ -76,9 +78,11 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
       if (node !== changed && leaderOf(node) !== changed) continue;
       const leader = node === changed ? (newLeader ?? leaderOf(node)) : changed;
       const both = leader !== undefined && clocks.has(leader) ? [node, leader] : [node];
-      const ready = both.map((id) => Math.max(at + waitsOf(id).settle, clocks.get(id)?.heldUntil ?? 0));
-      clock.settling = { since: at, until: Math.max(...ready) + limitOf(...both) };
-      if (at <= clock.due) clock.due = Math.max(clock.due, clock.settling.until);
+      const ready = Math.max(...both.map((id) => Math.max(at + waitsOf(id).settle, clocks.get(id)?.heldUntil ?? 0)));
+      clock.settling = { since: at, until: ready + limitOf(...both) };
+      clock.settled += ready - at;
+      const due = Math.min(ready, clock.last.trueUs + clock.settled) + limitOf(...both);
+      if (at <= clock.due) clock.due = Math.max(clock.due, due);
     }
   }
 
@@ -86,7 +90,12 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
   function handleLoss(event: EventOf<'message.dropped' | 'message.unanswered'>): void {
     const { node, to, message } = event;
     if (isClockKind(message.kind))
-      observer.recordBroken(event, 'no-loss', [node, to], `${message.kind} from ${name(node)} did not reach ${name(to)}`);
+      observer.recordBroken(
+        event,
+        'no-loss',
+        [node, to],
+        `${message.kind} from ${name(node)} did not reach ${name(to)}`,
+      );
   }
 
   function handleArrival(event: EventOf<'message.received'>): void {
@@ -94,7 +103,12 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
     const allowed = Math.min(waitsOf(node).roundTrip, waitsOf(from).roundTrip) / 2;
     if (delayUs < allowed) return;
     const took = `took ${formatMs(delayUs)}, but timeouts allow for only ${formatMs(allowed)}`;
-    observer.recordBroken(event, 'bounded-delay', [from, node], `${message.kind} from ${name(from)} to ${name(node)} ${took}`);
+    observer.recordBroken(
+      event,
+      'bounded-delay',
+      [from, node],
+      `${message.kind} from ${name(from)} to ${name(node)} ${took}`,
+    );
   }
 
   const isSilent = (node: NodeId, { lastEventAt }: Clock, at: TrueTime): boolean =>
@@ -136,7 +150,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
     'node.started': (last, node, at) => {
       if (last.role === 'ledger') return;
       const algorithm = last.role === 'member' ? setup.clock : setup.servers === 'all' ? 'marzullo' : 'cristian';
-      clocks.set(node, { algorithm, last, due: at, heldUntil: at + setup.heldFor, lastEventAt: at });
+      clocks.set(node, { algorithm, last, due: at, settled: 0, heldUntil: at + setup.heldFor, lastEventAt: at });
       settle(node, at);
     },
     'node.stopped': ({ node }) => clocks.delete(node),
@@ -175,29 +189,15 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
 }
 
 /**
- * Follows violations that last for a while. `find` gives a node's violation at an instant. It is recorded when it ends,
- * with its whole length and its last cause, or as soon as it is a bug, which a later fault must not excuse. `update` is
- * called before each regular check.
+ * A handler for every event, which looks for violations at regular intervals. One that a fault explains is not recorded,
+ * because it is over when the cluster has recovered. Any other is, so that a later fault cannot excuse it.
  */
-export function lastingViolations(
-  findings: Findings,
-  { clocks }: Waits,
-  find: (node: NodeId, at: TrueTime) => Violation | undefined,
-  update?: (at: TrueTime) => void,
-) {
+export function recordUnexplained(findings: Findings, findAll: (at: TrueTime) => readonly Violation[]): Handler {
   let nextCheckAt = 0;
-  const allAt = (at: TrueTime): readonly Violation[] => [...clocks.keys()].flatMap((node) => find(node, at) ?? []);
-  const onEach: Handler = (_event, _node, at) => {
+  return (_event, _node, at) => {
     if (at < nextCheckAt) return;
     nextCheckAt = at + checkInterval;
-    update?.(at);
-    const isBug = (violation: Violation): boolean => findings.verdict(at, '', [violation]).ongoing?.verdict === 'bug';
-    const bug = allAt(at).find(isBug);
-    if (bug !== undefined) findings.record(bug);
+    for (const violation of findAll(at))
+      if (findings.verdict(at, '', [violation]).ongoing?.verdict !== 'expected-violation') findings.record(violation);
   };
-  function end(node: NodeId, at: TrueTime): void {
-    const violation = find(node, at);
-    if (violation !== undefined) findings.record(violation);
-  }
-  return { onEach, end, at: allAt };
 }

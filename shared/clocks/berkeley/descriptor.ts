@@ -1,6 +1,7 @@
 /** Descriptor of Berkeley's algorithm: its publication, assumptions, waits and message cost. */
-import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
+
 import { longest, shortest } from '../../time.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
 import type { Config } from './types.ts';
 
 export const berkeley = {
@@ -13,7 +14,11 @@ export const berkeley = {
   commands: ['berkeley.poll', 'berkeley.adjust'],
   safety: remoteReadingAssumptions,
   liveness: ['no-loss', 'bounded-delay', 'no-crash', 'guarded-average'],
-  waits: ({ settle, period, gather }) => ({ settle, period: longest(period, gather), roundTrip: shortest(gather, period) }),
+  waits: ({ settle, period, gather }) => ({
+    settle,
+    period: longest(period, gather),
+    roundTrip: shortest(gather, period),
+  }),
   /** Each probe (one measurement of a peer's clock) takes a poll and a report. Each peer also gets one adjustment. */
   cost: (others, probes) => 2 * others * probes + others,
 } as const satisfies ClockDescriptor<Config>;

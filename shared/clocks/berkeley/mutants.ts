@@ -1,10 +1,11 @@
 /** Mutants of Berkeley's algorithm: versions with a deliberate bug, which the checkers must find. */
 import type { Effect, Input } from '../../protocol.ts';
-import { minus, none, sum } from '../../time.ts';
+import { minus, none, ppm, seconds, sum } from '../../time.ts';
 import { alterSentMessages, type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import { targetOf } from '../sync-state.ts';
+import { berkeley } from './berkeley.ts';
 import type { Adjust } from './messages.ts';
-import type { Berkeley } from './types.ts';
+import { type Berkeley, defaults } from './types.ts';
 
 const alterAdjust = (input: Input<Berkeley>, change: (adjust: Adjust) => Adjust): Input<Berkeley> =>
   input.kind === 'message' && input.message.kind === 'berkeley.adjust'
@@ -100,5 +101,30 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     says: 'the coordinator refuses every round from the third on, although the clocks agree',
     rule: 'clock.progress',
     plant: mutateSteps({ effects: ({ effects }) => refuseFromRound(3, effects) }),
+  },
+  {
+    name: 'berkeley/averages-every-clock',
+    says: 'the average includes a clock that is far from all the others',
+    rule: 'berkeley.average',
+    plant: () => berkeley({ ...defaults, gamma: seconds(3_600) }),
+  },
+  {
+    name: 'berkeley/slews-too-slowly',
+    says: 'corrections are applied 1,000 times too slowly, so the clocks never come together',
+    rule: 'clock.convergence',
+    plant: mutateSteps({
+      effects: ({ effects }) =>
+        effects.map((e) =>
+          e.kind === 'adjust-clock' && e.adjustment.how === 'slew'
+            ? { ...e, adjustment: { ...e.adjustment, rate: ppm(e.adjustment.rate / 1_000) } }
+            : e,
+        ),
+    }),
+  },
+  {
+    name: 'berkeley/always-steps',
+    says: 'every correction of a follower makes its clock jump, and not only the first ones',
+    rule: 'clock.monotonic',
+    plant: () => berkeley({ ...defaults, policy: { ...defaults.policy, stepAbove: none, stepsWithin: Number.POSITIVE_INFINITY } }),
   },
 ];

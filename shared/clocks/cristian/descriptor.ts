@@ -1,6 +1,7 @@
 /** Descriptor of Cristian's algorithm: its publication, assumptions, waits and message cost. */
-import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
+
 import { longest, microseconds, shortest } from '../../time.ts';
+import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
 import type { Config } from './types.ts';
 
 export const cristian = {

@@ -2,9 +2,10 @@
  * Descriptor of Marzullo's algorithm: its publication, assumptions, waits and message cost. It queries several servers with
  * Cristian's messages.
  */
+
+import { shortest } from '../../time.ts';
 import { cristian } from '../cristian/descriptor.ts';
 import { type ClockDescriptor, remoteReadingAssumptions } from '../descriptor.ts';
-import { shortest } from '../../time.ts';
 import type { Config } from './types.ts';
 
 export const marzullo = {
