@@ -99,8 +99,6 @@ export const cristian: Exercise = {
   },
 };
 
-const sheetNote = 'The "Synchronization error" is the error before the correction, so the adjustment removes it.';
-
 interface Exchange extends Client {
   readonly sample: EventOf<'cristian.sampled'>;
   readonly read: EventOf<'cristian.read'>;
@@ -116,7 +114,7 @@ function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
   if (exchanges.length < clients.length) return undefined;
   return {
     lines: formatCristianSheet(run).slice(0, -1),
-    working: [sheetNote, ...exchanges.flatMap((exchange) => ['', ...workingOf(exchange, epoch)])],
+    working: exchanges.flatMap((exchange, i) => [...(i === 0 ? [] : ['']), ...workingOf(exchange, epoch)]),
     result: {
       clients: exchanges.map(({ name, offset, sample, read }) => ({
         name,
@@ -154,6 +152,7 @@ function workingOf(
       'remaining error',
       `${formatSigned(offset + read.by)}; it is at most half the round trip, ${formatLength(half(roundTrip))}`,
     ],
+    ['error before', `T1 - new time = ${formatSigned(-read.by)}; this is the "Synchronization error" above`],
   ];
   return [`${name} ${describeStart(offset)}.`, ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`)];
 }

@@ -1,13 +1,7 @@
 /** The verdicts in a few lines: what does not hold now, what was violated earlier, and one line for all the others. */
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import {
-  describeCause,
-  type Judgement,
-  joinSentences,
-  type Verdict,
-  type VerdictKind,
-} from '../../../shared/checkers/verdict.ts';
+import { type Judgement, type Verdict, type VerdictKind, verdictOf } from '../../../shared/checkers/verdict.ts';
 import { printable } from '../../../shared/report/transcript.ts';
 import { type Layout, type Style, wrapLine } from './text.ts';
 
@@ -48,24 +42,31 @@ function problemsOf(verdicts: readonly Verdict[], now: string): readonly Problem
  */
 export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now = 'now'): readonly string[] {
   const problems = problemsOf(verdicts, now);
-  let lines = formatGroups(problems, problems.length, 2, layout);
-  if (lines.length > layout.rows) lines = formatGroups(problems, problems.length, 1, layout);
+  let lines = formatGroups(problems, problems.length, 'assumption', layout);
+  if (lines.length > layout.rows) lines = formatGroups(problems, problems.length, 'cause', layout);
   for (let explained = problems.length; lines.length > layout.rows && explained >= 0; explained -= 1)
-    lines = formatGroups(problems, explained, 0, layout);
+    lines = formatGroups(problems, explained, 'finding', layout);
   return lines;
+}
+
+/** The last part of a verdict that is shown. */
+type Depth = 'finding' | 'cause' | 'assumption';
+
+function describeProblem({ rule, verdict, finding, cause }: Problem, depth: Depth): string {
+  if (depth === 'finding') return finding;
+  if (depth === 'cause' && verdict === 'expected-violation' && cause !== undefined)
+    return `${finding}. Cause: ${cause.description}.`;
+  return verdictOf({ rule, verdict, finding, cause, isViolated: true }).detail;
 }
 
 function formatGroups(
   problems: readonly Problem[],
   explained: number,
-  causeSentences: number,
+  depth: Depth,
   { columns, paint }: Layout,
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
-  const explain = ({ rule, verdict, finding, cause }: Problem): readonly string[] => {
-    const sentences = describeCause(verdict, cause).slice(0, causeSentences);
-    return wrap(`  ${rule}: ${joinSentences(finding, ...sentences)}`);
-  };
+  const explain = (problem: Problem): readonly string[] => wrap(`  ${problem.rule}: ${describeProblem(problem, depth)}`);
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
     const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);
     const shown = group.filter((problem) => problems.indexOf(problem) < explained);

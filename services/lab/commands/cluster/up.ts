@@ -282,6 +282,9 @@ async function formatStartReport(launcher: Launcher, totalMs: number, details: b
   const state = await fetchFirstState(launcher);
   // The first election may still be running, so the suggestion names no node.
   const suggestion = adaptCommands('npx lockstep kill leader');
+  const leaderLine = formatLeaderLine(state, state.spreadUs, suggestion);
+  // The suggested command must stay on one line, so that it can be copied.
+  const isTooLong = wrapForTerminal([leaderLine]).length > 1;
   const urlLines = [
     ...formatUrlLines({ consoleUrl, token: workspace.token }),
     ...(details ? ntpLines(launcher, state.leader) : []),
