@@ -64,8 +64,9 @@ function describePresent(
   if (problem !== undefined) return { text: problem, tone: 'warn' };
   const { leader, spreadUs } = state;
   const [wrong] = wrongNow;
+  // The finding is left out: it may be a second older than the rest of the state, and could contradict it.
   if (wrong !== undefined)
-    return { text: `The invariant ${wrong.rule} does not hold now: ${wrong.ongoing?.finding}.`, tone: 'warn' };
+    return { text: `${leader} is the leader, but ${wrong.rule} does not hold now.`, tone: 'warn' };
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
   if (convergenceOf(state) !== 'calm')
     return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };

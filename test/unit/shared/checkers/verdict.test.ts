@@ -92,6 +92,7 @@ describe('a violation', () => {
     ['an unrelated one', (rule) => rule.breaks('no-loss', 9), 'bug'],
     ['a duplicate id', (rule) => rule.breaks('unique-ids', 9), 'expected-violation'],
     ['a paused observer', (rule) => rule.breaks('awake-observer', 9), 'inconclusive'],
+    ['hosts with different clocks', (rule) => rule.breaks('common-time', 9), 'inconclusive'],
     ['one before it and one long after', (rule) => rule.breaks('fifo', 1).breaks('fifo', 60), 'bug'],
     [
       'one right before it and one long after',

@@ -77,10 +77,9 @@ describe('a cluster with one leader', () => {
     for (const member of [master, kmc, mit])
       member.event('election.elected', { trueUs: 13_050_000, leader: 5, term: { number: 2, node: 5, incarnation: 2 } });
     for (const at of [13_100_000, 30_000_000]) advance(monitor, [kmc, mit, master], at);
-    expect(verdictOf(monitor, 'election.agreement')).toMatchObject({
-      verdict: 'holds',
-      detail: 'all 3 running nodes follow master',
-    });
+    // The others never replaced the leader, which the console may have seen and then remembers.
+    const { ongoing, finding, summary = finding } = verdictOf(monitor, 'election.agreement');
+    expect([ongoing, summary]).toEqual([undefined, 'all 3 running nodes follow master']);
   });
 
   it('has a bug if a second leader appears without a broken assumption', () => {
@@ -97,6 +96,10 @@ describe('a cluster with one leader', () => {
       verdict: 'bug',
       detail: expect.stringContaining('both led'),
     });
+    mit.event('election.elected', { trueUs: 11_300_000, leader: 5, term: termOf(3, 5) });
+    advance(monitor, [kmc, mit, master], 12_000_000);
+    const { verdict, ongoing } = verdictOf(monitor, 'election.agreement');
+    expect([verdict, ongoing]).toEqual(['bug', undefined]);
   });
 
   it('keeps a node whose connection to the console was lost briefly', () => {
