@@ -14,6 +14,7 @@ import { isKindOfLock, isLease } from '../locks/index.ts';
 import type { NodeId } from '../protocol.ts';
 import { type Duration, maxDriftOver, minus, type TrueTime } from '../time.ts';
 import { Dispatcher, type SetupEvent } from './dispatcher.ts';
+import type { Findings } from './findings.ts';
 import { lastingAssumptionsOf } from './invariant-assumptions.ts';
 import {
   callAll,
@@ -27,10 +28,11 @@ import { trackActiveLocks } from './mutex/active-locks.ts';
 import { checkExclusion, type ExclusionChecker } from './mutex/exclusion.ts';
 import { checkFencing } from './mutex/fencing.ts';
 import { createLockCheckers, type LockCheckers } from './mutex/lock-checkers.ts';
+import { findOverdueOpening } from './mutex/progress.ts';
 import { recoveryTimeOf } from './mutex/run.ts';
 import { checkLedgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
-import { mergeVerdicts, moreSevere, type Verdict } from './verdict.ts';
+import { mergeVerdicts, type Verdict } from './verdict.ts';
 
 export interface MutexCheckerConfig extends Partial<MutexConfig> {
   /** Whether the ledger refuses stale writes. Defaults to true. */
@@ -42,6 +44,8 @@ export class MutexChecker {
   readonly #config: MutexConfig;
   readonly #heartbeat: Duration;
   readonly #exclusion: ExclusionChecker;
+  /** The violations of progress that belong to no single lock. */
+  readonly #progress: Findings;
   readonly #fencing: ReturnType<typeof checkFencing>;
   /** The checkers that continue across lock switches. */
   readonly #permanent: InvariantGroup;
@@ -94,7 +98,8 @@ export class MutexChecker {
     );
     const algorithmOf = (node: NodeId): MutexAlgorithm => this.#activeLocks.lockOf(node) ?? algorithm;
     this.#exclusion = checkExclusion(this.#config, this.observer, algorithmOf, () => this.#current?.tokens);
-    this.#fencing = checkFencing(this.observer);
+    this.#progress = this.observer.createFindings('mutex.progress', []);
+    this.#fencing = checkFencing(this.observer, this.#progress);
     this.#permanent = combineCheckers([
       this.#exclusion,
       this.#fencing,
@@ -139,14 +144,19 @@ export class MutexChecker {
    * section.
    */
   verdicts(at?: TrueTime): readonly Verdict[] {
-    if (this.observer.cluster.requested.size === 0) return [];
+    const { observer } = this;
     const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
+    const switches = observer.cluster.live.flatMap((node) => this.#activeLocks.closedBy(node) ?? []);
+    const times = { heartbeat: this.#heartbeat, section: this.#config.workload.longest, at: now };
+    const ongoing = [...this.#fencing.endlessRefusal(), ...findOverdueOpening(observer, switches, times)];
+    const stalled = this.#progress.count + ongoing.length === 0 ? [] : [this.#progress.verdict(now, '', ongoing)];
+    if (observer.cluster.requested.size === 0) return stalled;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
-    const refusals = this.#fencing.endlessRefusals(now);
-    return mergeVerdicts(
-      current.map((verdict) => (verdict.rule === refusals?.rule ? moreSevere(verdict, refusals) : verdict)),
-      [...(refusals ? [refusals] : []), ...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])],
-    );
+    const earlier = [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])];
+    // `mergeVerdicts` takes the present from its first argument.
+    return ongoing.length > 0
+      ? mergeVerdicts([...current, ...stalled], earlier)
+      : mergeVerdicts(current, [...stalled, ...earlier]);
   }
 
   #routeToCurrentLock(kind: EventKind, messageKind: string | undefined): readonly Handler[] {

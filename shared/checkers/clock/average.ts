@@ -249,7 +249,13 @@ export function averageChecker(
       'berkeley.round-started': (event) => {
         readingErrors.set(event.node, none);
         const inSync = [...lastBounded.keys()].filter((id) => isInSync(id, event.trueUs));
-        currentRounds.set(event.node, { round: event.round, offsets: new Map(), disturbed: new Set(), changed: new Set(), inSync });
+        currentRounds.set(event.node, {
+          round: event.round,
+          offsets: new Map(),
+          disturbed: new Set(),
+          changed: new Set(),
+          inSync,
+        });
       },
       'berkeley.sampled': ({ node, of, offset, error }) => {
         readingErrors.set(node, longest(readingErrors.get(node) ?? none, error));

@@ -86,7 +86,12 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
   function handleLoss(event: EventOf<'message.dropped' | 'message.unanswered'>): void {
     const { node, to, message } = event;
     if (isClockKind(message.kind))
-      observer.recordBroken(event, 'no-loss', [node, to], `${message.kind} from ${name(node)} did not reach ${name(to)}`);
+      observer.recordBroken(
+        event,
+        'no-loss',
+        [node, to],
+        `${message.kind} from ${name(node)} did not reach ${name(to)}`,
+      );
   }
 
   function handleArrival(event: EventOf<'message.received'>): void {
@@ -94,7 +99,12 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
     const allowed = Math.min(waitsOf(node).roundTrip, waitsOf(from).roundTrip) / 2;
     if (delayUs < allowed) return;
     const took = `took ${formatMs(delayUs)}, but timeouts allow for only ${formatMs(allowed)}`;
-    observer.recordBroken(event, 'bounded-delay', [from, node], `${message.kind} from ${name(from)} to ${name(node)} ${took}`);
+    observer.recordBroken(
+      event,
+      'bounded-delay',
+      [from, node],
+      `${message.kind} from ${name(from)} to ${name(node)} ${took}`,
+    );
   }
 
   const isSilent = (node: NodeId, { lastEventAt }: Clock, at: TrueTime): boolean =>

@@ -6,14 +6,21 @@
  * Also checks that there is no election storm, in which elections repeat without end.
  */
 
-import { maxElectionBackoff } from '../../elections/backoff.ts';
+import {
+  backoffDelay,
+  type ElectionBackoff,
+  initialBackoff,
+  maxElectionBackoff,
+  recordElection,
+} from '../../elections/backoff.ts';
 import type { ElectionConfig } from '../../elections/config.ts';
 import { electionDescriptorOf } from '../../elections/index.ts';
 import { majority } from '../../elections/safe-bully/votes.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
-import type { NodeId } from '../../protocol.ts';
+import type { NodeId, Reading } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import { forever } from '../broken-assumptions.ts';
+import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
@@ -22,10 +29,12 @@ import type { Verdict } from '../verdict.ts';
 /** More elections than this on one node within a minute are a storm. */
 const maxElectionsPerMinute = 20;
 const minute = seconds(60);
+/** A reading without jitter, which could only shorten a backoff. */
+const readingAt = (mono: number): Reading => ({ mono, random: 0 }) as Reading;
 
 /** `settle` returns the settling time. */
 export function agreement(
-  { algorithm, mode, begins }: ElectionConfig,
+  { algorithm, mode, begins, coordinatorWithin }: ElectionConfig,
   observer: Observer,
   settle: () => Duration,
 ): InvariantChecker {
@@ -42,7 +51,8 @@ export function agreement(
   const agreed = observer.createFindings('election.agreement', liveness);
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
-  let count = 0;
+  const backoffs = new Map<NodeId, ElectionBackoff>();
+  let [count, changedAt] = [0, 0];
   /** When the latest election began, and when a node last joined it. */
   let election = { began: -forever as TrueTime, joined: -forever as TrueTime };
 
@@ -67,28 +77,42 @@ export function agreement(
     return { leader, isMinority, dissenting };
   }
 
+  /** Called before each event that can end a disagreement. */
   function recordAgreement({ trueUs }: HistoryEvent): void {
+    // An election is a disagreement too, so only one that was a bug is remembered. Only the simulator can prove that.
+    if (observer.faults.isComplete && algorithm !== 'program' && trueUs - changedAt > settle()) {
+      const found = findViolations((trueUs - 1) as TrueTime);
+      if (found[0] && agreed.verdict(found[0].at, '', found).ongoing?.verdict === 'bug') agreed.record(found[0]);
+    }
+    changedAt = trueUs;
     const isTracked = algorithm === 'program' || lastAgreedAt === undefined;
     if (isTracked && cluster.leaders.length > 0 && findDissent().dissenting.length === 0) lastAgreedAt = trueUs;
   }
+
+  /** The longest backoff of an election that a node has wanted since `since`, after its earlier ones. */
+  const maxBackoff = (since: number): number =>
+    Math.max(0, ...[...backoffs.values()].map((backoff) => backoffDelay(backoff, coordinatorWithin, readingAt(since))));
 
   function checkAgreement(at: TrueTime): readonly Verdict[] {
     const { live } = cluster;
     if (live.length === 0) return agreed.verdicts(at, 0, 'no node is up');
     const { leader, isMinority, dissenting } = findDissent();
-    if (dissenting.length === 0)
-      return agreed.verdicts(
-        at,
-        live.length,
-        isMinority
-          ? 'only a minority is up, and there is no leader'
-          : `${live.length === 1 ? 'the only running node follows' : `all ${live.length} running nodes follow`} ${name(leader)}`,
-      );
+    const violations = findViolations(at);
+    if (violations.length > 0) return [agreed.verdict(at, '', violations)];
+    if (dissenting.length > 0) return agreed.verdicts(at, 0, 'the first election has not finished yet');
+    const following = live.length === 1 ? 'the only running node follows' : `all ${live.length} running nodes follow`;
+    const summary = isMinority ? 'only a minority is up, and there is no leader' : `${following} ${name(leader)}`;
+    return agreed.verdicts(at, live.length, summary, []);
+  }
+
+  function findViolations(at: TrueTime): readonly Violation[] {
+    const { leader, isMinority, dissenting } = findDissent();
+    if (dissenting.length === 0) return [];
     const followed = dissenting.map((id) => `${name(id)} follows ${name(leaderOf(id))}`).join(', ');
     const says = isMinority ? followed : `${followed}, but the leader should be ${name(leader)}`;
     const { aftermath } = observer.limits;
     // The observer adds its aftermath, which is that of the configured algorithm, to every period that it examines.
-    const settlingSince = at - Math.max(0, settle() - aftermath - 1);
+    const settlingSince = at - Math.max(0, settle() - aftermath - 1) - maxBackoff(at - settle() - maxElectionBackoff);
     // An election that starts only on command repairs what happened before it began, and nothing later.
     const since = (
       begins === 'by-itself' ? settlingSince : Math.min(settlingSince, election.began + aftermath + 1)
@@ -98,7 +122,7 @@ export function agreement(
       begins === 'by-itself' &&
       lastAgreedAt === undefined &&
       observer.calm.findDisturbance(calm, { since, at })?.assumption === 'stable-membership';
-    if (isStarting) return agreed.verdicts(at, 0, 'the first election has not finished yet');
+    if (isStarting) return [];
     // An election that a fault interrupted may be retried only after a backoff. A user's textbook program never
     // retries, because it has no heartbeats that would tell it that the election failed.
     const disturbedSince = Math.min(
@@ -106,7 +130,7 @@ export function agreement(
       algorithm === 'program' ? (lastAgreedAt ?? 0) : since,
     ) as TrueTime;
     const disturbed = { at, since: disturbedSince, about: cluster.ids, assumptions: disturbances };
-    return [agreed.verdict(at, '', [{ at, since, calm, or: disturbed, description: says, proof: [] }])];
+    return [{ at, since, calm, or: disturbed, description: says, proof: [] }];
   }
 
   return {
@@ -121,6 +145,7 @@ export function agreement(
       'election.started': (event) => {
         const { node, trueUs: at } = event;
         count += 1;
+        backoffs.set(node, recordElection(backoffs.get(node) ?? initialBackoff, readingAt(at)));
         election = { began: at - election.joined > observer.limits.aftermath ? at : election.began, joined: at };
         const recent = [...(recentStarts.get(node) ?? []), event].filter(({ trueUs }) => at - trueUs < minute);
         recentStarts.set(node, recent);

@@ -23,13 +23,14 @@ type Filter = (event: HistoryEvent, node: NodeId) => boolean;
 
 export function trackActiveLocks(configured: Lock, cluster: Cluster) {
   let checked = configured;
-  /** The lock that each node runs, if known, and whether it is open there. */
-  const lockByNode = new Map<NodeId, Lock & { readonly start: number; readonly isOpen: boolean }>();
+  /** The lock that each node runs, if known, and the node's switch to it if it is not open there yet. */
+  const lockByNode = new Map<NodeId, Lock & { readonly start: number; readonly closedBy?: SetupEvent | undefined }>();
   /**
    * The nodes whose start or request is in the history. A critical section whose beginning is missing is not checked.
    */
   const known = new Set<NodeId>();
 
+  const closedBy = (node: NodeId): SetupEvent | undefined => lockByNode.get(node)?.closedBy;
   const isRunBy = (node: NodeId, lock: Lock): boolean => {
     const own = lockByNode.get(node);
     return own === undefined || isSame(own, lock);
@@ -43,10 +44,10 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
     const { node, incarnation: start } = event;
     const own = lockByNode.get(node);
     if (event.kind === 'node.started' && own?.start !== start)
-      lockByNode.set(node, { ...(event.seq === 0 ? checked : configured), start, isOpen: true });
+      lockByNode.set(node, { ...(event.seq === 0 ? checked : configured), start });
     if (event.kind === 'node.switched' && (own === undefined || !isSame(own, event)))
-      lockByNode.set(node, { generation: event.generation, mutex: event.mutex, start, isOpen: false });
-    if (event.kind === 'node.opened' && own !== undefined) lockByNode.set(node, { ...own, isOpen: true });
+      lockByNode.set(node, { generation: event.generation, mutex: event.mutex, start, closedBy: event });
+    if (event.kind === 'node.opened' && own !== undefined) lockByNode.set(node, { ...own, closedBy: undefined });
   }
 
   const isOfChecked: Filter = (event) => ((event as MessageTrafficEvent).message.setup ?? 0) === checked.generation;
@@ -74,6 +75,7 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
     checked: () => checked,
     lockOf: (node: NodeId): MutexAlgorithm | undefined => lockByNode.get(node)?.mutex ?? checked.mutex ?? undefined,
     isRunBy,
+    closedBy,
 
     /**
      * Handles the event, and returns whether another lock is checked from now on. That is the lock of the latest switch,
@@ -83,7 +85,8 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
     changes(event: SetupEvent): boolean {
       track(event);
       const newest = cluster.latestSwitch ?? configured;
-      const isOpenOn = (node: NodeId): boolean => lockByNode.get(node)?.isOpen === true && isRunBy(node, newest);
+      const isOpenOn = (node: NodeId): boolean =>
+        lockByNode.has(node) && closedBy(node) === undefined && isRunBy(node, newest);
       if (isSame(newest, checked) || !cluster.live.some(isOpenOn)) return false;
       checked = { generation: newest.generation, mutex: newest.mutex };
       known.clear();

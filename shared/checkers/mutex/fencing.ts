@@ -11,7 +11,7 @@
 import type { EventOf } from '../../history.ts';
 import { compareTokens, describeToken, type FencingToken, type NodeId } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
-import type { Violation } from '../findings.ts';
+import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
@@ -33,10 +33,10 @@ const maxRefusalsWithLoss = 9;
 const isSameSection = (a: EventOf<'ledger.accepted'>, b: EventOf<'ledger.accepted'>): boolean =>
   a.from === b.from && a.start === b.start && a.request === b.request;
 
-export function checkFencing(observer: Observer) {
+/** `progress` receives the refusals that do not end in time. */
+export function checkFencing(observer: Observer, progress: Findings) {
   const { cluster, calm, faults, limits } = observer;
   const findings = observer.createFindings('mutex.fencing', ['fencing', 'stable-storage']);
-  const progress = observer.createFindings('mutex.progress', []);
   /** Each node's latest entry. `last` is the latest entry of any node. */
   const entered = new Map<NodeId, Entered>();
   let last: Entered | undefined;
@@ -111,8 +111,6 @@ export function checkFencing(observer: Observer) {
       const evidence = [...(verdict.evidence ?? []), { node, incarnation, seq, kind, trueUs }];
       return [{ ...verdict, evidence: evidence.toSorted((a, b) => a.trueUs - b.trueUs) }];
     },
-    /** A verdict on `mutex.progress`, if the refusals did not end in time. */
-    endlessRefusals: (at: TrueTime): Verdict | undefined =>
-      progress.count === 0 ? undefined : progress.verdict(at, '', refusing?.violation ? [refusing.violation] : []),
+    endlessRefusal: (): readonly Violation[] => (refusing?.violation ? [refusing.violation] : []),
   };
 }

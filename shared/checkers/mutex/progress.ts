@@ -5,6 +5,7 @@
  * extra time is not counted.
  */
 
+import type { HistoryEvent } from '../../history.ts';
 import { pathBetween } from '../../locks/raymond/trees.ts';
 import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -12,6 +13,7 @@ import { type Duration, longest as longer, microseconds, milliseconds, seconds, 
 import { formatMs } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';
+import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
 import type { LockChecker, LockRun, Requested } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
@@ -25,6 +27,30 @@ const messagesPerMember = 12;
 /** How often the waits are checked, in the time of the history. */
 const checkInterval = milliseconds(250);
 
+/** The time allowed for the messages and timers of a wait. `timers` is the time that the lock declares. */
+function slackOf({ cluster, faults, limits }: Observer, heartbeat: Duration, timers?: Duration): Duration {
+  const messages = messagesPerMember * cluster.members.size * faults.maxDelay;
+  // Real timers and messages are a little late, so the lock's own waits get the recovery time on top.
+  const own = timers === undefined ? messages : messages + timers + limits.aftermath;
+  return longer(minSlack, microseconds(detectionHeartbeats * heartbeat), microseconds(own));
+}
+
+/**
+ * No node can request a lock that never opens after a switch. In a calm cluster it must open once the last critical
+ * section of the old lock has ended. `switches` are those of the nodes that still wait for that.
+ */
+export function findOverdueOpening(
+  observer: Observer,
+  switches: readonly HistoryEvent[],
+  { heartbeat, section, at }: { readonly heartbeat: Duration; readonly section: Duration; readonly at: TrueTime },
+): readonly Violation[] {
+  const since = (at - slackOf(observer, heartbeat) - section) as TrueTime;
+  const overdue = switches.find(({ trueUs }) => trueUs < since);
+  if (overdue === undefined || observer.calm.findDisturbance('led', { since, at }) !== undefined) return [];
+  const description = `${observer.cluster.name(overdue.node)} has waited ${formatMs(at - overdue.trueUs)} for the new lock to open`;
+  return [{ at, since, calm: 'led', description, proof: [overdue] }];
+}
+
 interface ProgressChecker extends LockChecker {
   /** Called if the lock ran before its check began. Any node may then hold a grant. */
   readonly resume: () => void;
@@ -33,14 +59,8 @@ interface ProgressChecker extends LockChecker {
 /** `heartbeat` is the heartbeat interval. */
 export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, heartbeat: Duration): ProgressChecker {
   const { lock, descriptor, observer, cluster, waiting } = run;
-  function slack(): Duration {
-    const { size } = cluster.members;
-    const messages = messagesPerMember * size * observer.faults.maxDelay;
-    const timers = descriptor.maxWait?.(lock, size, cluster.down.length);
-    // Real timers and messages are a little late, so the lock's own waits get the recovery time on top.
-    const own = timers === undefined ? messages : messages + timers + observer.limits.aftermath;
-    return longer(minSlack, microseconds(detectionHeartbeats * heartbeat), microseconds(own));
-  }
+  const slack = (): Duration =>
+    slackOf(observer, heartbeat, descriptor.maxWait?.(lock, cluster.members.size, cluster.down.length));
   const findings = observer.createFindings('mutex.progress', assumptionsOf(lock).liveness);
   /**
    * The total time by which critical sections have overrun. `overtimeAtRequest` holds its value at the start of each

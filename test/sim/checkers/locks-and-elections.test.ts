@@ -1,7 +1,7 @@
 /** Tests the verdicts on locks and elections: their time limits, their causes, and what they say about the present. */
 import { describe, expect, it } from 'vitest';
 import { findBugs } from '../../../services/lab/mutants/mutant.ts';
-import { mutateEffects, mutateMessages } from '../../../services/lab/mutants/mutations.ts';
+import { type Mutation, mutateEffects, mutateInputs, mutateMessages } from '../../../services/lab/mutants/mutations.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { checkerOf, checkRun, verdictsOf } from '../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../shared/sim/run-scenario.ts';
@@ -15,6 +15,9 @@ function check(fields: object) {
   expect(verdicts.filter(isFailure)).toEqual([]);
   return (invariant: string) => verdicts.find(({ rule }) => rule === invariant);
 }
+
+const bugsOf = (fields: object, mutate: Mutation) =>
+  findBugs({ name: '', says: '', rule: '', baseline: scenarioOf(fields), mutate });
 
 describe('a time limit follows the settings', () => {
   it.each<[string, object]>([
@@ -31,6 +34,12 @@ describe('a time limit follows the settings', () => {
     ],
   ])('mutex.progress allows %s', (_, fields) => {
     expect(check(fields)('mutex.progress')?.verdict).toBe('holds');
+  });
+
+  it('election.agreement allows the backoff after many elections', () => {
+    const timeline = [3, 8, 13, 18, 23].map((at) => `${at}s restart b`).concat('28s kill b');
+    const verdictOn = check({ nodes: ['a', 'b'], election: 'chang-roberts', timeline, span: '45s' });
+    expect(verdictOn('election.agreement')?.verdict).toBe('holds');
   });
 
   it('election.agreement allows the lease of a mode to which the cluster has switched', () => {
@@ -123,17 +132,32 @@ describe('a refused write', () => {
 
   it('violates mutex.progress if the lock never restarts with higher tokens', () => {
     const mutate = mutateMessages(({ kind }) => (kind === 'ledger.refused' ? { highest: null } : {}));
-    const bugs = findBugs({ name: '', says: '', rule: '', baseline: scenarioOf(powerCut), mutate });
+    const bugs = bugsOf(powerCut, mutate);
     expect(bugs).toMatchObject([{ rule: 'mutex.progress', ongoing: { verdict: 'bug' } }]);
   });
 });
 
 it('a ledger that persists nothing is not excused by its lost state', () => {
-  const baseline = scenarioOf({ nodes: withLedger, mutex: 'central', timeline: ['6s restart ledger'], span: '8s' });
+  const fields = { nodes: withLedger, mutex: 'central', timeline: ['6s restart ledger'], span: '8s' };
   const mutate = mutateEffects((effect) => (effect.kind === 'persist' && effect.keep.register ? undefined : effect));
-  expect(findBugs({ name: '', says: '', rule: '', baseline, mutate }).map(({ rule }) => rule)).toEqual([
-    'ledger.value',
-  ]);
+  expect(bugsOf(fields, mutate).map(({ rule }) => rule)).toEqual(['ledger.value']);
+});
+
+it('a lock that never opens after a switch violates mutex.progress', () => {
+  const fields = { nodes: ['a', 'b'], mutex: 'central', timeline: ['3s switch --mutex lamport'], span: '20s' };
+  const mutate = mutateInputs((input) =>
+    input.kind === 'message' && input.message.kind === 'node.switched' ? undefined : input,
+  );
+  expect(bugsOf(fields, mutate)).toMatchObject([{ rule: 'mutex.progress', ongoing: { verdict: 'bug' } }]);
+});
+
+it('an election that takes too long is a bug even after it has ended', () => {
+  const fields = { nodes: ['a', 'b', 'c'], election: 'bully', timeline: ['30s kill c'], span: '50s' };
+  const mutate = mutateEffects((effect) =>
+    effect.kind === 'set-timer' && effect.timer.startsWith('bully.') ? { ...effect, after: seconds(12) } : effect,
+  );
+  const bug = bugsOf(fields, mutate).find(({ rule }) => rule === 'election.agreement');
+  expect([bug?.isViolated, bug?.ongoing]).toEqual([true, undefined]);
 });
 
 describe('a violation is ongoing', () => {
