@@ -60,7 +60,8 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       ? `mean = (${terms.map(operand).join(' + ')}) / ${terms.length} ${errorUs === 0 ? '=' : '≈'}`
       : 'mean =';
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
-  const leftOut = terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
+  const leftOut =
+    terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,

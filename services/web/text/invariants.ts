@@ -18,7 +18,8 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'after Huygens, Geng et al. 2018',
   },
   'clock.monotonic': {
-    statement: 'Monotonicity: a clock never goes backwards, except in a step that its node reports. A built-in algorithm may step only in a node’s first three corrections.',
+    statement:
+      'Monotonicity: a clock never goes backwards, except in a step that its node reports. A built-in algorithm may step only in a node’s first three corrections.',
     source: 'Gusella and Zatti 1989',
   },
   'clock.progress': {

@@ -125,6 +125,7 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     name: 'berkeley/always-steps',
     says: 'every correction of a follower makes its clock jump, and not only the first ones',
     rule: 'clock.monotonic',
-    plant: () => berkeley({ ...defaults, policy: { ...defaults.policy, stepAbove: none, stepsWithin: Number.POSITIVE_INFINITY } }),
+    plant: () =>
+      berkeley({ ...defaults, policy: { ...defaults.policy, stepAbove: none, stepsWithin: Number.POSITIVE_INFINITY } }),
   },
 ];

@@ -32,7 +32,7 @@ describe.each(['berkeley', 'cristian'])('clock.progress under %s', (clock) => {
       /tuning.\w+.\w+ is 50ms, but a typical round trip takes 300ms/,
     ],
     ['every message is lost', { loss: 1 }, /every link loses 100 % of its messages/],
-    ['the leader is down from the start', { timeline: ['0s kill tapmi'] }, /tapmi is down, and there is no leader/],
+    ['the leader is down from the start', { timeline: ['0s kill tapmi'] }, /Cause: tapmi is down/],
   ])('fails the run if no clock is corrected because %s', (_, fields, reason) => {
     const { held, progress, rules } = runAndCheck({ clock, ...fields });
     expect(progress).toMatchObject({ verdict: 'expected-violation', detail: expect.stringMatching(reason) });
@@ -41,9 +41,9 @@ describe.each(['berkeley', 'cristian'])('clock.progress under %s', (clock) => {
   });
 
   it.each(['partition kmc/mit,tapmi', 'kill tapmi', 'pause tapmi', 'pause kmc', 'step kmc 1200s'])(
-    'is at risk during `%s`',
+    'is violated, with a cause, during `%s`',
     (fault) => {
-      expect(runAndCheck({ clock, timeline: [`12s ${fault}`] }).progress?.verdict).toBe('at-risk');
+      expect(runAndCheck({ clock, timeline: [`12s ${fault}`] }).progress?.ongoing?.verdict).toBe('expected-violation');
     },
   );
 

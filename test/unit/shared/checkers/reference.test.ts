@@ -34,6 +34,7 @@ it('gives the assumptions that the checkers use', () => {
     'clock.bound': clockAssumptions.bound,
     'clock.monotonic': clockAssumptions.monotonic,
     'clock.progress': clockAssumptions.progress,
+    'clock.convergence': clockAssumptions.convergence,
     'detector.suspicions': detectorAssumptions,
   });
 });

@@ -1,0 +1,218 @@
+/** The clock verdicts on whole scenarios: no false `bug`, no bug that excuses itself, and the present state. */
+import { describe, expect, it } from 'vitest';
+import { berkeley, defaults } from '../../../shared/clocks/berkeley/berkeley.ts';
+import { mutants } from '../../../shared/clocks/berkeley/mutants.ts';
+import { mutateSteps } from '../../../shared/clocks/mutant.ts';
+import { outlier } from '../../../shared/scenario/catalog/clock/averaging.ts';
+import { checkRun } from '../../../shared/scenario/scenario.ts';
+import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { ppm, seconds } from '../../../shared/time.ts';
+import { scenarioOf } from '../support/scenario-of.ts';
+
+/** `more` changes the run after it has ended. */
+function check(scenario, plant = undefined, more = {}) {
+  const tuning = { ...scenario.tuning, berkeley: { ...scenario.tuning?.berkeley, ...(plant && { plant }) } };
+  const { verdicts, held } = checkRun({ ...runScenario({ ...scenario, tuning }), ...more });
+  const of = (name) => verdicts.find(({ rule }) => rule === name);
+  return { held, verdicts, of, progress: of('clock.progress'), convergence: of('clock.convergence') };
+}
+const play = (fields, plant = undefined, more = {}) => check(scenarioOf(fields), plant, more);
+const mutant = (name) => mutants.find((one) => one.name === `berkeley/${name}`).plant;
+const violated = ({ verdicts }) => verdicts.filter(({ isViolated }) => isViolated).map(({ rule }) => rule);
+const lasting = ({ verdicts }) => verdicts.filter(({ ongoing }) => ongoing).map(({ rule }) => rule);
+const device = { nodes: { a: {}, b: { offset: '300ms' }, c: {}, d: { role: 'device', offset: '-2s' } } };
+const slowBerkeley = { berkeley: { period: '40s', settle: '10s', gather: '5s' } };
+const slowCristian = { cristian: { period: '40s', settle: '10s', answerWithin: '4s', acceptWithin: '4s' } };
+
+describe('slow settings violate nothing', () => {
+  it.each([
+    [
+      'a new election while Berkeley settles',
+      { election: 'bully', tuning: { berkeley: { settle: '15s' } }, timeline: ['12s elect'], span: '40s' },
+    ],
+    [
+      'a new election while Cristian settles',
+      {
+        nodes: 3,
+        clock: 'cristian',
+        election: 'bully',
+        tuning: { cristian: { settle: '10s' } },
+        timeline: ['9s elect', '18s elect'],
+        span: '35s',
+      },
+    ],
+    ['a device that waits for a slow coordinator', { ...device, tuning: slowBerkeley, span: '100s' }],
+    ['a device that asks all members', { ...device, tuning: { ...slowBerkeley, servers: 'all' }, span: '100s' }],
+    [
+      'a switch to a slow algorithm',
+      { ...device, tuning: slowCristian, timeline: ['5s switch --clock cristian'], span: '60s' },
+    ],
+    [
+      'a switch, then a restart',
+      {
+        nodes: 3,
+        election: 'bully',
+        tuning: slowBerkeley,
+        clock: 'cristian',
+        timeline: ['5s switch --clock berkeley', '6s restart kmc'],
+        span: '50s',
+      },
+    ],
+    [
+      'a restarted leader whose first reading is slow',
+      {
+        election: 'bully',
+        delay: 'uniform:2ms:8ms',
+        span: '70s',
+        timeline: [
+          '10s kill master --for 5s',
+          ...['kmc', 'mit', 'tapmi', 'sols'].map((peer) => `14s delay master:${peer} constant:100ms --for 3s`),
+        ],
+      },
+    ],
+  ])('%s', (_, fields) => {
+    const result = play(fields);
+    expect(violated(result)).toEqual([]);
+    expect([result.progress.verdict, result.convergence.verdict]).toEqual(['holds', 'holds']);
+    expect(result.convergence.finding).toMatch(/^the clocks are now up to \d\.\d ms apart$/);
+  });
+});
+
+describe('clock.progress', () => {
+  it('takes its limit from the algorithm that runs, and not from a slower one', () => {
+    const { progress } = play({ nodes: 3, tuning: slowCristian, span: '30s' }, mutant('refuses-later-rounds'));
+    expect(progress).toMatchObject({ verdict: 'bug', ongoing: { verdict: 'bug' } });
+  });
+
+  it('is violated although new elections keep restarting the wait', () => {
+    const timeline = ['5s elect', '10s elect', '15s elect', '20s elect'];
+    const { progress } = play({ nodes: 3, election: 'bully', timeline, span: '22s' }, mutant('refuses-later-rounds'));
+    expect(progress.isViolated).toBe(true);
+  });
+
+  it('is not excused by the disagreement that the refused rounds leave', () => {
+    const refusesToRecover = mutateSteps({
+      state: (state, _, now) => ({ ...state, completed: state.completed && now.raw }),
+    });
+    const timeline = ['5s step kmc 1s', '5s step mit 2s'];
+    expect(play({ nodes: 3, timeline, span: '110s' }, refusesToRecover).progress.verdict).toBe('bug');
+  });
+
+  it('is not excused on real nodes by the silence of an algorithm that has stopped', () => {
+    const stops = mutateSteps({ effects: ({ state, effects }) => (state.round > 2 ? [] : effects) });
+    expect(play({ nodes: 3, election: 'bully', span: '20s' }, stops, { jitter: 1 }).progress.verdict).toBe('bug');
+  });
+
+  it('allows for the wait for Prometheus, and so does clock.convergence', () => {
+    const scenario = scenarioOf(device);
+    const late = { ...scenario, span: seconds(70), tuning: { berkeley: { settle: seconds(59) } } };
+    const judged = { ...scenario, span: late.span, prometheusWait: seconds(60) };
+    expect(violated(check(late, undefined, { scenario: judged }))).toEqual([]);
+    expect(check(late, undefined, { scenario: { ...judged, prometheusWait: undefined } }).progress.verdict).toBe('bug');
+  });
+});
+
+describe('clock.convergence', () => {
+  const apart = { nodes: { a: { offset: '-60ms' }, b: {}, c: { offset: '70ms' } }, span: '90s' };
+
+  it('is a bug if the slew is 1,000 times too slow, even if the policy says so', () => {
+    const policy = { ...defaults.policy, follower: ppm(50), leader: ppm(0.5) };
+    const { convergence, held } = play(apart, () => berkeley({ ...defaults, policy }));
+    expect(convergence).toMatchObject({ verdict: 'bug', ongoing: { verdict: 'bug' } });
+    expect(held).toBe(false);
+    expect(play(apart).convergence.verdict).toBe('holds');
+  });
+
+  it('says how far off a follower is, and how long it needs', () => {
+    const { convergence } = play({ timeline: ['10s step kmc 1min'], span: '30s' });
+    expect(convergence.isViolated).toBe(false);
+    expect(convergence.finding).toBe('kmc is still 59.0 s from the clock of master, and needs 20 min more');
+  });
+
+  const pulled = { tuning: { berkeley: { average: 'mean' } }, timeline: ['10s step kmc 3s'], span: '100s' };
+
+  it('says the same of a leader that may only slew slowly', () =>
+    expect(play(pulled).convergence).toMatchObject({
+      verdict: 'holds',
+      finding: expect.stringMatching(/^master is still 55\d\.\d ms from the group's time, and needs 1\d min more$/),
+    }));
+
+  it('is a bug if only the leader slews too slowly', () => {
+    const policy = { ...defaults.policy, leader: ppm(0.5) };
+    const slowLeader = () => berkeley({ ...defaults, average: 'mean', policy });
+    expect(play({ ...pulled, span: '120s' }, slowLeader).convergence.verdict).toBe('bug');
+  });
+
+  it('holds soon after a jump of the leader', () =>
+    expect(play({ election: 'bully', timeline: ['10s leap master'], span: '60s' }).convergence).toMatchObject({
+      verdict: 'holds',
+      finding: expect.stringMatching(/^the clocks are now up to 0\.\d ms apart$/),
+    }));
+
+  it('names a frozen clock, and is over when that clock catches up', () => {
+    const frozen = (span) => play({ nodes: 3, timeline: ['5s freeze kmc --for 25s'], span }).convergence;
+    expect(frozen('29s').ongoing.cause.description).toBe('the raw clock of kmc is frozen');
+    expect(frozen('36s')).toMatchObject({ isViolated: false, finding: expect.stringContaining('kmc is still') });
+  });
+});
+
+describe('berkeley.average', () => {
+  it('checks the round in which a clock jumps', () => {
+    const fields = { timeline: ['10s step kmc 1min'] };
+    expect(play(fields, mutant('averages-every-clock')).of('berkeley.average').verdict).toBe('bug');
+    expect(play(fields).of('berkeley.average').verdict).toBe('holds');
+  });
+
+  it('is not excused by small jumps that were read correctly', () => {
+    const averagesAll = () => berkeley({ ...defaults, ...outlier.tuning.berkeley, gamma: seconds(3_600) });
+    expect(check(outlier, averagesAll).of('berkeley.average').verdict).toBe('bug');
+  });
+});
+
+it('a jump does not excuse a late step', () =>
+  expect(
+    play({ timeline: ['10s step kmc 1s'], span: '14s' }, mutant('always-steps')).of('clock.monotonic').verdict,
+  ).toBe('bug'));
+
+it.each(['berkeley', 'cristian'])('under %s, a scramble is violating at once and over after 20 s', (clock) => {
+  const after = (span) => play({ clock, election: 'bully', timeline: ['10s scramble'], span });
+  expect(lasting(after('10.001s'))).toContain('clock.bound');
+  const recovered = after('30s');
+  expect(lasting(recovered)).toEqual([]);
+  expect(violated(recovered)).toEqual(['clock.bound', 'clock.steady', 'clock.monotonic']);
+});
+
+describe('a file that does not name clock.progress or clock.convergence', () => {
+  it('fails if a clock stays 25 minutes wrong', () => {
+    const nodes = { a: {}, b: {}, c: { offset: '25min' } };
+    const { held, progress } = play({
+      nodes,
+      clock: 'cristian',
+      election: 'bully',
+      timeline: ['0s pause c --for 15s'],
+      span: '60s',
+    });
+    expect(progress).toMatchObject({
+      verdict: 'expected-violation',
+      cause: { description: 'a refused to move its clock by 25 min, because its limit is 1000 s' },
+    });
+    expect(held).toBe(false);
+  });
+
+  const cutOff = { nodes: { a: { offset: '3s' }, b: {}, c: {} }, timeline: ['0s partition a/b,c'], span: '40s' };
+
+  it('passes if its own partition keeps a clock from the others', () => {
+    const result = play(cutOff);
+    expect(lasting(result)).toEqual(['clock.progress', 'clock.convergence']);
+    expect(result.held).toBe(true);
+  });
+
+  it.each([
+    [{ 'clock.progress': 'at-risk' }, true],
+    [{ 'clock.progress': 'expected-violation', 'clock.convergence': 'expected-violation' }, true],
+    [{ 'clock.progress': 'holds' }, false],
+    [{ 'clock.convergence': 'holds' }, false],
+  ])('but with %j, it passes: %s', (verdicts, held) =>
+    expect(play({ ...cutOff, expect: { verdicts } }).held).toBe(held),
+  );
+});
