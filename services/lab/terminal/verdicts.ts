@@ -66,7 +66,8 @@ function formatGroups(
   { columns, paint }: Layout,
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
-  const explain = (problem: Problem): readonly string[] => wrap(`  ${problem.rule}: ${describeProblem(problem, depth)}`);
+  const explain = (problem: Problem): readonly string[] =>
+    wrap(`  ${problem.rule}: ${describeProblem(problem, depth)}`);
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
     const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);
     const shown = group.filter((problem) => problems.indexOf(problem) < explained);
