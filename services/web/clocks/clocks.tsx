@@ -27,7 +27,8 @@ const isSlewing = ({ nodes }: StateView): boolean =>
 function problemOf(state: StateView): string | undefined {
   if (store.hello.value?.hasIdleClocks) return undefined;
   const spreadUs = spreadOf(state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)));
-  if (spreadUs > maxInSyncUs) return `the clocks are ${formatShortDuration(spreadUs)} apart${isSlewing(state) ? ', but they are being corrected' : ''}`;
+  if (spreadUs > maxInSyncUs)
+    return `the clocks are ${formatShortDuration(spreadUs)} apart${isSlewing(state) ? ', but they are being corrected' : ''}`;
   const { length } = leadersOf(state);
   if (length === 1) return undefined;
   return length === 0
@@ -94,7 +95,7 @@ function LastCorrection({ state }: { readonly state: StateView }) {
       sentence={
         isLarge(correction)
           ? `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
-          : ''
+          : working.length > 0 && (state.spreadUs ?? 0) <= maxInSyncUs ? 'The clocks are in sync, so the adjustments are tiny. Each offset is an estimate.' : ''
       }
       button={
         hasBoth && (
@@ -105,7 +106,11 @@ function LastCorrection({ state }: { readonly state: StateView }) {
       }
     >
       <div class="drawing" ref={box}>
-        {picture.kind === 'diagram' ? <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} /> : <LessonPicture picture={picture} label={title} />}
+        {picture.kind === 'diagram' ? (
+          <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} />
+        ) : (
+          <LessonPicture picture={picture} label={title} />
+        )}
       </div>
       <p class={`arithmetic of-${picture.kind}`}>
         {working.map((line) => (

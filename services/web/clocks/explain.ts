@@ -60,7 +60,8 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       ? `mean = (${terms.map(operand).join(' + ')}) / ${terms.length} ${errorUs === 0 ? '=' : '≈'}`
       : 'mean =';
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
-  const leftOut = terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
+  const leftOut =
+    terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
   const unread = members.filter((clock) => read.every((one) => one.clock !== clock)).map(({ name }) => name);
   return {
     subject: `Round ${event.round}`,
@@ -77,7 +78,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       })),
     },
     working: [
-      `${average} ${signed(averageUs)}`,
+      `${isOwn ? `Only the clock of ${master.name} counts, so the ${rule} is` : average} ${signed(averageUs)}`,
       ...read.map(
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),

@@ -38,16 +38,22 @@ const maxRestUs = 300_000;
 /** The time that is drawn. On a ring, it includes the token's way once round before the entry, and its next pass. */
 function spanOf(source: Source, entry: Entry, members: number, nowUs: number): readonly [fromUs: number, toUs: number] {
   const endUs = endOf(entry, nowUs);
-  const passes = lockMessagesBetween(source, entry.requestUs - members * maxRestUs, Math.min(nowUs, endUs + maxRestUs)).filter(
-    ({ kind }) => senderOf(kind)?.topology === 'ring',
-  );
+  const passes = lockMessagesBetween(
+    source,
+    entry.requestUs - members * maxRestUs,
+    Math.min(nowUs, endUs + maxRestUs),
+  ).filter(({ kind }) => senderOf(kind)?.topology === 'ring');
   const [first] = passes.filter(({ sentUs }) => sentUs < entry.enterUs).slice(1 - members);
   const next = passes.find(({ from, sentUs }) => from === entry.node && sentUs >= entry.endUs);
   return [Math.min(entry.requestUs, first?.sentUs ?? endUs), Math.max(endUs, next?.sentUs ?? 0)];
 }
 
 /** A request or a release serves its sender's entry, an answer its receiver's, and a token that of a waiting node. */
-function serves({ kind, from, to, sentUs, delayUs }: Message, entry: Entry, { entries }: Pick<Scene, 'entries'>): boolean {
+function serves(
+  { kind, from, to, sentUs, delayUs }: Message,
+  entry: Entry,
+  { entries }: Pick<Scene, 'entries'>,
+): boolean {
   const isWaiting = (one: Entry): boolean =>
     one.requestUs <= sentUs + sameStepUs && sentUs < Math.min(one.enterUs, one.endUs);
   const isForOther = (node: number): boolean =>
@@ -66,7 +72,8 @@ export const messagesOf = (
   entry: Entry,
   scene: Pick<Scene, 'entries'>,
   nowUs: number,
-): readonly Message[] => lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
+): readonly Message[] =>
+  lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
 
 /** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
 export function describeMessages(messages: readonly Message[]): string {
@@ -109,20 +116,23 @@ export function entryDiagramOf(
     entries.some(({ node, endUs }) => node === from && Math.abs(sentUs - endUs) < sameStepUs);
   const arrows: readonly Arrow[] = [
     ...arrowsOf(messages.filter((message) => !others.includes(message))),
-    ...arrowsOf(others.length > Math.max(maxOtherMessages, lanes.length) ? others.filter(handsOn) : others).map((arrow) => ({
-      ...arrow,
-      isFaint: true,
-    })),
+    ...arrowsOf(others.length > Math.max(maxOtherMessages, lanes.length) ? others.filter(handsOn) : others).map(
+      (arrow) => ({
+        ...arrow,
+        isFaint: true,
+      }),
+    ),
   ].slice(0, maxArrows);
 
   const until = (us: number): number | undefined => (us > toUs ? undefined : us);
   const bars = entries.flatMap((entry): readonly Bar[] => {
     const { node, requestUs, enterUs, endUs } = entry;
+    const text = entry === subject && scene.inside.length > 1 ? '' : 'inside';
     const wait = { node, kind: 'waits', fromUs: requestUs, untilUs: until(Math.min(enterUs, endUs)) } as const;
     return [
       ...(enterUs > Math.max(requestUs, fromUs) ? [wait] : []),
       ...(enterUs <= toUs
-        ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text: 'inside' } as const]
+        ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const]
         : []),
     ];
   });
@@ -141,7 +151,7 @@ export function entryDiagramOf(
     }),
     // Without a step of its own, an overlap could have no width.
     ...(scene.inside.length > 1
-      ? [{ node: subject.node, atUs: scene.atUs, kind: 'wait', text: 'not alone' } as const]
+      ? [{ node: subject.node, atUs: scene.atUs, kind: 'wait', text: 'inside, but not alone' } as const]
       : []),
   ];
   const hasLane = (node: number): boolean => lanes.some(({ id }) => id === node);

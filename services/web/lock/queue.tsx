@@ -71,7 +71,7 @@ export function Queue({
         </ul>
       </div>
       <div class="in-line">
-        <h3>← Waiting{waiting.length > 1 && <span class="soft">, {orders[order]}</span>}</h3>
+        <h3>Waiting{waiting.length > 1 && <span class="soft">, {orders[order]}</span>}</h3>
         <ol>
           {waiting.map((entry, i) => member(entry.node, [timestampOf(entry), needsOf(entry)], i + 1))}
           {waiting.length === 0 && <li class="soft">nobody</li>}

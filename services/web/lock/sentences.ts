@@ -40,16 +40,22 @@ export function lockProblemOf(
   nameOf: NameOf,
 ): string | undefined {
   const { inside, waiting } = presentScene(entries, nowUs, false);
-  if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
   const leaders = leadersOf(state).map(({ name }) => name);
   if (leaders.length > 1 && hasCoordinator(state.mutex?.algorithm))
     return `${formatAll(leaders)} each grant the lock, so two nodes can be inside at once`;
+  // Each overlap is short, but the next one comes for as long as a partition lasts.
+  const faultUs = Math.min(...state.faults.filter(({ verb }) => verb === 'partition').map(({ sinceUs }) => sinceUs));
+  const overlaps = (a: Entry): boolean => entries.some((b) => b.node !== a.node && b.enterUs < a.enterUs && a.enterUs < b.endUs);
+  if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
+    return 'both sides of the partition enter, and two nodes have been inside at once';
+  if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && standsStill(entries, nowUs)) {
     const needed = state.nodes.filter(
       ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
     );
-    if (needed.length > 0) return `nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
+    if (needed.length > 0)
+      return `nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
     // Across a faulty link, nodes wait for each other only because their messages are lost.
     const deadlocked = state.faults.length > 0 ? [] : [...deadlockedNodes(state.nodes, sinceUs, nowUs)];
     if (deadlocked.length > 0) return `${formatAll(deadlocked)} wait for each other, which is a deadlock`;

@@ -41,12 +41,17 @@ describe('the Clocks view', () => {
   /** The last two sides of each equation that has numbers on both. */
   const equationsOf = ({ working }) =>
     working
-      .map((line) => line.replace(/^\w+: /, '').split(/ [=≈] /).slice(-2))
+      .map((line) =>
+        line
+          .replace(/^\w+: /, '')
+          .split(/ [=≈] /)
+          .slice(-2),
+      )
       .filter(([left]) => !/[a-z]/i.test(left))
       .map((sides) => sides.map(evaluate));
 
   it('explains the round that answered a jump for as long as the clock slews, with the sign of the lessons', () => {
-    const run = runUntil(16, ['9s step kmc 500']);
+    const run = runUntil(16, ['9s step kmc 500ms']);
     const { outcome, picture, working } = explainAt(run, 'berkeley', 16);
     expect(outcome).toBe('master adjusted 5 clocks to the mean of 4 of them');
     expect(plain(picture.rows[0].text)).toMatch(/^\+(499|500|501) ms, left out$/);
@@ -66,7 +71,7 @@ describe('the Clocks view', () => {
   });
 
   it('gives a client that is ahead a positive offset and a negative adjustment', () => {
-    const { outcome, working } = explainAt(runUntil(13, ['9s step kmc 500'], { clock: 'cristian' }), 'cristian', 13);
+    const { outcome, working } = explainAt(runUntil(13, ['9s step kmc 500ms'], { clock: 'cristian' }), 'cristian', 13);
     expect(plain(outcome)).toMatch(/^kmc read the clock of master, and adjusted its own by −(499|500)/);
     expect(working.at(-1)).toMatch(/^offset = .* = \+(49\d|50\d)/);
   });
@@ -79,7 +84,13 @@ describe('the Lock view', () => {
   function lockOf(run) {
     const { store, state, nowUs, nameOf } = run;
     const entries = entriesUpTo(store, state, nowUs);
-    const scene = recentScene(entries, 7e6, nowUs, false, (entry) => messagesOf(store, entry, { entries }, nowUs).length > 0);
+    const scene = recentScene(
+      entries,
+      7e6,
+      nowUs,
+      false,
+      (entry) => messagesOf(store, entry, { entries }, nowUs).length > 0,
+    );
     const lanes = members.map((label, i) => ({ id: i + 1, label }));
     return {
       entries,
@@ -97,7 +108,7 @@ describe('the Lock view', () => {
     lamport: /12 messages: 4 REQUEST, 4 ACK and 4 RELEASE$/,
     'token-ring': /TOKEN/,
   };
-  it.each(switchable.mutex.filter((name) => name !== 'program'))(
+  it.each(switchable.mutex.filter((name) => name !== 'program' && name !== 'off'))(
     'shows one holder, the queue in the order of entry, and named messages for %s',
     (mutex) => {
       const run = runUntil(10, allAsk, { mutex });
@@ -110,7 +121,9 @@ describe('the Lock view', () => {
         [...new Set(entered.map(({ node }) => node))].filter((id) => scene.waiting.some(({ node }) => node === id)),
       );
       expect(title).toMatch(costs[mutex] ?? /REQUEST/);
-      const inside = layOutInOrder(diagram, 1200, 14).bars.filter(({ kind }) => kind === 'inside').toSorted((a, b) => a.fromX - b.fromX);
+      const inside = layOutInOrder(diagram, 1200, 14)
+        .bars.filter(({ kind }) => kind === 'inside')
+        .toSorted((a, b) => a.fromX - b.fromX);
       expect(inside.map(({ node }) => node)).toContain(scene.subject.node);
       for (const [i, { fromX }] of inside.entries()) expect(fromX).toBeGreaterThanOrEqual(inside[i - 1]?.toX ?? 0);
     },

@@ -1,5 +1,5 @@
 /**
- * A timeline of the last minute with one row of bars per member, for leadership or critical sections. Overlaps are red.
+ * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections. Overlaps are red.
  */
 
 import { overlapsOf } from '../../analysis/overlaps.ts';
@@ -33,7 +33,7 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
     <figure class="ribbons" aria-label="The last minute">
-      {members.map(({ id, name, hue }, i) => (
+      {members.map(({ id, name, hue }, i) => lanes[i]?.length !== 0 && (
         <div key={name} class={`ribbon hue-${hue}`}>
           <span>
             <NodeId id={id} /> {name}

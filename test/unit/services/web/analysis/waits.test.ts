@@ -1,10 +1,7 @@
 /** Tests the wait-for graph and deadlock detection. */
 import { expect, it } from 'vitest';
 import type { MutexView } from '../../../../../services/console/protocol/live-frames.ts';
-import {
-  deadlockedNodes,
-  waitEdgesOf,
-} from '../../../../../services/web/analysis/waits.ts';
+import { deadlockedNodes, waitEdgesOf } from '../../../../../services/web/analysis/waits.ts';
 import { nodeView } from '../frames.ts';
 
 const wants = (...waitingFor: readonly string[]): MutexView => ({

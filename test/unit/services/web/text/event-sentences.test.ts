@@ -166,20 +166,18 @@ describe('a sentence', () => {
   });
 
   it.each([
-    [{ fault: 'step', by: -500_000 }, 'kmc’s clock jumped by −500.0 ms', 'kmc −500.0 ms'],
-    [{ fault: 'drift', rate: 400 }, 'kmc’s clock runs at +400 ppm from now on', 'kmc +400 ppm'],
-    [{ fault: 'freeze' }, 'kmc’s clock is frozen', 'kmc frozen'],
-    [{ fault: 'thaw' }, 'kmc’s clock runs again from its frozen time', 'kmc runs again'],
+    [{ fault: 'step', by: -500_000 }, 'kmc’s clock jumped by −500.0 ms'],
+    [{ fault: 'drift', rate: 400 }, 'kmc’s clock runs at +400 ppm from now on'],
+    [{ fault: 'freeze' }, 'kmc’s clock is frozen'],
+    [{ fault: 'thaw' }, 'kmc’s clock runs again from its frozen time'],
     [
       { fault: 'wander', deviation: 5, seed: 1 },
       'kmc’s clock wanders: its rate changes by about 5 ppm each second',
-      'kmc wanders',
     ],
-    [{ fault: 'strobe', by: 20_000 }, 'kmc’s clock repeatedly jumps by +20.00 ms and back', 'kmc jumps'],
-    [{ fault: 'steady' }, 'kmc’s clock runs steadily again', 'kmc steady'],
-  ])('and a chart marker for the fault %j', (fields, text, label) => {
-    const sentence = sentenceOf('clock.fault', fields);
-    expect([plain(sentence?.text), plain(sentence?.label)]).toEqual([text, label]);
+    [{ fault: 'strobe', by: 20_000 }, 'kmc’s clock repeatedly jumps by +20.00 ms and back'],
+    [{ fault: 'steady' }, 'kmc’s clock runs steadily again'],
+  ])('for the fault %j', (fields, text) => {
+    expect(plain(sentenceOf('clock.fault', fields)?.text)).toBe(text);
   });
 });
 
