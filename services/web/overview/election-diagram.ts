@@ -147,15 +147,15 @@ export function electionDiagramOf(
   ]);
   const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
   const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
-    const ids = hasOneList && list !== undefined && purposeOf(kind) === 'request' ? `[${list.join(', ')}]` : '';
+    const ids = hasOneList && purposeOf(kind) === 'request' ? list : undefined;
     // A large ring has space for the name only beside the first list.
-    const name = ids !== '' && lanes.length > maxNamedLists && list?.length !== 1 ? '' : labelOf(kind);
+    const isShort = ids !== undefined && ids.length > 1 && lanes.length > maxNamedLists;
     return {
       from,
       to,
       sentUs,
       endUs: sentUs + delayUs,
-      label: `${name} ${ids}`.trim(),
+      label: isShort ? `[${ids.join()}]` : `${labelOf(kind)}${ids ? ` [${ids.join(', ')}]` : ''}`,
       outcome: outcome === 'received' ? 'received' : 'lost',
     };
   });

@@ -47,7 +47,7 @@ export function LastElection() {
         }
       >
         <p class="waiting">
-          <strong>Kill the leader, and the election is drawn here step by step.</strong>
+          <strong>Kill the leader, and the election is drawn here.</strong>
           <br />
           At the start, every node held an election at once, so their messages are hard to follow.
         </p>

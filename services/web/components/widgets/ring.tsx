@@ -3,7 +3,7 @@ import type { RingPicture } from '../../lessons/pictures.ts';
 import './ring.css';
 
 /**
- * A `wide` ring has the label of an arrow on its right, and a `tall` one has it inside. A `small` one has no space for
+ * A `wide` ring has the label of an arrow on its right, and a `tall` one has it inside, and shortens it to its list of ids. A `small` one has no space for
  * labels.
  */
 const shapes = {
@@ -31,8 +31,8 @@ export function Ring({ nodes, arrows, shape, label }: Props) {
         const [end, angle] = [Math.hypot(x2 - x1, y2 - y1) - nodeRadius - 4, Math.atan2(y2 - y1, x2 - x1)];
         const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2];
         // The label of a flat arrow moves up or down, to clear the node at the arrow's right end.
-        const shift = shape === 'wide' && Math.abs(Math.cos(angle)) > 0.8 ? 32 * Math.sign(x * y) : 0;
-        const isLeft = shape === 'tall' && x > -1;
+        const shift = Math.abs(Math.cos(angle)) > 0.8 ? 32 * Math.sign(x * y) : 0;
+        const isLeft = shape === 'tall' && shift === 0 && x > -1;
         return (
           <g key={`${from} ${to}`} class={`arrow ${outcome} ${isFaint ? 'faint' : ''}`}>
             <g transform={`translate(${x1} ${y1}) rotate(${(angle * 180) / Math.PI})`}>
@@ -41,7 +41,7 @@ export function Ring({ nodes, arrows, shape, label }: Props) {
             </g>
             {shape !== 'small' && (
               <text x={x + (isLeft || shift !== 0 ? -16 : 16)} y={y + shift} text-anchor={isLeft ? 'end' : 'start'}>
-                {text}
+                {shape === 'tall' ? text.replace(/^\w+ (?=\[)/, '') : text}
               </text>
             )}
           </g>
