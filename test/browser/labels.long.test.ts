@@ -44,7 +44,7 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
       [...others, 'mobile', 'laptop', 'ledger'],
     ];
     visit = await visitSimulated({ members, timeline: [{ at: seconds(8), verb: 'partition', sides }] }, 12);
-    await open('lock', '.mutex', laptop);
+    await open('lock', '.queue', laptop);
     await visit.page.getByRole('switch', { name: 'Operate' }).click();
   });
   afterAll(() => visit?.end());
@@ -78,32 +78,39 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
     });
 
     it('in the Lock view', async () => {
-      await open('lock', '.waits text', size);
-      await expectNoOverlaps(
-        2 * members,
-        '.waits text, .tools button, .lanes li > span',
-        '.waits circle, .diagram',
-        '.waits line',
-      );
+      await open('lock', '.queue li', size);
+      await expectNoOverlaps(members, '.queue :is(h3, strong, li > span)', '.queue b', '.queue line');
+    });
+
+    it.each(['clocks', 'elections', 'lock'])('and no table of the view %s is cut', async (view) => {
+      const { page } = visit;
+      await open(view, '.shows-details', size);
+      await page.locator('.shows-details[aria-expanded=false]').click();
+      await page.locator('.messages td').first().waitFor();
+      const overflows = await page
+        .locator('table')
+        .evaluateAll((all) => all.map((table) => table.scrollWidth - table.parentElement.clientWidth));
+      expect(Math.max(...overflows)).toBeLessThanOrEqual(0);
     });
   });
 
   it.each([
-    ['clocks', ['.errors', '.clocks', '.claim']],
-    ['elections', ['.picture-election', '.messages']],
-    ['lock', ['.strip', '.mutex', '.messages']],
+    ['clocks', ['.picture-round', '.picture-clocks']],
+    ['elections', ['.picture-election', '.picture-leaders', '.picture-counts']],
+    ['lock', ['.picture-entry', '.picture-queue']],
   ] as const)('the view %s shows its diagram and its numbers above the fold', async (view, panels) => {
     const { page } = visit;
-    await open(view, '.messages tbody tr', laptop);
+    await open(view, panels[0], laptop);
+    await page.evaluate('scrollTo(0, 0)');
     const fold = (await page.locator('footer').boundingBox())?.y ?? 0;
     for (const panel of panels) {
       const boxes = await page
-        .locator(`${panel}, ${panel} table`)
+        .locator(`${panel}, ${panel} :is(table, .key, .queue)`)
         .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
       expect(boxes[0].height, panel).toBeGreaterThan(panel === panels[0] ? 250 : 100);
       expect(boxes[0].bottom, panel).toBeLessThanOrEqual(fold);
       for (const side of ['bottom', 'right'])
-        expect(boxes.at(-1)[side], `the table of ${panel}`).toBeLessThanOrEqual(boxes[0][side]);
+        expect(boxes.at(-1)[side], `the content of ${panel}`).toBeLessThanOrEqual(boxes[0][side]);
     }
   });
 
@@ -116,12 +123,5 @@ describe.each([5, 10])('with %i members, a partition and the fault toolbar', (me
       findOverlaps('.node .caption', '.node .body', '.links line'),
     );
     expect(overlaps).not.toEqual([]);
-  });
-
-  it('zooms to the last entry of the critical section', async () => {
-    await open('lock', '.strip', laptop);
-    await visit.page.getByRole('button', { name: 'Zoom to the last entry' }).click();
-    await visit.page.locator('.line.paused').waitFor();
-    await visit.page.locator('.diagram .layers > canvas:not([hidden])').waitFor();
   });
 });

@@ -21,7 +21,8 @@ const opened: ObservedPage[] = [];
 async function open(
   options: BrowserContextOptions = {},
   prepare: (page: Page) => Promise<void> = async () => undefined,
-  view = 'clocks',
+  // A URL that names a node opens the details of the Clocks view.
+  view = 'clocks&node=kmc',
 ): Promise<Page> {
   const observed = await openPage(browser, { viewport: projector, colorScheme: 'dark', ...options });
   opened.push(observed);
@@ -53,23 +54,8 @@ async function waitForChange(page: Page, selector: string): Promise<void> {
   await expect.poll(text, longTimeout).not.toBe(await text());
 }
 
-/** Reads the range of clock errors from the chart's label, in milliseconds: over the last minute, and now. */
-async function errorRanges(
-  page: Page,
-): Promise<{ readonly before: readonly [number, number]; readonly now: readonly [number, number] }> {
-  const chart = page.getByRole('img', { name: /true error of every clock.*now between/ });
-  const text = (await chart.getAttribute('aria-label')) ?? '';
-  const [a, b, c, d] = [...text.matchAll(/([+−]?)([\d.]+)\sms/g)].map(
-    ([, sign, digits]) => Number(digits) * (sign === '−' ? -1 : 1),
-  );
-  if (a === undefined || b === undefined || c === undefined || d === undefined)
-    throw new Error(`unexpected chart label: ${text}`);
-  return { before: [a, b], now: [c, d] };
-}
-
-/** The spread as the page shows it, in milliseconds. */
-const spread = (page: Page) => async (): Promise<number> =>
-  Number.parseFloat((await page.locator('.spread strong').textContent()) ?? '');
+const clocksAgree = (page: Page) => page.getByRole('heading', { name: /^The clocks agree within/ }).waitFor();
+const openDetails = (page: Page) => page.getByRole('button', { name: /^Details/ }).click();
 
 beforeAll(async () => {
   [lab, browser] = await Promise.all([startLab(), startChromium()]);
@@ -93,9 +79,8 @@ describe('the web UI', () => {
       .poll(titles, longTimeout)
       .toEqual(clocks.map((name) => (name === 'master' ? 'master, the leader' : name)));
     await allSynchronized(page);
-    await page.locator('.spread.calm').waitFor();
-    expect(await page.locator('.top .mood').textContent()).toBe('within the error bounds');
-    expect(await page.locator('.fact.leader').textContent()).toMatch(/^leader in term \d+id 5 master/);
+    await clocksAgree(page);
+    await page.getByText('Nothing is wrong with the clocks now.').waitFor();
   });
 
   it('shows the initial convergence in a page that is opened later', async () => {
@@ -103,11 +88,10 @@ describe('the web UI', () => {
     const synchronized = await at();
     await expect.poll(async () => (await at()) - synchronized, longTimeout).toBeGreaterThan(5_000_000);
     const late = await openForTest();
-    const { before, now } = await errorRanges(late);
-    expect(before[0]).toBeLessThan(-300);
-    expect(before[1]).toBeGreaterThan(300);
-    expect(now[1] - now[0]).toBeLessThan(50);
-    expect(await late.getByRole('button', { name: 'fit all' }).getAttribute('aria-pressed')).toBe('true');
+    const label = await late.getByRole('img', { name: /^Errors of the clocks at the/ }).getAttribute('aria-label');
+    expect(label).toMatch(/−[345]\d\d\sms/);
+    expect(label).toMatch(/\+[345]\d\d\sms/);
+    await clocksAgree(late);
   });
 
   it('moves the token from the URL to session storage', async () => {
@@ -115,26 +99,18 @@ describe('the web UI', () => {
     expect(await page.evaluate(() => sessionStorage.getItem('lockstep.token'))).toBe(lab.token);
   });
 
-  it('draws a curve for every clock, and the error bound of the selected one', async () => {
-    for (const panel of ['.errors', '.claim']) {
-      const coloured = () =>
-        page.locator(`${panel} canvas`).evaluate((canvas) => {
-          const pixels: Uint8ClampedArray = canvas
-            .getContext('2d')
-            .getImageData(0, 0, canvas.width, canvas.height).data;
-          let found = 0;
-          for (let i = 0; i < pixels.length; i += 4) {
-            const rgb = pixels.slice(i, i + 3);
-            if (Math.max(...rgb) - Math.min(...rgb) > 80) found += 1;
-          }
-          return found;
-        });
-      await expect.poll(coloured, longTimeout).toBeGreaterThan(100);
-    }
+  it('draws a curve for every clock, a round, an exchange, and the error bound of the selected clock', async () => {
+    expect(await page.locator('.picture-clocks .curve').count()).toBe(clocks.length);
+    await page.getByRole('heading', { name: /^Round \d+, .*: master adjusted/ }).waitFor();
+    await page.locator('.arithmetic', { hasText: /kmc: .* − .* = / }).waitFor();
+    await page.getByRole('button', { name: 'Show Cristian' }).click();
+    await page.getByRole('heading', { name: /(mobile|laptop) read the clock of master/ }).waitFor();
+    await page.locator('.arithmetic', { hasText: 'RTT = T1 − T0' }).waitFor();
+    await page.locator('.bound .line[d*=L]').waitFor({ state: 'attached' });
   });
 
   it('fits on a projector without scrolling', async () => {
-    for (const part of ['.top', '.clocks', '.errors', '.claim', '.log']) {
+    for (const part of ['.top', '.part-status', '.picture-clocks', '.picture-round', '.shows-details']) {
       const box = await page.locator(part).boundingBox();
       expect(box, part).not.toBeNull();
       expect((box?.y ?? 0) + (box?.height ?? 0), part).toBeLessThanOrEqual(projector.height);
@@ -153,32 +129,38 @@ describe('the web UI', () => {
       'REPLY Cristian',
     ]);
     await showView(page, 'Verdicts');
-    await page.locator('.verdicts li strong', { hasText: 'clock.bound' }).waitFor();
+    await page
+      .getByText(/invariants have held/)
+      .last()
+      .click();
+    await page.getByText('clock.bound', { exact: true }).waitFor();
     await showView(page, 'Elections');
     await page.locator('.messages tbody th', { hasText: 'COORDINATOR' }).waitFor();
     expect(await page.locator('.messages tbody th').allTextContents()).toEqual(['ELECTION', 'OK', 'COORDINATOR']);
-    expect(await page.locator('.messages thead th').allTextContents()).toEqual(
-      expect.arrayContaining(['last election', 'theory']),
-    );
-    await page.locator('.messages', { hasText: /Last election: started by .*; master won term/ }).waitFor();
+    expect(await page.locator('.messages thead th').allTextContents()).toEqual([
+      'message',
+      'sent',
+      'delivered',
+      'theory',
+    ]);
+    await page.getByRole('heading', { name: /^master is the leader, in term \d+$/ }).waitFor();
     const coordinator = page.locator('.messages tbody tr', {
       has: page.getByRole('rowheader', { name: 'COORDINATOR', exact: true }),
     });
-    expect((await coordinator.locator('td').allTextContents()).slice(0, 2)).toEqual([
+    expect((await coordinator.locator('td').allTextContents()).slice(1)).toEqual([
       expect.stringMatching(/^\d+$/),
       expect.stringMatching(/^(?:≤\s)?\d+$/),
     ]);
   });
 
-  it('shows which node is in the critical section, and the value of the ledger', async () => {
+  it('shows the holder of the lock, the queue, an entry’s messages, and the value of the ledger', async () => {
     await showView(page, 'Lock');
-    const panel = page.locator('.mutex');
-    expect(await panel.locator('h2').textContent()).toMatch(/Central lock with leases$/);
-    expect(await panel.locator('tbody th').allTextContents()).toEqual(['kmc', 'mit', 'tapmi', 'sols', 'master']);
-    await panel
-      .locator('tbody tr', { hasText: /holds the lock, token/ })
-      .first()
-      .waitFor();
+    await page.getByText(/^Central lock with leases: /).waitFor();
+    await page.getByRole('button', { name: 'Let all ask at once' }).click();
+    await page.locator('.queue', { hasText: /fencing token .*1st: .*2nd: / }).waitFor();
+    await page.getByRole('heading', { name: /Its entry took 3 messages: REQUEST, GRANT and RELEASE$/ }).waitFor();
+    await openDetails(page);
+    const panel = page.locator('.ledger');
     const ledgerValue = async (): Promise<number> =>
       Number(/The ledger holds ([\d,.\s]+): /.exec((await panel.textContent()) ?? '')?.[1]?.replace(/\D/g, ''));
     const value = await expect.poll(ledgerValue, longTimeout).toBeGreaterThan(0).then(ledgerValue);
@@ -196,9 +178,8 @@ describe('the keyboard', () => {
 
   it('selects a clock by its number', async () => {
     await page.keyboard.press('3');
-    await page.locator('#claim-title', { hasText: 'tapmi' }).waitFor();
+    await page.locator('#following-title', { hasText: 'tapmi' }).waitFor();
     expect(await clockButton(page, 'tapmi').getAttribute('aria-pressed')).toBe('true');
-    expect(await page.locator('.copy-line code').textContent()).toBe('npx lockstep kill tapmi');
   });
 
   it('opens the help, which blocks other keys until Esc closes it', async () => {
@@ -208,7 +189,7 @@ describe('the keyboard', () => {
     await page.keyboard.press('1');
     await page.keyboard.press('Escape');
     await help.waitFor({ state: 'hidden' });
-    expect(await page.locator('#claim-title').textContent()).toContain('tapmi');
+    expect(await page.locator('#following-title').textContent()).toContain('tapmi');
   });
 
   it('pauses and resumes the view', async () => {
@@ -274,8 +255,7 @@ describe('a node that is killed', () => {
     await row(page, 'mit').locator('.standing.gone').waitFor();
     expect(await row(page, 'mit').locator('.standing').textContent()).toBe(' down');
     await page.locator('.log li.bad', { hasText: 'mit is down' }).waitFor();
-    expect(await page.locator('.copy-line code').textContent()).toBe('npx lockstep restart mit');
-    await page.locator('.top .fact', { hasText: '7 of 8' }).waitFor();
+    await page.locator('.part-status', { hasText: 'mit is down.' }).waitFor();
 
     // The node restarts with its old raw clock, half a second behind, and is corrected in one step.
     const steps = page.locator('.log li.warn .text', { hasText: 'mit stepped its clock' });
@@ -293,10 +273,9 @@ describe('a node that is killed', () => {
       }, longTimeout)
       .toBe(true);
     expect(await steps.first().textContent()).toMatch(/by \+[45]\d\d\.\d\sms/);
-    await expect.poll(spread(page), longTimeout).toBeLessThan(50);
     await page.locator('.log li.good', { hasText: 'mit is up' }).waitFor();
     await allSynchronized(page);
-    await page.locator('.spread.calm').waitFor();
+    await clocksAgree(page);
   });
 });
 

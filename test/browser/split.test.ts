@@ -22,17 +22,19 @@ beforeAll(async () => {
 });
 afterAll(() => visit?.end());
 
-it('names both leaders and the algorithms in the header', async () => {
-  await page.locator('.fact.leader', { hasText: /^2 leaders\s*id 3 tapmi id 5 master/ }).waitFor();
-  expect(await page.locator('.running li').allTextContents()).toEqual([
-    'clocks: Berkeley',
-    'election: Bully',
-    'lock: Central lock with leases',
-  ]);
+it('names both leaders and the algorithms', async () => {
+  await page.locator('.now .sentence', { hasText: /(tapmi and master|master and tapmi) each believe/ }).waitFor();
+  expect(await page.locator('.running').textContent()).toBe(
+    'clocks: Berkeley · election: Bully · lock: Central lock with leases',
+  );
 });
 
 it('shows both leaders in the Clocks view', async () => {
   await show('Clocks');
+  await page
+    .locator('.part-status.bad', { hasText: 'The network is split: kmc, mit, tapmi | sols, master.' })
+    .waitFor();
+  await page.getByRole('button', { name: /^Details/ }).click();
   await page.locator('.clocks .crown').first().waitFor();
   const crowned = await page
     .locator('.clocks tr', { has: page.locator('.icon.crown') })
@@ -42,26 +44,23 @@ it('shows both leaders in the Clocks view', async () => {
   for (const name of ['tapmi', 'master']) {
     await page.locator('.clocks button', { hasText: name }).click();
     await page
-      .locator('.claim', { hasText: `Error bound of ${name}` })
+      .locator('.following', { hasText: `How ${name} tracks the leader this node is the leader` })
       .getByText('The leader’s clock is the reference')
       .waitFor();
-    await page.locator('.following', { hasText: `How ${name} tracks the leader this node is the leader` }).waitFor();
   }
 });
 
 it('gives the reason if an election used more or fewer messages than theory allows', async () => {
   await show('Elections');
+  await page.getByText('Wrong now: tapmi and master lead at the same time.').waitFor();
   await page
-    .locator('.messages .sum', {
-      hasText: /violated, as expected Cause: ELECTION from mit to master was dropped on a cut link\./,
-    })
+    .getByText(/The formula does not allow for this: [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
     .waitFor();
 });
 
-it('says how long a node has wanted the lock', async () => {
+it('shows two nodes in the critical section, and says why', async () => {
   await show('Lock');
-  await page
-    .locator('.mutex td', { hasText: /^wants the lock, for [\d.]+\ss$/ })
-    .first()
-    .waitFor();
+  await page.getByText(/^Wrong now: tapmi and master each grant the lock/).waitFor();
+  await page.getByRole('heading', { name: /held the lock at the same time$/ }).waitFor();
+  await page.locator('.queue .inside.bad li').nth(1).waitFor();
 });

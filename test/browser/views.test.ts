@@ -20,11 +20,12 @@ beforeAll(async () => {
 });
 afterAll(() => visit?.end());
 
-it('reports a deadlock and marks its cycle', async () => {
+it('reports a deadlock and says whom each node waits for', async () => {
   await page.locator('.now .sentence.warn', { hasText: /Deadlock: .* are waiting for each other/ }).waitFor();
   await show('Lock');
-  await page.getByRole('heading', { name: /^Wait-for graph .* wait in a cycle/ }).waitFor();
-  expect(await page.locator('.waits line.circle').count()).toBeGreaterThan(2);
+  await page.getByText(/^Wrong now: .* wait for each other, which is a deadlock/).waitFor();
+  await page.getByRole('heading', { name: /asked for the lock .* ago, and still waits$/ }).waitFor();
+  expect(await page.locator('.queue li', { hasText: 'waits for' }).count()).toBeGreaterThan(2);
 });
 
 it('marks the selected row, and explains its event', async () => {

@@ -95,7 +95,9 @@ function LastCorrection({ state }: { readonly state: StateView }) {
       sentence={
         isLarge(correction)
           ? `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
-          : working.length > 0 && (state.spreadUs ?? 0) <= maxInSyncUs ? 'The clocks are in sync, so the adjustments are tiny. Each offset is an estimate.' : ''
+          : working.length > 0 && (state.spreadUs ?? 0) <= maxInSyncUs
+            ? 'The clocks are in sync, so the adjustments are tiny. Each offset is an estimate.'
+            : ''
       }
       button={
         hasBoth && (

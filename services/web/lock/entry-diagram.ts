@@ -131,9 +131,7 @@ export function entryDiagramOf(
     const wait = { node, kind: 'waits', fromUs: requestUs, untilUs: until(Math.min(enterUs, endUs)) } as const;
     return [
       ...(enterUs > Math.max(requestUs, fromUs) ? [wait] : []),
-      ...(enterUs <= toUs
-        ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const]
-        : []),
+      ...(enterUs <= toUs ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const] : []),
     ];
   });
   const absences = lanes.flatMap(({ id }): readonly Bar[] => {

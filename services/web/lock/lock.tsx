@@ -111,7 +111,9 @@ const maxRecoveryAgeUs = 60_000_000;
 /** How the lock recovered from a crash is rarely part of the entry that is drawn. */
 function describeRecovery(nowUs: number): string | undefined {
   const last = store.log.value.find(({ topic }) => /\.mutex\.(?:regenerated|reclaimed)$/.test(topic));
-  return last && nowUs - last.atUs < maxRecoveryAgeUs ? `After a fault, ${formatAge(nowUs - last.atUs)}: ${last.text}.` : undefined;
+  return last && nowUs - last.atUs < maxRecoveryAgeUs
+    ? `After a fault, ${formatAge(nowUs - last.atUs)}: ${last.text}.`
+    : undefined;
 }
 
 interface EntryProps {
@@ -133,7 +135,14 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
     <Picture
       name="entry"
       title={title}
-      sentence={[describeRecovery(nowUs), coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.'].filter(Boolean).join(' ') || undefined}
+      sentence={
+        [
+          describeRecovery(nowUs),
+          coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.',
+        ]
+          .filter(Boolean)
+          .join(' ') || undefined
+      }
     >
       <div class="drawing" style={{ '--lanes': lanes.length }}>
         <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} />

@@ -45,7 +45,8 @@ export function lockProblemOf(
     return `${formatAll(leaders)} each grant the lock, so two nodes can be inside at once`;
   // Each overlap is short, but the next one comes for as long as a partition lasts.
   const faultUs = Math.min(...state.faults.filter(({ verb }) => verb === 'partition').map(({ sinceUs }) => sinceUs));
-  const overlaps = (a: Entry): boolean => entries.some((b) => b.node !== a.node && b.enterUs < a.enterUs && a.enterUs < b.endUs);
+  const overlaps = (a: Entry): boolean =>
+    entries.some((b) => b.node !== a.node && b.enterUs < a.enterUs && a.enterUs < b.endUs);
   if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
     return 'both sides of the partition enter, and two nodes have been inside at once';
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;

@@ -33,31 +33,34 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
     <figure class="ribbons" aria-label="The last minute">
-      {members.map(({ id, name, hue }, i) => lanes[i]?.length !== 0 && (
-        <div key={name} class={`ribbon hue-${hue}`}>
-          <span>
-            <NodeId id={id} /> {name}
-          </span>
-          <svg
-            viewBox="0 0 100 10"
-            preserveAspectRatio="none"
-            role="img"
-            aria-label={`${name}: ${lanes[i]?.length} in the last minute`}
-          >
-            {lanes[i]?.map((bar) => (
-              <g key={`${bar.kind} ${bar.fromUs}`}>
-                <rect class={bar.kind} {...rectOf(bar)}>
-                  <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
-                </rect>
-                {bar.kind === exclusive &&
-                  overlapsOf(bar, exclusiveBars).map((overlap) => (
-                    <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />
-                  ))}
-              </g>
-            ))}
-          </svg>
-        </div>
-      ))}
+      {members.map(
+        ({ id, name, hue }, i) =>
+          lanes[i]?.length !== 0 && (
+            <div key={name} class={`ribbon hue-${hue}`}>
+              <span>
+                <NodeId id={id} /> {name}
+              </span>
+              <svg
+                viewBox="0 0 100 10"
+                preserveAspectRatio="none"
+                role="img"
+                aria-label={`${name}: ${lanes[i]?.length} in the last minute`}
+              >
+                {lanes[i]?.map((bar) => (
+                  <g key={`${bar.kind} ${bar.fromUs}`}>
+                    <rect class={bar.kind} {...rectOf(bar)}>
+                      <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
+                    </rect>
+                    {bar.kind === exclusive &&
+                      overlapsOf(bar, exclusiveBars).map((overlap) => (
+                        <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />
+                      ))}
+                  </g>
+                ))}
+              </svg>
+            </div>
+          ),
+      )}
       <figcaption>
         <span>60 s ago</span>
         <span>30 s ago</span>

@@ -170,10 +170,7 @@ describe('a sentence', () => {
     [{ fault: 'drift', rate: 400 }, 'kmc’s clock runs at +400 ppm from now on'],
     [{ fault: 'freeze' }, 'kmc’s clock is frozen'],
     [{ fault: 'thaw' }, 'kmc’s clock runs again from its frozen time'],
-    [
-      { fault: 'wander', deviation: 5, seed: 1 },
-      'kmc’s clock wanders: its rate changes by about 5 ppm each second',
-    ],
+    [{ fault: 'wander', deviation: 5, seed: 1 }, 'kmc’s clock wanders: its rate changes by about 5 ppm each second'],
     [{ fault: 'strobe', by: 20_000 }, 'kmc’s clock repeatedly jumps by +20.00 ms and back'],
     [{ fault: 'steady' }, 'kmc’s clock runs steadily again'],
   ])('for the fault %j', (fields, text) => {
