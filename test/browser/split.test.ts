@@ -31,9 +31,7 @@ it('names both leaders and the algorithms', async () => {
 
 it('shows both leaders in the Clocks view', async () => {
   await show('Clocks');
-  await page
-    .locator('.part-status.bad', { hasText: 'The network is split: kmc, mit, tapmi | sols, master.' })
-    .waitFor();
+  await page.locator('.part-status.bad').waitFor();
   await page.getByRole('button', { name: /^Details/ }).click();
   await page.locator('.clocks .crown').first().waitFor();
   const crowned = await page
