@@ -17,7 +17,7 @@ import { runText, store, utcOffsetMinutes } from '../state/model.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import type { Experiment } from './experiment/experiment.ts';
-import { isHomeRun } from './experiment/home.ts';
+import { canContinue, isHomeRun } from './experiment/home.ts';
 import type { FromWorker, RunRequest, ToWorker } from './experiment/messages.ts';
 import type { RunResult } from './experiment/result.ts';
 import {
@@ -247,6 +247,7 @@ simulatorApi.history = (fromUs, toUs) =>
   });
 
 simulatorApi.restart = () => openRun({ ...experiment.peek(), edits: [] });
+simulatorApi.canContinue = (endUs) => canContinue(experiment.peek(), endUs);
 
 simulatorApi.command = ({ verb, args, atUs }) => {
   const [number] = args;
