@@ -35,14 +35,15 @@ export const violationTitles: Readonly<Record<string, string>> = {
 
 export const violationTitleOf = (rule: string): string => violationTitles[rule] ?? 'A violation';
 
-/** The answer to "Is anything wrong?". A bug is named even if it is over. */
+/** The answer to "Is anything wrong?". A bug is named even if it is over. Only a recorded violation is called
+ * one: an invariant such as agreement does not hold during each election, and is not violated by that. */
 export function headlineOf(standings: Standings<unknown>): { readonly text: string; readonly tone: Tone } {
   const { wrongNow, wrongEarlier, undecided, atRisk, held, bugs } = standings;
   const subjectOf = ({ length }: readonly unknown[], singular: string, plural: string): string =>
     `${pluralise(length, 'invariant')} ${length === 1 ? singular : plural}`;
   const bug =
     bugs.length === 0 ? '' : `. ${bugs.length === 1 ? 'One violation is a bug' : `${bugs.length} violations are bugs`}`;
-  if (wrongNow.length > 0) return { text: `${subjectOf(wrongNow, 'is', 'are')} violated now${bug}`, tone: 'bad' };
+  if (wrongNow.length > 0) return { text: `${subjectOf(wrongNow, 'does', 'do')} not hold now${bug}`, tone: 'bad' };
   if (wrongEarlier.length > 0)
     return {
       text: `No invariant is violated now. ${subjectOf(wrongEarlier, 'was', 'were')} violated earlier${bug}`,
@@ -51,5 +52,5 @@ export function headlineOf(standings: Standings<unknown>): { readonly text: stri
   if (undecided.length > 0)
     return { text: `No violation was seen, but ${subjectOf(undecided, 'is', 'are')} undecided`, tone: 'plain' };
   if (atRisk.length + held.length === 0) return { text: 'No invariant has been checked yet', tone: 'plain' };
-  return { text: 'No invariant has been violated', tone: 'good' };
+  return { text: 'No invariant is violated', tone: 'good' };
 }

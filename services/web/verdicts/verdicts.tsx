@@ -1,4 +1,4 @@
-/** The Verdicts view: what is wrong now, what went wrong earlier and what has held, beside the faults that led to it. */
+/** The Verdicts view: what is wrong now, what went wrong earlier and what holds, beside the faults that led to it. */
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
@@ -41,7 +41,7 @@ export function Verdicts() {
         <Invariants
           tone="good"
           verdicts={held}
-          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'has' : 'have'} held`}
+          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>
       <Incidents />
