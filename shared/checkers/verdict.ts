@@ -31,9 +31,12 @@ export interface Judgement {
 /** The verdict on a whole run: its most severe violation, or else the present state of the assumptions. */
 export interface VerdictFacts extends Judgement {
   readonly rule: string;
-  /** Whether the invariant was violated at any time. An `inconclusive` verdict can have either value. */
+  /**
+   * Whether the invariant is or was violated. An `inconclusive` verdict can have either value. Once a violation is
+   * over, this stays true, except for a state that the invariant only promises to reach, such as agreement on a leader.
+   */
   readonly isViolated: boolean;
-  /** The most severe violation that still lasts. A violation that takes an instant never does. */
+  /** The most severe violation that still lasts. A violation that takes an instant lasts while it recurs. */
   readonly ongoing?: Judgement | undefined;
   /** The true time at which the invariant was last violated. */
   readonly lastUs?: number | undefined;
@@ -50,10 +53,11 @@ export interface Verdict extends VerdictFacts {
   readonly detail: string;
 }
 
-/** The only place that writes a verdict's `detail`. */
+/** The only place that writes a verdict's `detail`. It follows the name of the invariant, so it starts in lower case. */
 export function verdictOf(facts: VerdictFacts): Verdict {
   const { verdict, finding, cause, summary, under } = facts;
-  const detail = joinSentences(finding, ...describeCause(verdict, cause), summary && `In all, ${summary}`);
+  const sentences = [finding, ...describeCause(verdict, cause), summary && `In all, ${summary}`].filter(Boolean);
+  const detail = sentences.length > 1 ? `${sentences.join('. ')}.` : sentences.join('');
   return { ...facts, detail: under === undefined ? detail : `under ${under}: ${detail}` };
 }
 
@@ -70,31 +74,27 @@ export const bySeverity = (a: Pick<Verdict, 'verdict'>, b: Pick<Verdict, 'verdic
 export const moreSevere = <V extends Pick<Verdict, 'verdict'>>(a: V | undefined, b: V): V =>
   a === undefined || bySeverity(a, b) > 0 ? b : a;
 
-/** Merges current verdicts with those of earlier algorithms, and keeps the most severe for each invariant. */
+/**
+ * Merges current verdicts with the `pastViolations` of earlier algorithms. For each invariant, the most severe
+ * violation decides, and the current verdict says what is true now.
+ */
 export function mergeVerdicts(verdicts: readonly Verdict[], earlier: readonly Verdict[]): readonly Verdict[] {
   const found = new Map(verdicts.map((verdict) => [verdict.rule, verdict]));
-  for (const verdict of earlier) found.set(verdict.rule, moreSevere(found.get(verdict.rule), verdict));
+  for (const past of earlier) {
+    const current = found.get(past.rule);
+    const { ongoing, lastUs = 0 } = current ?? {};
+    const worst = current?.isViolated ? moreSevere(current, past) : past;
+    found.set(past.rule, { ...worst, ongoing, lastUs: Math.max(lastUs, past.lastUs ?? 0) });
+  }
   return [...found.values()];
 }
 
-/** The verdicts that still matter after the algorithm named `under` was replaced. `holds` and `at-risk` are dropped. */
+/** The verdicts that still matter after the algorithm named `under` was replaced: those with a violation. */
 export const pastViolations = (verdicts: readonly Verdict[], under: string): readonly Verdict[] =>
-  verdicts.flatMap((found) =>
-    found.verdict === 'holds' || found.verdict === 'at-risk'
-      ? []
-      : [verdictOf({ ...found, under, ongoing: undefined })],
-  );
-
-/**
- * Joins sentences that have no full stop yet. The first follows the name of the invariant, so it starts in lower case.
- */
-export function joinSentences(...sentences: readonly (string | undefined)[]): string {
-  const given = sentences.filter((sentence) => sentence !== undefined && sentence !== '');
-  return given.length > 1 ? `${given.join('. ')}.` : given.join('');
-}
+  verdicts.filter(({ isViolated }) => isViolated).map((found) => verdictOf({ ...found, under, ongoing: undefined }));
 
 /** The sentences that follow the first one of a verdict, and give its cause. */
-export function describeCause(verdict: VerdictKind, cause: VerdictCause | undefined): readonly string[] {
+function describeCause(verdict: VerdictKind, cause: VerdictCause | undefined): readonly string[] {
   if (cause === undefined) return verdict === 'bug' ? ['Every assumption held'] : [];
   const { assumption, description } = cause;
   if (observerAssumptions.includes(assumption)) return [`This cannot be decided, because ${description}`];
@@ -103,13 +103,6 @@ export function describeCause(verdict: VerdictKind, cause: VerdictCause | undefi
     `${verdict === 'at-risk' ? 'But' : 'Cause:'} ${description}`,
     `The algorithm assumes that ${statements[assumption]}`,
   ];
-}
-
-/** The kind of verdict, given whether the invariant was violated and which of its assumptions was broken, if any. */
-export function verdictKindOf(isViolated: boolean, broken: string | undefined): VerdictKind {
-  if (broken === undefined) return isViolated ? 'bug' : 'holds';
-  if (observerAssumptions.some((assumption) => assumption === broken)) return 'inconclusive';
-  return isViolated ? 'expected-violation' : 'at-risk';
 }
 
 /**

@@ -1,0 +1,189 @@
+/** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
+import { useEffect, useMemo } from 'preact/hooks';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { MessageCounts } from '../components/panels/message-counts.tsx';
+import { PartView } from '../components/panels/part-view.tsx';
+import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
+import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
+import { StepDiagram } from '../components/widgets/step-diagram.tsx';
+import { Explained, Term } from '../components/widgets/term.tsx';
+import { enterCommand } from '../control/commands.ts';
+import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
+import { clocks, nameOf, store } from '../state/model.ts';
+import { useInstant } from '../state/use-playhead.ts';
+import { steadyUs, useSteady } from '../state/use-steady.ts';
+import { describeRule } from '../text/algorithms.ts';
+import { formatCount } from '../text/format.ts';
+import { usesTopology } from '../topology/structure.ts';
+import { describeEntry, entryDiagramOf, messagesOf } from './entry-diagram.ts';
+import { Queue } from './queue.tsx';
+import { type Entry, entriesUpTo, presentScene, recentScene, type Scene, standsStill } from './scene.ts';
+import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
+import './lock.css';
+
+export function Lock() {
+  useEffect(() => {
+    store.wantsMessages.value = true;
+  }, []);
+  const state = store.shown.value;
+  if (state?.mutex == null) return <p class="waiting">This cluster runs no lock.</p>;
+  if (store.lanes.isCatchingUp) return <p class="waiting">Loading the last entries…</p>;
+  return <RunningLock state={state} algorithm={state.mutex.algorithm} />;
+}
+
+function RunningLock({ state, algorithm }: { readonly state: StateView; readonly algorithm: string }) {
+  const nowUs = useInstant();
+  const entries = entriesUpTo(store, state, nowUs);
+  // Only a lock that serves requests by their timestamps has this invariant.
+  const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
+  // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
+  const changeUs = store.highlights.changes.at(nowUs)?.fromUs ?? 0;
+  const hasMessages = (entry: Entry): boolean => messagesOf(store, entry, { entries }, nowUs).length > 0;
+  const scene = useSteady(
+    nowUs,
+    (isExact) =>
+      (isExact || standsStill(entries, nowUs)
+        ? undefined
+        : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
+      presentScene(entries, nowUs, isByTimestamp),
+    (next, shown) =>
+      next.isPresent || shown.isPresent || shown.atUs < changeUs || (next.interest ?? 0) > (shown.interest ?? 0) + 3,
+  );
+  const members = state.nodes.filter(({ role }) => role === 'member');
+  const coordinators = members
+    .map(({ id }) => id)
+    .filter((id) => hasCoordinator(algorithm) && store.lanes.at(id, 'leads', scene.atUs) !== undefined);
+  const title = describeScene(scene, nameOf);
+  const details = (
+    <>
+      <SpaceTimeDiagram />
+      <section class="panel" aria-labelledby="sections-title">
+        <h2 id="sections-title">
+          Critical sections <span class="soft">pale while a node waits, red for a violation</span>
+        </h2>
+        <BarTimeline kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
+        <Ledger state={state} />
+      </section>
+      <MessageCounts families={['lock', 'ledger']} />
+      <Quorums />
+    </>
+  );
+  return (
+    <PartView
+      part="lock"
+      problem={lockProblemOf(state, entries, nowUs, nameOf)}
+      summary="all entries to scale, the ledger, messages and events"
+      details={details}
+    >
+      <Picture
+        name="queue"
+        title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
+        sentence={describeRule(algorithm)}
+        button={
+          <CommandButton
+            commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}
+            whyOff="No member is running."
+          >
+            Let all ask at once
+          </CommandButton>
+        }
+      >
+        <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
+      </Picture>
+      {scene.subject === undefined ? (
+        <Picture name="entry" title="No node has asked for the lock lately">
+          <p class="waiting">When a node asks, its messages are drawn here.</p>
+        </Picture>
+      ) : (
+        <EntryPicture
+          scene={scene}
+          subject={scene.subject}
+          coordinators={coordinators}
+          nowUs={scene.isPresent ? scene.atUs : nowUs}
+        />
+      )}
+    </PartView>
+  );
+}
+
+const maxRecoveryAgeUs = 60_000_000;
+
+/** How the lock recovered from a crash is rarely part of the entry that is drawn. */
+function describeRecovery(nowUs: number): string | undefined {
+  const last = store.log.value.find(({ topic }) => /\.mutex\.(?:regenerated|reclaimed)$/.test(topic));
+  return last && nowUs - last.atUs < maxRecoveryAgeUs
+    ? `After a fault, ${formatAge(nowUs - last.atUs)}: ${last.text}.`
+    : undefined;
+}
+
+interface EntryProps {
+  readonly scene: Scene;
+  readonly subject: Entry;
+  readonly coordinators: readonly number[];
+  readonly nowUs: number;
+}
+
+function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
+  const lanes = clocks.value
+    .filter(({ role }) => role === 'member')
+    .map(({ id, name, hue }) => ({ id, hue, label: `${id} ${name}` }));
+  const current = entryDiagramOf(store, scene, subject, lanes, nowUs);
+  // A new object would draw the diagram again, and reset its scrolling.
+  const diagram = useMemo(() => current, [JSON.stringify(current)]);
+  const title = describeEntry(subject, nameOf(subject.node), messagesOf(store, subject, scene, nowUs), nowUs);
+  return (
+    <Picture
+      name="entry"
+      title={title}
+      sentence={
+        [
+          describeRecovery(nowUs),
+          coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.',
+        ]
+          .filter(Boolean)
+          .join(' ') || undefined
+      }
+    >
+      <div class="drawing" style={{ '--lanes': lanes.length }}>
+        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} />
+      </div>
+      <p class="key">
+        Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
+        serves another node. A dashed arrow did not arrive.
+      </p>
+    </Picture>
+  );
+}
+
+function Ledger({ state: { ledger } }: { readonly state: StateView }) {
+  if (ledger === null) return null;
+  const { value, accepted, refused, stale, overlaps } = ledger;
+  const staleText = stale === 0 ? '' : ` (${formatCount(stale)} of them stale)`;
+  return (
+    <p class="soft ledger">
+      <Explained
+        text={`The ledger holds ${value === null ? 'nothing yet' : formatCount(value)}: ${formatCount(accepted)} writes accepted${staleText}, ${formatCount(refused)} rejected. Overlaps: ${formatCount(overlaps)}.`}
+      />
+    </p>
+  );
+}
+
+/** Lists each member's quorum, if Maekawa's algorithm is running. */
+function Quorums() {
+  const { quorums = {} } = store.hello.value?.structure ?? {};
+  if (!usesTopology('quorums', store.shown.value)) return null;
+  return (
+    <section class="panel" aria-labelledby="quorums-title">
+      <h2 id="quorums-title">
+        <Term name="quorum">Quorums</Term> <span class="soft">any two share a member</span>
+      </h2>
+      <ul>
+        {Object.entries(quorums).map(([member, quorum]) => (
+          <li key={member}>
+            {nameOf(Number(member))} asks {quorum.map(nameOf).join(', ')}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
