@@ -97,7 +97,7 @@ it('shows the same numbers as the API for the same instant', async () => {
   await expect
     .poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - (clockUs ?? 0), longTimeout)
     .toBeGreaterThan(1_000_000);
-  await navigate(`view=clocks&at=${atUs}`);
+  await navigate(`view=clocks&node=kmc&at=${atUs}`);
   await page.locator('.line.paused').waitFor();
   await expect
     .poll(() => page.locator('.clocks .error').allTextContents(), longTimeout)
@@ -192,6 +192,7 @@ it('moves the crown when the leader is killed, and replays the election slowly',
   expect(await page.locator('.node .crown').count()).toBe(1);
   await page.locator('.now .warn', { hasText: 'master is down. sols is the leader.' }).waitFor();
   await show('Elections');
+  await page.getByRole('button', { name: /^Details/ }).click();
   await page.locator('.moments li', { hasText: 'sols won, term 2' }).getByRole('button').click();
   await show('Cluster');
   await page.locator('.line.replay').waitFor();

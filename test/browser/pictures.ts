@@ -180,7 +180,10 @@ async function crowd(lab: Lab): Promise<void> {
   await screenshot('zoomed-out');
   await lab.command('switch', 'mutex=maekawa');
   await show('Lock');
-  await page.getByRole('heading', { name: /wait in a cycle/ }).waitFor();
+  await page
+    .getByText(/which is a deadlock/)
+    .first()
+    .waitFor();
   await screenshot('wait-circle');
 }
 

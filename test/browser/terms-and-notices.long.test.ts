@@ -55,6 +55,7 @@ it('has one message filter for each view', async () => {
     .first()
     .waitFor({ state: 'attached' });
   await visit.show('Lock');
+  await page.getByRole('button', { name: /^Details/ }).click();
   await expect.poll(shownFamilies).toEqual(['lock']);
   await visit.show('Cluster');
   await expect.poll(shownFamilies).toEqual(['clock', 'election', 'lock', 'ledger']);

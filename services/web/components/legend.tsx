@@ -58,7 +58,8 @@ export const Legend = () => (
     </dl>
     <h3>Colours and lines</h3>
     <p>
-      Each node has one colour in all views. Red marks a fault or a violation, and a green tick marks success. In the
+      Each node has one colour in all views. Red marks a fault or a violation, and a green tick marks success. In every
+      diagram, a dashed arrow is a message that did not arrive, and a coloured arrow has its sender’s colour. In the
       Cluster view, each flashing line is a message, and its thick end is the receiver. In slow motion, a message is a
       moving dot.
     </p>

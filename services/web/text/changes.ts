@@ -10,9 +10,8 @@ import { absenceOf, stateWords } from './states.ts';
 export interface Change {
   readonly text: string;
   readonly tone: Tone;
-  /** The short form, for a chart marker. */
+  /** The short form, which is the topic of the log entry. */
   readonly label: string;
-  readonly marks: 'leader' | 'down' | 'up';
 }
 
 export function changesBetween(before: StateView, after: StateView): readonly Change[] {
@@ -22,12 +21,11 @@ export function changesBetween(before: StateView, after: StateView): readonly Ch
     .map(
       ({ name, up }): Change =>
         up
-          ? { text: `${name} is up`, tone: 'good', label: `${name} up`, marks: 'up' }
+          ? { text: `${name} is up`, tone: 'good', label: `${name} up` }
           : {
               text: `${name} is ${stateWords[absenceOf(after, name)]}`,
               tone: 'bad',
               label: `${name} ${stateWords[absenceOf(after, name)]}`,
-              marks: 'down',
             },
     );
   return [...nodeChanges, ...leaderChanges(before, after)];
@@ -35,13 +33,12 @@ export function changesBetween(before: StateView, after: StateView): readonly Ch
 
 function leaderChanges(before: StateView, after: StateView): readonly Change[] {
   if (before.leader === after.leader && formatTermNumber(before.term) === formatTermNumber(after.term)) return [];
-  if (after.leader === null) return [{ text: 'There is no leader', tone: 'warn', label: 'no leader', marks: 'leader' }];
+  if (after.leader === null) return [{ text: 'There is no leader', tone: 'warn', label: 'no leader' }];
   return [
     {
       text: `${after.leader} is the leader, term ${formatTermNumber(after.term)}`,
       tone: 'good',
       label: `${after.leader} leads`,
-      marks: 'leader',
     },
   ];
 }

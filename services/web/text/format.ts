@@ -56,9 +56,6 @@ export const formatShortToken = (text: string | null): string => text?.replace(/
 /** Shortens a term to its number, without the node and the incarnation that make it unique. */
 export const formatTermNumber = (text: string | null): string => text?.split('.')[0] ?? dash;
 
-/** Removes the sixteen-digit incarnation from each term in a text. */
-export const shortenTerms = (text: string): string => text.replace(/(\d+\.\d+)\.\d{16}/g, '$1');
-
 /** `19:48:52.314`. `utcOffsetMinutes` is how far local time is ahead of UTC. */
 export function formatTimeOfDay(epochUs: number, utcOffsetMinutes: number): string {
   const ms = sinceMidnightUs(epochUs, utcOffsetMinutes) / 1_000;

@@ -9,6 +9,7 @@ export const violationTitles: Readonly<Record<string, string>> = {
   'clock.steady': 'A clock outside its bound for steady rates',
   'clock.monotonic': 'A clock going backwards',
   'clock.progress': 'A clock without corrections',
+  'clock.convergence': 'Clocks that stay apart',
   'berkeley.average': 'An average outside the range of the correct clocks',
   'detector.suspicions': 'A wrong belief about which nodes have crashed',
   'election.one-leader': 'More than one leader',

@@ -3,18 +3,18 @@ import type { ComponentChildren } from 'preact';
 import type { Evidence, Judgement, Verdict } from '../../../shared/checkers/verdict.ts';
 import { assumptions } from '../../../shared/model/assumptions.ts';
 import { verdictStyles } from '../components/widgets/verdict-styles.ts';
+import { formatAge } from '../overview/picture.tsx';
 import { nameOf, openView, store, utcOffsetMinutes } from '../state/model.ts';
 import { titleOf, withMessageNames } from '../text/algorithms.ts';
 import { toLogSentence } from '../text/event-sentences.ts';
-import { formatRoughDuration, formatTimeOfDay, shortenTerms } from '../text/format.ts';
+import { formatTimeOfDay } from '../text/format.ts';
 import { invariantDescriptions } from '../text/invariants.ts';
 import { violationTitleOf } from './titles.ts';
 
 /** A checker's clause as a sentence. It gets no capital letter, because it often starts with the name of a node. */
-export const toSentence = (clause: string): string => `${withMessageNames(shortenTerms(clause))}.`;
+export const toSentence = (clause: string): string => `${withMessageNames(clause)}.`;
 
-export const formatAge = (atUs: number): string =>
-  store.shownUs() - atUs < 1e6 ? 'just now' : `${formatRoughDuration(store.shownUs() - atUs).replace(/\.\d/, '')} ago`;
+export const ageOf = (atUs: number): string => formatAge(store.shownUs() - atUs);
 
 /** Pauses at an instant, in the view that shows its messages. */
 export function showInstant(atUs: number, node?: number): void {
@@ -41,7 +41,7 @@ export function Violation({ verdict }: { readonly verdict: Verdict }) {
             <span class="when">
               {verdict.verdict === 'expected-violation' ? 'expected after a fault' : text}
               {under !== undefined && `, under ${titleOf(under)}`}
-              {ongoing === undefined && lastUs !== undefined && `, last seen ${formatAge(lastUs)}`}
+              {ongoing === undefined && lastUs !== undefined && `, last seen ${ageOf(lastUs)}`}
             </span>
           </span>{' '}
           <span>{toSentence(judgement.finding)}</span> <Cause {...judgement} isPast={ongoing === undefined} />

@@ -8,7 +8,7 @@ import { nameOf, store } from '../state/model.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { incidentsOf } from './incidents.ts';
 import { headlineOf } from './titles.ts';
-import { formatAge, Invariant, showInstant, Violation } from './verdict-item.tsx';
+import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
 export function Verdicts() {
@@ -97,7 +97,7 @@ function Incidents() {
         {incidents.map(({ atUs, text, tone }) => (
           <li key={`${atUs} ${text}`} class={tone}>
             <button type="button" title="Show this instant in the Cluster view" onClick={() => showInstant(atUs)}>
-              {formatAge(atUs)}
+              {ageOf(atUs)}
             </button>
             {text}
           </li>
