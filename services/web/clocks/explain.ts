@@ -78,7 +78,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       })),
     },
     working: [
-      `${average} ${signed(averageUs)}`,
+      `${isOwn ? `Only the clock of ${master.name} counts, so the ${rule} is` : average} ${signed(averageUs)}`,
       ...read.map(
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),

@@ -1,4 +1,4 @@
-/** The Verdicts view: what is wrong now, what went wrong earlier and what has held, beside the faults that led to it. */
+/** The Verdicts view: what is wrong now, what went wrong earlier and what holds, beside the faults that led to it. */
 import { pluralise } from '../../../shared/checkers/plural.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
@@ -8,7 +8,7 @@ import { nameOf, store } from '../state/model.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { incidentsOf } from './incidents.ts';
 import { headlineOf } from './titles.ts';
-import { formatAge, Invariant, showInstant, Violation } from './verdict-item.tsx';
+import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
 export function Verdicts() {
@@ -41,7 +41,7 @@ export function Verdicts() {
         <Invariants
           tone="good"
           verdicts={held}
-          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'has' : 'have'} held`}
+          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>
       <Incidents />
@@ -97,7 +97,7 @@ function Incidents() {
         {incidents.map(({ atUs, text, tone }) => (
           <li key={`${atUs} ${text}`} class={tone}>
             <button type="button" title="Show this instant in the Cluster view" onClick={() => showInstant(atUs)}>
-              {formatAge(atUs)}
+              {ageOf(atUs)}
             </button>
             {text}
           </li>
