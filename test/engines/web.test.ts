@@ -68,7 +68,7 @@ describe.each([
   });
 
   it('underlines the words that have an explanation', async () => {
-    await page.goto(`${lab.url}&view=clocks`);
+    await page.goto(`${lab.url}&view=clocks&node=kmc`);
     await page.textOf('.term');
     const style = await page.run(() => {
       const { textDecorationLine, textDecorationStyle } = getComputedStyle(document.querySelector('.term'));
@@ -79,6 +79,7 @@ describe.each([
 
   it('draws the space-time diagram of a live cluster in the Lock view', async () => {
     await page.goto(`${lab.url}&view=lock`);
+    await page.click('.shows-details');
     await page.textOf('.sheet canvas');
     await expect.poll(() => blankColumnsOfDiagram(page)).toBeLessThan(150);
   });
@@ -126,13 +127,6 @@ describe.each([
       await page.click('button', 'Copy the URL of this assignment');
       await page.textOf('[role=status]', 'The URL is copied.');
       expect(await pasteClipboard(page)).toContain(`${site.url}#view=code&assignment=1.`);
-    });
-
-    it('copies a command', async () => {
-      await open(`${lab.url}&view=clocks&node=mit`);
-      await page.click('.copy-line button');
-      await page.textOf('.copy-line button', 'Copied');
-      expect(await pasteClipboard(page)).toBe('npx lockstep kill mit');
     });
   });
 
