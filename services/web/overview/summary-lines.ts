@@ -51,7 +51,7 @@ function describePresent({ wrongNow, undecided }: Standings<VerdictView>, total:
   return { text: `All ${total} invariants hold now.`, tone: 'good' };
 }
 
-/** A violation that is over and explained is no reason for a warning. */
+/** A violation that is over and explained is no reason for a warning, and is left out while another goes on. */
 function describePast(standings: Standings<VerdictView>): SummaryLine | undefined {
   const { bugs, unexplained } = pastProblemsOf(standings);
   const lineOf = (verdicts: readonly VerdictView[], how: string, tone: SummaryLine['tone']): SummaryLine | undefined =>
@@ -59,6 +59,6 @@ function describePast(standings: Standings<VerdictView>): SummaryLine | undefine
   return (
     lineOf(bugs, 'violated by a bug', 'bad') ??
     lineOf(unexplained, 'violated, possibly by a bug', 'warn') ??
-    lineOf(standings.wrongEarlier, 'violated, as expected after a fault', 'good')
+    lineOf(standings.wrongNow.length > 0 ? [] : standings.wrongEarlier, 'violated, as expected after a fault', 'good')
   );
 }
