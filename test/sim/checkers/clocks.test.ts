@@ -86,16 +86,16 @@ describe('clock.progress', () => {
 
   it('is violated although new elections keep restarting the wait', () => {
     const timeline = ['5s elect', '10s elect', '15s elect', '20s elect'];
-    const { progress } = play({ nodes: 3, election: 'bully', timeline, span: '22s' }, mutant('refuses-later-rounds'));
+    const neverAdjusts = mutateSteps({
+      effects: ({ effects }) => effects.filter(({ message }) => message?.kind !== 'berkeley.adjust'),
+    });
+    const { progress } = play({ nodes: 3, election: 'bully', timeline, span: '22s' }, neverAdjusts);
     expect(progress.isViolated).toBe(true);
   });
 
   it('is not excused by the disagreement that the refused rounds leave', () => {
-    const refusesToRecover = mutateSteps({
-      state: (state, _, now) => ({ ...state, completed: state.completed && now.raw }),
-    });
     const timeline = ['5s step kmc 1s', '5s step mit 2s'];
-    expect(play({ nodes: 3, timeline, span: '110s' }, refusesToRecover).progress.verdict).toBe('bug');
+    expect(play({ nodes: 3, timeline, span: '110s' }, mutant('refuses-later-rounds')).progress.verdict).toBe('bug');
   });
 
   it('is not excused on real nodes by the silence of an algorithm that has stopped', () => {
@@ -174,7 +174,7 @@ it('a jump does not excuse a late step', () =>
     play({ timeline: ['10s step kmc 1s'], span: '14s' }, mutant('always-steps')).of('clock.monotonic').verdict,
   ).toBe('bug'));
 
-it.each(['berkeley', 'cristian'])('under %s, a scramble is violating at once and over after 20 s', (clock) => {
+it.each(['berkeley', 'cristian'])('under %s, the violations of a scramble begin at once, and are over after 20 s', (clock) => {
   const after = (span) => play({ clock, election: 'bully', timeline: ['10s scramble'], span });
   expect(lasting(after('10.001s'))).toContain('clock.bound');
   const recovered = after('30s');
