@@ -5,7 +5,7 @@ import { type Mutation, mutateEffects, mutateInputs, mutateMessages } from '../.
 import { isFailure } from '../../../shared/checkers/verdict.ts';
 import { checkerOf, checkRun, verdictsOf } from '../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../shared/sim/run-scenario.ts';
-import { seconds, type TrueTime } from '../../../shared/time.ts';
+import { microseconds, seconds, type TrueTime } from '../../../shared/time.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
 const withLedger = { a: {}, b: {}, c: {}, ledger: { role: 'ledger' } };
@@ -154,7 +154,9 @@ it('a lock that never opens after a switch violates mutex.progress', () => {
 it('an election that takes too long is a bug even after it has ended', () => {
   const fields = { nodes: ['a', 'b', 'c'], election: 'bully', timeline: ['30s kill c'], span: '50s' };
   const mutate = mutateEffects((effect) =>
-    effect.kind === 'set-timer' && effect.timer.startsWith('bully.') ? { ...effect, after: seconds(12) } : effect,
+    effect.kind === 'set-timer' && effect.timer.startsWith('bully.')
+      ? { ...effect, after: microseconds(60 * effect.after) }
+      : effect,
   );
   const bug = bugsOf(fields, mutate).find(({ rule }) => rule === 'election.agreement');
   expect([bug?.isViolated, bug?.ongoing]).toEqual([true, undefined]);
