@@ -4,6 +4,7 @@ import { pageColumns } from '../../../../shared/exercises/format.ts';
 import { exerciseNames, exercises } from '../../../../shared/exercises/index.ts';
 import { writeReport } from '../../../../shared/exercises/report.ts';
 import { timeAxisOf } from '../../../../shared/exercises/time-axis.ts';
+import { lightPalette } from '../../../../shared/exports/palette.ts';
 import { lockNames } from '../../../../shared/locks/index.ts';
 import { solve } from './solve.ts';
 
@@ -82,4 +83,24 @@ it('shortens a period without messages to the length of a message', () => {
   );
   expect(gaps).toEqual([{ fromUs: 10, untilUs: 1_000 }]);
   expect([0, 5, 10, 1_000, 1_010].map(xOf)).toEqual([0, 50, 100, 200, 300]);
+});
+
+it('dashes only the arrows that did not arrive, and gives an arrow the colour of its sender', () => {
+  const { html } = reportOf('bully', { nodes: '3', down: '3', initiator: '1' });
+  const lines = [...html.matchAll(/<line [^>]*stroke-width="1.3"[^>]*>/g)].map(([line]) => line);
+  const [first, second] = [lightPalette['hue-1'], lightPalette['hue-2']];
+  const styles = lines.map((line) => [/stroke="(#\w+)"/.exec(line)[1], line.includes('dasharray')]);
+  // Process 1 sends ELECTION to 2 and 3. Process 2 sends OK, ELECTION to 3, and COORDINATOR to 1 and 3.
+  expect(
+    styles
+      .filter(([colour]) => colour === first)
+      .map(([, isDashed]) => isDashed)
+      .sort(),
+  ).toEqual([false, true]);
+  expect(
+    styles
+      .filter(([colour]) => colour === second)
+      .map(([, isDashed]) => isDashed)
+      .sort(),
+  ).toEqual([false, false, true, true]);
 });
