@@ -172,7 +172,7 @@ export function explainCorrection(correction: Correction, clocks: readonly Clock
   if (isRefusal(correction))
     return explainOffsets(
       event.round === undefined ? 'A reading' : `Round ${event.round}`,
-      `${node.name} moved no clock: ${event.reason}`,
+      `${node.name} moved no clock. Reason: ${event.reason}`,
       clocks,
     );
   if (event.kind === 'berkeley.round-finished') return explainRound(correction, node, clocks);

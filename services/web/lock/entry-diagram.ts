@@ -76,7 +76,7 @@ export const messagesOf = (
   lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
 
 /** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
-export function describeMessages(messages: readonly Message[]): string {
+function describeMessages(messages: readonly Message[]): string {
   const delivered = messages.filter(({ outcome }) => outcome === 'received');
   const kinds = [...Map.groupBy(delivered, ({ kind }) => messageNameOf(kind))];
   if (delivered.length === 0) return 'no message';
@@ -167,7 +167,8 @@ export function describeEntry(entry: Entry, name: string, messages: readonly Mes
   if (!hasEntered(entry)) return `${name} asked for the lock ${wait} ago, and still waits`;
   const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
   if (!hasEnded(entry)) return `${entered}, and is still inside`;
-  return entry.isCutShort
-    ? `${entered}, and stopped while it was inside`
-    : `${entered}. Its entry took ${describeMessages(messages)}`;
+  if (entry.isCutShort) return `${entered}, and stopped while it was inside`;
+  // Some of a program's messages may serve other entries.
+  const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
+  return `${entered}. ${isOwn ? 'Its entry took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
 }

@@ -12,12 +12,20 @@ import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
 import { steadyUs, useSteady } from '../state/use-steady.ts';
-import { describeRule } from '../text/algorithms.ts';
+import { describeRule, findAlgorithm } from '../text/algorithms.ts';
 import { formatCount } from '../text/format.ts';
 import { usesTopology } from '../topology/structure.ts';
 import { describeEntry, entryDiagramOf, messagesOf } from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
-import { type Entry, entriesUpTo, presentScene, recentScene, type Scene, standsStill } from './scene.ts';
+import {
+  type Entry,
+  entriesUpTo,
+  isWorthInterrupting,
+  presentScene,
+  recentScene,
+  type Scene,
+  standsStill,
+} from './scene.ts';
 import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
 import './lock.css';
 
@@ -46,8 +54,7 @@ function RunningLock({ state, algorithm }: { readonly state: StateView; readonly
         ? undefined
         : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
       presentScene(entries, nowUs, isByTimestamp),
-    (next, shown) =>
-      next.isPresent || shown.isPresent || shown.atUs < changeUs || (next.interest ?? 0) > (shown.interest ?? 0) + 3,
+    (next, shown) => shown.atUs < changeUs || isWorthInterrupting(next, shown),
   );
   const members = state.nodes.filter(({ role }) => role === 'member');
   const coordinators = members
@@ -110,7 +117,10 @@ const maxRecoveryAgeUs = 60_000_000;
 
 /** How the lock recovered from a crash is rarely part of the entry that is drawn. */
 function describeRecovery(nowUs: number): string | undefined {
-  const last = store.log.value.find(({ topic }) => /\.mutex\.(?:regenerated|reclaimed)$/.test(topic));
+  const algorithm = store.shown.value?.mutex?.algorithm;
+  const hasToken = Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');
+  const kind = hasToken ? 'mutex.regenerated' : hasCoordinator(algorithm) ? 'mutex.reclaimed' : undefined;
+  const last = store.log.value.find(({ topic }) => kind !== undefined && topic.endsWith(kind));
   return last && nowUs - last.atUs < maxRecoveryAgeUs
     ? `After a fault, ${formatAge(nowUs - last.atUs)}: ${last.text}.`
     : undefined;

@@ -29,8 +29,6 @@ export interface Scene {
   /** The entry to draw, and all entries that may overlap it. */
   readonly subject: Entry | undefined;
   readonly entries: readonly Entry[];
-  /** How instructive a chosen instant is. */
-  readonly interest?: number;
 }
 
 export const hasEntered = ({ enterUs }: Entry): boolean => enterUs !== never;
@@ -144,8 +142,17 @@ export function recentScene(
     .slice(-maxCandidates)
     .map((entry) => {
       const scene = sceneOf(entries, entry.endUs - 1, entry, isByTimestamp);
-      return { ...scene, interest: interestOf(scene, entry, hasMessages(entry)) };
+      return { scene, interest: interestOf(scene, entry, hasMessages(entry)) };
     })
     .sort((a, b) => a.interest - b.interest)
-    .at(-1);
+    .at(-1)?.scene;
 }
+
+/** The present, an overlap and a long queue do not wait until the scene that is shown has been read. */
+export const isWorthInterrupting = (next: Scene, shown: Scene): boolean =>
+  next.isPresent ||
+  shown.isPresent ||
+  next.inside.length > shown.inside.length ||
+  (next.inside.length === shown.inside.length &&
+    next.order === 'entry' &&
+    next.waiting.length > Math.max(2, shown.waiting.length));
