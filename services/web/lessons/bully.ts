@@ -49,9 +49,14 @@ function findElection(context: Context): Election | undefined {
   const { leader, members, node } = context;
   const win = findWin(context, leader);
   if (win === undefined) return undefined;
-  const during = (purpose: 'request' | 'reply') =>
-    messagesOf(context, 'bully', purpose).filter(({ sentUs }) => sentUs < win.trueUs);
-  const [elections, oks] = [during('request'), during('reply')];
+  const elections = messagesOf(context, 'bully', 'request').filter(({ sentUs }) => sentUs < win.trueUs);
+  // On a busy machine, an ELECTION may be answered only after the win.
+  const replies = messagesOf(context, 'bully', 'reply');
+  const oks = replies.filter((ok) =>
+    elections.some(
+      ({ from, to, sentUs }) => ok === replies.find((m) => m.from === to && m.to === from && m.sentUs >= sentUs),
+    ),
+  );
   const coordinators = messagesOf(context, 'bully', 'announcement').filter(({ from }) => from === win.node);
   const nodesOf = (ids: readonly number[]): readonly LessonNode[] => members.filter(({ id }) => ids.includes(id));
   const [starter = node(win.node), ...followers] = nodesOf(elections.map(({ from }) => from));
@@ -119,7 +124,7 @@ function findElection(context: Context): Election | undefined {
       text:
         losers.length === 0
           ? 'In this run, no node got an OK.'
-          : `${labelsOf(losers)} got an OK. COORDINATOR came in time, so none of them starts again.`,
+          : `${labelsOf(losers)} got an OK, and so could not win.`,
     },
   ];
   const pictureOf = (step: number) =>

@@ -322,7 +322,7 @@ describe('the leader', () => {
     expect(places.filter(({ y }) => y < 140).map(({ node }) => node.name)).toEqual(['tapmi', 'master']);
     expect(verdictLineOf(state)).toMatchObject({
       tone: 'warn',
-      text: expect.stringContaining('violated, as expected after a fault'),
+      text: expect.stringContaining('not hold now, as expected after a fault'),
     });
   });
 
