@@ -78,7 +78,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
       })),
     },
     working: [
-      `${average} ${signed(averageUs)}`,
+      `${isOwn ? `Only the clock of ${master.name} counts, so the ${rule} is` : average} ${signed(averageUs)}`,
       ...read.map(
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
@@ -172,7 +172,7 @@ export function explainCorrection(correction: Correction, clocks: readonly Clock
   if (isRefusal(correction))
     return explainOffsets(
       event.round === undefined ? 'A reading' : `Round ${event.round}`,
-      `${node.name} moved no clock: ${event.reason}`,
+      `${node.name} moved no clock. Reason: ${event.reason}`,
       clocks,
     );
   if (event.kind === 'berkeley.round-finished') return explainRound(correction, node, clocks);
