@@ -29,6 +29,8 @@ export class Cluster {
   readonly ledTerms = new Set<string>();
   /** Each node's latest request for the critical section, under any lock. */
   readonly requested = new Map<NodeId, EventOf<'mutex.requested'>>();
+  /** The nodes whose latest request has not been granted. */
+  readonly waiting = new Set<NodeId>();
   readonly inside = new Map<NodeId, EventOf<'mutex.entered'>>();
   readonly #names = new Map<NodeId, string>();
   /**
@@ -81,8 +83,14 @@ export class Cluster {
       this.#setPeerStatus(event, 'suspected');
     },
     'heartbeat.trusted': (event) => this.#setPeerStatus(event, 'trusted'),
-    'mutex.requested': (event, node) => this.requested.set(node, event),
-    'mutex.entered': (event, node) => this.inside.set(node, event),
+    'mutex.requested': (event, node) => {
+      this.requested.set(node, event);
+      this.waiting.add(node);
+    },
+    'mutex.entered': (event, node) => {
+      this.inside.set(node, event);
+      this.waiting.delete(node);
+    },
     'mutex.exited': (_, node) => this.inside.delete(node),
     'message.dropped': ({ node, to }) => this.#countLoss(node, to),
     'message.unanswered': ({ node, to }) => this.up.has(to) && this.#countLoss(node, to),
@@ -207,6 +215,7 @@ export class Cluster {
     this.#allTrusted = undefined;
     this.follows.delete(node);
     this.inside.delete(node);
+    this.waiting.delete(node);
     this.#announced.delete(node);
   }
 }

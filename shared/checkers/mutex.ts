@@ -28,7 +28,7 @@ import { trackActiveLocks } from './mutex/active-locks.ts';
 import { checkExclusion, type ExclusionChecker } from './mutex/exclusion.ts';
 import { checkFencing } from './mutex/fencing.ts';
 import { createLockCheckers, type LockCheckers } from './mutex/lock-checkers.ts';
-import { findOverdueOpening } from './mutex/progress.ts';
+import { checkOtherWait } from './mutex/progress.ts';
 import { recoveryTimeOf } from './mutex/run.ts';
 import { checkLedgerValue } from './mutex/value.ts';
 import { Observer } from './observer.ts';
@@ -146,16 +146,17 @@ export class MutexChecker {
   verdicts(at?: TrueTime): readonly Verdict[] {
     const { observer } = this;
     const now = Math.max(at ?? this.#dispatcher.now, this.#dispatcher.now) as TrueTime;
-    const switches = observer.cluster.live.flatMap((node) => this.#activeLocks.closedBy(node) ?? []);
-    const times = { heartbeat: this.#heartbeat, section: this.#config.workload.longest, at: now };
-    const ongoing = [...this.#fencing.endlessRefusal(), ...findOverdueOpening(observer, switches, times)];
+    const context = { config: this.#config, heartbeat: this.#heartbeat, at: now };
+    const waits = this.#activeLocks.uncheckedWaits().flatMap((wait) => checkOtherWait(observer, wait, context));
+    const ongoing = [...this.#fencing.endlessRefusal(), ...waits];
     const stalled = this.#progress.count + ongoing.length === 0 ? [] : [this.#progress.verdict(now, '', ongoing)];
     if (observer.cluster.requested.size === 0) return stalled;
     const current = [...this.#permanent.verdicts(now), ...(this.#current?.verdicts(now) ?? [])];
     const earlier = [...this.#earlier, ...(this.#previous?.pastViolations(now) ?? [])];
-    // `mergeVerdicts` takes the present from its first argument.
+    // `mergeVerdicts` takes the present from the last verdict on an invariant in its first argument.
+    const past = current.filter(({ rule, isViolated }) => isViolated && rule === 'mutex.progress');
     return ongoing.length > 0
-      ? mergeVerdicts([...current, ...stalled], earlier)
+      ? mergeVerdicts([...current, ...stalled], [...past, ...earlier])
       : mergeVerdicts(current, [...stalled, ...earlier]);
   }
 

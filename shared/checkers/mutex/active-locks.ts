@@ -18,6 +18,12 @@ interface Lock {
   readonly mutex: MutexAlgorithm | null;
 }
 
+export interface UncheckedWait {
+  /** A request, or the node's switch to a lock that is not open yet. */
+  readonly event: HistoryEvent;
+  readonly mutex: MutexAlgorithm;
+}
+
 /** Whether the checkers of the current lock should receive an event of this node. */
 type Filter = (event: HistoryEvent, node: NodeId) => boolean;
 
@@ -75,7 +81,14 @@ export function trackActiveLocks(configured: Lock, cluster: Cluster) {
     checked: () => checked,
     lockOf: (node: NodeId): MutexAlgorithm | undefined => lockByNode.get(node)?.mutex ?? checked.mutex ?? undefined,
     isRunBy,
-    closedBy,
+    /** The nodes whose wait the checkers of the current lock do not see. */
+    uncheckedWaits: (): readonly UncheckedWait[] =>
+      cluster.live.flatMap((node) => {
+        const mutex = lockByNode.get(node)?.mutex ?? null;
+        const isUnchecked = cluster.waiting.has(node) && !(known.has(node) && isRunBy(node, checked));
+        const event = closedBy(node) ?? (isUnchecked ? cluster.requested.get(node) : undefined);
+        return event === undefined || mutex === null ? [] : [{ event, mutex }];
+      }),
 
     /**
      * Handles the event, and returns whether another lock is checked from now on. That is the lock of the latest switch,

@@ -5,7 +5,8 @@
  * extra time is not counted.
  */
 
-import type { HistoryEvent } from '../../history.ts';
+import type { MutexConfig } from '../../locks/config.ts';
+import { locks } from '../../locks/index.ts';
 import { pathBetween } from '../../locks/raymond/trees.ts';
 import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -15,7 +16,8 @@ import type { Violation } from '../findings.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
-import type { LockChecker, LockRun, Requested } from './run.ts';
+import type { UncheckedWait } from './active-locks.ts';
+import { type LockChecker, type LockRun, maxQueueTimeOf, type Requested } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 
 /** The minimum time allowed for the messages of a wait, in addition to the critical sections of the nodes ahead. */
@@ -36,19 +38,23 @@ function slackOf({ cluster, faults, limits }: Observer, heartbeat: Duration, tim
 }
 
 /**
- * No node can request a lock that never opens after a switch. In a calm cluster it must open once the last critical
- * section of the old lock has ended. `switches` are those of the nodes that still wait for that.
+ * Judges a wait outside the checked lock by the lock that its node runs. A node that is cut off can run another lock
+ * than the rest, and a new lock may never open. Only the latter can happen in a calm cluster.
  */
-export function findOverdueOpening(
+export function checkOtherWait(
   observer: Observer,
-  switches: readonly HistoryEvent[],
-  { heartbeat, section, at }: { readonly heartbeat: Duration; readonly section: Duration; readonly at: TrueTime },
+  { event, mutex }: UncheckedWait,
+  { config, heartbeat, at }: { readonly config: MutexConfig; readonly heartbeat: Duration; readonly at: TrueTime },
 ): readonly Violation[] {
-  const since = (at - slackOf(observer, heartbeat) - section) as TrueTime;
-  const overdue = switches.find(({ trueUs }) => trueUs < since);
-  if (overdue === undefined || observer.calm.findDisturbance('led', { since, at }) !== undefined) return [];
-  const description = `${observer.cluster.name(overdue.node)} has waited ${formatMs(at - overdue.trueUs)} for the new lock to open`;
-  return [{ at, since, calm: 'led', description, proof: [overdue] }];
+  const { cluster, calm } = observer;
+  const { size } = cluster.members;
+  const timers = locks[mutex].maxWait?.(config, size, cluster.down.length);
+  const since = (at - slackOf(observer, heartbeat, timers) - maxQueueTimeOf(config, size)) as TrueTime;
+  if (event.trueUs >= since) return [];
+  const isRequest = event.kind === 'mutex.requested';
+  if (isRequest === (calm.findDisturbance('led', { since, at }) === undefined)) return [];
+  const description = `${cluster.name(event.node)} waited ${formatMs(at - event.trueUs)} for ${isRequest ? `the critical section under ${mutex}` : `${mutex} to open`}`;
+  return [{ at, since, calm: 'led', description, proof: [event] }];
 }
 
 interface ProgressChecker extends LockChecker {
@@ -95,7 +101,8 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
   function violationsOf(request: Requested, at: TrueTime): readonly Violation[] {
     const { node } = request;
     if (at - request.trueUs <= minSlack) return [];
-    const limit = slack() + run.maxQueueTime() + overtime - (overtimeAtRequest.get(node) ?? overtime);
+    const limit =
+      slack() + maxQueueTimeOf(lock, cluster.members.size) + overtime - (overtimeAtRequest.get(node) ?? overtime);
     if (at - request.trueUs <= limit) return [];
     const description = `${cluster.name(node)} waited ${formatMs(at - request.trueUs)} for the critical section, longer than the limit of ${formatMs(limit)}`;
     const wait = { at, description, proof: [request] };

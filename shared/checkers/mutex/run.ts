@@ -27,6 +27,9 @@ export const isWriteOf = (
 
 /** A wait may last for this many critical sections of each member. */
 const maxRounds = 2;
+/** The maximum time that the nodes ahead in the queue may spend in the critical section. */
+export const maxQueueTimeOf = ({ workload }: MutexConfig, members: number): number =>
+  maxRounds * members * workload.longest;
 /** Within this time, lost messages have been retransmitted and a lost token has been searched for. */
 export const recoveryTimeOf = (maxDelay: Duration): Duration => longest(seconds(2), microseconds(12 * maxDelay));
 
@@ -67,8 +70,6 @@ export function createLockRun(lock: MutexConfig, observer: Observer, isRunBy: (n
       descriptor.basis === 'permission' && lock.algorithm !== 'program' ? ('trusted' as const) : ('led' as const),
     /** Whether all members are up, trust each other and run this lock, so that a broadcast reaches all of them. */
     isHealthy: (): boolean => cluster.allTrusted && cluster.ids.every((id) => cluster.up.has(id) && isRunBy(id)),
-    /** The maximum time that the nodes ahead in the queue may spend in the critical section. */
-    maxQueueTime: (): number => maxRounds * cluster.members.size * lock.workload.longest,
     /**
      * The maximum time until `at` for a few messages in a row. On links that lose frames, it includes their
      * retransmissions.

@@ -49,7 +49,7 @@ describe('a time limit follows the settings', () => {
   });
 });
 
-describe('a node is judged by the mode that it runs', () => {
+describe('a node is judged by the algorithms that it runs', () => {
   it('if the only node that knows a switch stops', () => {
     const timeline = ['5s partition a/b', '5.5s switch --mode safe', '10s kill b'];
     expect(check({ nodes: ['a', 'b'], election: 'bully', timeline })('election.one-lease')).toBeUndefined();
@@ -64,6 +64,12 @@ describe('a node is judged by the mode that it runs', () => {
     ];
     const verdictOn = check({ nodes: ['a', 'b', 'c'], election: 'bully', timeline, span: '16s' });
     expect(verdictOn('election.one-lease')?.verdict).toBe('holds');
+  });
+
+  it('if each side of a partition runs its own lock', () => {
+    const timeline = ['2s partition a/b', '6s switch a --mutex lamport', '7s switch b --clock cristian'];
+    const verdictOn = check({ nodes: ['a', 'b'], election: 'bully', mutex: 'central', timeline, span: '30s' });
+    expect(verdictOn('mutex.progress')?.ongoing?.finding).toMatch(/^a waited .* under lamport$/);
   });
 
   it('if the only node that knows a new lock stops', () => {
