@@ -135,15 +135,16 @@ function replayed({ recorded }) {
 }
 
 it.each([
-  ['off', 3e6],
+  ['off', 0],
   ['http://prometheus:9090', 60e6],
 ])(
-  'records the real SETTLE_MS with WAIT_FOR_PROMETHEUS=%s, and allows %i us for the first correction',
-  (WAIT_FOR_PROMETHEUS, settle) => {
+  'records the real SETTLE_MS with WAIT_FOR_PROMETHEUS=%s, and lets the first correction be held for %i us',
+  (WAIT_FOR_PROMETHEUS, heldFor) => {
     const config = configWith({ SETTLE_MS: '3000', WAIT_FOR_PROMETHEUS });
     expect(config.recorded).toMatchObject({ berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } });
-    expect(config.clocks.progress).toMatchObject({ settle });
-    expect(clockAssumptionsOf(replayed(config)).progress).toMatchObject({ settle });
+    const setup = { heldFor, berkeley: { settle: 3e6 }, cristian: { settle: 3e6 } };
+    expect(config.clocks.setup).toMatchObject(setup);
+    expect(clockAssumptionsOf(replayed(config)).setup).toMatchObject(setup);
   },
 );
 

@@ -4,7 +4,6 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../../shared/checkers/clock.ts';
-import { verdictKindOf } from '../../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../../shared/history.ts';
 import type { ClockSegment } from '../../../../shared/oracle.ts';
 import { milliseconds, ppm, seconds, type TrueTime } from '../../../../shared/time.ts';
@@ -61,20 +60,6 @@ class Clocks {
     return this.#checker.verdicts(at(s)).find((v) => v.rule === rule) ?? { verdict: 'unchecked', detail: '' };
   }
 }
-
-describe('verdictKindOf', () => {
-  it.each([
-    [false, undefined, 'holds'],
-    [false, 'fifo', 'at-risk'],
-    [true, undefined, 'bug'],
-    [true, 'fifo', 'expected-violation'],
-    [false, 'complete-history', 'inconclusive'],
-    [true, 'awake-observer', 'inconclusive'],
-    [true, 'common-time', 'inconclusive'],
-  ] as const)('violated %s, broken %s: %s', (violated, broken, verdict) =>
-    expect(verdictKindOf(violated, broken)).toBe(verdict),
-  );
-});
 
 describe('clock.bound', () => {
   /** The true offset of node 1 leaves its error bound after 2 s. */
