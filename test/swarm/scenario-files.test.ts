@@ -8,30 +8,18 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { Failure } from '../../services/lab/failure.ts';
 import { readScenarioFile } from '../../services/lab/runner/scenario-source.ts';
-import { isFailure } from '../../shared/checkers/verdict.ts';
 import { workloadOf } from '../../shared/program/member.ts';
-import { checkRun, type Scenario } from '../../shared/scenario/scenario.ts';
+import { checkRun } from '../../shared/scenario/scenario.ts';
 import { EndlessRunError } from '../../shared/sim/work-limit.ts';
 import { temporaryFolder } from '../run-command.ts';
 import { formatRunReport } from '../run-report.ts';
 import { simulateWithinLimits } from '../simulate-within-limits.ts';
-import { randomScenario, randomScenarioFile } from './scenario-generator.ts';
+import { randomScenarioFile } from './scenario-generator.ts';
+import { runSeed } from './scenario-survey.ts';
 import { isReplay, swarm } from './swarm.ts';
 
-function failuresOf(scenario: Scenario): readonly string[] {
-  try {
-    const { verdicts } = checkRun(simulateWithinLimits(scenario, scenario.seed, { heapBytes: 2e9, steps: 1_000_000 }));
-    return verdicts.filter(isFailure).map(({ verdict, rule, detail }) => `${verdict} ${rule}: ${detail}`);
-  } catch (error) {
-    return [`the run did not end: ${(error as Error).stack}`];
-  }
-}
-
-it('no random scenario file has a bug or an unproved violation, and every run ends', () => {
-  swarm(100, (seed) => {
-    const { scenario, text } = randomScenario(seed);
-    expect(failuresOf(scenario), text).toEqual([]);
-  });
+it('no random scenario file has a bug or an unproved violation, and every run recovers or says that it did not', () => {
+  swarm(100, (seed) => expect(runSeed(seed).problems, randomScenarioFile(seed).toText()).toEqual([]));
 });
 
 /** Far below the real limits, so that a huge run is refused quickly. */

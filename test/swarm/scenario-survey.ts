@@ -4,10 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 import { Failure } from '../../services/lab/failure.ts';
+import { simulatedContextOf, simulateInSlices } from '../../services/lab/runner/simulated.ts';
 import { isFailure, type Verdict } from '../../shared/checkers/verdict.ts';
+import type { HistoryEvent } from '../../shared/history.ts';
 import { type Scenario, verdictsOf } from '../../shared/scenario/scenario.ts';
 import type { Duration } from '../../shared/time.ts';
-import { simulateWithinLimits } from '../simulate-within-limits.ts';
 import { type Goal, type MissedGoal, observeRecovery } from './recovery-oracle.ts';
 import { randomScenario } from './scenario-generator.ts';
 import { runOnAllCores } from './threads.ts';
@@ -20,7 +21,7 @@ const recoveries = {
   'too-slow': 'would take too long to recover',
 } as const;
 
-export interface Outcome {
+interface Outcome {
   readonly recovery: keyof typeof recoveries;
   readonly problems: readonly {
     readonly kind: 'bug' | 'inconclusive' | 'disagreement' | 'error';
@@ -43,8 +44,11 @@ const maxSpanUs = 3_600e6;
 const limits = { heapBytes: 2e9, steps: 2_000_000 };
 
 /** Runs the scenario. If it ends before the oracle can decide, runs it again with a longer span. */
-export function examine(scenario: Scenario, isExtended = false): Outcome {
-  const run = simulateWithinLimits(scenario, scenario.seed, limits);
+function examine(scenario: Scenario, isExtended = false): Outcome {
+  const history: HistoryEvent[] = [];
+  const setup = { seed: scenario.seed, vectors: false, observe: (event: HistoryEvent) => history.push(event) };
+  for (const _ of simulateInSlices(scenario, setup, limits));
+  const run = { ...simulatedContextOf(scenario), history };
   const verdicts = verdictsOf(run);
   const { span } = scenario;
   const problems = verdicts
@@ -70,7 +74,11 @@ export function examine(scenario: Scenario, isExtended = false): Outcome {
   if (longerUs > maxSpanUs) return tooSlow;
   try {
     const longer = examine({ ...scenario, span: longerUs as Duration }, isOver);
-    return problems.length > 0 && longer.problems.length === 0 ? { ...longer, problems, span } : longer;
+    // A bug counts at any span, but the share of inconclusive verdicts is that of the files as they were drawn.
+    const found = longer.problems.filter(({ kind }) => kind !== 'inconclusive');
+    return found.length === 0
+      ? { ...longer, problems, span }
+      : { ...longer, problems: [...problems.filter(({ kind }) => kind === 'inconclusive'), ...found] };
   } catch (error) {
     if (error instanceof Failure) return tooSlow;
     throw error;

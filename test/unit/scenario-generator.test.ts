@@ -12,7 +12,7 @@ import { scenarioFileSchema } from '../../shared/scenario/file/fields.ts';
 import { jsonSchemaOf } from '../../shared/scenario/file/json-schema.ts';
 import { readScenario } from '../../shared/scenario/file/reader.ts';
 import { parseLinkLine } from '../../shared/scenario/timeline.ts';
-import { randomScenarioFile } from '../swarm/scenario-generator.ts';
+import { maxSlowdown, randomScenarioFile, timeSettings } from '../swarm/scenario-generator.ts';
 
 const files = Array.from({ length: 1_500 }, (_, i) => randomScenarioFile(i + 1).value);
 
@@ -99,6 +99,14 @@ it('draws every distribution of delays, and every command that describes a link'
       linesOf('links'),
     ),
   ).toEqual([]);
+});
+
+it('draws each time setting at 20 times its default', () => {
+  const isDrawn = ([path, [defaultUs]]) =>
+    files.some(
+      (file) => path.split('.').reduce((at, key) => at?.[key], file) === `${(maxSlowdown * defaultUs) / 1e3}ms`,
+    );
+  expect(Object.entries(timeSettings).filter((setting) => !isDrawn(setting))).toEqual([]);
 });
 
 it('draws only files that the reader accepts', () => {

@@ -152,6 +152,34 @@ describe('if the ledger has seen a newer fencing token than the lock issues', ()
   });
 });
 
+describe('a member that a switch takes back to a lock that it has left', () => {
+  const mutex = { ...mutexDefaults, algorithm: 'central' as const };
+  const config = { role: 'member', clock: 'berkeley', cristian, berkeley, mutex } as const;
+  const leader = () => leaderBench().step({ kind: 'command', command: { kind: 'node.switch', clock: 'cristian' } }, 1);
+  const winner = { kind: 'node.switch', ...state(leader()).setup, opens: true } as const;
+  const loser = {
+    ...winner,
+    mutex: 'lamport',
+    since: { election: 0, clock: 0, mutex: 1 },
+    term: term(two, 1, 0),
+  } as const;
+  const request = { kind: 'node.outrun', generation: 2, highest: { term: winner.term, count: 0 } } as const;
+
+  it('keeps the lock closed, and asks the leader for a restart', () => {
+    const bench = new Bench<Node>(node(config), member(one)).receive(two, loser, 1).receive(three, winner, 2);
+    bench.receive(three, { kind: 'central.grant', epoch: winner.term }, 3).fireTimer('node.switch', 250_002);
+    expect(state(bench)).toMatchObject({ setup: { mutex: 'central' }, switchProgress: { open: false } });
+    expect(bench.sent).toEqual([{ to: three, message: request }]);
+  });
+  it('gets one restart, however often it asks', () => {
+    const bench = leader().receive(one, request, 2).receive(one, request, 3);
+    expect(state(bench).setup).toMatchObject({ number: 2, since: { mutex: 2, clock: 1 }, mutex: 'central' });
+  });
+  it('gets none from a leader that has missed the switch', () => {
+    expect(state(leaderBench().receive(one, request, 2)).setup.number).toBe(0);
+  });
+});
+
 describe('a message with another switch number', () => {
   it.each([0, 2])('is ignored, and its sender gets the current setup at once (%i)', (setup) => {
     const bench = switched().receive(
