@@ -97,7 +97,7 @@ it('shows the same numbers as the API for the same instant', async () => {
   await expect
     .poll(async () => ((await lab.state()).nodes[0]?.clock.clockUs ?? 0) - (clockUs ?? 0), longTimeout)
     .toBeGreaterThan(1_000_000);
-  await navigate(`view=clocks&at=${atUs}`);
+  await navigate(`view=clocks&node=kmc&at=${atUs}`);
   await page.locator('.line.paused').waitFor();
   await expect
     .poll(() => page.locator('.clocks .error').allTextContents(), longTimeout)
@@ -192,6 +192,7 @@ it('moves the crown when the leader is killed, and replays the election slowly',
   expect(await page.locator('.node .crown').count()).toBe(1);
   await page.locator('.now .warn', { hasText: 'master is down. sols is the leader.' }).waitFor();
   await show('Elections');
+  await page.getByRole('button', { name: /^Details/ }).click();
   await page.locator('.moments li', { hasText: 'sols won, term 2' }).getByRole('button').click();
   await show('Cluster');
   await page.locator('.line.replay').waitFor();
@@ -256,13 +257,19 @@ it('loads the first view at once, and the other views on demand', () => {
   ).toHaveLength(3);
 });
 
-it('links to a simulation of the same cluster', async () => {
+it('links to a simulation of each scenario, and of the same cluster', async () => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await show('Scenarios');
+  const [scenario] = await Promise.all([
+    page.waitForEvent('popup'),
+    page.getByRole('link', { name: /bully-10-crashed$/ }).click(),
+  ]);
+  await scenario.getByRole('heading', { name: /^bully-10-crashed/ }).waitFor();
+  await scenario.close();
   const labLogs: string[] = [];
   const [tab] = await Promise.all([
     page.waitForEvent('popup'),
-    page.getByRole('link', { name: 'Open it in the lab' }).click(),
+    page.getByRole('link', { name: 'Simulate this cluster' }).click(),
   ]);
   tab.on('console', (message) => labLogs.push(message.text()));
   await tab.locator('.line', { hasText: 'simulated' }).waitFor();

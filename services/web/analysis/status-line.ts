@@ -53,7 +53,8 @@ function describePresent(
   showsClocks: boolean,
 ): StatusLine {
   const bug = wrongNow.find(({ ongoing }) => ongoing?.verdict === 'bug');
-  if (bug !== undefined) return { text: `The invariant ${bug.rule} is violated: ${bug.ongoing?.finding}.`, tone: 'bad' };
+  if (bug !== undefined)
+    return { text: `The invariant ${bug.rule} is violated: ${bug.ongoing?.finding}.`, tone: 'bad' };
   // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say
   // `bug` if a fault explains the violation. So look for several holders here. `problem` is shown too, because it is
   // often the cause.
@@ -63,8 +64,9 @@ function describePresent(
   if (problem !== undefined) return { text: problem, tone: 'warn' };
   const { leader, spreadUs } = state;
   const [wrong] = wrongNow;
+  // The finding is left out: it may be a second older than the rest of the state, and could contradict it.
   if (wrong !== undefined)
-    return { text: `The invariant ${wrong.rule} does not hold now: ${wrong.ongoing?.finding}.`, tone: 'warn' };
+    return { text: `${leader} is the leader, but ${wrong.rule} does not hold now.`, tone: 'warn' };
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
   if (convergenceOf(state) !== 'calm')
     return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };

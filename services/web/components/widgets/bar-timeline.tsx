@@ -1,5 +1,5 @@
 /**
- * A timeline of the last minute with one row of bars per member, for leadership or critical sections. Overlaps are red.
+ * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections. Overlaps are red.
  */
 
 import { overlapsOf } from '../../analysis/overlaps.ts';
@@ -12,14 +12,12 @@ import { NodeId } from './node-id.tsx';
 const windowUs = 60_000_000;
 
 interface BarTimelineProps {
-  readonly title: string;
-  readonly note: string;
   readonly kinds: readonly BarKind[];
   /** The kind of bar that only one member may have at a time. */
   readonly exclusive: BarKind;
 }
 
-export function BarTimeline({ title, note, kinds, exclusive }: BarTimelineProps) {
+export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   const toUs = useInstant();
   const fromUs = toUs - windowUs;
   const toPercent = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / windowUs;
@@ -34,39 +32,39 @@ export function BarTimeline({ title, note, kinds, exclusive }: BarTimelineProps)
   const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.between(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
-    <figure class="panel ribbons" aria-label={`${title} in the last minute`}>
-      <h2>
-        {title} <span class="soft">in the last minute; {note}</span>
-      </h2>
-      {members.map(({ id, name, hue }, i) => (
-        <div key={name} class={`ribbon hue-${hue}`}>
-          <span>
-            <NodeId id={id} /> {name}
-          </span>
-          <svg
-            viewBox="0 0 100 10"
-            preserveAspectRatio="none"
-            role="img"
-            aria-label={`${name}: ${lanes[i]?.length} in the last minute`}
-          >
-            {lanes[i]?.map((bar) => (
-              <g key={`${bar.kind} ${bar.fromUs}`}>
-                <rect class={bar.kind} {...rectOf(bar)}>
-                  <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
-                </rect>
-                {bar.kind === exclusive &&
-                  overlapsOf(bar, exclusiveBars).map((overlap) => (
-                    <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />
-                  ))}
-              </g>
-            ))}
-          </svg>
-        </div>
-      ))}
+    <figure class="ribbons" aria-label="The last minute">
+      {members.map(
+        ({ id, name, hue }, i) =>
+          lanes[i]?.length !== 0 && (
+            <div key={name} class={`ribbon hue-${hue}`}>
+              <span>
+                <NodeId id={id} /> {name}
+              </span>
+              <svg
+                viewBox="0 0 100 10"
+                preserveAspectRatio="none"
+                role="img"
+                aria-label={`${name}: ${lanes[i]?.length} in the last minute`}
+              >
+                {lanes[i]?.map((bar) => (
+                  <g key={`${bar.kind} ${bar.fromUs}`}>
+                    <rect class={bar.kind} {...rectOf(bar)}>
+                      <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
+                    </rect>
+                    {bar.kind === exclusive &&
+                      overlapsOf(bar, exclusiveBars).map((overlap) => (
+                        <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />
+                      ))}
+                  </g>
+                ))}
+              </svg>
+            </div>
+          ),
+      )}
       <figcaption>
-        <span>−60 s</span>
-        <span>−30 s</span>
-        <span>{formatTimeOfDay(wallUs + toUs, utcOffsetMinutes()).slice(0, 8)}</span>
+        <span>60 s ago</span>
+        <span>30 s ago</span>
+        <span>now</span>
       </figcaption>
     </figure>
   );
