@@ -12,6 +12,7 @@ export const slowFiles: readonly string[] = [
   'test/sim/switching/switch.test.ts',
   'test/sim/web/lessons.test.ts',
   'test/sim/web/overview.test.ts',
+  'test/sim/web/views.test.ts',
   'test/unit/services/console/monitor/monitor-late-start.test.ts',
   'test/unit/services/console/monitor/monitor-memory.test.ts',
   'test/unit/services/console/monitor/monitor-stall.test.ts',
