@@ -47,6 +47,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
    */
   const segments = new Map<NodeId, SegmentEvent>();
   const bases = new Map<NodeId, Basis>();
+  /** By Berkeley peer: when it was last read. The adjustment from that reading may arrive much later. */
+  const readAt = new Map<NodeId, TrueTime>();
   /** The devices that ask every member for the leader's time. */
   const askingAll = new Set<NodeId>();
   /** By Berkeley coordinator: the peers that it has read in its current round. */
@@ -91,7 +93,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     at: TrueTime,
   ): { readonly of: readonly NodeId[]; readonly since: TrueTime } {
     const misled = misledRounds.get(leader);
-    const hasMissed = misled !== undefined && misled.at >= (bases.get(node)?.[0]?.at ?? at);
+    const hasMissed = misled !== undefined && misled.at > (bases.get(node)?.[0]?.at ?? at);
     const own = { of: [node, leader, ...(hasMissed ? misled.by : [])], since: oldestReadingOf(node, at) };
     if (!askingAll.has(node)) return own;
     const { members } = observer.cluster;
@@ -146,7 +148,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   }
 
   function recordCorrection(event: Correction, node: NodeId, at: TrueTime): void {
-    bases.set(node, [...(bases.get(node) ?? []).slice(-1), { at, leaderSteps: none }]);
+    bases.set(node, [...(bases.get(node) ?? []).slice(-1), { at: readAt.get(node) ?? at, leaderSteps: none }]);
+    readAt.delete(node);
     if (event.kind === 'marzullo.selected') askingAll.add(node);
     if (event.kind === 'program.adjusted') recordProgramStep(event);
   }
@@ -184,7 +187,10 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
 
   const on: EventHandlers = {
     'berkeley.round-started': ({ node }) => peersRead.delete(node),
-    'berkeley.sampled': ({ node, of }) => peersRead.set(node, [...(peersRead.get(node) ?? []), of]),
+    'berkeley.sampled': ({ of }, node, at) => {
+      peersRead.set(node, [...(peersRead.get(node) ?? []), of]);
+      readAt.set(of, at);
+    },
     'berkeley.round-finished': checkIfMisled,
     ...onCorrection(recordCorrection),
     'clock.line': (event, node, at) => {

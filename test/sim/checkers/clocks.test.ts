@@ -169,18 +169,26 @@ describe('berkeley.average', () => {
   });
 });
 
+it('a jump explains the wrong bound of an adjustment that was held back since before the jump', () => {
+  const timeline = ['0s hold mit:kmc 100s --message berkeley.adjust', '1s hold mit:kmc 99.1s', '8s step kmc -2s'];
+  expect(play({ nodes: ['kmc', 'mit'], timeline, span: '110s' }).of('clock.bound').verdict).toBe('expected-violation');
+});
+
 it('a jump does not excuse a late step', () =>
   expect(
     play({ timeline: ['10s step kmc 1s'], span: '14s' }, mutant('always-steps')).of('clock.monotonic').verdict,
   ).toBe('bug'));
 
-it.each(['berkeley', 'cristian'])('under %s, the violations of a scramble begin at once, and are over after 20 s', (clock) => {
-  const after = (span) => play({ clock, election: 'bully', timeline: ['10s scramble'], span });
-  expect(lasting(after('10.001s'))).toContain('clock.bound');
-  const recovered = after('30s');
-  expect(lasting(recovered)).toEqual([]);
-  expect(violated(recovered)).toEqual(['clock.bound', 'clock.steady', 'clock.monotonic']);
-});
+it.each(['berkeley', 'cristian'])(
+  'under %s, the violations of a scramble begin at once, and are over after 20 s',
+  (clock) => {
+    const after = (span) => play({ clock, election: 'bully', timeline: ['10s scramble'], span });
+    expect(lasting(after('10.001s'))).toContain('clock.bound');
+    const recovered = after('30s');
+    expect(lasting(recovered)).toEqual([]);
+    expect(violated(recovered)).toEqual(['clock.bound', 'clock.steady', 'clock.monotonic']);
+  },
+);
 
 describe('a file that does not name clock.progress or clock.convergence', () => {
   it('fails if a clock stays 25 minutes wrong', () => {
