@@ -309,6 +309,8 @@ describe('the site', () => {
   it('drops a message that is clicked in the diagram, and undoes that', async () => {
     const page = await open(`${shortLab}&at=12000000`);
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();
+    // Clock messages are frequent, so the search below soon finds one.
+    await page.getByRole('button', { name: 'clock messages' }).click();
     const { x, y, width } = (await page.locator('.diagram .picture').boundingBox()) ?? { x: 0, y: 0, width: 0 };
     /** The tooltip at a horizontal position of the diagram. */
     const tooltipAt = async (px: number): Promise<string> => {
