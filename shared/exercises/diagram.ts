@@ -176,8 +176,9 @@ function drawArrow(
   const { x1, y1, x2, y2 } = ends;
   const style = { stroke: colour, 'stroke-width': 1.3 };
   if (kindIndex === undefined) return element('line', { ...ends, ...style, 'stroke-dasharray': '4 3' }) + cross(x2, y2);
-  const degrees = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
-  const transform = `translate(${x2.toFixed(1)} ${y2.toFixed(1)}) rotate(${degrees.toFixed(1)})`;
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const length = Math.sqrt(dx * dx + dy * dy) || 1;
+  const transform = `matrix(${[dx / length, dy / length, -dy / length, dx / length, x2, y2].map((n) => +n.toFixed(3)).join(' ')})`;
   return (
     element('line', { ...ends, ...style }) +
     element('path', { fill: colour, stroke: colour, ...heads[kindIndex % heads.length], transform })

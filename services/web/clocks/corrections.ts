@@ -35,7 +35,8 @@ const eventKinds: Readonly<Record<string, { result: string; refusal?: string; co
 const lookBackUs = { inSync: 30_000_000, apart: 120_000_000 };
 
 export const isLarge = (correction: Correction | undefined): boolean => (correction?.sizeUs ?? 0) > maxInSyncUs;
-export const isRefusal = ({ event }: Correction): boolean => event.kind.endsWith('refused');
+export const isRefusal = ({ event }: Correction): boolean =>
+  Object.values(eventKinds).some(({ refusal }) => refusal === event.kind);
 
 /** The corrections and refusals of the running nodes, oldest first. */
 function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): readonly Correction[] {

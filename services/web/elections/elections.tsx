@@ -2,15 +2,15 @@
 import { formatAll } from '../../../shared/checkers/plural.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import { leadersOf } from '../analysis/activity.ts';
-import { PartView } from '../components/panels/part-view.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
-import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
 import { Term } from '../components/widgets/term.tsx';
 import { killCommand } from '../control/commands.ts';
 import { replaySlowly } from '../input/actions.ts';
 import { LastElection } from '../overview/last-election.tsx';
 import { describeLeaders } from '../overview/leader-layout.ts';
 import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { BarTimeline } from '../part-view/bar-timeline.tsx';
+import { PartView } from '../part-view/part-view.tsx';
 import { nameOf, store, utcOffsetMinutes } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
 import { messageNameOf, withMessageNames } from '../text/algorithms.ts';

@@ -1,17 +1,17 @@
 /** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
 import { useEffect, useMemo } from 'preact/hooks';
 import type { StateView } from '../../console/protocol/live-frames.ts';
-import { MessageCounts } from '../components/panels/message-counts.tsx';
-import { PartView } from '../components/panels/part-view.tsx';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
-import { BarTimeline } from '../components/widgets/bar-timeline.tsx';
 import { StepDiagram } from '../components/widgets/step-diagram.tsx';
 import { Explained, Term } from '../components/widgets/term.tsx';
 import { enterCommand } from '../control/commands.ts';
 import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
+import { BarTimeline } from '../part-view/bar-timeline.tsx';
+import { MessageCounts } from '../part-view/message-counts.tsx';
+import { PartView } from '../part-view/part-view.tsx';
+import { steadyUs, useSteady } from '../part-view/use-steady.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
-import { steadyUs, useSteady } from '../state/use-steady.ts';
 import { describeRule, findAlgorithm } from '../text/algorithms.ts';
 import { formatCount } from '../text/format.ts';
 import { usesTopology } from '../topology/structure.ts';

@@ -1,11 +1,11 @@
 /** What the Clocks and Lock views show of simulated runs. */
 import { describe, expect, it } from 'vitest';
-import { describeFaults, partStatusOf } from '../../../services/web/analysis/part-status.ts';
 import { findCorrection } from '../../../services/web/clocks/corrections.ts';
 import { explainCorrection } from '../../../services/web/clocks/explain.ts';
 import { describeEntry, entryDiagramOf, messagesOf } from '../../../services/web/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene, recentScene } from '../../../services/web/lock/scene.ts';
 import { describeScene, lockProblemOf } from '../../../services/web/lock/sentences.ts';
+import { describeFaults, partStatusOf } from '../../../services/web/part-view/part-status.ts';
 import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
 import { homeScenario } from '../../../services/web/simulation/experiment/home.ts';
 import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';

@@ -15,7 +15,7 @@ function reportOf(name, input) {
     runtime: 'in the simulator',
     release: '0.2.0',
   });
-  return { ...answer, html, arrows: html.match(/ rotate\(/g)?.length ?? 0 };
+  return { ...answer, html, arrows: html.match(/"matrix\(/g)?.length ?? 0 };
 }
 
 const textOf = (html) =>

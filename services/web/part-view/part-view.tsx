@@ -5,12 +5,12 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { describeFaults, type PartStatus, partStatusOf } from '../../analysis/part-status.ts';
-import type { Part } from '../../history/log.ts';
-import { formatAge, useCoarseInstant } from '../../overview/picture.tsx';
-import { openView, store } from '../../state/model.ts';
-import { statusIcons } from '../widgets/icons.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
+import type { Part } from '../history/log.ts';
+import { formatAge, useCoarseInstant } from '../overview/picture.tsx';
+import { openView, store } from '../state/model.ts';
 import { EventLog } from './event-log.tsx';
+import { describeFaults, type PartStatus, partStatusOf } from './part-status.ts';
 import './part-view.css';
 
 interface Props {

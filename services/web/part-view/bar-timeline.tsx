@@ -2,12 +2,12 @@
  * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections. Overlaps are red.
  */
 
-import { overlapsOf } from '../../analysis/overlaps.ts';
-import type { BarKind } from '../../history/lanes.ts';
-import { allNodes, store, utcOffsetMinutes } from '../../state/model.ts';
-import { useInstant } from '../../state/use-playhead.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
-import { NodeId } from './node-id.tsx';
+import { overlapsOf } from '../analysis/overlaps.ts';
+import { NodeId } from '../components/widgets/node-id.tsx';
+import type { BarKind } from '../history/lanes.ts';
+import { allNodes, store, utcOffsetMinutes } from '../state/model.ts';
+import { useInstant } from '../state/use-playhead.ts';
+import { formatTimeOfDay } from '../text/format.ts';
 
 const windowUs = 60_000_000;
 

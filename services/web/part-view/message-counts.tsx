@@ -1,9 +1,9 @@
 /** The counts of one view's messages since the start, by kind and outcome. The running algorithm comes first. */
-import { parseProgramName } from '../../../../shared/model/message-names.ts';
-import { store } from '../../state/model.ts';
-import { type Family, familyOf } from '../../styles/message-style.ts';
-import { messageNameOf, senderOf, titleOf } from '../../text/algorithms.ts';
-import { formatCount } from '../../text/format.ts';
+import { parseProgramName } from '../../../shared/model/message-names.ts';
+import { store } from '../state/model.ts';
+import { type Family, familyOf } from '../styles/message-style.ts';
+import { messageNameOf, senderOf, titleOf } from '../text/algorithms.ts';
+import { formatCount } from '../text/format.ts';
 
 const outcomes = ['attempted', 'delivered', 'dropped', 'unanswered'] as const;
 const algorithmOf = (kind: string): string => kind.slice(0, kind.indexOf('.'));

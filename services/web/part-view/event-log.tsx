@@ -1,9 +1,9 @@
 /** The events of one view, newest first. A repeated event is one line with a count. */
 
-import { entriesAbout, type Part } from '../../history/log.ts';
-import { store, utcOffsetMinutes } from '../../state/model.ts';
-import { formatTimeOfDay } from '../../text/format.ts';
-import { statusIcons } from '../widgets/icons.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
+import { entriesAbout, type Part } from '../history/log.ts';
+import { store, utcOffsetMinutes } from '../state/model.ts';
+import { formatTimeOfDay } from '../text/format.ts';
 
 const tones = {
   plain: statusIcons.plain,

@@ -1,6 +1,6 @@
 /** Keeps a picture still for long enough to read it, although its subject changes many times a second. */
 import { useRef } from 'preact/hooks';
-import { store } from './model.ts';
+import { store } from '../state/model.ts';
 
 /** In microseconds at normal speed. */
 export const steadyUs = 6_000_000;
