@@ -109,7 +109,7 @@ export class ElectionChecker {
     const overlap = anyLeads === true ? () => settlingTimeOf(config, 0) : settle;
     const invariants = combineCheckers([
       ...(config.mode === 'safe' ? [] : [oneLeader(observer, safety, overlap)]),
-      agreement(config, observer, settle),
+      agreement(config, observer, settle, this.#dispatcher.now),
       ringInvariants(observer),
     ]);
     const tracker = this.#elections === undefined ? [] : [this.#elections.on];

@@ -32,11 +32,12 @@ const minute = seconds(60);
 /** A reading without jitter, which could only shorten a backoff. */
 const readingAt = (mono: number): Reading => ({ mono, random: 0 }) as Reading;
 
-/** `settle` returns the settling time. */
+/** `settle` returns the settling time. `startedAt` is when the cluster began to run this algorithm. */
 export function agreement(
   { algorithm, mode, begins, coordinatorWithin }: ElectionConfig,
   observer: Observer,
   settle: () => Duration,
+  startedAt: TrueTime,
 ): InvariantChecker {
   const { cluster } = observer;
   const { anyLeads, liveness } = electionDescriptorOf(algorithm, mode);
@@ -52,7 +53,7 @@ export function agreement(
   const storms = observer.createFindings('election.calm', liveness);
   const recentStarts = new Map<NodeId, readonly EventOf<'election.started'>[]>();
   const backoffs = new Map<NodeId, ElectionBackoff>();
-  let [count, changedAt] = [0, 0];
+  let [count, changedAt] = [0, startedAt];
   /** When the latest election began, and when a node last joined it. */
   let election = { began: -forever as TrueTime, joined: -forever as TrueTime };
 

@@ -67,7 +67,12 @@ describe('a node is judged by the algorithms that it runs', () => {
   });
 
   it('if each side of a partition runs its own lock', () => {
-    const timeline = ['2s partition a/b', '6s switch a --mutex lamport', '7s switch b --clock cristian'];
+    const timeline = [
+      '2s partition a/b',
+      '6s switch a --mutex lamport',
+      '7s switch b --clock cristian',
+      '8s switch b --clock berkeley',
+    ];
     const verdictOn = check({ nodes: ['a', 'b'], election: 'bully', mutex: 'central', timeline, span: '30s' });
     expect(verdictOn('mutex.progress')?.ongoing?.finding).toMatch(/^a waited .* under lamport$/);
   });
