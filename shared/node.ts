@@ -17,6 +17,7 @@ import type { Protocol } from './protocol.ts';
 
 export type { Choice, ClockAlgorithmName } from './node/setup.ts';
 export { settingsOf } from './node/setup.ts';
+export { noLeaderToSwitch } from './node/switch-arguments.ts';
 export type { MemberState, Node, NodeConfig, Role, State } from './node/types.ts';
 
 export function node(config: NodeConfig, program: ProgramParts = {}): Protocol<Node> {

@@ -15,8 +15,7 @@ import {
   linkCommandNames,
 } from '../../../shared/faults/types.ts';
 import { programPartsOf } from '../../../shared/model/program.ts';
-import { noLeaderToSwitch } from '../../../shared/node/switch-arguments.ts';
-import type { Choice } from '../../../shared/node.ts';
+import { type Choice, noLeaderToSwitch } from '../../../shared/node.ts';
 import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
 import type { Action } from '../../../shared/scenario/scenario.ts';
 import { commandOf, shortenDurations } from '../../../shared/scenario/text.ts';

@@ -73,8 +73,6 @@ export function createVoter(config: ElectionOptions, endElection: (context: Cont
   function renew(context: Context, from: NodeId, { leader, term, sent }: Heartbeat, now: Reading): SafeBullyStep {
     const { leadership, progress } = context;
     if (leader !== from || term?.node !== from || leadership.leader !== from) return noEffects(context);
-    // A candidate waits for its own grant to expire, so renewing it would keep a lower leader in place for ever.
-    if (progress.votes.seeking !== undefined && from < leadership.member.self) return noEffects(context);
     const isGranted = isSameTerm(progress.votes.granted, term) && progress.votes.barred <= now.mono;
     if (!isGranted && findRefusal(progress.votes, term, now) !== undefined) return noEffects(context);
     const votes = grantVote(progress.votes, config, term, leadership.member.self, now);

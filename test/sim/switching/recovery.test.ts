@@ -84,18 +84,6 @@ it('after a switch from timed to safe Bully, the highest node takes over when it
   expect(eventsOf(result, 'election.elected').at(-1)).toMatchObject({ leader: 5 });
 });
 
-it('in a manual election, a candidate does not renew its vote for a lower leader', () => {
-  const timeline = [
-    '1s kill master --for 8s',
-    '4s elect sols',
-    '12s switch sols --election bully --mode safe',
-    '13s elect sols',
-    '20s elect master',
-  ];
-  const result = run({ election: { algorithm: 'timed', begins: 'manual' }, span: '30s', timeline });
-  expect(eventsOf(result, 'election.elected', 20).at(-1)).toMatchObject({ leader: 5 });
-});
-
 it('Hirschberg-Sinclair elects a leader among ten nodes with 10 % loss', () => {
   const result = run({ nodes: 10, election: 'hirschberg-sinclair', loss: 0.1, span: '40s' });
   const followers = eventsOf(result, 'election.elected').filter(({ leader }) => leader === 10);
