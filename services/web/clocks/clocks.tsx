@@ -13,6 +13,7 @@ import { MessageCounts } from '../part-view/message-counts.tsx';
 import { PartView } from '../part-view/part-view.tsx';
 import { useSteady } from '../part-view/use-steady.ts';
 import { clocks, store } from '../state/model.ts';
+import { titleOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
@@ -59,13 +60,24 @@ export function Clocks() {
   );
 }
 
+/** Several periods of every algorithm. */
+const recentUs = 15_000_000;
+
 function LastCorrection({ state }: { readonly state: StateView }) {
   const atUs = useCoarseInstant();
   const [box, { width }] = useSize<HTMLDivElement>();
-  /** Devices read the leader's clock with Cristian's algorithm while the members run Berkeley's. */
-  const hasBoth = state.setup?.clock === 'berkeley' && state.nodes.some(({ role }) => role === 'device');
-  const wantsExchange = useSignal(false);
-  const algorithm = hasBoth && wantsExchange.value ? 'cristian' : (state.setup?.clock ?? '');
+  // Devices use Cristian's or Marzullo's algorithm, whichever the members run. Only their events say which.
+  const usesMarzullo = store.events.between(atUs - recentUs, atUs).some(({ kind }) => kind === 'marzullo.sampled');
+  const ofMembers = state.setup?.clock ?? '';
+  const ofDevices = usesMarzullo
+    ? 'marzullo'
+    : state.nodes.some(({ role }) => role === 'device')
+      ? 'cristian'
+      : ofMembers;
+  const wantsDevices = useSignal<boolean | undefined>(undefined);
+  const showsDevices =
+    wantsDevices.value ?? (usesMarzullo || state.nodes.filter(({ role }) => role === 'member').length < 2);
+  const [algorithm, other] = showsDevices ? [ofDevices, ofMembers] : [ofMembers, ofDevices];
   const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
   const { correction } = useSteady(
     atUs,
@@ -100,9 +112,9 @@ function LastCorrection({ state }: { readonly state: StateView }) {
             : ''
       }
       button={
-        hasBoth && (
-          <button type="button" onClick={() => (wantsExchange.value = !wantsExchange.value)}>
-            {wantsExchange.value ? 'Show Berkeley' : 'Show Cristian'}
+        other !== algorithm && (
+          <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>
+            Show {titleOf(other)}
           </button>
         )
       }

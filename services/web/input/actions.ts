@@ -26,10 +26,13 @@ export function stepToEvent(to: 'before' | 'after'): void {
   if (instant !== undefined && instant <= playback.live(now())) playback.seek(instant);
 }
 
+/** The span of time to move through if no space-time diagram has been shown. */
+const defaultSpanUs = 10_000_000;
+
 /** Moves the playhead by a fraction of the space-time diagram's width. */
 export function movePlayhead(fraction: number): void {
   const { width, usPerPx } = diagram.view;
-  playback.seek(Math.min(playback.live(now()), playback.at(now()) + fraction * width * usPerPx));
+  playback.seek(Math.min(playback.live(now()), playback.at(now()) + fraction * (width * usPerPx || defaultSpanUs)));
 }
 
 /** Multiplies the time span of the space-time diagram by `factor`. */

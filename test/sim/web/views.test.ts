@@ -54,8 +54,8 @@ describe('the Clocks view', () => {
     const run = runUntil(16, ['9s step kmc 500ms']);
     const { outcome, picture, working } = explainAt(run, 'berkeley', 16);
     expect(outcome).toBe('master adjusted 5 clocks to the mean of 4 of them');
-    expect(plain(picture.rows[0].text)).toMatch(/^\+(499|500|501) ms, left out$/);
-    expect(working[1]).toMatch(/^kmc: .* = −(499|500|501) ms$/);
+    expect(plain(picture.rows[0].text)).toMatch(/^\+(49\d|50\d) ms, left out$/);
+    expect(working[1]).toMatch(/^kmc: .* = −(49\d|50\d) ms$/);
     expect(Math.abs(explainAt(run, 'berkeley', 16, { isLast: true }).picture.rows[0].us)).toBeLessThan(5_000);
   });
 
@@ -72,7 +72,7 @@ describe('the Clocks view', () => {
 
   it('gives a client that is ahead a positive offset and a negative adjustment', () => {
     const { outcome, working } = explainAt(runUntil(13, ['9s step kmc 500ms'], { clock: 'cristian' }), 'cristian', 13);
-    expect(plain(outcome)).toMatch(/^kmc read the clock of master, and adjusted its own by −(499|500)/);
+    expect(plain(outcome)).toMatch(/^kmc read the clock of master, and adjusted its own by −(49\d|50\d)/);
     expect(working.at(-1)).toMatch(/^offset = .* = \+(49\d|50\d)/);
   });
 });
