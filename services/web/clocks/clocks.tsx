@@ -108,7 +108,7 @@ function LastCorrection({ state }: { readonly state: StateView }) {
         isLarge(correction)
           ? `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
           : working.length > 0 && (state.spreadUs ?? 0) <= maxInSyncUs
-            ? 'The clocks are in sync, so the adjustments are tiny. Each offset is an estimate.'
+            ? 'The clocks are in sync, so the adjustments are small. Each offset is an estimate.'
             : ''
       }
       button={

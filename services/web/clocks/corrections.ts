@@ -22,7 +22,7 @@ const eventKinds: Readonly<Record<string, { result: string; refusal?: string; co
       refusal: 'berkeley.round-refused',
       countOf: ({ heard }) => Number(heard) - 1,
     },
-    cristian: { result: 'cristian.read', countOf: () => 1 },
+    cristian: { result: 'cristian.read', countOf: ({ samples }) => Number(samples) },
     marzullo: {
       result: 'marzullo.selected',
       refusal: 'marzullo.refused',

@@ -116,7 +116,7 @@ function explainExchange(event: ConsoleEvent, sample: ConsoleEvent, client: Cloc
       `T + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(estimateUs)}`,
       `offset = T1 − (T + RTT / 2) = ${signed(t1 - estimateUs)}`,
     ],
-    key: `A clock that is ahead has a positive offset, and is moved back. The adjustment also allows for ${isCombined ? `the node’s other ${Number(event.samples) - 1} exchanges, and for ` : ''}earlier corrections.`,
+    key: `A clock that is ahead has a positive offset, and is moved back. ${isCombined ? `The adjustment combines ${event.samples} exchanges, of which this is the closest. ` : ''}Earlier adjustments that are not finished count too.`,
   };
 }
 
@@ -177,7 +177,10 @@ export function explainCorrection(correction: Correction, clocks: readonly Clock
     );
   if (event.kind === 'berkeley.round-finished') return explainRound(correction, node, clocks);
   if (event.kind === 'marzullo.selected') return explainSelection(correction, node, clocks);
-  if (samples[0] !== undefined && server !== undefined) return explainExchange(event, samples[0], node, server);
+  const distanceOf = ({ server: t, roundTrip, clockUs }: ConsoleEvent): number =>
+    Math.abs(Number(t) + Number(roundTrip) / 2 - Number(clockUs) - Number(event.by));
+  const [sample] = samples.toSorted((a, b) => distanceOf(a) - distanceOf(b));
+  if (sample !== undefined && server !== undefined) return explainExchange(event, sample, node, server);
   return explainOffsets(
     'An adjustment',
     `${node.name} moved its clock by ${formatterFor(10).signed(Number(event.by))}`,

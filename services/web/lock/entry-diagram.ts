@@ -136,10 +136,9 @@ export function entryDiagramOf(
   });
   const absences = lanes.flatMap(({ id }): readonly Bar[] => {
     if (source.lanes.at(id, 'up', toUs) !== undefined) return [];
+    const text = entries.some(({ node, endUs }) => node === id && endUs > toUs) ? 'paused' : 'down';
     const stoppedUs = source.lanes.bars(id, 'up').findLast((bar) => bar.toUs <= toUs)?.toUs ?? 0;
-    return [
-      { node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text: 'down' },
-    ];
+    return [{ node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text }];
   });
   const marks: readonly Mark[] = [
     { node: subject.node, atUs: subject.requestUs, kind: 'step', text: 'asks' },

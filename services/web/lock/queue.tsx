@@ -32,13 +32,20 @@ export function Queue({
   const members = clocks.value.filter(({ role }) => role === 'member');
   const isUp = (id: number): boolean => store.lanes.at(id, 'up', atUs) !== undefined;
 
+  function absence(id: number, name: string): string | false {
+    const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
+    return !isUp(id) && (last?.isCutShort && last.enterUs <= atUs ? 'stopped while inside' : absenceOf(state, name));
+  }
+
   function member(id: number, notes: readonly (string | false | undefined)[], place?: number) {
     const { name = '', hue = 0 } = members.find((one) => one.id === id) ?? {};
     return (
       <li key={id} class={`hue-${hue} ${isUp(id) ? '' : 'gone'}`}>
         <b>{id}</b>
         <strong>{place === undefined ? name : `${formatPlace(place)}: ${name}`}</strong>
-        {[coordinators.includes(id) && 'coordinator', ...notes].map((note) => note && <span key={note}>{note}</span>)}
+        {[coordinators.includes(id) && 'coordinator', ...notes, absence(id, name)].map(
+          (note) => note && <span key={note}>{note}</span>,
+        )}
       </li>
     );
   }
@@ -50,11 +57,6 @@ export function Queue({
     return (
       isPresent && names.length > 0 && `waits for ${names.length > 4 ? `${names.length} nodes` : formatAll(names)}`
     );
-  }
-  function absence(id: number, name: string): string | false {
-    const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
-    const wasInside = last?.isCutShort && last.enterUs <= atUs;
-    return !isUp(id) && `${absenceOf(state, name)}${wasInside ? ', stopped inside' : ''}`;
   }
   const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
   return (
@@ -80,7 +82,7 @@ export function Queue({
       {others.length > 0 && (
         <div class="others">
           <h3>Not asking</h3>
-          <ul>{others.map(({ id, name }) => member(id, [absence(id, name)]))}</ul>
+          <ul>{others.map(({ id }) => member(id, []))}</ul>
         </div>
       )}
     </div>

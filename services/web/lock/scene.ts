@@ -1,6 +1,8 @@
 /** Who is inside the critical section at one instant, who waits, and which entry is drawn. Times are in microseconds. */
 import type { StateView } from '../../console/protocol/live-frames.ts';
+import type { Bar } from '../history/lanes.ts';
 import type { Store } from '../state/store.ts';
+import { isPaused } from '../text/faults.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -11,7 +13,7 @@ export interface Entry {
   readonly enterUs: number;
   /** When the node left, or stopped waiting. */
   readonly endUs: number;
-  /** Whether it ended because the node crashed or was paused. */
+  /** Whether it ended because the node crashed. */
   readonly isCutShort: boolean;
   /** The Lamport time of the request. */
   readonly timestamp: number | undefined;
@@ -38,16 +40,36 @@ const lookBackUs = 30_000_000;
 /** A busy lock has hundreds of entries a second. These limit the entries read for a node, and those compared. */
 const [maxEntries, maxCandidates] = [40, 20];
 
+/** A pause ends a node's bars, and new ones begin when it resumes. But the node still waits, or is still inside. */
+function acrossPauses(bars: readonly Bar[], ups: readonly Bar[], isPausedNow: boolean): readonly Bar[] {
+  const joined: Bar[] = [];
+  for (const bar of bars) {
+    const last = joined.at(-1);
+    const resumes = ups.some(
+      (up, i) => up.label !== 'started' && up.fromUs === bar.fromUs && ups[i - 1]?.toUs === last?.toUs,
+    );
+    const toUs = isPausedNow && bar.toUs === ups.at(-1)?.toUs ? never : bar.toUs;
+    if (last !== undefined && resumes) last.toUs = toUs;
+    else joined.push({ ...bar, toUs });
+  }
+  return joined;
+}
+
 /** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
 export function entriesUpTo(
   { lanes, events }: Pick<Store, 'lanes' | 'events'>,
-  { nodes }: StateView,
+  state: StateView,
   nowUs: number,
 ): readonly Entry[] {
   const known = (us: number): number => (us > nowUs ? never : us);
-  const entries = nodes.flatMap(({ id, mutex }) => {
+  const entries = state.nodes.flatMap(({ id, name, up, mutex }) => {
+    const isPausedNow = !up && isPaused(state, name);
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
-      lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
+      acrossPauses(
+        lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
+        lanes.between(id, 'up', 0, nowUs),
+        isPausedNow,
+      ),
     );
     const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
       const request = events

@@ -50,6 +50,8 @@ export function lockProblemOf(
   if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
     return 'both sides of the partition enter, and two nodes have been inside at once';
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
+  const paused = inside.filter(({ node }) => state.nodes.some(({ id, up }) => id === node && !up));
+  if (paused.length > 0) return `${namesOf(paused, nameOf)} is paused inside the critical section`;
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && standsStill(entries, nowUs)) {
     const needed = state.nodes.filter(

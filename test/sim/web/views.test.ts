@@ -146,6 +146,15 @@ describe('the Lock view', () => {
     expect(describeFaults(run.state)).toBe('master is down.');
   });
 
+  it('counts a paused holder as inside, during its pause and after it', () => {
+    const { store } = runUntil(9, ['7s enter kmc']);
+    const { fromUs } = store.lanes.bars(1, 'held').find((bar) => bar.fromUs > 7e6);
+    const edits = ['7s enter kmc', `${fromUs + 10_000}us pause kmc 3s`];
+    expect(lockOf(runUntil(8, edits)).problem).toBe('kmc is paused inside the critical section');
+    const { entries } = lockOf(runUntil(12, edits));
+    expect(entries.find(({ enterUs }) => enterUs === fromUs).endUs).toBeGreaterThan(fromUs + 3e6);
+  });
+
   it('prefers an overlap in a partition, and draws it with a width', () => {
     const edits = ['3s partition kmc,mit,mobile/tapmi,sols,master,laptop,ledger', '9s enter kmc', '9s enter sols'];
     const run = runUntil(10, edits, { mutex: 'central' });
