@@ -629,6 +629,7 @@ export const architecture: Architecture = {
   'services/web/lessons/': { description: 'Step-by-step lessons, on a live or a simulated cluster.' },
   'services/web/lock/': { description: 'The Lock view.' },
   'services/web/overview/': { description: 'The Overview: the clocks, the leader and the last election.' },
+  'services/web/part-view/': { description: 'What the Clocks, Elections and Lock views share.' },
   'services/web/playback/': { description: 'The playhead.' },
   'services/web/public/': { description: 'Static files.' },
   'services/web/scenarios/': { description: 'The Scenarios view.' },

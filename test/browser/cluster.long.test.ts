@@ -222,7 +222,7 @@ describe('axe finds no serious problem, and no view overflows', () => {
     await page.emulateMedia({ colorScheme });
     for (const view of ['Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Scenarios']) {
       await show(view);
-      await page.locator('p.waiting').waitFor({ state: 'detached' });
+      await page.locator('main > p.waiting').waitFor({ state: 'detached' });
       expect(await seriousViolationsOn(page), view).toEqual([]);
       expect(await page.locator('html').evaluate((html) => html.scrollWidth), view).toBeLessThanOrEqual(width);
     }

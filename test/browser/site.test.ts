@@ -187,7 +187,7 @@ describe('the site', () => {
 
   it('says in Verdicts what is wrong now, what went wrong earlier, and what happened', async () => {
     const run = await encodeSharedRun({
-      scenario: { nodes: 5, spanS: 22 },
+      scenario: { nodes: 5, spanS: 25 },
       edits: ['3s partition kmc,mit,tapmi/sols,master 8s'],
     });
     const page = await open(`#run=${run}&view=verdicts&at=10000000`, { reducedMotion: 'reduce' });
@@ -204,10 +204,13 @@ describe('the site', () => {
       .first()
       .click();
     await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
-    await page.goto(`${site.url}#run=${run}&view=verdicts&at=21000000`);
-    await page.getByRole('heading', { name: /^No invariant is violated now/ }).waitFor();
+    // The view goes on by itself while the playback controls are hidden.
+    await page.goto(`${site.url}#run=${run}&view=verdicts&at=10000000`);
+    await page.getByRole('button', { name: 'Resume', exact: true }).click();
+    await page.getByRole('toolbar', { name: 'Playback' }).waitFor({ state: 'detached' });
     await page.getByRole('region', { name: 'Wrong earlier' }).getByText('More than one leader').waitFor();
     await page.getByText('The partition ended').waitFor();
+    await page.getByRole('heading', { name: /^No invariant is violated now/ }).waitFor();
     await page.close();
   });
 
@@ -425,7 +428,7 @@ describe('the site', () => {
     await page.context().setOffline(true);
     for (const view of ['Overview', 'Cluster', 'Clocks', 'Elections', 'Lock', 'Verdicts', 'History', 'Scenarios']) {
       await showView(page, view);
-      await page.locator('p.waiting').waitFor({ state: 'detached' });
+      await page.locator('main > p.waiting').waitFor({ state: 'detached' });
     }
     await page.getByRole('button', { name: /bully-10-crashed$/ }).click();
     await page.getByRole('button', { name: /Copy the URL/ }).waitFor();

@@ -4,6 +4,7 @@ import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { currentStatusSentence } from '../components/panels/status-panel.tsx';
 import { statusIcons } from '../components/widgets/icons.tsx';
+import { useCoarseInstant } from '../overview/picture.tsx';
 import { nameOf, store } from '../state/model.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { incidentsOf } from './incidents.ts';
@@ -87,7 +88,8 @@ const maxIncidents = 10;
 
 function Incidents() {
   const status = currentStatusSentence();
-  const atUs = store.shownUs();
+  // This hook also keeps the displayed state up to date, which no playback control does in this view.
+  const atUs = useCoarseInstant();
   const incidents = incidentsOf(store.events.between(0, atUs), atUs, nameOf).slice(-maxIncidents);
   return (
     <section class="panel incidents" aria-labelledby="incidents-title">
