@@ -645,11 +645,7 @@ export const architecture: Architecture = {
   'services/web/verdicts/': { description: 'The Verdicts view.' },
   'services/web/vite.config.ts': {
     description: 'The build.',
-    imports: [
-      'services/web/pyodide-files.ts',
-      'services/web/supported-browsers.ts',
-      'shared/scenario/catalog/index.ts',
-    ],
+    imports: ['services/web/pyodide-files.ts', 'services/web/supported-browsers.ts', 'shared/scenario/catalog/'],
     packages: 'any',
   },
   'services/web/pyodide-files.ts': { description: 'Copies Pyodide into the build.', imports: [], packages: 'any' },

@@ -37,7 +37,7 @@ export function Verdicts() {
         <Invariants
           tone="warn"
           verdicts={atRisk}
-          text={`${pluralise(atRisk.length, 'invariant')} at risk: not violated, but an assumption is broken now`}
+          text={`${pluralise(atRisk.length, 'invariant is', 'invariants are')} at risk: not violated, but an assumption is broken now`}
         />
         <Invariants
           tone="good"
