@@ -134,7 +134,7 @@ function messagesIn(events: readonly HistoryEvent[]): readonly ElectionMessage[]
       flying.set(event, messages.length);
       const kind = fullNameOf(event.message);
       const { list } = event.message as Pick<ElectionMessage, 'list'>;
-      const payload = kind.startsWith('ring.') && list !== undefined && { list };
+      const payload = list !== undefined && { list };
       messages.push({ kind, from: node, to: event.to, sentUs: trueUs, delayUs: 0, outcome: 'flying', ...payload });
     } else if (event.kind === 'message.received') {
       const isIt = (sent: EventOf<'message.sent'>): boolean =>

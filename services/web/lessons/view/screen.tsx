@@ -3,21 +3,21 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { Notices } from '../components/operate/notices.tsx';
-import { LessonPicture } from '../components/panels/lesson-picture.tsx';
-import { statusIcons } from '../components/widgets/icons.tsx';
-import { operatorCapabilities } from '../control/operator.ts';
-import { download } from '../input/download.ts';
-import { useFocus } from '../input/focus.ts';
-import { everyInterval } from '../state/animation.ts';
-import { lessonName, store } from '../state/model.ts';
-import { isSimulated, isStaticSite } from '../state/simulated.ts';
-import { inLockstepFolder } from '../text/commands.ts';
-import { keyNames } from '../text/platform.ts';
-import { type Lesson, obstacleOf, type Part, type Step } from './lesson.ts';
+import { Notices } from '../../components/operate/notices.tsx';
+import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
+import { statusIcons } from '../../components/widgets/icons.tsx';
+import { operatorCapabilities } from '../../control/operator.ts';
+import { download } from '../../input/download.ts';
+import { useFocus } from '../../input/focus.ts';
+import { everyInterval } from '../../state/animation.ts';
+import { lessonName, store } from '../../state/model.ts';
+import { isSimulated, isStaticSite } from '../../state/simulated.ts';
+import { inLockstepFolder } from '../../text/commands.ts';
+import { keyNames } from '../../text/platform.ts';
+import { type Lesson, obstacleOf, type Part, type Step } from '../lesson.ts';
+import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart } from '../player.ts';
+import { type LessonProgress, lessonProgress } from '../progress.ts';
 import { SimulationLink } from './list.tsx';
-import { endLesson, nextStep, predict, previousStep, requestedLesson, skipPart } from './player.ts';
-import { type LessonProgress, lessonProgress } from './progress.ts';
 
 export function LessonScreen() {
   // Nothing here is animated, but the lessons' requirements are tested against the displayed state.
@@ -223,7 +223,7 @@ function AwaitedPart({
 }
 
 async function saveSheet(lesson: Lesson, steps: readonly Step[]): Promise<void> {
-  const { writeSheet } = await import('./sheet.ts');
+  const { writeSheet } = await import('../sheet.ts');
   download(writeSheet(lesson, steps), `lesson-${lesson.name}.html`, 'text/html');
 }
 

@@ -2,12 +2,12 @@
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { store } from '../state/model.ts';
-import { isSimulated } from '../state/simulated.ts';
-import { keyNames } from '../text/platform.ts';
-import { lessons } from './index.ts';
-import { type Lesson, obstacleOf } from './lesson.ts';
-import { isLessonListOpen } from './progress.ts';
+import { store } from '../../state/model.ts';
+import { isSimulated } from '../../state/simulated.ts';
+import { keyNames } from '../../text/platform.ts';
+import { lessons } from '../index.ts';
+import { type Lesson, obstacleOf } from '../lesson.ts';
+import { isLessonListOpen } from '../progress.ts';
 
 const topics = { clock: 'Clocks', election: 'Elections', lock: 'Mutual exclusion' } as const;
 
