@@ -146,7 +146,9 @@ export function agreement(
       'election.started': (event) => {
         const { node, trueUs: at } = event;
         count += 1;
-        backoffs.set(node, recordElection(backoffs.get(node) ?? initialBackoff, readingAt(at)));
+        // An election on command has no backoff.
+        if (begins === 'by-itself')
+          backoffs.set(node, recordElection(backoffs.get(node) ?? initialBackoff, readingAt(at)));
         election = { began: at - election.joined > observer.limits.aftermath ? at : election.began, joined: at };
         const recent = [...(recentStarts.get(node) ?? []), event].filter(({ trueUs }) => at - trueUs < minute);
         recentStarts.set(node, recent);
