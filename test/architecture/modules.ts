@@ -627,6 +627,7 @@ export const architecture: Architecture = {
   'services/web/history/view/': { description: 'The History view.' },
   'services/web/input/': { description: 'Keys, focus and selection.' },
   'services/web/lessons/': { description: 'Step-by-step lessons, on a live or a simulated cluster.' },
+  'services/web/lessons/view/': { description: 'The screen of a lesson, and the list of lessons.' },
   'services/web/lock/': { description: 'The Lock view.' },
   'services/web/overview/': { description: 'The Overview: the clocks, the leader and the last election.' },
   'services/web/part-view/': { description: 'What the Clocks, Elections and Lock views share.' },

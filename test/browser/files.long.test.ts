@@ -49,14 +49,25 @@ async function saveHistory(page, format = 'JSONL') {
 it('opens the histories of every release, also in UTF-16', async () => {
   const page = await open(`${site.url}#view=lab`);
   const files = [
-    ['0913cc4/history-mutual-exclusion.jsonl', 'utf8', 'bully, central-lease', /all \d+ invariants held/],
-    ['86be207/history-saved-by-page.jsonl', 'utf16le', 'bully', /kmc follows tapmi.*tapmi crashed/],
-    ['6ff4177/history-saved-by-page.jsonl', 'utf8', 'bully, central-lease', /all \d+ invariants held/],
+    [
+      '0913cc4/history-mutual-exclusion.jsonl',
+      'utf8',
+      /Bully · lock: Central lock with leases$/,
+      /all \d+ invariants held/,
+    ],
+    ['86be207/history-saved-by-page.jsonl', 'utf16le', /Bully$/, /kmc follows tapmi.*tapmi crashed/],
+    [
+      '6ff4177/history-saved-by-page.jsonl',
+      'utf8',
+      /Bully · lock: Central lock with leases$/,
+      /all \d+ invariants held/,
+    ],
   ];
   for (const [i, [name, encoding, algorithms, outcome]] of files.entries()) {
     const buffer = Buffer.from(`\ufeff${readFileSync(released(name), 'utf8')}`, encoding);
     await page.locator('input[type="file"]').setInputFiles({ name: `old-${i}.jsonl`, mimeType: 'text/plain', buffer });
-    await page.getByText(`old-${i}.jsonl, ${algorithms}`, { exact: true }).waitFor();
+    await page.getByRole('heading', { name: `old-${i}.jsonl` }).waitFor();
+    await page.locator('.running', { hasText: algorithms }).waitFor();
     await page.getByText(outcome).waitFor();
     expect(await page.locator('body').textContent()).not.toContain('NaN');
   }

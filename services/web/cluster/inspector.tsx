@@ -25,7 +25,7 @@ export function Inspector() {
   const hue = clocks.value.find(({ name }) => name === selected)?.hue ?? 0;
   const hasClock = showsClocks.value && view?.role !== 'ledger';
   return (
-    <section class={`panel inspector hue-${hue}`} aria-labelledby="inspector-title">
+    <section class={`panel inspector hue-${hue}`} aria-labelledby="inspector-title" tabIndex={0}>
       <div class="panel-head">
         <h2 id="inspector-title">
           {view?.role === 'member' ? <NodeId id={view.id} /> : <span class="dot" aria-hidden="true" />}{' '}

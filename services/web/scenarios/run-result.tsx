@@ -15,7 +15,7 @@ import { comparison, experiment, openRun, runResult } from '../simulation/source
 import { currentUrlState, runText } from '../state/model.ts';
 import { formatUrlState } from '../state/url-state.ts';
 import { violationTitleOf } from '../verdicts/titles.ts';
-import { toSentence } from '../verdicts/verdict-item.tsx';
+import { Cause, toSentence } from '../verdicts/verdict-item.tsx';
 import { CompareMenu, compareWith } from './compare.tsx';
 
 export function RunResultPanel() {
@@ -33,21 +33,23 @@ export function RunResultPanel() {
             {instead === undefined ? says : `${says}; instead, ${instead}`}
           </li>
         ))}
-        {violations.map(({ rule, verdict, finding }) => (
+        {violations.map(({ rule, verdict, finding, cause }) => (
           <li key={rule} class="bad">
             <statusIcons.bad />
             <span>
               <strong>{violationTitleOf(rule)}</strong> <code class="soft">{rule}</code> {verdictStyles[verdict].text}:{' '}
-              {toSentence(finding)}
+              {toSentence(finding)} <Cause verdict={verdict} finding={finding} cause={cause} />
             </span>
           </li>
         ))}
-        {undecided.length > 0 && (
-          <li class="plain">
+        {undecided.map((verdict) => (
+          <li key={verdict.rule} class="plain">
             <statusIcons.plain />
-            inconclusive: {undecided.map(({ rule }) => rule).join(', ')}
+            <span>
+              <code>{verdict.rule}</code> <Cause {...verdict} />
+            </span>
           </li>
-        )}
+        ))}
         {violations.length + undecided.length === 0 && (
           <li class="good">
             <statusIcons.good />

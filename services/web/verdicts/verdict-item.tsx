@@ -85,7 +85,7 @@ export function Invariant({ verdict }: { readonly verdict: Verdict }) {
 
 const statementOf = (rule: string): string => invariantDescriptions[rule]?.statement ?? '';
 
-function Cause({ verdict, cause, isPast }: Judgement & { readonly isPast?: boolean }) {
+export function Cause({ verdict, cause, isPast }: Judgement & { readonly isPast?: boolean }) {
   if (cause === undefined)
     return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
   const label =
