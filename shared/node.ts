@@ -15,8 +15,8 @@ import { isHousekeeping } from './node/routing.ts';
 import type { Node, NodeConfig, ProgramParts, State } from './node/types.ts';
 import type { Protocol } from './protocol.ts';
 
-export type { Choice, ClockAlgorithmName } from './node/setup.ts';
-export { settingsOf } from './node/setup.ts';
+export type { Choice, ClockAlgorithmName, SetupVersion } from './node/setup.ts';
+export { compareSetupVersions, settingsOf } from './node/setup.ts';
 export { noLeaderToSwitch } from './node/switch-arguments.ts';
 export type { MemberState, Node, NodeConfig, Role, State } from './node/types.ts';
 

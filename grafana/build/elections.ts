@@ -30,7 +30,7 @@ const cost = stat({
 
 const prediction = stat({
   id: 20,
-  title: 'Predicted, at most',
+  title: 'Most messages predicted',
   description:
     "The most delivered messages that the algorithm's formula allows for the last election. There is no prediction if a fault has disturbed the election, for example a partition.",
   queries: [{ expr: ifKnown('lockstep_last_election_messages_expected'), legend: 'predicted' }],

@@ -77,9 +77,13 @@ export const stateOf = (metric: string, label: string, states: readonly string[]
 
 /**
  * The verdict on each invariant as a number. All series of an invariant are 0 until the invariant has been checked. The
- * query returns no value for that time, so the panel shows a gap and not `holds`.
+ * query returns no value for that time, so the panel shows a gap and not `holds`. An expected violation that is over has
+ * the number after the last verdict's.
  */
 export function verdictsOn(invariants: string): string {
   const verdicts = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
-  return `(${stateOf('lockstep_rule_verdict', 'verdict', verdicts, 'rule', `rule=~"${invariants}"`)}) and on (rule) (lockstep_rule_verdict == 1)`;
+  const verdict = stateOf('lockstep_rule_verdict', 'verdict', verdicts, 'rule', `rule=~"${invariants}"`);
+  const isOver = 'lockstep_rule_verdict{verdict="expected-violation"} * on (rule) (1 - lockstep_rule_violated)';
+  const step = verdicts.length - verdicts.indexOf('expected-violation');
+  return `(${verdict} + on (rule) (${step} * ${isOver})) and on (rule) (lockstep_rule_verdict == 1)`;
 }

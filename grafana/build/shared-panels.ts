@@ -94,9 +94,9 @@ export const roles: Query = {
 export const verdicts = (id: number, invariants: string): Panel =>
   timeline({
     id,
-    title: 'Invariants (a violation can outlast its cause)',
+    title: 'Invariants',
     description:
-      'Some verdicts cover the whole run, and keep a violation after the cluster has recovered. A violation is expected if an assumption of the invariant was broken, for example by an injected fault. It is a bug if all assumptions held. A gap means that there was nothing to check yet.',
+      'A violation is expected if an assumption of the invariant was broken, for example by an injected fault. It is a bug if all assumptions held, and a bug stays red after it has ended. A gap means that there was nothing to check yet.',
     queries: [{ expr: verdictsOn(invariants), legend: '{{rule}}' }],
     states: [
       { text: 'holds', color: 'green' },
@@ -104,6 +104,7 @@ export const verdicts = (id: number, invariants: string): Panel =>
       { text: 'expected violation', color: 'blue' },
       { text: 'bug', color: 'red' },
       { text: 'inconclusive', color: 'gray' },
+      { text: 'holds again', color: 'super-light-green' },
     ],
     namedIn: 'legend',
     nameWidth: 184,

@@ -8,15 +8,17 @@
  * | `trusted` | and the failure detectors have noticed every start and stop, and no fault makes them suspect a running node |
  * | `led`     | and all running members follow one running leader                                                           |
  */
+
 import type { EventOf } from '../history.ts';
 import type { Assumption } from '../model/assumptions.ts';
 import type { Workload } from '../model/program.ts';
 import type { NodeId } from '../protocol.ts';
-import { type Duration, later, none, seconds, type TrueTime } from '../time.ts';
+import { type Duration, later, none, type TrueTime } from '../time.ts';
 import { type BrokenAssumption, type BrokenAssumptions, type Cause, forever } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { Faults } from './faults.ts';
 import type { EventHandlers } from './invariant-checker.ts';
+import { minLookInterval } from './limits.ts';
 
 export type CalmLevel = 'quiet' | 'trusted' | 'led';
 
@@ -34,8 +36,6 @@ const assumptionsOf: Readonly<Record<CalmLevel, readonly Assumption[]>> = {
     'stable-membership',
   ],
 };
-
-const minLookInterval = seconds(1);
 
 /** What the observed algorithms need of their cluster. */
 export interface CalmNeeds {

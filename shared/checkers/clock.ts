@@ -2,6 +2,7 @@
  * Checks the clocks of a simulated or real run against their true values. The history records these as clock segments.
  * Events must arrive in order of true time.
  */
+
 import type { Average } from '../clocks/agreement.ts';
 import { defaults as berkeleyDefaults } from '../clocks/berkeley/types.ts';
 import { isClockKind } from '../clocks/index.ts';
@@ -18,6 +19,7 @@ import { type ClockSetup, trackWaits } from './clock/waits.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { Hosts } from './hosts.ts';
 import { combineCheckers, type InvariantGroup, routeTo } from './invariant-checker.ts';
+import { aftermathPeriods } from './limits.ts';
 import { Observer } from './observer.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -34,9 +36,6 @@ export interface ClockAssumptions {
   /** Without this, `clock.progress` and `clock.convergence` are not checked. */
   readonly setup?: ClockSetup;
 }
-
-/** The number of periods for which readings of a faulty clock still have an effect. */
-const aftermathPeriods = 10;
 
 /**
  * Checks the clock invariants event by event, for one history or several. Each history must be in order of true time.

@@ -6,7 +6,7 @@
  */
 import type { ElectionConfig } from '../elections/config.ts';
 import type { EventOf } from '../history.ts';
-import { compareSetupVersions, type SetupVersion } from '../node/setup.ts';
+import { compareSetupVersions, type SetupVersion } from '../node.ts';
 import { formatTerm, linkKey, type NodeId, type Term } from '../protocol.ts';
 import { dispatchTo, type EventHandlers } from './invariant-checker.ts';
 

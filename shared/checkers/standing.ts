@@ -21,7 +21,7 @@ export interface Standings<V> extends Readonly<Record<Standing, readonly V[]>> {
  * - `undecided`: no violation was seen, but one may have been missed.
  * - `atRisk`: no violation, but an assumption is broken now.
  */
-export function standingOf({ verdict, isViolated, ongoing }: Judged): Standing {
+function standingOf({ verdict, isViolated, ongoing }: Judged): Standing {
   if (ongoing !== undefined) return 'wrongNow';
   if (isViolated || verdict === 'bug' || verdict === 'expected-violation') return 'wrongEarlier';
   return verdict === 'inconclusive' ? 'undecided' : verdict === 'at-risk' ? 'atRisk' : 'held';

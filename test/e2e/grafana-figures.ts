@@ -157,7 +157,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
     figures: ({ elections }) => ({ duration: scaled(elections.last?.durationUs, 1e-6) ?? 'none yet' }),
   },
   'Last election: messages': { figures: ({ elections }) => ({ delivered: elections.last?.delivered ?? 'none yet' }) },
-  'Predicted, at most': {
+  'Most messages predicted': {
     figures: ({ elections: { last } }) => ({
       predicted:
         (last !== null && ['holds', 'at-risk'].includes(last.verdict.verdict) ? last.expected.most : null) ??
@@ -232,6 +232,11 @@ export function findDisagreements(shown: readonly ShownPanel[], history: readonl
 const verdictsOf = (rules: readonly string[]): Expectation => ({
   figures: ({ verdicts }) =>
     Object.fromEntries(
-      verdicts.filter(({ rule }) => rules.includes(rule)).map(({ rule, verdict }) => [rule, verdict.replace('-', ' ')]),
+      verdicts
+        .filter(({ rule }) => rules.includes(rule))
+        .map(({ rule, verdict, ongoing }) => [
+          rule,
+          verdict === 'expected-violation' && !ongoing ? 'holds again' : verdict.replace('-', ' '),
+        ]),
     ),
 });

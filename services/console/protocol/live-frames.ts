@@ -106,18 +106,6 @@ export interface LedgerView {
 
 export type VerdictView = Verdict;
 
-/**
- * Identifies an event. `seq` is the node's own number within one incarnation, or 0 for an event that the console
- * inserted.
- */
-export interface EvidenceView {
-  readonly node: number;
-  readonly incarnation: number;
-  readonly seq: number;
-  readonly kind: string;
-  readonly trueUs: number;
-}
-
 /** The outcomes of the messages of one kind. */
 export interface MessageCount {
   readonly attempted: number;

@@ -5,7 +5,7 @@
 import { formatAll, formatTimes, pluralise } from '../../../shared/checkers/plural.ts';
 import { describeLinkFault, describeNodeFault } from '../../../shared/faults/descriptions.ts';
 import { isLinkFault } from '../../../shared/faults/types.ts';
-import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
+import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
 import { switchArguments } from '../../../shared/node/switch-arguments.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
@@ -70,7 +70,7 @@ export class Story {
   }
 
   observe(event: HistoryEvent): void {
-    if (event.kind.startsWith('message.')) return;
+    if (isMessageEvent(event.kind)) return;
     const action =
       this.#describeNode(event) ??
       this.#describeElection(event) ??

@@ -7,28 +7,20 @@
  *
  * A user's program promises neither a rate nor an accuracy, so a cluster that runs one is not checked.
  */
+
 import { boundMemory } from '../../clocks/estimation/track.ts';
 import { isClockKind } from '../../clocks/index.ts';
 import { errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { formatDuration, milliseconds, type TrueTime } from '../../time.ts';
+import { formatDuration, type TrueTime } from '../../time.ts';
 import type { Violation } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { handlingTime, lagLimits, promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { recordUnexplained, type Waits } from './waits.ts';
-
-/**
- * The slew rates that the manual promises, in ppm. They are stated here, so that a wrong correction policy cannot lower
- * them. A clock must gain at least half of what drift leaves of its rate.
- */
-const promisedSlew = { follower: 50_000, leader: 500 };
-/** A real node also needs time to handle a message, which the message's delay does not include. */
-const handlingTime = milliseconds(5);
-/** The lag may reach this many time limits of `clock.progress`: one to be corrected, and one for a refused correction. */
-const lagLimits = 2;
 
 interface Position {
   readonly segment: SegmentEvent;

@@ -8,13 +8,10 @@ import type { NodeId } from '../../protocol.ts';
 import { formatMs } from '../broken-assumptions.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { roundingUs, steppedCorrections } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { type Correction, onCorrection, type SegmentsByNode } from './bound.ts';
 import { summariseMonotonic, type Tally } from './tally.ts';
-
-const rounding = 3;
-/** The promise of the built-in algorithms. It is stated here, so that a wrong correction policy cannot raise it. */
-const steppedCorrections = 3;
 
 export function monotonicChecker(
   segments: SegmentsByNode,
@@ -37,6 +34,7 @@ export function monotonicChecker(
     tally,
     on: {
       ...onCorrection(recordCorrection),
+      'node.started': ({ node }) => corrections.delete(node),
       'clock.line': (segment) => {
         const { node } = segment;
         const before = segments.get(node);
@@ -51,7 +49,7 @@ export function monotonicChecker(
           });
         segmentCount += 1;
         if (segment.ratePpm < -1_000_000) reportViolation('runs backwards');
-        if (back <= rounding || step?.kind === 'program.adjusted') return;
+        if (back <= roundingUs || step?.kind === 'program.adjusted') return;
         if (step === undefined) reportViolation(`went back by ${formatMs(back)}`);
         else if ((corrections.get(node)?.count ?? 0) > steppedCorrections) {
           const late = `was set back by ${formatMs(back)} after its first ${steppedCorrections} corrections`;

@@ -2,15 +2,17 @@
  * What `clock.progress` and `clock.convergence` share: how long each clock may wait for a correction under the
  * algorithm that its node runs, and which faults can explain a longer wait.
  */
+
 import type { ClockWaits } from '../../clocks/descriptor.ts';
 import { type ClockSettings, type clockAlgorithms, clockWaitsOf, isClockKind } from '../../clocks/index.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { NodeConfig } from '../../node.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type Duration, later, seconds, type TrueTime } from '../../time.ts';
+import { type Duration, later, type TrueTime } from '../../time.ts';
 import { type BrokenAssumption, formatMs } from '../broken-assumptions.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers, Handler } from '../invariant-checker.ts';
+import { clockCheckInterval, minPeriod, overduePeriods, silentPeriods } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { observerAssumptions } from '../verdict.ts';
 import { onCorrection, type SegmentsByNode } from './bound.ts';
@@ -20,15 +22,6 @@ export interface ClockSetup extends ClockSettings, Pick<NodeConfig, 'clock' | 's
   /** How long after its start the runtime may delay a node's first reading. */
   readonly heldFor: Duration;
 }
-
-/** A follower is overdue after this many periods without a correction. */
-const overduePeriods = 5;
-/** A shorter period counts as this long, because a busy machine can delay a node for several short periods. */
-const minPeriod = seconds(2);
-/** A running node sends or receives in every period. After this many silent periods, it may be paused. */
-const silentPeriods = 2;
-/** How often the time limits are checked. */
-const checkInterval = seconds(1);
 
 /** A running member or device. */
 interface Clock {
@@ -196,7 +189,7 @@ export function recordUnexplained(findings: Findings, findAll: (at: TrueTime) =>
   let nextCheckAt = 0;
   return (_event, _node, at) => {
     if (at < nextCheckAt) return;
-    nextCheckAt = at + checkInterval;
+    nextCheckAt = at + clockCheckInterval;
     for (const violation of findAll(at))
       if (findings.verdict(at, '', [violation]).ongoing?.verdict !== 'expected-violation') findings.record(violation);
   };

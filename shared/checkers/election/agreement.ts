@@ -22,12 +22,11 @@ import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { maxElectionsPerMinute } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { formatTimes } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
 
-/** More elections than this on one node within a minute are a storm. */
-const maxElectionsPerMinute = 20;
 const minute = seconds(60);
 /** A reading without jitter, which could only shorten a backoff. */
 const readingAt = (mono: number): Reading => ({ mono, random: 0 }) as Reading;

@@ -9,6 +9,7 @@ import { kindFor, type Purpose } from '../../model/descriptor.ts';
 import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
 import type { TrueTime } from '../../time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { maxInFlight } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
 
@@ -29,9 +30,6 @@ interface RingMessage {
   readonly way?: number;
   readonly term?: Term;
 }
-
-/** An upper bound on the ring messages in flight at once. */
-const maxInFlight = 4_096;
 
 export function ringInvariants(observer: Observer): InvariantChecker {
   const { cluster } = observer;

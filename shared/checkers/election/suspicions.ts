@@ -3,6 +3,7 @@
  * has been calm for a while, every running node suspects every crashed node. Accuracy: a running node is suspected only
  * if a fault or a delay has held up its heartbeats, and not for longer.
  */
+
 import type { DetectorConfig } from '../../detector/heartbeat.ts';
 import type { HistoryEvent } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
@@ -11,13 +12,8 @@ import { type BrokenAssumption, formatMs } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { detectorAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { maxSilentIntervals } from '../limits.ts';
 import type { Observer } from '../observer.ts';
-
-/**
- * A detector may adapt its timeout up to this many heartbeat intervals. The limit is stated here, and not taken from
- * the detector, because a mistake in the detector's timeout would otherwise move the limit too.
- */
-const maxSilentIntervals = 12;
 
 /** A node's opinion is wrong if it suspects a running peer, or does not suspect a crashed one. */
 interface WrongOpinion {

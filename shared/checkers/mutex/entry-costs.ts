@@ -5,6 +5,7 @@
  * An entry is checked once all its messages have been sent and received, and only if there was no change
  * (`Calm.changes`) since the request.
  */
+
 import type { EventOf } from '../../history.ts';
 import type { Cost } from '../../locks/descriptor.ts';
 import { quorumsOf } from '../../locks/maekawa/quorums.ts';
@@ -14,6 +15,7 @@ import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, seconds, type TrueTime } from '../../time.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { maxOpenEntries } from '../limits.ts';
 import { trackHandshakes } from './handshakes.ts';
 import type { LockRun, Requested } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
@@ -52,11 +54,6 @@ interface Totals {
 }
 
 const chargedToSender: readonly Purpose[] = ['request', 'release', 'announcement'];
-/**
- * The maximum number of entries that wait to be checked. If there are more, the missing events of the oldest entries
- * are assumed to be lost.
- */
-const maxOpen = 500;
 /**
  * The time to recover after a lost token was regenerated. Within it, repeated requests are answered even if they are
  * forwarded, and every node learns of the new token.
@@ -97,7 +94,7 @@ export function trackEntryCosts(run: LockRun, findings: Findings, tokens: TokenT
    * Adds the entry to `sums` and its violation to `violations`, if it is finished or disturbed. Returns whether it was.
    */
   function settle(entry: EntryCost, sums: Totals, violations: Violation[]): boolean {
-    const isCheckable = entry.changes === observer.calm.changes && open.size <= maxOpen;
+    const isCheckable = entry.changes === observer.calm.changes && open.size <= maxOpenEntries;
     if (isCheckable && (!entry.exited || entry.inTransit > 0)) return false;
     if (isCheckable) checkEntry(entry, sums, violations);
     else if (entry.exited) sums.skipped += 1;

@@ -21,6 +21,7 @@ import type { Elected } from '../cluster.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf, switchAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { maxLeaderships } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
 import type { Entered } from './run.ts';
@@ -37,8 +38,6 @@ interface Section {
 
 /** `note` continues the description of the overlap. */
 type Overlap = Cause & Pick<Violation, 'or'> & { readonly note?: string };
-
-const maxLeaderships = 20;
 
 export type ExclusionChecker = ReturnType<typeof checkExclusion>;
 

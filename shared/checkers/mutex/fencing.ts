@@ -13,6 +13,7 @@ import { compareTokens, describeToken, type FencingToken, type NodeId } from '..
 import type { TrueTime } from '../../time.ts';
 import type { Findings, Violation } from '../findings.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { maxRefusalsWithLoss } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
 import type { Verdict } from '../verdict.ts';
@@ -23,12 +24,6 @@ interface AcceptedWrite {
   readonly token: FencingToken;
   readonly event: EventOf<'ledger.accepted'>;
 }
-
-/**
- * A refused node asks the leader for the restart with one message, which is not retransmitted. On links that lose
- * frames, this many nodes in a row may be refused.
- */
-const maxRefusalsWithLoss = 9;
 
 const isSameSection = (a: EventOf<'ledger.accepted'>, b: EventOf<'ledger.accepted'>): boolean =>
   a.from === b.from && a.start === b.start && a.request === b.request;

@@ -10,10 +10,11 @@ import { locks } from '../../locks/index.ts';
 import { pathBetween } from '../../locks/raymond/trees.ts';
 import { kindFor } from '../../model/descriptor.ts';
 import type { NodeId } from '../../protocol.ts';
-import { type Duration, longest as longer, microseconds, milliseconds, seconds, type TrueTime } from '../../time.ts';
+import { type Duration, longest as longer, microseconds, seconds, type TrueTime } from '../../time.ts';
 import { formatMs } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';
+import { detectionHeartbeats, messagesPerMember, waitCheckInterval } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
 import type { UncheckedWait } from './active-locks.ts';
@@ -22,12 +23,6 @@ import type { TokenTracker } from './tokens.ts';
 
 /** The minimum time allowed for the messages of a wait, in addition to the critical sections of the nodes ahead. */
 const minSlack: Duration = seconds(10);
-/** Within this many heartbeat intervals, a crash is detected and the other nodes continue. */
-const detectionHeartbeats = 40;
-/** The messages that may follow each other in a wait, for each member. */
-const messagesPerMember = 12;
-/** How often the waits are checked, in the time of the history. */
-const checkInterval = milliseconds(250);
 
 /** The time allowed for the messages and timers of a wait. `timers` is the time that the lock declares. */
 function slackOf({ cluster, faults, limits }: Observer, heartbeat: Duration, timers?: Duration): Duration {
@@ -127,7 +122,7 @@ export function checkProgress(run: LockRun, tokens: TokenTracker | undefined, he
     on: {
       each: (_event, _node, at) => {
         if (at < nextCheckAt) return;
-        nextCheckAt = at + checkInterval;
+        nextCheckAt = at + waitCheckInterval;
         // This event may be a disturbance, which must not explain the wait before it.
         checkAllWaits((at - 1) as TrueTime);
       },

@@ -2,12 +2,14 @@
  * The state shared by the checkers of one lock: the waiting nodes, the lock's descriptor and the cluster. This state is
  * updated after the checkers have handled an event, so the checkers see the state just before the event.
  */
+
 import type { EventOf } from '../../history.ts';
 import type { MutexConfig } from '../../locks/config.ts';
 import { locks } from '../../locks/index.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, longest, microseconds, seconds, type TrueTime } from '../../time.ts';
 import type { EventHandlers, InvariantChecker } from '../invariant-checker.ts';
+import { maxRounds } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 
 export type Requested = EventOf<'mutex.requested'>;
@@ -25,8 +27,6 @@ export const isWriteOf = (
   entry: Entered,
 ): boolean => from === entry.node && start === entry.incarnation && request === entry.request;
 
-/** A wait may last for this many critical sections of each member. */
-const maxRounds = 2;
 /** The maximum time that the nodes ahead in the queue may spend in the critical section. */
 export const maxQueueTimeOf = ({ workload }: MutexConfig, members: number): number =>
   maxRounds * members * workload.longest;

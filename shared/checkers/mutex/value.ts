@@ -7,20 +7,15 @@
 
 import type { EventOf } from '../../history.ts';
 import type { NodeId } from '../../protocol.ts';
-import { seconds, type TrueTime } from '../../time.ts';
+import type { TrueTime } from '../../time.ts';
 import type { Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
+import { maxReportDelay } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import { pluralise } from '../plural.ts';
 import type { ExclusionChecker } from './exclusion.ts';
 import { sectionKey } from './run.ts';
-
-/**
- * How late the ledger's event for a write may arrive. Broken assumptions are kept for longer than this, so they can
- * still explain a missing event.
- */
-const maxReportDelay = seconds(60);
 
 export function checkLedgerValue(observer: Observer, causeOf: ExclusionChecker['causeOf']): InvariantChecker {
   const { cluster } = observer;

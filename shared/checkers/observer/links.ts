@@ -9,12 +9,8 @@ import { linkKey } from '../../protocol.ts';
 import { none } from '../../time.ts';
 import { forever, formatMs } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { deadLinkLosses, duplicateWindow } from '../limits.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
-
-/** After this many consecutive losses, a link counts as delivering nothing. */
-const deadLinkLosses = 4;
-/** How many recent messages per link are retained to detect duplicates. */
-const duplicateWindow = 1_000;
 
 export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers[] {
   const { cluster, limits } = tracker;

@@ -2,6 +2,7 @@
  * Detects broken assumptions about critical sections: expired leases, skipped permissions, late writes, and a ledger
  * that lost its state. A bug in the lock or the ledger looks the same, so each of these needs a cause outside them.
  */
+
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import { isLease, locks } from '../../locks/index.ts';
 import { kindFor } from '../../model/descriptor.ts';
@@ -10,11 +11,10 @@ import { later, type TrueTime } from '../../time.ts';
 import { forever, formatMs } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
+import { maxShareOfLease } from '../limits.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';
 
 const renewalKinds = new Set(Object.values(locks).map((descriptor) => kindFor(descriptor, 'renewal')));
-/** A renewal has half of the lease for its two messages. It is in time if each takes less than this share. */
-const maxShareOfLease = 0.2;
 
 export function observeSections(tracker: AssumptionTracker): EventHandlers {
   const { cluster, faults, calm, brokenAssumptions } = tracker;

@@ -16,7 +16,7 @@ const released: Readonly<Record<string, Released>> = JSON.parse(
   readFileSync(new URL('released-9d941c63.json', import.meta.url), 'utf8'),
 );
 
-const verdicts = 'Invariants (a violation can outlast its cause)';
+const verdicts = 'Invariants';
 
 /** The present title of each released panel that has stayed under another title. */
 const renamed: Readonly<Record<string, string>> = {
