@@ -130,7 +130,7 @@ describe('the web UI', () => {
     ]);
     await showView(page, 'Verdicts');
     await page
-      .getByText(/invariants have held/)
+      .getByText(/invariants hold/)
       .last()
       .click();
     await page.getByText('clock.bound', { exact: true }).waitFor();
