@@ -80,7 +80,7 @@ function Counts({ state }: { readonly state: StateView }) {
     <Picture
       name="counts"
       title={hasTheory ? `${delivered}; theory says ${formatLimits(last.expected)}` : delivered}
-      sentence={`Started by ${formatAll(last.initiators)}.${cause === undefined ? '' : ` The formula does not allow for this: ${withMessageNames(cause.description)}.`}`}
+      sentence={`Started by ${formatAll(last.initiators)}.${cause === undefined ? '' : ` The formula does not apply, because ${withMessageNames(cause.description)}.`}`}
     >
       <div class="drawing messages">
         <table>
