@@ -52,7 +52,7 @@ it('gives the reason if an election used more or fewer messages than theory allo
   await show('Elections');
   await page.getByText('Wrong now: tapmi and master lead at the same time.').waitFor();
   await page
-    .getByText(/The formula does not allow for this: [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
+    .getByText(/The formula does not apply, because [A-Z]+ from \w+ to \w+ was dropped on a cut link\./)
     .waitFor();
 });
 
