@@ -162,7 +162,7 @@ export class Simulator implements ProcessEnvironment {
   }
 
   transmit(envelope: Envelope, at: TrueTime, sender: Sender): void {
-    this.#work.countMessage();
+    this.#work.countMessage(envelope.corrupted !== true);
     // The receiver would reject a corrupted frame.
     if (envelope.corrupted === true) return;
     if (this.#delayedBySender) this.#holdInSender(envelope, at, sender);

@@ -48,6 +48,7 @@ export class WorkLimit {
   readonly #maxAnswers: number;
   #now = 0 as TrueTime;
   #stepsAtOnce = 0;
+  #inTransit = 0;
   /** The deliveries that caused a message, since a timer or a fault last had an effect. */
   #answers = 0;
   #step: 'timer' | 'delivery' | 'answered' = 'timer';
@@ -61,7 +62,8 @@ export class WorkLimit {
   /** Called before each step. Throws an `EndlessRunError` if the run has reached a limit. */
   countStep(at: TrueTime): void {
     if (this.#answers > this.#maxAnswers) throw new EndlessRunError('messages-multiply', this.#now);
-    this.#stepsAtOnce = at === this.#now ? this.#stepsAtOnce + 1 : 0;
+    // A link that has held its messages for minutes delivers them all in one instant, and each may get an answer.
+    this.#stepsAtOnce = at === this.#now ? this.#stepsAtOnce + 1 : -2 * this.#inTransit;
     if (this.#stepsAtOnce > this.#maxStepsAtOnce) throw new EndlessRunError('time-stops', at);
     this.#now = at;
     this.#step = 'timer';
@@ -69,10 +71,13 @@ export class WorkLimit {
 
   /** The current step delivers a message. */
   countDelivery(): void {
+    this.#inTransit -= 1;
     this.#step = 'delivery';
   }
 
-  countMessage(): void {
+  /** `arrives` is false for a message that will cause no delivery. */
+  countMessage(arrives = true): void {
+    if (arrives) this.#inTransit += 1;
     if (this.#step === 'timer') this.#answers = 0;
     else if (this.#step === 'delivery') {
       this.#answers += 1;

@@ -47,6 +47,11 @@ it('does not stop a saturated lock on links with the shortest delay', () => {
   expect(simulate(fields)).toBeGreaterThan(15_000);
 });
 
+it('does not stop a run in which a link delivers the messages that it has held for minutes', () => {
+  const election = { algorithm: 'bully', detector: { every: '100ms' } };
+  expect(simulate({ nodes: 3, election, timeline: ['1s hold kmc 4min'], span: '242s' })).toBeGreaterThan(10_000);
+});
+
 it('gives the reason, the verdicts so far and a failing exit code in `run`', async () => {
   const path = join(temporaryFolder(), 'endless.json');
   writeFileSync(path, JSON.stringify({ lockstep: 2, name: 'endless', ...timeStops }));

@@ -133,10 +133,20 @@ function faultsOf({ timeline, links = [], loss, nodes, span }: Scenario) {
         later.node === fault.node &&
         (['kill', 'wipe', 'stop', 'crash', 'restart'].includes(later.verb) ||
           (fault.verb === 'pause' && later.verb === 'resume'));
+  // A pause does nothing to a node that is down.
+  const isVoid = (fault: TimelineEntry): boolean =>
+    fault.verb === 'pause' &&
+    entries.some(
+      (kill) =>
+        kill.verb === 'kill' &&
+        kill.node === fault.node &&
+        kill.at <= fault.at &&
+        fault.at < kill.at + (lastsOf(kill) ?? 0),
+    );
   const lasting = [
     // A configured delay is a property of the link, unless it selects messages.
     ...links.filter((link) => link.verb !== 'delay' || link.message !== undefined),
-    ...entries.filter((entry, i) => !entries.slice(i + 1).some((later) => endsFault(entry, later))),
+    ...entries.filter((entry, i) => !isVoid(entry) && !entries.slice(i + 1).some((later) => endsFault(entry, later))),
   ].filter((fault) => lastsOf(fault) === undefined && !('nth' in fault));
   const partitions = lasting.flatMap((fault) => (fault.verb === 'partition' ? [fault] : []));
   const isClean = ({ sides, oneWay }: (typeof partitions)[number]): boolean =>

@@ -118,11 +118,13 @@ export function agreement(
       begins === 'by-itself' ? settlingSince : Math.min(settlingSince, election.began + aftermath + 1)
     ) as TrueTime;
     const calm = begins === 'by-itself' ? 'trusted' : 'quiet';
-    const isStarting =
-      begins === 'by-itself' &&
-      lastAgreedAt === undefined &&
-      observer.calm.findDisturbance(calm, { since, at })?.assumption === 'stable-membership';
-    if (isStarting) return [];
+    const findDisturbance = () => observer.calm.findDisturbance(calm, { since, at });
+    // The first election takes time, and so does one that a command starts in a calm cluster.
+    const isElecting =
+      begins === 'by-itself'
+        ? lastAgreedAt === undefined && findDisturbance()?.assumption === 'stable-membership'
+        : at - election.began < settle() && findDisturbance() === undefined;
+    if (isElecting) return [];
     // An election that a fault interrupted may be retried only after a backoff. A user's textbook program never
     // retries, because it has no heartbeats that would tell it that the election failed.
     const disturbedSince = Math.min(

@@ -42,6 +42,15 @@ describe('a time limit follows the settings', () => {
     expect(verdictOn('election.agreement')?.verdict).toBe('holds');
   });
 
+  it.each([
+    ['the first leader', 'safe', ['30s elect']],
+    ['a leader that crashed long ago', 'classic', ['5s kill c', '30s elect']],
+  ])('election.agreement gives a commanded election its time, for %s', (_, mode, timeline) => {
+    const election = { algorithm: 'bully', mode, begins: 'manual' };
+    const verdictOn = check({ nodes: ['a', 'b', 'c'], election, timeline, span: '40s' });
+    expect(verdictOn('election.agreement')?.verdict).toBe('holds');
+  });
+
   it('election.agreement allows the lease of a mode to which the cluster has switched', () => {
     const timeline = ['3s switch --mode safe', '25s kill c'];
     const verdictOn = check({ nodes: ['a', 'b', 'c'], election: { lease: '20s' }, timeline, span: '40s' });
