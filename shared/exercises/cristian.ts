@@ -152,6 +152,7 @@ function workingOf(
       'remaining error',
       `${formatSigned(offset + read.by)}; it is at most half the round trip, ${formatLength(half(roundTrip))}`,
     ],
+    ['error before', `T1 - new time = ${formatSigned(-read.by)}; this is the "Synchronization error" above`],
   ];
   return [`${name} ${describeStart(offset)}.`, ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`)];
 }
