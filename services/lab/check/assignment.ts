@@ -1,14 +1,16 @@
 /** Finds the assignment that a command names: a built-in one, an example, a folder, or one YAML file. */
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { isUtf8 } from 'node:buffer';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, sep } from 'node:path';
 import { mainFileName } from '../../../shared/assignments/folder/fields.ts';
 import { type FolderFiles, readAssignmentFolder } from '../../../shared/assignments/folder/reader.ts';
 import { fileTooLarge, maxFileBytes } from '../../../shared/assignments/limits.ts';
 import { type Assignment, assignmentNames, exampleNames } from '../../../shared/assignments/types.ts';
 import { didYouMean, matchName } from '../../../shared/names.ts';
-import { printableLines } from '../../../shared/report/transcript.ts';
+import { printable, printableLines } from '../../../shared/report/transcript.ts';
 import { decodeSource } from '../../../shared/scenario/file/source.ts';
 import { dockerFolder } from '../../common/package.ts';
+import { findUtf16 } from '../../common/program/start-failure.ts';
 import { builtInFolder } from '../../starter/kit.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { isInside } from './folders.ts';
@@ -28,6 +30,8 @@ const starterFolder = join(dockerFolder, 'services', 'starter');
 export const readStarterFile = (source: string): string =>
   readFileSync(join(starterFolder, source), 'utf8').replaceAll('\r\n', '\n');
 
+const warn = (message: string): void => console.error(printable(`Warning: ${message}`));
+
 /** Reads only the files that the assignment names, so the folder may also hold solutions or submissions. */
 const filesIn = (folder: string): FolderFiles => ({
   get(name) {
@@ -37,7 +41,12 @@ const filesIn = (folder: string): FolderFiles => ({
       const stats = statSync(path);
       if (!stats.isFile()) return { refused: 'it is not a regular file' };
       if (stats.size > maxFileBytes) return fileTooLarge;
-      return decodeSource(readFileSync(path));
+      const bytes = readFileSync(path);
+      if (!isUtf8(bytes) && findUtf16(bytes) === undefined && !bytes.includes(0))
+        warn(
+          `${join(folder, name)} is not UTF-8, so it was read as Windows-1252. If letters look wrong, save it as UTF-8.`,
+        );
+      return decodeSource(bytes);
     } catch (error) {
       return (error as NodeJS.ErrnoException).code === 'ENOENT' ? undefined : { refused: reasonOf(error) };
     }
@@ -47,6 +56,7 @@ const filesIn = (folder: string): FolderFiles => ({
 function read(files: FolderFiles, path?: string, main?: string, prefix?: string): OpenedAssignment {
   const result = readAssignmentFolder(files, main, prefix);
   if (!result.ok) throw usageFailure(printableLines(result.error).join('\n'));
+  for (const warning of result.warnings) warn(warning);
   return { assignment: result.assignment, files: result.files, path };
 }
 
@@ -75,7 +85,22 @@ export function openAssignment(typed: string): OpenedAssignment {
       `There is no assignment ${typed}${didYouMean(typed, names)}. Use ${names.join(', ')}, or the path of an assignment's folder.`,
     );
   const [folder, main] = statSync(typed).isDirectory() ? [typed, mainFileName] : [dirname(typed), basename(typed)];
+  if (!existsSync(join(folder, main))) refuseMisnamed(folder);
   return read(filesIn(folder), typed, main, folder === '.' ? '' : join(folder, sep));
+}
+
+/** Windows hides the `.txt` that Notepad appends. */
+function refuseMisnamed(folder: string): void {
+  let similar: string | undefined;
+  try {
+    similar = readdirSync(folder).find((name) => /^assignment\.(?:ya?ml|txt)/i.test(name) && name !== mainFileName);
+  } catch {
+    return;
+  }
+  if (similar !== undefined)
+    throw usageFailure(
+      printable(`${folder} has no ${mainFileName}, but ${similar}. Rename that file to ${mainFileName}.`),
+    );
 }
 
 export const loadAssignment = (typed: string): Assignment => openAssignment(typed).assignment;

@@ -24,28 +24,35 @@ import type { MessageLimit, Range, Variable } from '../types.ts';
 export const mainFileName = 'assignment.yaml';
 export const versionKey = 'lockstep-assignment';
 /** The version that Lockstep writes. A file of a later version is rejected. */
-export const assignmentVersion = 1;
+export const assignmentVersion = 2;
 
-const matching = (expected: string, pattern: RegExp): z.ZodType<string> =>
-  scalar(expected, { type: 'string', pattern: pattern.source }, (text) => (pattern.test(text) ? text : undefined));
+const namePattern = /^[A-Za-z0-9][\w-]{0,39}$/;
+const name = scalar(
+  'a name of up to 40 ASCII letters, digits, - and _, such as my-lab',
+  { type: 'string', pattern: namePattern.source },
+  (text) => (namePattern.test(text) ? text : undefined),
+);
 
-const name = matching('a name of up to 40 ASCII letters, digits, - and _, such as my-lab', /^[A-Za-z0-9][\w-]{0,39}$/);
+export const withoutLeadingDot = (path: string): string => path.replace(/^\.\//, '');
 
 /** No part begins with a dot, so a name can lead neither out of the folder nor to a hidden file. */
-const fileName = (extensions: readonly string[], more = ''): z.ZodType<string> =>
-  matching(
+function fileName(extensions: readonly string[], more = ''): z.ZodType<string> {
+  const pattern = new RegExp(String.raw`^(?:\./)?(?:\w[\w.-]{0,63}/){0,3}\w[\w.-]{0,63}\.(?:${extensions.join('|')})$`);
+  return scalar(
     `the name of a ${listChoices(extensions.map((each) => `.${each}`))} file inside this folder, made of ASCII letters, digits, - and _${more}`,
-    new RegExp(String.raw`^(?:\w[\w.-]{0,63}/){0,3}\w[\w.-]{0,63}\.(?:${extensions.join('|')})$`),
+    { type: 'string', pattern: pattern.source },
+    (text) => (pattern.test(text) ? withoutLeadingDot(text) : undefined),
   );
+}
 
 const sentence = scalar('one line of up to 256 characters', { type: 'string', maxLength: 256 }, (text) => {
   const line = text.trim().replaceAll(/\s+/g, ' ');
   return line.length <= 256 && !/\p{Cc}/u.test(line) ? line : undefined;
 });
 
-/** A task that is one word, or that ends with `.md` on its first line, is the name of a file. */
 const taskFile = fileName(['md', 'txt'], ', or the instructions themselves');
-export const isFileName = (task: string): boolean => /^\S*$|^.*\.md$/.test(task.trim());
+/** One ASCII word, one word with an extension, or one line that ends with `.md`. Chinese has no spaces between words. */
+export const isFileName = (task: string): boolean => /^[!-~]*$|^\S*\.[a-z]{2,4}$|^.*\.md$/.test(task.trim());
 const task = z
   .string({ error: ({ input }) => mismatch(input, 'the name of a Markdown file, or the instructions themselves') })
   .superRefine((text, context) => {

@@ -22,8 +22,10 @@ import {
   isFileName,
   mainFileName,
   versionKey,
+  withoutLeadingDot,
 } from './fields.ts';
 import { type Folder, readStage } from './stage.ts';
+import { findEmptyHidden, findWarnings } from './warnings.ts';
 
 /** A `Map` from the names of files to their text will do. `refused` says why a file that exists is not read. */
 export interface FolderFiles {
@@ -32,7 +34,13 @@ export interface FolderFiles {
 
 export type FolderResult =
   /** `files` has only the files that the assignment names. Its main file is called `assignment.yaml` there. */
-  | { readonly ok: true; readonly assignment: Assignment; readonly files: ReadonlyMap<string, string> }
+  | {
+      readonly ok: true;
+      readonly assignment: Assignment;
+      readonly files: ReadonlyMap<string, string>;
+      /** What is valid, but probably not meant, in the form of mistakes. */
+      readonly warnings: readonly string[];
+    }
   /** `error` lists the mistakes, one on each line. */
   | { readonly ok: false; readonly error: string };
 
@@ -45,6 +53,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
     if (typeof text !== 'string') return text;
     const { fileLength, totalLength } = assignmentLimits;
     if (text.length > fileLength) return fileTooLarge;
+    if (name !== main && text.includes('\0')) return { refused: 'it is not a text file' };
     if (!used.has(name) && [...used.values()].reduce((total, { length }) => total + length, text.length) > totalLength)
       return { refused: `the folder is too large: its files may have up to ${totalLength} characters together` };
     used.set(name, text);
@@ -94,7 +103,7 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
     description: fields.description ?? `The assignment ${name}.`,
     workload,
     winner,
-    task: task !== undefined && isFileName(task) ? readText(task, ['task']) : task,
+    task: task !== undefined && isFileName(task) ? readText(withoutLeadingDot(task), ['task']) : task,
     skeletons: fields.skeletons.flatMap((file, i) => {
       const path = ['skeletons', i];
       const extension = file.slice(file.lastIndexOf('.'));
@@ -111,7 +120,8 @@ export function readAssignmentFolder(files: FolderFiles, main: string = mainFile
   const errors = [...(mistakes.length > 0 ? [source.describe(mistakes)] : []), ...otherErrors];
   if (errors.length > 0) return { ok: false, error: errors.join('\n') };
   used.delete(main);
-  return { ok: true, assignment, files: new Map([[mainFileName, mainText], ...used]) };
+  const warnings = findWarnings(source, task, assignment.task).map((each) => source.describe([withField(each)]));
+  return { ok: true, assignment, files: new Map([[mainFileName, mainText], ...used]), warnings };
 }
 
 function readFields(value: unknown): AssignmentFields | { readonly mistakes: readonly Mistake[] } {
@@ -128,14 +138,16 @@ function readFields(value: unknown): AssignmentFields | { readonly mistakes: rea
   if (Number(quote(version).replaceAll('"', '')) > assignmentVersion)
     return reject(
       [versionKey],
-      `this assignment has format version ${quote(version)}, but this Lockstep reads version ${assignmentVersion}: update Lockstep`,
+      `this assignment has format version ${quote(version)}, but this Lockstep reads versions 1 to ${assignmentVersion}: update Lockstep`,
     );
   const { data, error } = assignmentFileSchema.safeParse(value);
   if (data === undefined) return { mistakes: mistakesOf(error) };
   const { length } = data.stages;
-  return length === 0 || length > assignmentLimits.stages
-    ? reject(['stages'], `found ${length} stages, expected 1 to ${assignmentLimits.stages}`)
-    : data;
+  if (length === 0 || length > assignmentLimits.stages)
+    return reject(['stages'], `found ${length} stages, expected 1 to ${assignmentLimits.stages}`);
+  // Other keys without a value count as absent, but that would hand the stage to the students.
+  const hidden = findEmptyHidden(value);
+  return { ...data, stages: data.stages.map((stage, i) => (hidden.includes(i) ? { ...stage, hidden: true } : stage)) };
 }
 
 /** The other columns of the scores, and the names that reports give to hidden stages. */

@@ -3,7 +3,7 @@ import { Document, visit } from 'yaml';
 import { parseSource } from '../../scenario/file/source.ts';
 import { foldKey } from '../../scenario/file/values.ts';
 import { mainFileName } from './fields.ts';
-import { type FolderFiles, readAssignmentFolder } from './reader.ts';
+import { type FolderFiles, type FolderResult, readAssignmentFolder } from './reader.ts';
 
 export function formatAssignmentFile(value: object): string {
   const document = new Document(value, { aliasDuplicateObjects: false });
@@ -17,7 +17,8 @@ export function formatAssignmentFile(value: object): string {
 
 /**
  * The folder without its hidden stages, and without the files that only they name. The main file is written again,
- * because a comment or a YAML anchor could give a hidden stage away. The folder must have no mistake.
+ * because a comment or a YAML anchor could give a hidden stage away. The folder must have no mistake. Throws if
+ * the copy is beyond the limits of a folder.
  */
 export function studentsCopyOf(files: FolderFiles): ReadonlyMap<string, string> {
   const whole = readAssignmentFolder(files);
@@ -27,8 +28,12 @@ export function studentsCopyOf(files: FolderFiles): ReadonlyMap<string, string> 
     key,
     foldKey(key) === 'stages' ? (value as unknown[]).filter((_, i) => !whole.assignment.stages[i]?.isHidden) : value,
   ]);
-  const text = formatAssignmentFile(Object.fromEntries(fields));
-  const copy = readAssignmentFolder(new Map([...whole.files, [mainFileName, text]]));
-  if (!copy.ok) throw new Error(copy.error);
+  const value = Object.fromEntries(fields);
+  const read = (text: string): FolderResult => readAssignmentFolder(new Map([...whole.files, [mainFileName, text]]));
+  const expanded = read(formatAssignmentFile(value));
+  // Without its aliases, the file may be too large. The library names the anchors anew.
+  const copy = expanded.ok ? expanded : read(new Document(value).toString({ lineWidth: 0, indentSeq: false }));
+  if (!copy.ok)
+    throw new Error(`The students' copy cannot be written. Move long scenarios to files of their own.\n${copy.error}`);
   return copy.files;
 }

@@ -70,7 +70,12 @@ function writeCopy(
     throw usageFailure(
       `${folder === '.' ? 'This folder' : folder} is not empty. Give a new folder for the copy, as in: new bully my-lab --copy-for ${reader}`,
     );
-  const copy = reader === 'students' ? studentsCopyOf(files) : files;
+  let copy = files;
+  try {
+    if (reader === 'students') copy = studentsCopyOf(files);
+  } catch (error) {
+    throw usageFailure(reasonOf(error));
+  }
   for (const [name, text] of copy) createFile(dirname(join(folder, name)), name.replace(/.*\//, ''), text);
   const hidden = assignment.stages.filter(({ isHidden }) => isHidden).length;
   const command = (name: string): string => `  ${formatCommand([...findInvocation(), name, asPath(folder)])}`;

@@ -31,7 +31,12 @@ export function openFolder(files: FolderFiles, main?: string): OpenResult {
   const read = readAssignmentFolder(files, main);
   if (!read.ok) return read;
   const { assignment } = read;
-  const studentsCopy = studentsCopyOf(read.files);
+  let studentsCopy: ReadonlyMap<string, string>;
+  try {
+    studentsCopy = studentsCopyOf(read.files);
+  } catch (error) {
+    return { ok: false, error: (error as Error).message };
+  }
   const key = `folder.${assignment.name}.${hashOf(JSON.stringify([...studentsCopy]))}`;
   return { ok: true, opened: { assignment, key, studentsCopy } };
 }

@@ -21,8 +21,8 @@ const start = 'stages: [built-in: election/start]';
 
 describe('a mistake gets its file, its line and what is allowed', () => {
   it.each([
-    ['lockstep: 2', 1, 'expected "lockstep-assignment: 1"'],
-    ['lockstep-assignment: 2\nfuture: 1', 1, 'format version 2, but this Lockstep reads version 1'],
+    ['lockstep: 2', 1, 'expected "lockstep-assignment: 2"'],
+    ['lockstep-assignment: 3\nfuture: 1', 1, 'format version 3, but this Lockstep reads versions 1 to 2'],
     [`${head()}command: rm\n${start}`, 4, 'found the key "command", expected lockstep-assignment, name,'],
     [`${head()}stages: []`, 4, 'found 0 stages, expected 1 to 30'],
     [`${head()}stages: [${'built-in: election/start, '.repeat(31)}]`, 4, 'found 31 stages'],
@@ -103,6 +103,46 @@ stages:
   expect([...copy.keys()]).toEqual(['assignment.yaml', 'open.yaml']);
   expect([...copy.values()].join()).not.toContain('secret');
   expect(readAssignmentFolder(copy).assignment.stages).toEqual(readAssignmentFolder(files).assignment.stages.slice(1));
+});
+
+it("writes the students' copy of a file that would be too large without its aliases", () => {
+  const timeline = Array(6).fill(`12s kill n1${' '.repeat(2_000)}--for 1s`);
+  const stages = Array.from({ length: 29 }, (_, i) => `  - { name: s${i}, scenario: *secret }\n`).join('');
+  const main = `${head()}stages:\n  - { name: first, scenario: &secret { timeline: ${JSON.stringify(timeline)} } }\n${stages}`;
+  const copy = studentsCopyOf(folderOf(main));
+  expect(copy.get('assignment.yaml')).not.toContain('secret');
+  expect(readAssignmentFolder(copy).assignment.stages).toHaveLength(30);
+});
+
+describe('what is probably not meant', () => {
+  it('hides a stage whose key hidden has no value', () => {
+    const main = `${withStage('built-in: election/start')}  - built-in: election/leader-dies\n    hidden:\n`;
+    expect(read(main).warnings).toEqual([expect.stringMatching(/line 7: .*the stage is hidden/)]);
+    expect(studentsCopyOf(folderOf(main)).get('assignment.yaml')).not.toContain('leader-dies');
+  });
+
+  it.each([
+    ['task: Lab 6.txt', 'only the words "Lab 6.txt"'],
+    ['task: Lab 6.pdf', 'only the words "Lab 6.pdf"'],
+    ['task: Write lab #6 in Python.', '"#6 in Python." is a comment'],
+    ['task: See ![the ring](ring.png).', 'do not get the picture "ring.png"'],
+  ])('warns of %s', (line, warning) =>
+    expect(read(`${head()}${line}\n${start}`).warnings).toEqual([expect.stringContaining(warning)]),
+  );
+
+  it.each([
+    ['./task.md #1', 'Text'],
+    ['选出编号最大的节点。', '选出编号最大的节点。'],
+    ['See ![it](https://example.org/a.png). # a note', 'See ![it](https://example.org/a.png).'],
+  ])('does not warn of the task %s', (typed, task) =>
+    expect(read(`${head()}task: ${typed}\n${start}`, { 'task.md': 'Text' })).toMatchObject({
+      assignment: { task },
+      warnings: [],
+    }),
+  );
+
+  it('refuses a task that is not text', () =>
+    expect(read(`${head()}task: a.md\n${start}`, { 'a.md': 'PK\x03\x04\0' }).error).toContain('not a text file'));
 });
 
 it.each([
