@@ -1,11 +1,13 @@
 /** Reads the settings that `lockstep up` takes from `--set NAME=value` and from a file in the format of `.env`. */
-import { readFileSync } from 'node:fs';
 import { didYouMean } from '../../../shared/names.ts';
+import { decodeSource } from '../../../shared/scenario/file/source.ts';
 import { variables as nodeVariables } from '../../common/config/variables.ts';
 import { sanitise } from '../../common/log.ts';
-import { findUtf16 } from '../../common/program/start-failure.ts';
 import { variables as consoleVariables } from '../../console/config.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
+import { readStart } from '../input.ts';
+
+const maxFileBytes = 1e6;
 
 interface Variable {
   readonly type: { safeParse(value: string): { readonly success: boolean } };
@@ -79,20 +81,21 @@ const show = (text: string): string => sanitise(text.trim()).slice(0, 80) || 'no
 
 function explainUnused(name: string): string | undefined {
   if (name === 'CLUSTER') return 'because up chooses the nodes: use --nodes';
-  if (launcherVariables.includes(name)) return 'because up sets it for each process';
+  // WORLD is the old name of RUNTIME.
+  if (launcherVariables.includes(name) || name === 'WORLD') return 'because up sets it for each process';
   return composeVariables.includes(name) || name.startsWith('COMPOSE_') ? 'because only Compose reads it' : undefined;
 }
 
-/** PowerShell 5.1 writes UTF-16, and Notepad may write a byte order mark, which the decoder removes. */
+/** PowerShell 5.1 writes UTF-16, and Notepad may write a byte order mark or Windows-1252. */
 function readAssignments(file: string): readonly Assignment[] {
   let bytes: Buffer;
   try {
-    bytes = readFileSync(file);
+    bytes = readStart(file, maxFileBytes + 1);
+    if (bytes.length > maxFileBytes) throw new Error(`it has more than ${maxFileBytes / 1e6} MB`);
   } catch (error) {
     throw usageFailure(`cannot read the settings in ${file}: ${reasonOf(error)}`);
   }
-  return new TextDecoder(findUtf16(bytes) ?? 'utf-8')
-    .decode(bytes)
+  return decodeSource(bytes)
     .split(/\r\n?|\n/)
     .map((text, index) => ({ source: `${file}, line ${index + 1}`, text, isInFile: true }))
     .filter(({ text }) => !/^\s*(?:#|$)/.test(text));

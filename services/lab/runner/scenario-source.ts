@@ -1,8 +1,8 @@
 /** Reads a scenario file from disk. */
-import { closeSync, openSync, readSync } from 'node:fs';
 import { maxScenarioBytes, readScenarioSource } from '../../../shared/scenario/file/source.ts';
 import type { Scenario } from '../../../shared/scenario/scenario.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
+import { readStart } from '../input.ts';
 
 /** Throws a usage failure that lists the mistakes, one on each line. */
 export function readScenarioFile(path: string): Scenario {
@@ -11,20 +11,11 @@ export function readScenarioFile(path: string): Scenario {
   return read.scenario;
 }
 
-/** Reads at most one byte more than `maxScenarioBytes`, even if the file is a pipe or a device that never ends. */
+/** One more byte shows that the file is too large. */
 function readBytes(path: string): Uint8Array {
-  const buffer = new Uint8Array(maxScenarioBytes + 1);
-  let length = 0;
   try {
-    const descriptor = openSync(path, 'r');
-    try {
-      for (let count = 1; count > 0 && length < buffer.length; length += count)
-        count = readSync(descriptor, buffer, length, buffer.length - length, null);
-    } finally {
-      closeSync(descriptor);
-    }
+    return readStart(path, maxScenarioBytes + 1);
   } catch (error) {
     throw usageFailure(`${path} cannot be read: ${reasonOf(error)}`);
   }
-  return buffer.subarray(0, length);
 }

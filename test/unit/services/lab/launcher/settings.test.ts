@@ -24,6 +24,7 @@ const utf16 = (content: string): Buffer => Buffer.from(content, 'utf16le');
 it.each([
   ['UTF-8', Buffer.from(text)],
   ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${text}`)],
+  ['Windows-1252', Buffer.from(text, 'latin1')],
   ['UTF-16, as PowerShell 5.1 writes it', utf16(`\uFEFF${text}`)],
   ['UTF-16 without a byte order mark', utf16(text)],
   ['big-endian UTF-16', utf16(`\uFEFF${text}`).swap16()],
@@ -38,6 +39,11 @@ it.each([
   ['PROGRAM_COMMAND="node \\"C:\\new lab\\ring.mjs\\""', 'node "C:\\new lab\\ring.mjs"'],
   ['PROGRAM_COMMAND=', ''],
 ])('reads the line %s', (line, value) => expect(readFile(line).values).toEqual({ PROGRAM_COMMAND: value }));
+
+it('refuses a file that is too large', () => expect(() => readFile('#'.repeat(1e6 + 1))).toThrow('more than 1 MB'));
+
+it('knows the old name of RUNTIME', () =>
+  expect(readFile('WORLD=docker').notices).toEqual([expect.stringContaining('WORLD has no effect')]));
 
 it('reads the file that 0.3.0 accepted', () => {
   expect(readSettings(releasedPath('9d941c63/lab.env'), [])).toEqual({
