@@ -53,12 +53,14 @@ export function splitTimes(flag: Flag, text: string, noun: string, min: number, 
   const [inDuration, whole, fraction, unit] =
     /(?<=(?:^|[,=])\s*)([+−–-]?\d+),(\d+) ?(\p{L}+)(?=\s*(?:,|$))/u.exec(normalised) ?? [];
   if (inDuration !== undefined) {
+    const asThousands =
+      fraction?.length === 3 && Number(whole) !== 0 ? `, or no comma, as in ${whole}${fraction}${unit}` : '';
     const asTwo = normalised.includes('=')
       ? ''
       : `, or a unit after each value, as in ${whole}${unit},${fraction}${unit}`;
     throw new InputError(
       flag,
-      `found ${quote(inDuration)}, but a comma separates two values: write a decimal point, as in ${whole}.${fraction}${unit}${asTwo}`,
+      `found ${quote(inDuration)}, but a comma separates two values: write a decimal point, as in ${whole}.${fraction}${unit}${asThousands}${asTwo}`,
     );
   }
   return splitList(flag, text, noun, min, max);
@@ -78,7 +80,7 @@ export function parseNamedValues(flag: Flag, texts: readonly string[]): readonly
   const items = texts.map((item) => {
     const [, typed = '', value] = /^([^=]*?)\s*(?:=\s*(.*))?$/s.exec(item) ?? [];
     if (!/^[a-z][a-z0-9-]{0,30}$/i.test(typed))
-      throw mismatch(flag, typed, 'a name of up to 31 letters, digits and dashes that begins with a letter');
+      throw mismatch(flag, typed, 'a name of up to 31 ASCII letters, digits and dashes that begins with a letter');
     const name = typed.toUpperCase();
     if (name === 'CONSOLE') throw new InputError(flag, 'the name CONSOLE is reserved: choose another name');
     return { name, value };

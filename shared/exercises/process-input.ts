@@ -21,7 +21,7 @@ export const idRange = (first: number, last: number): readonly NodeId[] =>
 export function parseIds(flag: Flag, text: string, minCount = 1): readonly NodeId[] {
   const ids = splitList(flag, text, 'processes', 1, maxNodes).flatMap((item) => {
     const [, first, last] = /^(p?\d+)\s*(?:[–-]|\.\.)\s*(p?\d+)$/i.exec(item) ?? [];
-    if (first === undefined && /\d[–>→-]+p?\d/i.test(item))
+    if (first === undefined && /\d[\s;–>→-]+p?\d/i.test(item))
       throw mismatch(flag, item, 'ids with commas between them, such as "3,6,1", or one range, such as 1-5');
     return first === undefined || last === undefined
       ? [parseId(flag, item)]
