@@ -93,7 +93,7 @@ export function formatTextReport(whole: Report): string {
 
 /**
  * Gradescope adds up the scores of the tests. The check's standard output shows the seeds, so Gradescope is told to
- * hide it from students.
+ * hide it from students. Unless it is told otherwise, it reads the first output as HTML.
  */
 export function formatGradescope(whole: Report): string {
   const report = concealHiddenStages(whole);
@@ -103,7 +103,7 @@ export function formatGradescope(whole: Report): string {
     max_score: result.stage.points,
     output: describeStage(result, report),
   }));
-  return `${JSON.stringify({ output: formatOpening(report), stdout_visibility: 'hidden', tests }, undefined, 2)}\n`;
+  return `${JSON.stringify({ output: formatOpening(report), output_format: 'text', stdout_visibility: 'hidden', tests }, undefined, 2)}\n`;
 }
 
 const entities: Readonly<Record<string, string>> = {

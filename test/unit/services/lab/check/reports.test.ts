@@ -64,6 +64,7 @@ test.each([formatGradescope, formatJunit, formatTextReport])(
 test('Gradescope gets one point for each stage that has passed', () => {
   expect(JSON.parse(formatGradescope(secret))).toEqual({
     output: 'bully: 1 of 3 stages passed. Not run: last.',
+    output_format: 'text',
     stdout_visibility: 'hidden',
     tests: [
       { name: 'easy', score: 1, max_score: 1, output: 'The easy stage.\nSeeds passed: 5.' },
