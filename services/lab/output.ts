@@ -30,6 +30,8 @@ import { Failure, isSystemError, reasonOf, usageFailure } from './failure.ts';
 import type { LongTask } from './long-task.ts';
 import type { Spool } from './spool.ts';
 
+type Part = string | Uint8Array | Spool;
+
 export interface Output {
   readonly path: string;
   /** The folder of the file, if temporary files can be created there. */
@@ -123,7 +125,7 @@ function findReplaceable(path: string, file: number): string | undefined {
  * file beside it, which is then renamed. If the system refuses that, as for a file of another user or one that is
  * mounted into a container, the file is written in place.
  */
-export function replaceFile(path: string, parts: readonly (string | Spool)[]): void {
+export function replaceFile(path: string, parts: readonly Part[]): void {
   const temporary = join(dirname(path), `.lockstep-${randomUUID()}`);
   const old = statSync(path, { throwIfNoEntry: false });
   try {
@@ -149,7 +151,7 @@ export function replaceFile(path: string, parts: readonly (string | Spool)[]): v
 
 const refusalCodes = ['EPERM', 'EACCES', 'EROFS', 'EBUSY', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EXDEV'];
 
-function overwriteAndClose(file: number, parts: readonly (string | Spool)[]): void {
+function overwriteAndClose(file: number, parts: readonly Part[]): void {
   try {
     truncate(file);
     writeParts(file, parts);
@@ -158,9 +160,9 @@ function overwriteAndClose(file: number, parts: readonly (string | Spool)[]): vo
   }
 }
 
-function writeParts(file: number, parts: readonly (string | Spool)[]): void {
+function writeParts(file: number, parts: readonly Part[]): void {
   for (const part of parts)
-    for (const chunk of typeof part === 'string' ? [Buffer.from(part)] : part.chunks())
+    for (const chunk of typeof part === 'string' || part instanceof Uint8Array ? [Buffer.from(part)] : part.chunks())
       for (let written = 0; written < chunk.length; ) written += writeSync(file, chunk, written);
 }
 

@@ -48,7 +48,10 @@ test('a messy class gets the scores of its tidy copy, from a folder and from a z
       'python3',
       'bully.py',
     );
-    expect({ code, err }).toEqual({ code: 0, err: '' });
+    expect({ code, err }).toEqual({
+      code: 0,
+      err: expect.stringMatching(/^Read as .*\n(?:.*names are encoded.*\n)?$/),
+    });
     const describe = ({ submission, score, stages }) =>
       `${/1\d\d/.exec(submission)} ${score} ${stages.map(({ status }) => status)}`;
     return JSON.parse(out).submissions.map(describe).toSorted();

@@ -56,12 +56,12 @@ export function createRealFolder(path: string): void {
 }
 
 /** `path` is a real path. A link in its place is replaced. */
-export function writeReportFile(path: string, text: string): void {
+export function writeReportFile(path: string, content: string | Uint8Array): void {
   orFail(path, () => {
     createRealFolder(dirname(path));
     if (isLink(path)) unlinkSync(path);
     // `replaceFile` would replace a device file.
     if (existsSync(path) && !lstatSync(path).isFile()) throw new Error('it is not a regular file');
-    replaceFile(path, [text]);
+    replaceFile(path, [content]);
   });
 }

@@ -7,8 +7,9 @@ import { dirname, extname, join, posix, relative } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { isInside } from '../check/folders.ts';
 import { reasonOf } from '../failure.ts';
-import { type Entry, type FileEntry, findFreeName, isZipName, openZip, type Zip } from './entries.ts';
-import type { Submission } from './submissions.ts';
+import { type Entry, type FileEntry, findFreeName, openZip, type Zip } from './entries.ts';
+import { formatNames, isPackageFolder, isZipName } from './file-names.ts';
+import type { Submission } from './platforms.ts';
 
 export interface CopyLimits {
   readonly bytes: number;
@@ -38,18 +39,13 @@ interface PendingFolder {
 }
 
 const uselessFolders = ['.git', '__pycache__'];
-const isPackageFolder = (name: string): boolean => /^(?:\..*|node_modules|site-packages|venv)$/s.test(name);
-
-/** Names the first few, so that a note stays short. */
-export const formatNames = (names: readonly string[], max = 5): string =>
-  names.slice(0, max).join(', ') + (names.length > max ? ` and ${names.length - max} more` : '');
 
 /**
  * Folders are copied level by level, and installed packages last. So a limit that is reached rarely costs the program
  * itself.
  */
 export async function copySubmission(
-  submission: Submission,
+  submission: Pick<Submission, 'folder' | 'list'>,
   root: string,
   signal: AbortSignal,
   limits = copyLimits,

@@ -1,12 +1,13 @@
 /** The contents of a folder or of a zip file, as one kind of tree. Nothing here writes a file. */
 
 import { isUtf8 } from 'node:buffer';
-import { createReadStream, lstatSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { createReadStream, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { extname, sep } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { ZipFile, Entry as ZipRecord } from 'yauzl';
 import { isWindows } from '../../common/platform.ts';
 import { reasonOf } from '../failure.ts';
+import { createNameDecoder, decodeText } from './code-pages.ts';
 
 export interface FileEntry {
   readonly kind: 'file';
@@ -36,8 +37,8 @@ export type Entry =
 /** macOS and Windows add these to folders and zip files. */
 const isSystemFile = (name: string): boolean => /^(?:__MACOSX|\.DS_Store|\._.*|Thumbs\.db|desktop\.ini)$/is.test(name);
 
-export const isZipName = (name: string): boolean => /.\.zip$/i.test(name);
 export const stemOf = (name: string): string => name.slice(0, name.length - extname(name).length);
+export const rename = (entry: Entry, name: string): Entry => (/^\.*$/.test(name) ? entry : { ...entry, name });
 
 /**
  * Returns `name`, or else the first of `name (2)`, `name (3)` and so on that is free. The number goes before
@@ -49,13 +50,6 @@ export function findFreeName(name: string, isTaken: (name: string) => boolean, e
   for (let count = 2; isTaken(free); count++) free = `${stem} (${count})${extension}`;
   return free;
 }
-
-/**
- * Bytes that are not UTF-8 do not tell their encoding. Windows-1252 is the most common one, and it gives each byte a
- * character.
- */
-export const decodeText = (bytes: Buffer): string =>
-  isUtf8(bytes) ? bytes.toString() : new TextDecoder('windows-1252').decode(bytes);
 
 /** Paths are kept as bytes, because a name that is not UTF-8 cannot be opened as a string. */
 export function listFolder(folder: string | Buffer): readonly Entry[] {
@@ -80,12 +74,17 @@ function describePath(name: string, path: Buffer): Entry {
 
 export interface Zip {
   readonly entries: readonly Entry[];
+  /** How the names were read, if the zip file does not tell their encoding. */
+  readonly guessedEncoding: string | undefined;
   close(): void;
 }
 
 /** The list of a zip file is held in memory. */
 const maxZipRecords = 500_000;
 const maxPathParts = 64;
+const maxRepairedBytes = 200e6;
+const utf8Flag = 0x800;
+const unicodePathField = 0x7075;
 
 interface ZipFolder {
   readonly files: Entry[];
@@ -93,24 +92,49 @@ interface ZipFolder {
 }
 
 /** Reads only the list of the files. Throws an error whose message can follow "cannot be unpacked:". */
-export async function openZip(path: string): Promise<Zip> {
-  const { openPromise, getFileNameLowLevel } = (await import('yauzl')).default;
+export async function openZip(source: string | Buffer): Promise<Zip> {
+  const { openPromise, fromBufferPromise, getFileNameLowLevel } = (await import('yauzl')).default;
   const root: ZipFolder = { files: [], folders: new Map() };
   // With `decodeStrings`, yauzl rejects the whole zip file for one bad path.
-  const zip = await openPromise(path, { autoClose: false, decodeStrings: false }).catch(rejectAsDamaged);
+  const options = { autoClose: false, decodeStrings: false };
+  const openBytes = (bytes: Buffer): Promise<ZipFile> => fromBufferPromise(withoutTrailingBytes(bytes), options);
+  const opening =
+    typeof source === 'string'
+      ? openPromise(source, options).catch((error: Error) => {
+          if (!/comment length/.test(error.message) || statSync(source).size > maxRepairedBytes) throw error;
+          return openBytes(readFileSync(source));
+        })
+      : openBytes(source);
+  const zip = await opening.catch(rejectAsDamaged);
   try {
     if (zip.entryCount > maxZipRecords) throw new Error(`it has more than ${maxZipRecords} files`);
-    for (const record of await Array.fromAsync(zip.eachEntry()).catch(rejectAsDamaged)) {
-      // macOS writes UTF-8 without the flag that says so. Windows writes its old code page, which yauzl reads as code
-      // page 437.
-      const flags = record.generalPurposeBitFlag | (isUtf8(record.fileNameRaw) ? 0x800 : 0);
-      addRecord(root, getFileNameLowLevel(flags, record.fileNameRaw, record.extraFields, false), zip, record);
+    const records = await Array.fromAsync(zip.eachEntry()).catch(rejectAsDamaged);
+    // macOS writes UTF-8 without the flag that says so.
+    const guessed = new Set(
+      records.filter(
+        ({ fileNameRaw, extraFields }) =>
+          !isUtf8(fileNameRaw) && !extraFields.some(({ id }) => id === unicodePathField),
+      ),
+    );
+    const decoder = guessed.size > 0 ? createNameDecoder([...guessed].map((each) => each.fileNameRaw)) : undefined;
+    for (const record of records) {
+      const { fileNameRaw, extraFields } = record;
+      const name =
+        decoder !== undefined && guessed.has(record) ? Buffer.from(decoder.decode(fileNameRaw)) : fileNameRaw;
+      addRecord(root, getFileNameLowLevel(isUtf8(name) ? utf8Flag : 0, name, extraFields, false), zip, record);
     }
+    return { entries: listZipFolder(root), guessedEncoding: decoder?.encoding, close: () => zip.close() };
   } catch (error) {
     zip.close();
     throw error;
   }
-  return { entries: listZipFolder(root), close: () => zip.close() };
+}
+
+/** Some servers append a line break to a download, and yauzl rejects anything after the last record and its comment. */
+function withoutTrailingBytes(bytes: Buffer): Buffer {
+  const recordBytes = 22;
+  const start = bytes.lastIndexOf('PK\x05\x06', -recordBytes);
+  return start < 0 ? bytes : bytes.subarray(0, start + recordBytes + bytes.readUInt16LE(start + recordBytes - 2));
 }
 
 function rejectAsDamaged(error: unknown): never {

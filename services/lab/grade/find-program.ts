@@ -12,14 +12,16 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
+import { mainFileName } from '../../../shared/assignments/folder/fields.ts';
 import { isFolder } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { withForwardSlashes } from '../../common/platform.ts';
 import { type ProgramCommand, quoteArgument } from '../../common/program/command.ts';
 import { findUtf16, isSourceName, listWords as listTypedWords } from '../../common/program/start-failure.ts';
 import { type Language, libraryOf } from '../../starter/kit.ts';
-import { formatNames } from './copy.ts';
-import { decodeText, stemOf } from './entries.ts';
+import { decodeSourceFile, decodeText } from './code-pages.ts';
+import { stemOf } from './entries.ts';
+import { formatNames, isDocument, isLibrary, isOtherArchive, simplifyName } from './file-names.ts';
 
 export interface Commands {
   readonly command: ProgramCommand;
@@ -30,7 +32,7 @@ export interface Commands {
 export type Found = ({ readonly cwd: string } | { readonly problem: string }) & { readonly remarks: readonly string[] };
 
 /** A larger file is data, and is not read. */
-const maxSourceBytes = 2e6;
+export const maxSourceBytes = 2e6;
 const libraryLanguages: Readonly<Record<string, Language>> = {
   '.py': 'python',
   '.js': 'javascript',
@@ -42,19 +44,29 @@ const libraryLanguages: Readonly<Record<string, Language>> = {
 /** The paths of a submission have forward slashes on every system. */
 const listWords = (command: ProgramCommand): readonly string[] => listTypedWords(command).map(withForwardSlashes);
 
-/** `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. */
-export function findProgram(root: string, files: readonly string[], commands: Commands): Found {
+/**
+ * `files` lists the student's own files in `root`. The parent of `root` must be a temporary folder too. `skeletons` has
+ * the texts that students start with.
+ */
+export function findProgram(
+  root: string,
+  files: readonly string[],
+  commands: Commands,
+  skeletons: readonly string[] = [],
+): Found {
   const wanted = findWantedFile(commands);
   const words = [commands.build ?? [], commands.command].flatMap(listWords);
   const remarks = files.flatMap((path) => convertToUtf8(root, path));
   const sourceOf = (path: string): string =>
     statSync(join(root, path)).size > maxSourceBytes ? '' : readFileSync(join(root, path), 'latin1');
 
-  function addLibrary(folder: string): void {
+  function addLibrary(folder: string, program?: string): void {
     const language = libraryLanguages[posix.extname(wanted ?? '')];
     if (
       language !== undefined &&
-      files.some((path) => isSourceName(simplifyName(path)) && /\blockstep\b/.test(sourceOf(path)))
+      files.some(
+        (path) => (isSourceName(simplifyName(path)) || path === program) && /\blockstep\b/.test(sourceOf(path)),
+      )
     )
       remarks.push(...supplyLibrary(language, join(root, folder), root, files));
   }
@@ -74,7 +86,9 @@ export function findProgram(root: string, files: readonly string[], commands: Co
   }
 
   const isPattern = wanted.includes('*');
-  const { candidates, unused } = isPattern ? findByExtension(wanted, files) : findByName(wanted, files, sourceOf);
+  const { candidates, unused } = isPattern
+    ? findByExtension(wanted, files)
+    : findOwnProgram(wanted, files, sourceOf, skeletons);
   const [found] = candidates;
   if (candidates.length > 1)
     return { problem: `several files could be ${wanted}: ${formatNames(candidates, 10)}`, remarks };
@@ -88,14 +102,14 @@ export function findProgram(root: string, files: readonly string[], commands: Co
         : others.length === 0
           ? []
           : [`the submission has ${formatNames(others)}`];
-    return { problem: `there is no file ${wanted}`, remarks: [...remarks, ...contents] };
+    return { problem: `there is no file ${wanted}`, remarks: [...remarks, ...contents, ...adviseOnFormats(others)] };
   }
 
   const folder = posix.dirname(found);
   if (isPattern ? folder !== posix.dirname(wanted) : found !== wanted)
     remarks.unshift(isPattern ? `the program was found in ${folder}` : `${found} was used as ${wanted}`);
   if (unused.length > 0) remarks.push(`not used: ${formatNames(unused)}`);
-  addLibrary(folder);
+  addLibrary(folder, found);
   const beside = files.filter(
     (path) => posix.dirname(path) === folder && !isLibrary(path) && (isPattern || path !== found),
   );
@@ -110,11 +124,20 @@ export function findProgram(root: string, files: readonly string[], commands: Co
   return { cwd: placeFolder(root, folder, posix.dirname(wanted)), remarks };
 }
 
+function adviseOnFormats(files: readonly string[]): readonly string[] {
+  const archive = files.find(isOtherArchive);
+  const notebook = files.find((path) => /\.ipynb$/i.test(path));
+  return [
+    ...(archive === undefined ? [] : [`only zip files are unpacked: unpack ${archive}, and grade its files`]),
+    ...(notebook === undefined ? [] : [`a notebook is not run: export ${notebook} as a script, and grade that`]),
+  ];
+}
+
 const isLocal = (word: string): boolean =>
   !isAbsolute(word) && !word.split('/').includes('..') && !/^[-~]|\$/.test(word);
 
 /** Returns the file that the lecturer expects in each submission, such as `bully.py`, `src/*.java` or `Makefile`. */
-function findWantedFile({ command, build }: Commands): string | undefined {
+export function findWantedFile({ command, build }: Commands): string | undefined {
   const [buildWords, words] = [listWords(build ?? []), listWords(command)];
   const findSource = (all: readonly string[]): string | undefined =>
     all.find((word) => isLocal(word) && isSourceName(word) && !word.includes('**'));
@@ -123,22 +146,6 @@ function findWantedFile({ command, build }: Commands): string | undefined {
   const wanted =
     build === undefined ? (findSource(words) ?? executable) : (findSource(buildWords) ?? makefile ?? findSource(words));
   return wanted && posix.normalize(wanted);
-}
-
-/**
- * Removes from a name what browsers, editors and file managers add: `Bully (1).py` and `bully - Copy.py.txt` both give
- * `bully.py`.
- */
-function simplifyName(path: string): string {
-  const name = (path.split(/[/\\]/).at(-1) ?? '')
-    .toLowerCase()
-    .replace(/(\.\w+)(?:\.txt|\1)$/, '$1')
-    .trim();
-  return (
-    stemOf(name)
-      .replace(/(?:\(\d+\)|[ -]\d+|[ -]copy|[ -])+$/, '')
-      .replaceAll(/[ -]/g, '_') + posix.extname(name)
-  );
 }
 
 /**
@@ -154,7 +161,6 @@ function removeDownloadNumbers(root: string, paths: readonly string[]): readonly
   });
 }
 
-const isLibrary = (path: string): boolean => /^lockstep\.(?:py|mjs|d\.mts)$/.test(simplifyName(path));
 const isBelow = (folder: string, path: string): boolean => folder === '.' || path.startsWith(`${folder}/`);
 
 interface Candidates {
@@ -164,8 +170,37 @@ interface Candidates {
 }
 
 /** A program calls `run` of the library, or has a main function, or reads its input itself. */
-const looksLikeProgram = (source: string): boolean =>
+export const looksLikeProgram = (source: string): boolean =>
   /^\s*(?:lockstep\.)?run\(|\b(?:void|int|func|fn) main\s*\(|\bstdin\b/m.test(source);
+
+/**
+ * A skeleton is not graded if the submission has another program. A student may also work in the folder of the
+ * assignment, so a changed file there is the second choice.
+ */
+function findOwnProgram(
+  wanted: string,
+  files: readonly string[],
+  sourceOf: (path: string) => string,
+  skeletons: readonly string[],
+): Candidates {
+  const withoutSpaces = (text: string): string => text.replaceAll(/[^!-~]/g, '');
+  const texts = new Set(skeletons.map(withoutSpaces));
+  const isSkeleton = (path: string): boolean =>
+    isSourceName(simplifyName(path)) && texts.has(withoutSpaces(sourceOf(path)));
+  const handouts = files.filter((path) => path.endsWith(`/${mainFileName}`)).map(posix.dirname);
+  const changed = files.filter((path) => !isSkeleton(path));
+  const outside = changed.filter((path) => !handouts.some((folder) => isBelow(folder, path)));
+  const all = findByName(wanted, files, sourceOf);
+  for (const own of [outside, changed]) {
+    if (all.candidates.every((path) => own.includes(path))) break;
+    const { candidates, unused } = findByName(wanted, own, sourceOf);
+    const isProgram = (path: string): boolean =>
+      simplifyName(path) === simplifyName(wanted) || looksLikeProgram(sourceOf(path));
+    if (candidates.some(isProgram))
+      return { candidates, unused: [...unused, ...all.candidates.filter((path) => !own.includes(path))] };
+  }
+  return all;
+}
 
 function findByName(wanted: string, files: readonly string[], sourceOf: (path: string) => string): Candidates {
   const simple = simplifyName(wanted);
@@ -184,6 +219,11 @@ function findByName(wanted: string, files: readonly string[], sourceOf: (path: s
     candidates = files.filter(
       (path) => posix.extname(simplifyName(path)) === posix.extname(simple) && !isLibrary(path),
     );
+    // Some platforms accept no source files, but text.
+    if (candidates.length === 0)
+      candidates = files.filter(
+        (path) => simplifyName(path) === `${stemOf(simple)}.txt` && looksLikeProgram(sourceOf(path)),
+      );
     for (const isLikely of [
       (path: string) => looksLikeProgram(sourceOf(path)),
       (path: string) => simplifyName(path).includes(stemOf(simple)),
@@ -223,9 +263,8 @@ function placeFolder(root: string, folder: string, wanted: string): string {
  */
 function skipOuterFolders(root: string, words: readonly string[], folder = ''): string {
   const entries = readdirSync(join(root, folder), { withFileTypes: true });
-  const isDocument = (name: string): boolean =>
-    /^\.|_assignsubmission_|\.(?:pdf|docx?|odt|txt|md|html|png|jpe?g)$/i.test(name);
-  const [only, second] = entries.filter(({ name }) => name === 'CMakeLists.txt' || !isDocument(name));
+  const isOuter = (name: string): boolean => /^\.|_assignsubmission_/i.test(name) || isDocument(name);
+  const [only, second] = entries.filter(({ name }) => name === 'CMakeLists.txt' || !isOuter(name));
   const isNamed = words.some((word) => word.split(/[/.]/).includes(only?.name ?? ''));
   return only?.isDirectory() && second === undefined && !isNamed
     ? skipOuterFolders(root, words, posix.join(folder, only.name))
@@ -251,21 +290,24 @@ function convertToUtf8(root: string, path: string): readonly string[] {
   if (text.startsWith('\uFEFF') && /\.(?:java|sh)$/.test(name))
     return convert('UTF-8 with a byte order mark', text.slice(1));
   const declaresEncoding = /^(?:.*\r?\n)?[ \t]*#.*coding[:=]\s*(?!utf-?8)\w/i.test(text);
-  return isUtf8(bytes) || declaresEncoding || !/\.(?:py|java)$/.test(name) ? [] : convert('Windows-1252', text);
+  if (isUtf8(bytes) || declaresEncoding || !/\.(?:py|java)$/.test(name)) return [];
+  const guess = decodeSourceFile(bytes);
+  return convert(guess.encoding, guess.text);
 }
 
 /**
  * A library that the student handed in is kept, also an old or a changed one, because the program was written for it.
+ * The second choice is the one that the class shares, beside `root`.
  */
 function supplyLibrary(language: Language, folder: string, root: string, files: readonly string[]): readonly string[] {
   return libraryOf(language).flatMap(({ name, source }, index) => {
     if (existsSync(join(folder, name)) || existsSync(join(folder, 'lockstep', '__init__.py'))) return [];
     const own = files.find((path) => simplifyName(path) === name);
-    copyFileSync(
-      own === undefined ? join(dockerFolder, 'services', 'starter', source) : join(root, own),
-      join(folder, name),
-    );
-    return index > 0
+    const shared = join(dirname(root), name);
+    const isShared = own === undefined && statSync(shared, { throwIfNoEntry: false })?.isFile() === true;
+    const fallback = isShared ? shared : join(dockerFolder, 'services', 'starter', source);
+    copyFileSync(own === undefined ? fallback : join(root, own), join(folder, name));
+    return index > 0 || isShared
       ? []
       : [own === undefined ? `the missing library ${name} was added` : `${own} was used as the library`];
   });

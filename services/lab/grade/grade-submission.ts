@@ -1,6 +1,6 @@
 /** Checks one submission in a temporary copy, so that neither its build nor its program changes the original. */
 import { mkdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { formatStartFailure, isStartFailure } from '../../common/program/start-failure.ts';
 import type { BuildResult } from '../check/build.ts';
 import { describeTimeLimit, type Program } from '../check/options.ts';
@@ -9,14 +9,19 @@ import { type CheckPlan, initialResults } from '../check/stages.ts';
 import { reasonOf } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
 import { copySubmission } from './copy.ts';
-import { findProgram, resolveOuterPaths } from './find-program.ts';
+import type { FileEntry } from './entries.ts';
+import { isDocument, isOtherArchive, isZipName } from './file-names.ts';
+import { findProgram, maxSourceBytes, resolveOuterPaths } from './find-program.ts';
+import type { Submission } from './platforms.ts';
 import type { Grade } from './scores.ts';
-import type { Submission } from './submissions.ts';
 
 interface GradeOptions {
   readonly jobs: number;
   readonly timeLimitMs: number;
   readonly interrupted: AbortSignal;
+  /** The files beside the submission. */
+  readonly looseFiles: readonly FileEntry[];
+  readonly skeletons: readonly string[];
   onProgress(text: string): void;
 }
 
@@ -26,6 +31,10 @@ interface Ending {
   readonly stopReason: string | undefined;
 }
 
+/** A class may share a file beside its submissions, such as `../lockstep.mjs`. */
+const canBeShared = ({ name, bytes }: FileEntry): boolean =>
+  bytes <= maxSourceBytes && !isZipName(name) && !isOtherArchive(name) && !isDocument(name);
+
 /** Never rejects: an error in one submission ends only the check of that submission. */
 export async function gradeSubmission(
   submission: Submission,
@@ -33,7 +42,7 @@ export async function gradeSubmission(
   program: Program,
   options: GradeOptions,
 ): Promise<Grade & Ending> {
-  const { jobs, timeLimitMs, interrupted, onProgress } = options;
+  const { jobs, timeLimitMs, interrupted, looseFiles, skeletons, onProgress } = options;
   const signal = AbortSignal.any([interrupted, AbortSignal.timeout(timeLimitMs)]);
   const timedOut: Ending = { outcome: 'checked', stopReason: describeTimeLimit(timeLimitMs) };
   const remarks = [...submission.remarks];
@@ -42,10 +51,11 @@ export async function gradeSubmission(
 
   async function check(root: string): Promise<Ending> {
     mkdirSync(root);
+    await copySubmission({ list: () => looseFiles.filter(canBeShared) }, dirname(root), signal);
     const copy = await copySubmission(submission, root, signal);
     remarks.push(...copy.remarks);
     if (signal.aborted) return timedOut;
-    const found = findProgram(root, copy.files, program);
+    const found = findProgram(root, copy.files, program, skeletons);
     remarks.push(...found.remarks);
     if ('problem' in found) return { outcome: 'not-started', stopReason: formatStartFailure(found.problem) };
     const { folder } = submission;

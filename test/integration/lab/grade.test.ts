@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { assignments } from '../../../shared/assignments/index.ts';
 import { readTree } from '../../programs/messy-class.ts';
@@ -58,6 +59,38 @@ test('a messy export gets the score of its tidy copy, and every entry gets a row
     expect(text).toContain('lab1.zip/lab1/Cristian (1).mjs was used as cristian.mjs');
   expect(out).toContain('To see the accents in Excel');
   expect(readTree(join(folder, 'class'))).toEqual(before);
+});
+
+test('a class shares the files beside its folders, and the library gets no row', async () => {
+  const { lockstep } = createWorkspace({
+    'class/amal/cristian.mjs': `import '../given.mjs';\n${solution.replace('./lockstep', '../lockstep')}`,
+    'class/given.mjs': '',
+    'class/lockstep.mjs': library,
+  });
+  const { out, err } = await lockstep('grade', 'cristian', 'class', ...quick, ...node);
+  expect(out.match(/^[^,]*,[^,]*/gm)).toEqual(['submission,score', `amal,${stages.length}`, 'given,0']);
+  expect(err).toBe('Read as a plain folder with 2 submissions.\n');
+});
+
+test('the scores and the reports go back to Moodle, and a submission without a row is named', async () => {
+  const worksheet = 'Identifier,Full name,Status,Grade,Maximum Grade\nParticipant 7,Ana Gil,Submitted,,20.00\n';
+  const { folder, lockstep, read } = createWorkspace({
+    'class/Ana Gil_7_assignsubmission_file/cristian.mjs': solution,
+    'class/late/notes.txt': '',
+    'class/grades.csv': worksheet,
+  });
+  const flags = ['--csv', 'scores.csv', '--reports', 'feedback', '--gradebook', 'class/grades.csv'];
+  const { code, out, err } = await lockstep('grade', 'cristian', 'class', ...quick, ...flags, ...node);
+  expect([code, err]).toEqual([1, 'late has no row of its own in class/grades.csv. Enter its score by hand.\n']);
+  expect(out).toContain('class/grades-filled.csv has 1 grade out of 20');
+  expect([read('class/grades.csv'), read('class/grades-filled.csv')]).toEqual([
+    worksheet,
+    worksheet.replace(',,', ',20,'),
+  ]);
+  const reports = unzipSync(readFileSync(join(folder, 'class/grades-feedback.zip')));
+  expect(Object.values(reports).map((report) => strFromU8(report))).toEqual([
+    read('feedback/Ana Gil_7_assignsubmission_file.txt'),
+  ]);
 });
 
 test('a program that cannot start says why, and its report has nothing of a secret run', async () => {

@@ -3,20 +3,24 @@
 import { isAscii } from 'node:buffer';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { Failure } from '../../../../shared/assignments/types.ts';
 import { printable } from '../../../../shared/report/transcript.ts';
-import { loadAssignment } from '../../check/assignment.ts';
+import { languages, programOf } from '../../../starter/kit.ts';
+import { loadAssignment, readStarterFile } from '../../check/assignment.ts';
 import { formatReplayCommand } from '../../check/commands.ts';
 import { stageToJson } from '../../check/json.ts';
 import { addSharedOptions, chooseSeed, programSettingsOf, type SharedFlags } from '../../check/options.ts';
 import { locateReportFile, locateReportFolder, writeReportFile } from '../../check/report-file.ts';
 import { formatTextReport } from '../../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../../check/stages.ts';
-import { exitCodes, reasonOf } from '../../failure.ts';
+import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
+import { findWantedFile } from '../../grade/find-program.ts';
 import { gradeSubmission } from '../../grade/grade-submission.ts';
+import type { Mark } from '../../grade/gradebook.ts';
 import { formatCsvHeader, formatCsvRow, type Grade, noteOf } from '../../grade/scores.ts';
-import { openSubmissions } from '../../grade/submissions.ts';
+import { type Layout, layouts, openSubmissions } from '../../grade/submissions.ts';
+import { locateUploads, openUploads } from '../../grade/uploads.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
 import { parseTimeoutOption } from '../../options.ts';
 import { refuseToOverwrite } from '../../output.ts';
@@ -26,6 +30,9 @@ import { createProgressLine } from '../../terminal/progress.ts';
 interface Flags extends SharedFlags {
   readonly csv?: string;
   readonly reports?: string;
+  readonly gradebook?: string;
+  readonly column?: string;
+  readonly layout?: Layout;
 }
 
 const defaultTimeLimitMs = 300_000;
@@ -40,6 +47,7 @@ const examples = `
 Examples:
   npx lockstep grade bully submissions --csv scores.csv -- python3 bully.py
   npx lockstep grade ./my-lab export.zip --csv scores.csv --reports feedback -- node my-lab.mjs
+  npx lockstep grade ring export.zip --csv scores.csv --gradebook grades.csv -- python3 ring.py
   npx lockstep grade bully export.zip --build "javac Bully.java" -- java Bully
 
 Lockstep is not a sandbox: every submission runs with your rights.
@@ -53,10 +61,21 @@ export function registerGrade(program: Command): void {
     .usage('<assignment> <folder> [options] -- COMMAND...')
     .addHelpText('before', examples)
     .argument('<assignment>', 'the name of an assignment, or the path of its folder')
-    .argument('<folder>', 'a folder or a zip file, such as an export of Moodle, Canvas or Gradescope')
+    .argument('<folder>', 'a folder or a zip file, such as an export of Moodle, Canvas, Blackboard or Gradescope')
     .argument('<command...>', 'the command that starts one node; it runs in a copy of the submission')
     .option('--csv <file>', 'write the scores to this file after each submission (default: standard output)')
     .option('--reports <folder>', 'write a report for each student to this folder')
+    .option(
+      '--gradebook <file>',
+      'fill in a copy of this CSV file from Moodle or Canvas, and zip the reports for upload',
+    )
+    .option('--column <title>', 'the assignment in the gradebook, if it has several')
+    .addOption(
+      new Option(
+        '--layout <layout>',
+        'if grade asks: the folder is an export of Canvas, has one entry for each student, or is a single submission',
+      ).choices(layouts),
+    )
     .option(
       '--time-limit <duration>',
       'real time for one submission; unfinished stages get no point (default: 5min)',
@@ -73,8 +92,11 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   const csv = flags.csv === undefined ? undefined : locateReportFile(flags.csv, submitted);
   const reports = flags.reports === undefined ? undefined : locateReportFolder(flags.reports, submitted);
   if (flags.csv !== undefined) refuseToOverwrite(path, flags.csv);
+  if (flags.column !== undefined && flags.gradebook === undefined) throw usageFailure('--column needs --gradebook.');
+  const uploadPaths = flags.gradebook === undefined ? undefined : locateUploads(flags.gradebook, submitted);
+  if (flags.gradebook !== undefined && flags.csv !== undefined) refuseToOverwrite(flags.gradebook, flags.csv);
   const firstSeed = chooseSeed(flags.seed ?? 'random');
-  const shrinks = reveal && reports !== undefined;
+  const shrinks = reveal && (reports ?? uploadPaths) !== undefined;
   const plan: CheckPlan = {
     assignment,
     stages: assignment.stages,
@@ -87,15 +109,18 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   const showProgress = createProgressLine(json);
   const interrupted = createInterruptSignal();
 
-  function writeReport(reportFolder: string, { submission, stopReason = '', ...rest }: Grade): void {
+  const skeletons = languages.map((language) => programOf(assignment, language, readStarterFile).text);
+
+  function formatReport({ submission: _, stopReason = '', ...rest }: Grade): string {
     const replayCommandOf = reveal
       ? (failure: Failure) => formatReplayCommand(['lockstep'], failure, program)
       : undefined;
+    return formatTextReport({ assignment: name, stopReason, replayCommandOf, ...rest });
+  }
+
+  function writeReport(reportFolder: string, grade: Grade): void {
     try {
-      writeReportFile(
-        join(reportFolder, `${submission}.txt`),
-        formatTextReport({ assignment: name, stopReason, replayCommandOf, ...rest }),
-      );
+      writeReportFile(join(reportFolder, `${grade.submission}.txt`), formatReport(grade));
     } catch (error) {
       console.error(printable(reasonOf(error)));
       process.exitCode = exitCodes.failed;
@@ -112,8 +137,17 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   // Only summaries are retained, to save memory: each failure in a full result holds the whole history of a run.
   const summaries: object[] = [];
   let hasStartedAny = false;
-  const { submissions, close } = await openSubmissions(path, [csv ?? [], reports ?? []].flat());
+  const marks: Mark[] = [];
+  const { submissions, looseFiles, notices, close } = await openSubmissions(path, {
+    ignored: [csv ?? [], reports ?? [], Object.values(uploadPaths?.real ?? {})].flat(),
+    wanted: findWantedFile(program),
+    layout: flags.layout,
+  });
+  // Standard output may have the scores, and then has nothing else.
+  const tell = (text: string): void => (csv === undefined || json ? console.error : console.log)(printable(text));
   try {
+    for (const notice of notices) tell(notice);
+    const uploads = uploadPaths && (await openUploads(uploadPaths, flags.column, submissions));
     addToTable(formatCsvHeader(plan.stages));
     for (const each of submissions) {
       const onProgress = (text: string): void => showProgress(printable(`${each.name}, ${text}`));
@@ -121,6 +155,8 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         jobs: jobsOf(flags),
         timeLimitMs: timeLimit,
         interrupted,
+        looseFiles,
+        skeletons,
         onProgress,
       });
       showProgress('');
@@ -133,7 +169,8 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
           printable(`The check of ${submission} broke off, so its score is not valid: ${grade.stopReason}`),
         );
         process.exitCode = exitCodes.failed;
-      }
+      } else if (uploads !== undefined)
+        marks.push({ submission: each, share: maxScore > 0 ? score / maxScore : 0, report: formatReport(grade) });
       addToTable(formatCsvRow(grade, firstSeed));
       if (reports !== undefined) writeReport(reports, grade);
       if (csv !== undefined && !json) console.log(printable(`${score}/${maxScore}  ${submission}  ${note}`.trimEnd()));
@@ -146,6 +183,11 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
         buildOutput,
       });
       hasStartedAny ||= outcome !== 'not-started';
+    }
+    if (uploads !== undefined && hasStartedAny && !interrupted.aborted) {
+      tell(uploads.write(marks));
+      for (const problem of uploads.problems) console.error(printable(problem));
+      if (uploads.problems.length > 0) process.exitCode = exitCodes.failed;
     }
   } finally {
     close();

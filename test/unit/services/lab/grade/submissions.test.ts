@@ -12,8 +12,14 @@ import {
 import { join, relative } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { quoteArgument } from '../../../../../services/common/program/command.ts';
+import { createNameDecoder } from '../../../../../services/lab/grade/code-pages.ts';
 import { type CopyLimits, copyLimits, copySubmission } from '../../../../../services/lab/grade/copy.ts';
-import { type Commands, findProgram, resolveOuterPaths } from '../../../../../services/lab/grade/find-program.ts';
+import {
+  type Commands,
+  findProgram,
+  findWantedFile,
+  resolveOuterPaths,
+} from '../../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../../services/lab/grade/submissions.ts';
 import { hasSymbolicLinks } from '../../../../platform.ts';
 import {
@@ -33,6 +39,7 @@ import { temporaryFolder } from '../../../../run-command.ts';
 const python: Commands = { command: ['python3', 'bully.py'] };
 const programOf = (student: number): string => `from lockstep import run\nrun(${student})\n`;
 const source = programOf(0);
+const skeleton = 'from lockstep import run\nrun(Skeleton)\n';
 
 function asFolder(files: Files): string {
   const folder = realpathSync(temporaryFolder());
@@ -42,8 +49,8 @@ function asFolder(files: Files): string {
 
 const asFile = (bytes: Buffer): string => join(asFolder({ 'class.zip': bytes }), 'class.zip');
 
-async function prepare(path: string, commands = python, limits: Partial<CopyLimits> = {}) {
-  const { submissions, close } = await openSubmissions(path);
+async function prepare(path: string, commands = python, limits: Partial<CopyLimits> = {}, layout?: 'entries') {
+  const { submissions, close } = await openSubmissions(path, { wanted: findWantedFile(commands), layout });
   const prepared = [];
   for (const submission of submissions) {
     const parent = temporaryFolder();
@@ -54,7 +61,7 @@ async function prepare(path: string, commands = python, limits: Partial<CopyLimi
       cwd = '',
       problem,
       remarks,
-    } = { cwd: undefined, problem: undefined, ...findProgram(root, copy.files, commands) };
+    } = { cwd: undefined, problem: undefined, ...findProgram(root, copy.files, commands, [skeleton]) };
     const note = [problem ?? [], submission.remarks, copy.remarks, remarks].flat().join('; ');
     prepared.push({
       name: submission.name,
@@ -70,7 +77,7 @@ async function prepare(path: string, commands = python, limits: Partial<CopyLimi
 }
 
 const prepareOne = async (files: Files, commands = python, limits: Partial<CopyLimits> = {}) =>
-  (await prepare(asFolder(files), commands, limits))[0];
+  (await prepare(asFolder(files), commands, limits, 'entries'))[0];
 const notesOf = async (path: string) => (await prepare(path)).map(({ name, note }) => [name, note]);
 
 describe.runIf(process.platform === 'linux')('a class with every kind of mess', () => {
@@ -154,8 +161,10 @@ describe('the list of submissions', () => {
     const folder = asFolder({ ...ignored, 'amal/': '', 'amal.zip': '', 'bea.py': '', 'bea.pdf': '', 'chen.rar': '' });
     if (hasSymbolicLinks) symlinkSync('loop', join(folder, 'loop'));
     else writeFileSync(join(folder, 'loop'), '');
-    const { submissions } = await openSubmissions(folder, [join(folder, 'scores.csv'), join(folder, 'feedback')]);
-    expect(submissions.map(({ name }) => name)).toEqual(['amal', 'amal.zip', 'bea.pdf', 'bea.py', 'chen', 'loop']);
+    const { submissions } = await openSubmissions(folder, {
+      ignored: [join(folder, 'scores.csv'), join(folder, 'feedback')],
+    });
+    expect(submissions.map(({ name }) => name)).toEqual(['amal', 'amal.zip', 'bea', 'chen', 'loop']);
   });
 
   test('does not join the files of two students that look like those of Canvas', async () => {
@@ -180,7 +189,59 @@ describe('the list of submissions', () => {
     ]);
   });
 
+  test('has the students of a Gradescope export whose list ends a YAML document after each', async () => {
+    const metadata = [1, 2].map((id) => `submission_${id}:\n  :submitters:\n  - :name: S${id}\n...\n`).join('');
+    expect(await notesOf(asFolder({ 'submission_metadata.yml': metadata }))).toEqual([
+      ['submission_1', expect.stringContaining('submitted by S1')],
+      ['submission_2', expect.stringContaining('submitted by S2')],
+    ]);
+  });
+
+  test('has the last attempt of a student in Blackboard, with the original names', async () => {
+    const attempt = (day, files) =>
+      Object.entries({ '.txt': '', ...files }).map(([end, text]) => [
+        `Lab 3_a_roe_attempt_2026-03-0${day}-10-15-00${end}`,
+        text,
+      ]);
+    const files = [
+      ...attempt(1, { '_bully.py': 'old' }),
+      ...attempt(2, { '_bully.py': 'new', '_my_tools.py': 'tools' }),
+    ];
+    const prepared = await prepare(asFolder(Object.fromEntries(files)));
+    expect(prepared.map(({ name, note, read }) => [name, note, read('bully.py'), read('my_tools.py')])).toEqual([
+      ['Lab 3_a_roe', 'the last of 2 attempts was graded', 'new', 'tools'],
+    ]);
+  });
+
+  test("has the groups of Canvas, and removes the UUID of a file's eighth upload", async () => {
+    const uuid = '8f14e45f-ceea-467f-a0e6-2f1b1c0a9d3e';
+    const names = ['team_2_31_901_bully.py', 'team_2_31_902_tools.py', '7_32_903_bully.py', 'roe_33_904_bully.py'];
+    const files = [...names, `roe_33_905_tools-${uuid}.py`].map((name) => [name, name]);
+    const prepared = await prepare(asFolder(Object.fromEntries(files)));
+    expect(prepared.map(({ name, cwd }) => [name, readdirSync(cwd).toSorted()])).toEqual([
+      ['7_32', ['bully.py']],
+      ['roe_33', ['bully.py', 'tools.py']],
+      ['team_2_31', ['bully.py', 'tools.py']],
+    ]);
+  });
+
+  test('keeps apart the names of a zip file in a code page, and says that it guesses', async () => {
+    // These are 十河 and 十川 in Shift JIS. The second byte of each is a backslash.
+    const names = ['8f5c89cd', '8f5c90ec'].map((hex) => Buffer.from(hex, 'hex'));
+    const path = asFile(zipRecords(names.map((name) => ({ name: Buffer.concat([name, Buffer.from('/bully.py')]) }))));
+    const { submissions, notices, close } = await openSubmissions(path);
+    close();
+    expect([submissions.length, notices[1]]).toEqual([
+      2,
+      expect.stringContaining('unpack it on the computer that made it'),
+    ]);
+    expect(names.map(createNameDecoder(names, 'ja-JP').decode)).toEqual(['十河', '十川']);
+    const portuguese = Buffer.from('4a6fc66f', 'hex');
+    expect(createNameDecoder([portuguese], 'en-US').decode(portuguese)).toBe('João');
+  });
+
   test.each([
+    [() => join(asFolder({ 'a.tar.gz': '' }), 'a.tar.gz'), 'only zip files are unpacked'],
     [() => asFolder({}), 'has no submissions'],
     [() => asFile(zip({})), 'has no submissions'],
     [() => asFile(Buffer.from('<html>')), 'class.zip cannot be read: it is damaged, or it is not a zip file'],
@@ -192,7 +253,12 @@ describe('the list of submissions', () => {
 
 test.each<[string, Files, string]>([
   ['an empty folder', { 'a/': '' }, 'there is no file bully.py; the submission has no files'],
-  ['another archive', { 'a.rar': 'Rar!' }, 'there is no file bully.py; the submission has a.rar'],
+  [
+    'another archive',
+    { 'a.rar': 'Rar!' },
+    'there is no file bully.py; the submission has a.rar; only zip files are unpacked',
+  ],
+  ['a notebook', { 'a/bully.ipynb': '{}' }, 'export bully.ipynb as a script'],
   [
     'two folders',
     { ...tidy('1', 'a/v1/'), ...tidy('2', 'a/v2/') },
@@ -230,6 +296,21 @@ test.each<[string, Files, string]>([
   ],
 ])('a submission with %s is not run, and its note says why', async (_, files, note) => {
   expect(await prepareOne(files)).toMatchObject({ cwd: '', note: expect.stringContaining(note) });
+});
+
+test.each<[string, Files]>([
+  ['beside the folder of the assignment', { 'mine.py': source, 'lab/assignment.yaml': '', 'lab/bully.py': 'run(Old)' }],
+  ['beside the skeleton', { 'mine/bully.py': source, 'given/bully.py': skeleton.replaceAll('\n', '\r\n') }],
+  ['in the folder of the assignment', { 'bully.py': skeleton, 'lab/assignment.yaml': '', 'lab/bully.py': source }],
+  ['saved as text', { 'bully.txt': source }],
+])('a solution %s is graded, also from a zip file with a line break after its end', async (_, files) => {
+  const { read } = await prepareOne({ 'a.zip': Buffer.concat([zip(files), Buffer.from('\r\n')]) });
+  expect([read('bully.py'), read('lockstep.py')]).toEqual([source, library]);
+});
+
+test('a source file in Shift JIS gets no backslash', async () => {
+  const { read } = await prepareOne({ 'a/bully.py': Buffer.from('2291e3955c22', 'hex') });
+  expect(read('bully.py')).toBe('"代表"');
 });
 
 describe('the copy', () => {

@@ -1,0 +1,117 @@
+/**
+ * Notices that the lecturer has given the wrong folder: the one above the class, whose students would share one row, or
+ * that of one student, whose files would each get a row.
+ */
+import { extname, posix } from 'node:path';
+import { buffer as readBytes } from 'node:stream/consumers';
+import { mainFileName } from '../../../shared/assignments/folder/fields.ts';
+import { isSourceName } from '../../common/program/start-failure.ts';
+import { copyLimits } from './copy.ts';
+import { type Entry, openZip, stemOf } from './entries.ts';
+import { isLibrary, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
+import { looksLikeProgram, maxSourceBytes } from './find-program.ts';
+
+/** The file that the command names, such as `ring.py`. */
+type Wanted = string | undefined;
+
+const maxDepth = 8;
+
+/** What cannot be read is reported when the submission is copied. */
+function listOwn(entry: Entry): readonly Entry[] {
+  try {
+    return entry.kind === 'folder' ? entry.list().filter(({ name }) => !isPackageFolder(name)) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** The folder of the assignment, which has the lecturer's skeleton. */
+const isHandout = (entry: Entry): boolean => listOwn(entry).some(({ name }) => name === mainFileName);
+
+const isWanted = ({ kind, name }: Entry, wanted: Wanted): boolean =>
+  kind === 'file' && wanted !== undefined && simplifyName(name) === simplifyName(wanted);
+
+async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Promise<boolean> {
+  const { kind, name } = entry;
+  if (kind === 'folder') {
+    if (depth >= maxDepth || entry.target !== undefined || isHandout(entry)) return false;
+    for (const child of listOwn(entry)) if (await holdsProgram(child, wanted, depth + 1)) return true;
+    return false;
+  }
+  if (isZipName(name) || isOtherArchive(name) || isWanted(entry, wanted)) return true;
+  const simple = simplifyName(name);
+  const isSource = isSourceName(simple) && !isLibrary(name) && extname(simple) === extname(wanted ?? simple);
+  if (kind !== 'file' || !isSource || entry.bytes > maxSourceBytes) return false;
+  return looksLikeProgram((await readBytes(entry.read()).catch(() => '')).toString());
+}
+
+/** A zip file beside its unpacked folder does not count again. */
+async function filterPrograms(entries: readonly Entry[], wanted: Wanted): Promise<readonly Entry[]> {
+  const folders = new Set(entries.filter(({ kind }) => kind === 'folder').map(({ name }) => name));
+  const found: Entry[] = [];
+  for (const entry of entries)
+    if (!(isZipName(entry.name) && folders.has(stemOf(entry.name))) && (await holdsProgram(entry, wanted)))
+      found.push(entry);
+  return found;
+}
+
+async function listInside(entry: Entry): Promise<readonly Entry[]> {
+  if (entry.kind !== 'file') return listOwn(entry);
+  if (!isZipName(entry.name) || entry.bytes > copyLimits.bytes) return [];
+  try {
+    const { entries } = await openZip(await readBytes(entry.read()));
+    return entries.filter(({ name }) => !isPackageFolder(name));
+  } catch {
+    return [];
+  }
+}
+
+export interface InnerClass {
+  /** Relative to the folder that the lecturer has given. */
+  readonly path: string;
+  /** The entries in it that have a program. */
+  readonly names: readonly string[];
+}
+
+async function findClassIn(entry: Entry, wanted: Wanted, depth = 0): Promise<InnerClass | undefined> {
+  const programs = await filterPrograms(await listInside(entry), wanted);
+  const [first, second] = programs;
+  if (first === undefined || depth >= maxDepth) return undefined;
+  if (second === undefined) {
+    const inner = await findClassIn(first, wanted, depth + 1);
+    return inner && { ...inner, path: posix.join(entry.name, inner.path) };
+  }
+  // A student's program may have old versions and tests beside it.
+  if (programs.some((each) => isWanted(each, wanted))) return undefined;
+  return { path: entry.name, names: programs.map(({ name }) => name) };
+}
+
+/** Returns the first inner class, if no entry looks like the submission of one student. */
+export async function findInnerClass(entries: readonly Entry[], wanted: Wanted): Promise<InnerClass | undefined> {
+  let first: InnerClass | undefined;
+  for (const entry of entries) {
+    if (!(await holdsProgram(entry, wanted))) continue;
+    const inner = await findClassIn(entry, wanted);
+    if (inner === undefined) return undefined;
+    first ??= inner;
+  }
+  return first;
+}
+
+/** `new` and `check` write these. */
+const isWrittenByLockstep = (entry: Entry): boolean =>
+  isLibrary(entry.name) || /^(?:TASK.*\.md|failures|__pycache__)$/.test(entry.name) || isHandout(entry);
+
+/**
+ * Whether the entries are the files of one student, because the program itself is among them. Beside the folders of
+ * students, that file is the lecturer's.
+ */
+export async function isOneSubmission(entries: readonly Entry[], wanted: Wanted): Promise<'yes' | 'no' | 'perhaps'> {
+  const program = entries.find((entry) => isWanted(entry, wanted));
+  if (program === undefined) return 'no';
+  const others = entries.filter((entry) => entry !== program && !isWrittenByLockstep(entry));
+  if (others.length === 0) return 'yes';
+  for (const entry of others)
+    if ((entry.kind === 'folder' || isZipName(entry.name)) && (await holdsProgram(entry, wanted))) return 'no';
+  return 'perhaps';
+}

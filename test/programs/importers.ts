@@ -1,0 +1,92 @@
+/**
+ * What Moodle and Canvas do with an upload, written from the rules in their source. It uses no code of Lockstep.
+ *
+ *     moodle/moodle            mod/assign/feedback/offline/importgradeslib.php and locallib.php,
+ *                              mod/assign/feedback/file/importziplib.php
+ *     instructure/canvas-lms   lib/gradebook_importer.rb, and infer_comment_context_from_filename of an assignment
+ */
+import { unzipSync } from 'fflate';
+
+/** Strict, as both platforms are: a quote may only enclose a field, and all rows have the same length. */
+function readCsv(text: string, separator: string): readonly (readonly string[])[] {
+  const rows = [['']];
+  let isQuoted = false;
+  for (let i = text.startsWith('\uFEFF') ? 1 : 0; i < text.length; i++) {
+    const row = rows.at(-1);
+    if (text[i] === '"') {
+      if (isQuoted && text[i + 1] === '"') row[row.length - 1] += text[i++];
+      else if (isQuoted || row.at(-1) === '') isQuoted = !isQuoted;
+      else throw new Error(`a quote inside a field of row ${rows.length}`);
+    } else if (!isQuoted && text[i] === separator) row.push('');
+    else if (!isQuoted && text[i] === '\n') rows.push(['']);
+    else row[row.length - 1] += text[i];
+  }
+  if (rows.at(-1).join() === '') rows.pop();
+  if (rows.some(({ length }) => length !== rows[0].length)) throw new Error('the rows differ in length');
+  return rows;
+}
+
+export interface MoodleLanguage {
+  readonly identifier: string;
+  readonly grade: string;
+  readonly modified: string;
+  /** What stands before the number of a participant. */
+  readonly participant: string;
+  readonly decimalMark: string;
+}
+
+/** Returns the grade of each participant. An empty grade, and one beyond the maximum, are skipped. */
+export function importMoodleGrades(csv: string, language: MoodleLanguage, maximum: number) {
+  const [header, ...rows] = readCsv(csv, ',');
+  const [id, grade, modified] = [language.identifier, language.grade, language.modified].map((title) =>
+    header.indexOf(title),
+  );
+  if (Math.min(id, grade, modified) < 0) throw new Error('invalid worksheet');
+  const grades = rows
+    .filter((row) => row[grade] !== '')
+    .map((row) => [row[id].slice(language.participant.length), Number(row[grade].replace(language.decimalMark, '.'))]);
+  return Object.fromEntries(grades.filter(([, value]) => value >= 0 && value <= maximum));
+}
+
+/** Returns the participant, the name of the file and its contents. */
+export function importMoodleFeedback(zip: Uint8Array) {
+  return Object.entries(unzipSync(zip)).flatMap(([name, bytes]) => {
+    const [, id, type, plugin, ...file] = name.split('_');
+    const isValid = !/^[.~]|\//.test(name) && /^\d+$/.test(id) && type === 'assignsubmission' && plugin === 'file';
+    return isValid ? [[id, file.join('_'), Buffer.from(bytes).toString()]] : [];
+  });
+}
+
+/** Returns the grades by the id of the assignment and of the user. */
+export function importCanvasGrades(csv: string) {
+  const [line] = csv.split('\n');
+  const [header, ...rows] = readCsv(csv, line.split(';').length > line.split(',').length ? ';' : ',');
+  const id = header[0] === 'LastName' ? 2 : 1;
+  const hasNames = id === 2 ? header[1] === 'FirstName' : header[0].includes('Student');
+  let section = id + 1;
+  while (/SIS User ID|SIS Login ID|Integration ID|Root Account/.test(header[section])) section += 1;
+  if (header.length < id + 3 || !hasNames || !header[id].includes('ID') || header[section] !== 'Section')
+    throw new Error('invalid header row');
+  const students = rows.filter(
+    (row) => !row[0].includes('Points Possible') && !row.every((cell) => /^(?:Muted|Manual Posting.*)?$/.test(cell)),
+  );
+  const columns = header.flatMap((title, index) => {
+    if (index <= section || /(?:Current|Final) (?:Score|Points|Grade)/.test(title)) return [];
+    const grades = students.filter((row) => row[index] !== '').map((row) => [row[id], row[index].replace(',', '.')]);
+    return [[/ \((\d+)\)$/.exec(title)?.[1] ?? `a new assignment ${title}`, Object.fromEntries(grades)]];
+  });
+  return Object.fromEntries(columns);
+}
+
+/**
+ * `files` has the user and the name of each submitted file by its id. Returns the user, the name under which the user
+ * sees the comment's file, and its contents.
+ */
+export function importCanvasFeedback(zip: Uint8Array, files: Readonly<Record<string, readonly [string, string]>>) {
+  return Object.entries(unzipSync(zip)).flatMap(([name, bytes]) => {
+    const parts = name.split('_');
+    const [user, id] = parts.filter((part) => /^\d+$/.test(part));
+    const isValid = !parts.at(-1).startsWith('link') && !name.startsWith('._') && files[id]?.[0] === user;
+    return isValid ? [[user, files[id][1], Buffer.from(bytes)]] : [];
+  });
+}
