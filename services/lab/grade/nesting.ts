@@ -8,7 +8,7 @@ import { mainFileName } from '../../../shared/assignments/folder/fields.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { copyLimits } from './copy.ts';
 import { type Entry, openZip, stemOf } from './entries.ts';
-import { isLibrary, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
+import { isDocument, isLibrary, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
 import { looksLikeProgram, maxSourceBytes } from './find-program.ts';
 
 /** The file that the command names, such as `ring.py`. */
@@ -102,13 +102,21 @@ export async function findInnerClass(entries: readonly Entry[], wanted: Wanted):
 const isWrittenByLockstep = (entry: Entry): boolean =>
   isLibrary(entry.name) || /^(?:TASK.*\.md|failures|__pycache__)$/.test(entry.name) || isHandout(entry);
 
+/** `main.py` and `report.pdf` are the files of one student, but `amal.py` and `bea.pdf` are not. */
+function hasOneProgramAndDocuments(entries: readonly Entry[]): boolean {
+  const own = entries.filter((entry) => !isWrittenByLockstep(entry));
+  const [program, second] = own.filter(({ kind, name }) => kind === 'folder' || !isDocument(name));
+  if (program?.kind !== 'file' || second !== undefined || !isSourceName(program.name)) return false;
+  return own.some(({ name }) => stemOf(name) !== stemOf(program.name));
+}
+
 /**
  * Whether the entries are the files of one student, because the program itself is among them. Beside the folders of
  * students, that file is the lecturer's.
  */
 export async function isOneSubmission(entries: readonly Entry[], wanted: Wanted): Promise<'yes' | 'no' | 'perhaps'> {
   const program = entries.find((entry) => isWanted(entry, wanted));
-  if (program === undefined) return 'no';
+  if (program === undefined) return hasOneProgramAndDocuments(entries) ? 'perhaps' : 'no';
   const others = entries.filter((entry) => entry !== program && !isWrittenByLockstep(entry));
   if (others.length === 0) return 'yes';
   for (const entry of others)

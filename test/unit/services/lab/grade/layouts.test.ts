@@ -129,14 +129,14 @@ test('every student has exactly one row, or grade stops with advice that leads t
       const files = Object.assign({}, ...students.map(filesOf));
       const rows = await readRows(write(wrap(files), isZip)).catch((error) => {
         const mayBeCanvas = Object.keys(files).some((name) => /\d_\d+_/.test(name));
-        if (wrap === unwrapped && !mayBeCanvas) throw error;
+        if (wrap === unwrapped && !mayBeCanvas && students.length > 1) throw error;
         expect(error.message).toMatch(/may be from one student|has several programs|may be one student's/);
-        return readRows(write(files, isZip), layout);
+        return readRows(write(files, isZip), /--layout single/.test(error.message) ? 'single' : layout);
       });
       expect(rows, Object.keys(wrap(files)).join('\n')).toEqual(students.map(({ i }) => `${i}`));
     },
   );
-  await fc.assert(property, { numRuns: Number(process.env.RUNS || 100) });
+  await fc.assert(property, { numRuns: 100 });
 });
 
 test('a course and a roll number in capitals give a row for each file, and in small letters a question', async () => {
@@ -160,6 +160,7 @@ test.each([
   [{ 'submissions/amal/ring.py': '', 'submissions/bea/ring.py': '', 'README.txt': '' }, false, /grade .*submissions\./],
   [{ 'submissions/amal/ring.py': '', 'submissions/bea/ring.py': '', 'README.txt': '' }, true, /unpack the zip file/],
   [{ 'a/amal.zip': '', 'a/bea.zip': '', 'b/chen.zip': '', 'b/dan.zip': '' }, false, /several programs: amal.zip, bea/],
+  [{ 'amal/main.py': '', 'amal/report.pdf': '' }, true, /For one student, add --layout single/],
   [{ 'ring.py': '', 'tools.py': '' }, false, /For one student, add --layout single/],
 ])('stops for %j', (files, isZip, message) => expect(readRows(write(files, isZip))).rejects.toThrow(message));
 
