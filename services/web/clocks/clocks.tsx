@@ -5,14 +5,15 @@ import { spreadOf } from '../../console/protocol/highlights.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import { leadersOf } from '../analysis/activity.ts';
 import { LessonPicture } from '../components/panels/lesson-picture.tsx';
-import { MessageCounts } from '../components/panels/message-counts.tsx';
-import { PartView } from '../components/panels/part-view.tsx';
 import { StepDiagram } from '../components/widgets/step-diagram.tsx';
 import { useSize } from '../components/widgets/use-size.ts';
 import { ClockPicture } from '../overview/clocks.tsx';
 import { formatAge, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { MessageCounts } from '../part-view/message-counts.tsx';
+import { PartView } from '../part-view/part-view.tsx';
+import { useSteady } from '../part-view/use-steady.ts';
 import { clocks, store } from '../state/model.ts';
-import { useSteady } from '../state/use-steady.ts';
+import { titleOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
@@ -59,13 +60,24 @@ export function Clocks() {
   );
 }
 
+/** Several periods of every algorithm. */
+const recentUs = 15_000_000;
+
 function LastCorrection({ state }: { readonly state: StateView }) {
   const atUs = useCoarseInstant();
   const [box, { width }] = useSize<HTMLDivElement>();
-  /** Devices read the leader's clock with Cristian's algorithm while the members run Berkeley's. */
-  const hasBoth = state.setup?.clock === 'berkeley' && state.nodes.some(({ role }) => role === 'device');
-  const wantsExchange = useSignal(false);
-  const algorithm = hasBoth && wantsExchange.value ? 'cristian' : (state.setup?.clock ?? '');
+  // Devices use Cristian's or Marzullo's algorithm, whichever the members run. Only their events say which.
+  const usesMarzullo = store.events.between(atUs - recentUs, atUs).some(({ kind }) => kind === 'marzullo.sampled');
+  const ofMembers = state.setup?.clock ?? '';
+  const ofDevices = usesMarzullo
+    ? 'marzullo'
+    : state.nodes.some(({ role }) => role === 'device')
+      ? 'cristian'
+      : ofMembers;
+  const wantsDevices = useSignal<boolean | undefined>(undefined);
+  const showsDevices =
+    wantsDevices.value ?? (usesMarzullo || state.nodes.filter(({ role }) => role === 'member').length < 2);
+  const [algorithm, other] = showsDevices ? [ofDevices, ofMembers] : [ofMembers, ofDevices];
   const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
   const { correction } = useSteady(
     atUs,
@@ -96,13 +108,13 @@ function LastCorrection({ state }: { readonly state: StateView }) {
         isLarge(correction)
           ? `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
           : working.length > 0 && (state.spreadUs ?? 0) <= maxInSyncUs
-            ? 'The clocks are in sync, so the adjustments are tiny. Each offset is an estimate.'
+            ? 'The clocks are in sync, so the adjustments are small. Each offset is an estimate.'
             : ''
       }
       button={
-        hasBoth && (
-          <button type="button" onClick={() => (wantsExchange.value = !wantsExchange.value)}>
-            {wantsExchange.value ? 'Show Berkeley' : 'Show Cristian'}
+        other !== algorithm && (
+          <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>
+            Show {titleOf(other)}
           </button>
         )
       }
