@@ -179,9 +179,9 @@ const builtIn = scalar(
   },
 );
 
-const invariant = choice(
-  Object.values(checksByInvariant).flatMap((checks) => Object.keys(checks) as AssignmentInvariant[]),
-);
+const invariant = choice([
+  ...new Set(Object.values(checksByInvariant).flatMap((checks) => Object.keys(checks) as AssignmentInvariant[])),
+]);
 
 const stage = mapping({
   name: name
