@@ -1,5 +1,4 @@
 /** Puts the steps of a failing run into the columns of a step diagram. */
-import type { HistoryEvent } from '../history.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../program/protocol.ts';
 import { formatOffset, microseconds } from '../time.ts';
 import type { Failure, TimedExchange } from './types.ts';
@@ -42,7 +41,9 @@ export interface Columns {
 /** Messages that arrive at different nodes within this time share a column. */
 const sameColumnUs = 50_000;
 
-type Crash = { readonly at: number; readonly node: number; readonly input?: undefined; readonly actions?: undefined };
+type Crash = { readonly at: number; readonly node: number } & Partial<
+  Record<'input' | 'actions' | 'sent' | 'received', undefined>
+>;
 type Sent = { readonly at: number; readonly arrow: Arrow };
 
 /**
@@ -51,28 +52,16 @@ type Sent = { readonly at: number; readonly arrow: Arrow };
  */
 const maxDelayUs = 1_000_000;
 
-type FailedRun = Pick<Failure, 'at' | 'steps' | 'inputs' | 'nodes'> & { readonly run: Pick<Failure['run'], 'history'> };
+type FailedRun = Pick<Failure, 'at' | 'steps' | 'unanswered'> & { readonly run: Pick<Failure['run'], 'history'> };
 
-/**
- * Returns the step in which the program failed, if there is one. That step is missing from `steps`, so it is taken from
- * `inputs`.
- */
-function unansweredStep({ at, steps, inputs, nodes: [node] }: FailedRun): TimedExchange | undefined {
-  const lines = inputs.filter((input) => input.node === node).flatMap((input) => input.lines);
-  const line = lines[steps.filter((step) => step.node === node).length];
-  return node === undefined || line === undefined ? undefined : { at, node, input: JSON.parse(line), actions: [] };
-}
-
-export function columnsOf(failure: FailedRun): Columns {
-  const { at: untilUs, steps, run } = failure;
-  const unanswered = unansweredStep(failure);
+export function columnsOf({ at: untilUs, steps, unanswered, run }: FailedRun): Columns {
   const crashes = run.history.flatMap(({ kind, node, trueUs }): readonly Crash[] =>
     kind === 'node.stopped' ? [{ at: trueUs, node }] : [],
   );
-  const findSend = sendFinder(run.history);
   const columns: number[] = [];
   const marks: Mark[] = [];
-  const sent: Sent[] = [];
+  /** By the id of the message. */
+  const sent = new Map<number | undefined, Sent>();
   const bars: Bar[] = [];
   const lastColumns = new Map<number, number>();
   let hasOnlyMessages = false;
@@ -81,7 +70,7 @@ export function columnsOf(failure: FailedRun): Columns {
     (a, b) => a.at - b.at,
   )) {
     const { at, node, input, actions = [] } = item;
-    const arrow = input === undefined ? undefined : findSend(item, sent);
+    const arrow = item.input?.type === 'message' ? sent.get(item.received)?.arrow : undefined;
     if (at > untilUs) {
       if (arrow?.arrival === 'lost') arrow.arrival = 'late';
       continue;
@@ -105,50 +94,19 @@ export function columnsOf(failure: FailedRun): Columns {
       effect,
     });
     if (arrow?.arrival === 'lost') arrow.arrival = point.column;
-    for (const action of actions)
-      if (action.type === 'send')
-        sent.push({ at, arrow: { from: point, to: action.to, message: action.message, arrival: 'lost' } });
+    for (const [i, { to, message }] of actions.filter((action) => action.type === 'send').entries())
+      sent.set(item.sent?.[i], { at, arrow: { from: point, to, message, arrival: 'lost' } });
     updateBars(bars, point, item);
   }
   const endUs = Math.max(untilUs, run.history.at(-1)?.trueUs ?? 0);
   const losses = run.history.filter((event) => event.kind === 'message.dropped' || event.kind === 'message.unanswered');
-  for (const { at, arrow } of sent) {
+  for (const { at, arrow } of sent.values()) {
     const isReported = (): boolean =>
       losses.some(({ node, to, trueUs }) => node === arrow.from.node && to === arrow.to && trueUs >= at);
     if (arrow.arrival === 'lost' && endUs - at < maxDelayUs && !isReported()) arrow.arrival = 'late';
   }
-  return { columns, marks, arrows: sent.map(({ arrow }) => arrow), bars };
+  return { columns, marks, arrows: [...sent.values()].map(({ arrow }) => arrow), bars };
 }
-
-/**
- * Returns a function that finds the arrow of the message that a step received. Equal messages are told apart by their
- * recorded delay.
- */
-function sendFinder(
-  history: readonly HistoryEvent[],
-): (step: TimedExchange, sent: readonly Sent[]) => Arrow | undefined {
-  const delays = new Map(
-    history.flatMap((event) =>
-      event.kind === 'message.received' ? [[`${event.from} ${event.node} ${event.trueUs}`, event.delayUs]] : [],
-    ),
-  );
-  return ({ at, node, input }, sent) => {
-    if (input.type !== 'message') return undefined;
-    const sentUs = at - (delays.get(`${input.peer} ${node} ${at}`) ?? 0);
-    const text = textOf(input.message);
-    const isSame = ({ from, to, message }: Arrow): boolean =>
-      from.node === input.peer && to === node && textOf(message) === text;
-    // A perfect link resends lost messages, so the copy that arrived may have been sent later than the program's own
-    // send.
-    return sent.findLast(({ at: atUs, arrow }) => atUs <= sentUs && arrow.arrival === 'lost' && isSame(arrow))?.arrow;
-  };
-}
-
-/**
- * Puts `type` first, because a delivered message may have its `type` field in a different position than the sent
- * message.
- */
-const textOf = ({ type, ...fields }: UserMessage): string => JSON.stringify([type, fields]);
 
 function updateBars(bars: Bar[], { node, column }: Point, { input, actions = [] }: TimedExchange | Crash): void {
   const open = (kind: Bar['kind']): Bar | undefined =>

@@ -33,11 +33,18 @@ function describeError({ reason, secretReason, position }: ProgramError, at: num
   return { invariant: 'program.protocol', message, at, since: 0, nodes: position === undefined ? [] : [position.node] };
 }
 
-export function createFailure(trial: Trial, { run, steps, error, endedAt }: ProgramRun, violation: Violation): Failure {
+export function createFailure(trial: Trial, played: ProgramRun, violation: Violation): Failure {
+  const { run, steps, error, endedAt } = played;
   const { scenario } = run;
   const { invariant, message, hint, at, nodes } = violation;
   const position = invariant === 'program.protocol' ? error?.position : undefined;
-  const unanswered = position?.line && { at: endedAt, node: position.node, input: position.line, actions: [] };
+  const unanswered = position?.line && {
+    at: endedAt,
+    node: position.node,
+    input: position.line,
+    actions: [],
+    ...(position.received !== undefined && { received: position.received }),
+  };
   const initActions = steps.flatMap(({ input, actions }) => (input.type === 'init' ? actions : []));
   return {
     trial,
@@ -52,7 +59,8 @@ export function createFailure(trial: Trial, { run, steps, error, endedAt }: Prog
     original: { nodes: scenario.nodes.length, timeline: scenario.timeline.length },
     run,
     steps,
-    trace: formatTrace(run, steps.map(withoutWarnings), violation, unanswered),
+    ...(unanswered && { unanswered }),
+    trace: formatTrace({ ...played, steps: steps.map(withoutWarnings) }, violation, unanswered),
     inputs: inputsOf(unanswered === undefined ? steps : [...steps, unanswered]),
   };
 }

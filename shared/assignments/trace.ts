@@ -3,12 +3,13 @@ import { pluralise } from '../checkers/plural.ts';
 import { describeLinkFault, describeNodeFault } from '../faults/descriptions.ts';
 import { isLinkFault } from '../faults/types.ts';
 import type { InputLine, ProgramAction, UserMessage } from '../program/protocol.ts';
-import { isClusterRequest, isLateStart, type Run, type Scenario } from '../scenario/scenario.ts';
+import { isClusterRequest, isLateStart, type Scenario } from '../scenario/scenario.ts';
+import type { Loss } from '../sim/run-program.ts';
 import { formatTable } from '../table.ts';
 import type { Violation } from './checks/check.ts';
 import { endOf } from './checks/periods.ts';
 import { nameOf } from './text.ts';
-import { findLosses, isSentBeforeFault, type Loss } from './trace-messages.ts';
+import { findLosses, isSentBeforeFault, type Played } from './trace-messages.ts';
 import { selectSteps } from './trace-steps.ts';
 import type { TimedExchange } from './types.ts';
 
@@ -147,17 +148,12 @@ function markGaps(entries: readonly Entry[], shown: ReadonlySet<TimedExchange>):
 }
 
 /** `unanswered` is the step in which the program failed, if it did. */
-export function formatTrace(
-  run: Run,
-  allSteps: readonly TimedExchange[],
-  violation: Violation,
-  unanswered?: TimedExchange,
-): readonly string[] {
-  const { scenario } = run;
+export function formatTrace(played: Played, violation: Violation, unanswered?: TimedExchange): readonly string[] {
+  const { scenario } = played.run;
   const isRoutine = ({ input, actions }: TimedExchange): boolean => input.type === 'trust' && actions.length === 0;
-  const steps = allSteps.filter((step) => step.at <= violation.at && !isRoutine(step));
+  const steps = played.steps.filter((step) => step.at <= violation.at && !isRoutine(step));
   const last = unanswered === undefined ? [] : [unanswered];
-  const losses = findLosses(run, allSteps);
+  const losses = findLosses(played);
   // The nodes start before a fault at time zero begins. At any other time, a fault comes before the steps of that
   // instant.
   const inOrder = [
@@ -177,7 +173,8 @@ export function formatTrace(
     const { node, input, actions } = step;
     const [first = step === unanswered ? '(no valid answer)' : '(nothing)', ...rest] = describeActions(actions, losses);
     const cause =
-      shorten(describeInput(input), maxInputLength) + (isSentBeforeFault(run, step) ? ' [sent before the fault]' : '');
+      shorten(describeInput(input), maxInputLength) +
+      (isSentBeforeFault(played, step) ? ' [sent before the fault]' : '');
     const head = row(timeOf(step), nameOf(node), formatTime(input.clock), cause, first);
     return [head, ...rest.map((line) => row('', '', '', '', line))];
   }

@@ -145,6 +145,8 @@ export interface Failure extends Explanation {
   readonly original: { readonly nodes: number; readonly timeline: number };
   readonly run: Run;
   readonly steps: readonly TimedExchange[];
+  /** The step in which the program gave no valid answer. It is not among `steps`. */
+  readonly unanswered?: TimedExchange;
   /** The steps and faults that led to the violation, as aligned lines. */
   readonly trace: readonly string[];
   /** The input of each process, in the order in which they started. */
@@ -152,7 +154,7 @@ export interface Failure extends Explanation {
 }
 
 /** What a diagram needs to draw a run up to the time `at`. The run need not have failed. */
-export type ShownRun = Pick<Failure, 'at' | 'steps' | 'inputs' | 'nodes' | 'run' | 'scenario'>;
+export type ShownRun = Pick<Failure, 'at' | 'steps' | 'unanswered' | 'inputs' | 'nodes' | 'run' | 'scenario'>;
 
 /** The lines that one process received. Piping them into the program repeats what it did. */
 export interface ProcessInput {

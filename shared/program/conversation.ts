@@ -7,6 +7,7 @@ import type { ProgramMessage } from '../model/program.ts';
 import type { Member, NodeId, Reading } from '../protocol.ts';
 import { type Duration, later } from '../time.ts';
 import { parseAnswer } from './answer.ts';
+import { messageIdOf, withMessageId } from './message-ids.ts';
 import { type Launch, type Position, ProgramError, type ProgramProcess } from './process.ts';
 import {
   type Exchange,
@@ -26,12 +27,16 @@ export interface ConversationOptions {
   /** The real time that the program has for one answer. */
   readonly answerMs?: number | undefined;
   readonly observe?: ((exchange: Exchange) => void) | undefined;
+  readonly ring?: readonly number[] | undefined;
+  /** Returns a new id for each message. All nodes of a run share this function. */
+  readonly nextMessageId?: (() => number) | undefined;
 }
 
 /** A timer or a message to the node itself. `at` is on the node's monotonic clock. */
 interface Pending {
   readonly at: number;
   readonly input: ProgramInput;
+  readonly messageId?: number | undefined;
 }
 
 /** One conversation lasts for one start of the program. */
@@ -79,6 +84,7 @@ export class Conversation<W extends Workload> {
   initialise(): readonly AdapterAction<W>[] {
     if (this.isInitialised) return [];
     const { self: id, members: nodes } = this.member;
+    const { ring } = this.#options;
     const seed = Math.floor(this.#start.random * 2 ** 32);
     return this.ask({
       type: 'init',
@@ -86,6 +92,7 @@ export class Conversation<W extends Workload> {
       workload: this.#workload,
       id,
       nodes,
+      ...(ring && { ring }),
       seed,
       stored: this.stored,
     });
@@ -94,17 +101,19 @@ export class Conversation<W extends Workload> {
   deliver(type: 'message' | 'undelivered', peer: NodeId, message: ProgramMessage): readonly AdapterAction<W>[] {
     // `envelope` is spread first and last, so that a field `type` in the body cannot replace the message's own type.
     const envelope = { type: message.type };
-    return this.ask({ type, peer, message: { ...envelope, ...JSON.parse(message.body), ...envelope } });
+    const input = { type, peer, message: { ...envelope, ...JSON.parse(message.body), ...envelope } };
+    return this.ask(input, messageIdOf(message));
   }
 
   deliverDue(): readonly AdapterAction<W>[] {
     const [first, ...rest] = this.#pending;
     this.#pending = rest;
-    return first === undefined ? [] : this.ask(first.input);
+    return first === undefined ? [] : this.ask(first.input, first.messageId);
   }
 
-  ask(input: ProgramInput): readonly AdapterAction<W>[] {
-    const { answerMs = programLimits.answerMs, observe } = this.#options;
+  ask(input: ProgramInput, messageId?: number): readonly AdapterAction<W>[] {
+    const { answerMs = programLimits.answerMs, observe, nextMessageId } = this.#options;
+    const received = messageId === undefined ? {} : { received: messageId };
     const { self: node, members: nodes } = this.member;
     const step = this.#position.step + 1;
     const line: InputLine = { step, now: this.now.mono - this.#start.mono, clock: this.now.clock, ...input };
@@ -124,10 +133,18 @@ export class Conversation<W extends Workload> {
       throw new ProgramError((quote) => quote(reason, secretReason), output || printed.join('\n'), {
         ...this.#position,
         line,
+        ...received,
       });
     }
-    observe?.({ node, input: line, actions: [...printed.map((text) => ({ type: 'log', text }) as const), ...actions] });
-    return actions.flatMap((action) => this.#execute(action));
+    const ids = actions.map(({ type }) => (type === 'send' ? nextMessageId?.() : undefined));
+    observe?.({
+      node,
+      input: line,
+      actions: [...printed.map((text) => ({ type: 'log', text }) as const), ...actions],
+      ...(nextMessageId && { sent: ids.filter((id) => id !== undefined) }),
+      ...received,
+    });
+    return actions.flatMap((action, i) => this.#execute(action, ids[i]));
   }
 
   /** An error in the latest step. */
@@ -139,19 +156,14 @@ export class Conversation<W extends Workload> {
     this.#process.end();
   }
 
-  #execute(action: ProgramAction): readonly AdapterAction<W>[] {
+  #execute(action: ProgramAction, messageId: number | undefined): readonly AdapterAction<W>[] {
     switch (action.type) {
       case 'send': {
         const { to, message } = action;
-        if (to === this.member.self) return this.#schedule(0, { type: 'message', peer: to, message });
+        if (to === this.member.self) return this.#schedule(0, { type: 'message', peer: to, message }, messageId);
         const { type, ...fields } = message;
-        return [
-          {
-            type: 'send',
-            to: to as NodeId,
-            message: { kind: `program.${this.#workload}`, type, body: JSON.stringify(fields) },
-          },
-        ];
+        const sent: ProgramMessage<W> = { kind: `program.${this.#workload}`, type, body: JSON.stringify(fields) };
+        return [{ type: 'send', to: to as NodeId, message: withMessageId(sent, messageId) }];
       }
       case 'set_timer':
       case 'cancel_timer':
@@ -171,8 +183,9 @@ export class Conversation<W extends Workload> {
     }
   }
 
-  #schedule(after: number, input: ProgramInput): readonly never[] {
-    this.#pending = [...this.#pending, { at: this.now.mono + after, input }].toSorted((a, b) => a.at - b.at);
+  #schedule(after: number, input: ProgramInput, messageId?: number): readonly never[] {
+    const added = { at: this.now.mono + after, input, messageId };
+    this.#pending = [...this.#pending, added].toSorted((a, b) => a.at - b.at);
     return [];
   }
 }

@@ -57,7 +57,7 @@ export function programMember(config: NodeConfig, launch: Launch, options: Conve
 
   const startProgram = ({ member, now, stored }: Pick<Conversation<Workload>, 'member' | 'now' | 'stored'>): void => {
     conversation?.end();
-    conversation = new Conversation(workload, launch, options, member, now, stored);
+    conversation = new Conversation(workload, launch, { ...options, ring: config.election?.ring }, member, now, stored);
   };
 
   const parts: Readonly<Record<Workload, () => ProgramParts>> = {

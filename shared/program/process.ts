@@ -31,6 +31,8 @@ export interface Position {
   readonly input: string;
   /** The whole input, if the program gave no valid answer to it. */
   readonly line?: InputLine;
+  /** The id of the message in `line`. */
+  readonly received?: number;
 }
 
 /** The program broke the protocol or a limit. */

@@ -23,6 +23,8 @@ export type ProgramInput =
       readonly workload: Workload;
       readonly id: number;
       readonly nodes: readonly number[];
+      /** The ids in the order of the ring, if the election has one. */
+      readonly ring?: readonly number[];
       readonly seed: number;
       readonly stored: unknown;
     }
@@ -54,6 +56,10 @@ export interface Exchange {
   readonly node: number;
   readonly input: InputLine;
   readonly actions: readonly ProgramAction[];
+  /** In a simulated run: the id of the message of each `send` action, in their order. */
+  readonly sent?: readonly number[];
+  /** In a simulated run: the id of the message in the input. */
+  readonly received?: number;
 }
 
 export const programLimits = {

@@ -1,7 +1,8 @@
 /** Runs a scenario in the simulator, with a user's program in every member. */
-import type { HistoryEvent } from '../history.ts';
+import { type HistoryEvent, isMessageEvent } from '../history.ts';
 import { type Node, type NodeConfig, node } from '../node.ts';
 import { type ProgramMember, programMember } from '../program/member.ts';
+import { messageIdOf, withoutMessageId } from '../program/message-ids.ts';
 import { type Launch, ProgramError } from '../program/process.ts';
 import { type Exchange, programLimits } from '../program/protocol.ts';
 import type { Protocol } from '../protocol.ts';
@@ -14,10 +15,15 @@ export interface ProgramStep extends Exchange {
   readonly at: TrueTime;
 }
 
+/** What happened to a message that did not arrive. `down`: its receiver was down. */
+export type Loss = 'lost' | 'down';
+
 export interface ProgramRun {
   /** If the program failed, the history ends there. */
   readonly run: Run;
   readonly steps: readonly ProgramStep[];
+  /** By the id of the message. The links of a lock send such a message again. */
+  readonly losses: ReadonlyMap<number, Loss>;
   readonly error: ProgramError | undefined;
   /** The end of the scenario, or the moment of the error. */
   readonly endedAt: TrueTime;
@@ -37,6 +43,9 @@ const stepsPerSecond = 500;
 
 const endlessHint = 'look for messages that never stop, or a timer with a very short delay';
 
+const isAboutMessage = (event: HistoryEvent): event is Extract<HistoryEvent, { readonly kind: `message.${string}` }> =>
+  isMessageEvent(event.kind);
+
 /** When this function returns or throws, every program that it started has ended. */
 export function runProgram(
   scenario: Scenario,
@@ -46,31 +55,40 @@ export function runProgram(
   const history: HistoryEvent[] = [];
   const steps: ProgramStep[] = [];
   const run = { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
+  const losses = new Map<number, Loss>();
   let now = (): TrueTime => 0 as TrueTime;
+  let messageCount = 0;
   const { protocolOf, end } = createProgramMembers(launch, {
     answerMs,
     now: () => now(),
     onStep: (step) => steps.push(step),
+    nextMessageId: () => ++messageCount,
   });
+  const resultOf = (error: ProgramError | undefined): ProgramRun => ({ run, steps, losses, error, endedAt: now() });
+
+  function observe(event: HistoryEvent): void {
+    if (!isAboutMessage(event)) return void history.push(event);
+    const id = messageIdOf(event.message);
+    if (id === undefined) return void history.push(event);
+    if (event.kind === 'message.dropped') losses.set(id, 'lost');
+    if (event.kind === 'message.unanswered') losses.set(id, 'down');
+    history.push({ ...event, message: withoutMessageId(event.message) });
+  }
+
   try {
     const sim = createScenarioSimulator(scenario, {
       seed: scenario.seed,
       protocolOf,
       vectors,
-      observe: (event) => history.push(event),
+      observe,
     });
     now = () => sim.now();
     sim.run(scenario.span);
-    return { run, steps, error: undefined, endedAt: now() };
+    return resultOf(undefined);
   } catch (error) {
-    if (error instanceof ProgramError) return { run, steps, error, endedAt: now() };
+    if (error instanceof ProgramError) return resultOf(error);
     if (!(error instanceof EndlessRunError)) throw error;
-    return {
-      run,
-      steps,
-      error: new ProgramError(`the program keeps the run from ending; ${endlessHint}`),
-      endedAt: now(),
-    };
+    return resultOf(new ProgramError(`the program keeps the run from ending; ${endlessHint}`));
   } finally {
     end();
   }
@@ -79,6 +97,7 @@ export function runProgram(
 interface MemberOptions extends Pick<ProgramRunOptions, 'answerMs'> {
   readonly now: () => TrueTime;
   readonly onStep: (step: ProgramStep) => void;
+  readonly nextMessageId?: () => number;
 }
 
 export interface ProgramMembers {
@@ -91,7 +110,10 @@ export interface ProgramMembers {
   readonly end: () => void;
 }
 
-export function createProgramMembers(launch: Launch, { answerMs, now, onStep }: MemberOptions): ProgramMembers {
+export function createProgramMembers(
+  launch: Launch,
+  { answerMs, now, onStep, nextMessageId }: MemberOptions,
+): ProgramMembers {
   const members: ProgramMember[] = [];
   let stepCount = 0;
 
@@ -109,7 +131,7 @@ export function createProgramMembers(launch: Launch, { answerMs, now, onStep }: 
   return {
     protocolOf(config) {
       if (config.role !== 'member') return node(config);
-      const member = programMember(config, launch, { answerMs, observe });
+      const member = programMember(config, launch, { answerMs, observe, nextMessageId });
       members.push(member);
       return member;
     },

@@ -3,23 +3,26 @@ import { expect, it } from 'vitest';
 import { columnsOf } from '../../../../shared/assignments/columns.ts';
 
 const ping = { type: 'ping' };
-const send = (at, node, to) => ({ at, node, input: { type: 'elect' }, actions: [{ type: 'send', to, message: ping }] });
+/** The id of a message is its receiver's, unless a test gives another. */
+const send = (at, node, to, id = to) => ({
+  at,
+  node,
+  input: { type: 'elect' },
+  actions: [{ type: 'send', to, message: ping }],
+  sent: [id],
+});
 const receive = (at, node, peer, actions = []) => ({
   at,
   node,
   input: { type: 'message', peer, message: ping },
   actions,
+  received: node,
 });
-const layoutOf = (at, steps, history = [], more = {}) =>
-  columnsOf({ at, steps, run: { history }, inputs: [], nodes: [], ...more });
+const layoutOf = (at, steps, history = [], more = {}) => columnsOf({ at, steps, run: { history }, ...more });
 const arrivalsOf = ({ arrows }) => arrows.map(({ arrival }) => arrival);
 
-it('tells equal messages apart by their delay', () => {
-  const history = [{ kind: 'message.received', node: 2, from: 1, trueUs: 300, delayUs: 200 }];
-  expect(arrivalsOf(layoutOf(5e6, [send(100, 1, 2), send(200, 1, 2), receive(300, 2, 1)], history))).toEqual([
-    2,
-    'lost',
-  ]);
+it('tells equal messages apart by their ids', () => {
+  expect(arrivalsOf(layoutOf(5e6, [send(100, 1, 2), send(200, 1, 2, 7), receive(300, 2, 1)]))).toEqual([2, 'lost']);
 });
 
 it('ends at the failure, and tells a message on its way from a lost one', () => {
@@ -31,8 +34,7 @@ it('ends at the failure, and tells a message on its way from a lost one', () => 
 
 it('shows the step in which the program failed', () => {
   const steps = [send(100, 1, 2)];
-  const inputs = [{ node: 2, start: 1, lines: [JSON.stringify(receive(300, 2, 1).input)] }];
-  const layout = layoutOf(300, steps, [], { inputs, nodes: [2] });
+  const layout = layoutOf(300, steps, [], { unanswered: receive(300, 2, 1) });
   expect(layout.marks.at(-1)).toMatchObject({ node: 2, column: 1, effect: 'fails here' });
   expect(arrivalsOf(layout)).toEqual([1]);
 });
