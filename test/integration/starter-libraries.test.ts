@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parseConversations } from '../interface/program-protocol.ts';
 import { createProgram } from '../programs/in-process.ts';
 import { Probe } from '../programs/probe.mjs';
@@ -68,6 +68,41 @@ it('sends the term of a leader only if the program gives one', () => {
   expect(runJavaScript('onElect() { this.follow(2, 0); this.follow(2); }').actions).toEqual(expected);
   if (hasPython)
     expect(runPython('def on_elect(self): self.follow(2, term=0); self.follow(2)').actions).toEqual(expected);
+});
+
+it.runIf(hasPython).each([
+  ['self.send(2, "a", to=3, self=4)', { to: 3, self: 4 }],
+  ['self.broadcast("a", to=3)', { to: 3 }],
+  ['self.send(2, {"type": "a"}, to=3)', { to: 3 }],
+  ['self.send(to=2, type="a", time=4)', { time: 4 }],
+  ['self.send(2, type="a", to=3)', { to: 3 }],
+  ['self.broadcast(type="a")', {}],
+])('tells a field from a parameter in %s', (call, fields) => {
+  const [, [first]] = runPython(`def on_elect(self): ${call}`).actions;
+  expect(first).toEqual({ type: 'send', to: 2, message: { type: 'a', ...fields } });
+});
+
+it.runIf(hasPython).each(['import time', 'import token'])('shows an error beside a token.py, after %s', (imports) => {
+  const helper = join(folder, 'token.py');
+  writeFileSync(helper, 'class Token: pass\n');
+  onTestFinished(() => rmSync(helper));
+  const { stderr } = runPython('def on_elect(self): sel.id', undefined, imports);
+  expect(stderr).toMatch(/^Traceback.*\n.*mine\.py", line 4.*\n(?: .*\n)*NameError.*\n$/);
+});
+
+it.each([
+  ['the ring of init', { ring: [2, 1, 3] }, '', '', 'ring', [2, 1, 3]],
+  ['an ascending ring by default', {}, '', '', 'ring', [1, 2, 3]],
+  ['its own method ring', {}, 'def ring(self): return 7', 'ring() { return 7; }', 'ring()', 7],
+  ['its own property ring', {}, '@property\n    def ring(self): return 7', 'get ring() { return 7; }', 'ring', 7],
+])('a program has %s', (_, fields, inPython, inJavaScript, read, value) => {
+  const inputs = [{ ...init, ...fields }, elect];
+  const expected = [[], [{ type: 'store', value }]];
+  expect(runJavaScript(`${inJavaScript} onElect() { this.store(this.${read}); }`, inputs).actions).toEqual(expected);
+  if (hasPython)
+    expect(runPython(`${inPython}\n    def on_elect(self): self.store(self.${read})`, inputs).actions).toEqual(
+      expected,
+    );
 });
 
 it('gives the recorded answers in JavaScript', () => {
