@@ -22,6 +22,7 @@ export const slowFiles: readonly string[] = [
   'test/unit/services/web/simulation/experiment/experiment.test.ts',
   'test/unit/shared/assignments/algorithms.test.ts',
   'test/unit/shared/assignments/assignments.test.ts',
+  'test/unit/shared/assignments/own-stages.test.ts',
   'test/unit/shared/exports/escaping.test.ts',
   'test/unit/shared/formats/limits.test.ts',
   'test/unit/shared/formats/released-files.test.ts',

@@ -3,10 +3,14 @@ export const assignmentInvariants = {
   'clock.precision':
     'From 15 s after the start or a fault, the clocks of all running nodes are within 10 ms of each other.',
   'clock.validity':
-    'The clocks agree on a time that comes from the uncorrected clocks: the leader’s, their mean, or any time near their range.',
+    'The clocks agree on a time that comes from the uncorrected clocks: the leader’s, their average, or any time near their range.',
+  'clock.leader': 'The clocks keep `clock.precision`, and are within 10 ms of the highest node’s uncorrected clock.',
+  'clock.mean': 'The clocks keep `clock.precision`, and are within 30 ms of the mean of the uncorrected clocks.',
+  'clock.median':
+    'The clocks keep `clock.precision`, and are within 1 s of the median of the uncorrected clocks. So a clock that is far off must not move the others.',
   'clock.bound': 'If `adjust` has a `bound`, the adjusted clock is at most that far from the leader’s clock.',
   'clock.causality':
-    'A follower adjusts its clock after a round trip: a chain of messages that leaves the node and returns to it. In `cristian` the follower asks, and in `berkeley` the leader sends the correction.',
+    'A follower adjusts its clock after a round trip: a chain of messages that leaves the node and returns to it.',
   'election.agreement': 'From 10 s after the start or a fault, all running nodes follow the same running node.',
   'election.highest':
     'That leader is the highest running node. No node makes itself leader while a higher node has been running for 10 s, or from the start.',
@@ -20,18 +24,22 @@ export const assignmentInvariants = {
   'election.causality':
     'A chain of messages from the winner reaches every follower. In `bully` and `ring`, a node follows the successor of a crashed leader only after that chain.',
   'bully.announcement':
-    'After an election, every other running node has received a message directly from the winner. After a crash of the leader, that message makes it follow the winner.',
+    'After an election, every other running node has received a message directly from the winner. After a crash of the leader, it follows the winner only after such a message.',
   'bully.challenge':
-    'Lower nodes challenge higher nodes. The winner does not come from heartbeats, from a broadcast of all ids, or from the failure detector alone.',
+    'If the winner reacts to the failure detector, lower nodes that suspect the leader do not just wait: one of them sends a message or sets a timer.',
   'ring.round': 'In an election, a chain of messages goes once round the ring of running nodes.',
   'ring.neighbours':
-    'A message between two running nodes goes to a neighbour on the ring of running nodes, which is in the order of their ids. Any node may ping the leader.',
+    'A message between two running nodes goes to a neighbour on the ring of running nodes. In an election, any node may ping the leader. A lock may also skip a node that it suspects.',
   'mutex.exclusion': 'At most one node is in the critical section.',
   'mutex.progress':
     'A node enters within 5 s of its request. If a fault happens meanwhile, it enters within 8 s of the end of that fault.',
   'mutex.causality': 'A chain of messages leads from each exit to the next entry.',
   'mutex.permission':
     'A node enters only after it has asked each node that was inside since its own last entry, and that node has replied. No node acts as a coordinator, or replaces the deferred reply by a message to all nodes.',
+  'mutex.order':
+    'If a chain of messages leads from one request to another, the first is served first. A chain does not count if it has overtaken the first node’s own message to the second.',
+  'mutex.no-coordinator':
+    'In a run with at least four nodes, all of which enter, no node is the sender or the receiver of every message from the first request on.',
   'program.cost':
     'The program sends at most 2(n − 1) messages for each request to enter, or 2n(n + 1) for an election on a ring of n nodes. Pings on the ring do not count. Your own stage sets its own limit.',
   'program.protocol': 'The program answers each step in time, follows the line protocol, and stays within its limits.',

@@ -2,6 +2,7 @@
 import { shrinkPlan } from '../faults/shrink.ts';
 import { isLinkFault, type LinkFault, mapFaultNodes } from '../faults/types.ts';
 import type { Launch } from '../program/process.ts';
+import { nodeId } from '../protocol.ts';
 import type { Action, Scenario } from '../scenario/scenario.ts';
 import { runProgram } from '../sim/run-program.ts';
 import { milliseconds } from '../time.ts';
@@ -73,6 +74,9 @@ function removeNode(scenario: Scenario, id: number): Scenario | undefined {
   const name = nameOf(id);
   const kept = scenario.nodes.filter((node) => node.name !== name);
   if (scenario.timeline.some((entry) => 'node' in entry && entry.node === name)) return undefined;
+  // The highest node leads the clocks. Another leader might not reach its followers over the faulty links.
+  const hasFaultyLinks = scenario.links?.some(({ verb }) => verb !== 'delay');
+  if (scenario.clock === 'program' && id === scenario.nodes.length && hasFaultyLinks) return undefined;
   const rename = (old: string): string => nameOf(kept.findIndex((node) => node.name === old) + 1);
 
   function renumber<A extends Action>(action: A): readonly A[] {
@@ -82,8 +86,11 @@ function removeNode(scenario: Scenario, id: number): Scenario | undefined {
     return fault === undefined ? [] : [mapFaultNodes(fault, rename) as A];
   }
 
+  const { election } = scenario;
+  const ring = election?.ring?.flatMap((other) => (other === id ? [] : [nodeId(other > id ? other - 1 : other)]));
   return {
     ...scenario,
+    ...(ring && { election: { ...election, ring } }),
     nodes: kept.map(({ offset, drift }, i) => createNode(i + 1, offset, drift)),
     timeline: scenario.timeline.flatMap(renumber),
     ...(scenario.links && { links: scenario.links.flatMap(renumber) }),

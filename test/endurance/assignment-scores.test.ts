@@ -1,8 +1,10 @@
 /** Python programs get the scores that they deserve. The long part `assignments` plays many more seeds. */
 import { describe, expect, it } from 'vitest';
-import { assignments } from '../../shared/assignments/index.ts';
+import { loadAssignment } from '../../services/lab/check/assignment.ts';
+import { assignments, runTrial, trialsOf } from '../../shared/assignments/index.ts';
 import { hasPython } from '../programs/released.ts';
 import {
+  answerMs,
   correctSubmissions,
   failuresOf,
   launchSubmission,
@@ -19,6 +21,19 @@ describe.skipIf(!hasPython)('a submission', () => {
     const failures = failuresOf(assignment, launchSubmission(name));
     expect(assignments[assignment].stages.length - failures.length).toBe(points);
     expect(failures.map((failure) => failure.invariant)).toContain(invariant);
+  });
+
+  // The last two keep every rule that is checked, as docs/reference/assignments.md says.
+  it.each([
+    ['token-ring', 'should-not-score/token_ring_no_ring.py', 0],
+    ['bully', 'should-not-score/bully_roll_call.py', 6],
+    ['chang-roberts', 'should-not-score/chang_roberts_no_ids.py', 10],
+  ])('as %s, %s gets %d points', (name, path, points) => {
+    const [assignment, launch] = [loadAssignment(name), launchSubmission(path)];
+    const passed = assignment.stages.filter((stage) =>
+      trialsOf(assignment, stage).every((trial) => runTrial(trial, launch, { answerMs }).failure === undefined),
+    );
+    expect(passed.reduce((total, stage) => total + stage.points, 0)).toBe(points);
   });
 
   it.each(subtleBugs)('as %s, %s fails the stage %s', (assignment, name, stage, invariant) => {

@@ -5,7 +5,7 @@ import type { Wording } from '../../program/wording.ts';
 import type { Run } from '../../scenario/scenario.ts';
 import { milliseconds, seconds, type TrueTime } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
-import type { Check, Observed } from './check.ts';
+import type { Check, Observed, Violation } from './check.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
 import { explainRunningTimer } from './timers.ts';
 
@@ -105,9 +105,22 @@ interface Target {
 
 const meanOf = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0) / values.length;
 
+/** For an even number of values, the two in the middle. */
+function mediansOf(values: readonly number[]): readonly [number, number] {
+  const sorted = values.toSorted((a, b) => a - b);
+  return [sorted[Math.floor((sorted.length - 1) / 2)] ?? 0, sorted[Math.floor(sorted.length / 2)] ?? 0];
+}
+
+const meanTarget = {
+  range: (raw) => [meanOf(raw), meanOf(raw)],
+  tolerance: milliseconds(30),
+  text: 'the mean of the uncorrected clocks',
+  hint: 'Average all clocks, also the leader’s own. Then move each clock, also the leader’s own, by the average minus its reading.',
+} as const satisfies Target;
+
 /**
  * The times on which the clocks may agree. Reading errors move an average a little in every round, and these errors add
- * up. So `mean` and `range` have a tolerance that is wider than `precision`.
+ * up. So all but `leader` have a tolerance that is wider than `precision`.
  */
 const targets = {
   leader: {
@@ -116,11 +129,21 @@ const targets = {
     text: 'the leader’s uncorrected clock',
     hint: 'In Cristian’s algorithm the leader sends the value of its clock, and never adjusts that clock.',
   },
-  mean: {
-    range: (raw) => [meanOf(raw), meanOf(raw)],
-    tolerance: milliseconds(30),
-    text: 'the mean of the uncorrected clocks',
-    hint: 'Average all clocks, also the leader’s own. Then move each clock, also the leader’s own, by the average minus its reading.',
+  mean: meanTarget,
+  /** The Berkeley algorithm may also take the median, or a mean without the outer clocks. */
+  average: {
+    ...meanTarget,
+    range(raw) {
+      const ends = [meanOf(raw), meanOf(mediansOf(raw))];
+      return [Math.min(...ends), Math.max(...ends)];
+    },
+    text: 'the average of the uncorrected clocks',
+  },
+  median: {
+    range: mediansOf,
+    tolerance: seconds(1),
+    text: 'the median of the uncorrected clocks',
+    hint: 'A clock that is far from most others is faulty. Leave it out of the average, but correct it too.',
   },
   range: {
     range: (raw) => [Math.min(...raw), Math.max(...raw)],
@@ -133,7 +156,7 @@ const targets = {
 export type ClockTarget = keyof typeof targets;
 
 export const checkValidity =
-  (target: ClockTarget): Check =>
+  (target: ClockTarget, invariant: Violation['invariant'] = 'clock.validity'): Check =>
   ({ run }) => {
     const { range, tolerance, text, hint }: Target = targets[target];
     for (const sample of sampleClocks(run)) {
@@ -144,7 +167,7 @@ export const checkValidity =
       const message: Wording = (quote) =>
         `The clocks agree on a wrong time: ${nameOf(wrong.node)} is ${quote(formatLength(distance), 'too far')} ${side} ${text}, but the limit is ${formatLength(tolerance)}.`;
       return {
-        invariant: 'clock.validity',
+        invariant,
         message,
         hint,
         at: sample.at,

@@ -3,10 +3,11 @@
  * only the causal order of the steps. They run if the nodes have agreed.
  */
 import { nameOf } from '../text.ts';
-import { type CausalStep, causalStepsOf, happenedBefore, originOf, senderOf, traceBack } from './causality.ts';
+import { type CausalStep, causalStepsOf, happenedBefore, senderOf, traceBack } from './causality.ts';
 import type { Check, Observed, Violation } from './check.ts';
 import { type Elections, electionPeriodsOf, electionTime } from './election.ts';
-import { fromWeakest, outranks, wordFor } from './winner.ts';
+import { describeRingOrder, ringOf } from './ring.ts';
+import { outranks, wordFor } from './winner.ts';
 
 /** The result of the start, or of the faults since the previous result. */
 interface Election {
@@ -126,31 +127,26 @@ export const checkDecisions = checkElections((election) => {
 });
 
 /**
- * Checks that each follower has the result from the winner itself. After a crash of the leader, it must name the winner
- * on the winner's message, after the announcement, or after the winner has answered it: in some variants, the node that
- * started the election chooses the highest node that answers.
+ * Checks that each follower has a message from the winner itself. After a crash of the leader, it must have that
+ * message before it follows the winner.
  */
 export const checkWinnerTells = checkElections(
-  ({ decisions, steps, winner, victory, since, deadline, isSuccession }, observed) => {
+  ({ decisions, steps, winner, since, deadline, isSuccession }, observed) => {
     if (since > 0 && !isSuccession) return undefined;
     for (const { node, index, at } of decisions) {
-      const own = steps.filter((step) => step.node === node);
-      const told = own.filter((step) => senderOf(step) === winner);
-      const sends = told.flatMap((step) => (step.index <= index ? (step.trigger ?? []) : []));
-      const isInformed = sends.some((send) => send.at >= victory.at || senderOf(send) === node);
-      const obeys = own.some((step) => leaderNamedIn(step) === winner && senderOf(originOf(step)) === winner);
-      if (isSuccession ? isInformed || obeys : told.length > 0) continue;
+      const told = steps.find((step) => step.node === node && senderOf(step) === winner);
+      if (told !== undefined && (told.index <= index || !isSuccession)) continue;
       return {
         invariant: 'bully.announcement',
         message:
-          told.length === 0
+          told === undefined
             ? `${nameOf(winner)} won the election, but it sent no message to ${nameOf(node)}.`
-            : `${nameOf(node)} followed ${nameOf(winner)}, but not because of a message from ${nameOf(winner)}.`,
+            : `${nameOf(node)} followed ${nameOf(winner)} before it had a message from ${nameOf(winner)} itself.`,
         hint: wordFor(
           observed,
           'In the Bully algorithm, the winner itself sends the result to every lower node. A node calls follow when that message arrives.',
         ),
-        at: told.length === 0 ? deadline : at,
+        at: told === undefined ? deadline : at,
         since,
         nodes: [winner, node],
       };
@@ -158,51 +154,6 @@ export const checkWinnerTells = checkElections(
     return undefined;
   },
 );
-
-/** Whether each message of a step goes to all other nodes of `ids`. */
-function sendsOnlyToAll({ node, actions }: CausalStep, ids: readonly number[]): boolean {
-  const sends = actions.filter((action) => action.type === 'send');
-  const byMessage = Map.groupBy(sends, ({ message }) => JSON.stringify(message));
-  return [...byMessage.values()].every((same) => ids.every((id) => id === node || same.some(({ to }) => to === id)));
-}
-
-/**
- * Checks that a run with nothing but broadcasts, and so without any challenge or answer, is still a Bully election. It
- * is one if the winner knew at once that it is the highest node, and no loser took part. The lowest node does not
- * count, because its challenge goes to all nodes.
- */
-export const checkChallenge =
-  (which: Elections): Check =>
-  (observed) => {
-    const ids = fromWeakest(
-      observed,
-      observed.run.scenario.nodes.map(({ id }) => id),
-    );
-    if (ids.length < 3 || !causalStepsOf(observed).every((step) => sendsOnlyToAll(step, ids))) return undefined;
-    return checkElections(({ steps, running, winner, victory, since, deadline, isSuccession }) => {
-      if (since > 0 && !isSuccession) return undefined;
-      const isLoser = (node: number): boolean => running.has(node) && node !== winner && node !== ids[0];
-      const hasLoserSent = steps.some(
-        ({ node, actions }) => isLoser(node) && actions.some(({ type }) => type === 'send'),
-      );
-      const cause = traceBack(victory, ({ at }) => at >= since);
-      if (!hasLoserSent && (!isSuccession || ['suspect', 'elect'].includes(cause.input.type))) return undefined;
-      return {
-        invariant: 'bully.challenge',
-        message: wordFor(
-          observed,
-          `${nameOf(winner)} became the leader, but no node had asked the higher nodes: every message went to all nodes.`,
-        ),
-        hint: wordFor(
-          observed,
-          'In the Bully algorithm, a node sends election only to the higher nodes, and each of them answers that node. Heartbeats or a broadcast of the ids are another algorithm.',
-        ),
-        at: deadline,
-        since,
-        nodes: [...running.keys()],
-      };
-    })(which)(observed);
-  };
 
 /**
  * Checks that the failure detector alone does not choose the winner. If the winner reacted to the detector, the nodes
@@ -233,6 +184,13 @@ export const checkLosersTakePart = checkElections(
   },
 );
 
+/** Whether each message of a step goes to all other nodes of `ids`. */
+function sendsOnlyToAll({ node, actions }: CausalStep, ids: readonly number[]): boolean {
+  const sends = actions.filter((action) => action.type === 'send');
+  const byMessage = Map.groupBy(sends, ({ message }) => JSON.stringify(message));
+  return [...byMessage.values()].every((same) => ids.every((id) => id === node || same.some(({ to }) => to === id)));
+}
+
 /** On a ring of three nodes, all other nodes are neighbours. */
 const isBroadcast = (step: CausalStep, ring: readonly number[]): boolean =>
   ring.length > 3 && sendsOnlyToAll(step, ring);
@@ -259,16 +217,17 @@ function hasRound(steps: readonly CausalStep[], ring: readonly number[]): boolea
 
 /**
  * Checks that an election goes round the ring, in either direction. A node that restarts may ask for the leader in any
- * way.
+ * way. If a node crashed after it had taken part, the ring changed during the election, and no round need be complete.
  */
-export const checkRound = checkElections(({ steps, running, winner, since, deadline, isSuccession }) => {
-  const ring = [...running.keys()];
-  if ((since > 0 && !isSuccession) || ring.length < 2 || hasRound(steps, ring) || hasRound(steps, ring.toReversed()))
-    return undefined;
+export const checkRound = checkElections(({ steps, running, winner, since, deadline, isSuccession }, { run }) => {
+  const ring = ringOf(run).filter((id) => running.has(id));
+  const hasChanged = steps.some(({ node, sent = [] }) => !running.has(node) && sent.length > 0);
+  if ((since > 0 && !isSuccession) || ring.length < 2 || hasChanged) return undefined;
+  if (hasRound(steps, ring) || hasRound(steps, ring.toReversed())) return undefined;
   return {
     invariant: 'ring.round',
     message: `${nameOf(winner)} became the leader, but no message went round the ring.`,
-    hint: 'Each node passes the election on to the next running node, in the order of the ids, until it is back at the node that started it.',
+    hint: `Each node passes the election on to the next running node, ${describeRingOrder(run)}, until it is back at the node that started it.`,
     at: deadline,
     since,
     nodes: ring,

@@ -4,12 +4,14 @@
  */
 import { maxDelayOf } from '../../faults/delay.ts';
 import type { Wording } from '../../program/wording.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { milliseconds, seconds } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
 import { type Check, type Observed, type Send, sendsOf, type Violation } from './check.ts';
-import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
+import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
+import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
 import { explainRunningTimer } from './timers.ts';
 import { outranks, strongestOf, wordFor } from './winner.ts';
 
@@ -36,14 +38,39 @@ export function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
   });
 }
 
+/** If the last period of a run begins within the time for a commanded election, returns the time of that command. */
+export function findInterruptedElect(
+  { timeline, span }: Pick<Scenario, 'timeline' | 'span'>,
+  { from, until }: QuietPeriod,
+): number | undefined {
+  const at = Math.max(...timeline.flatMap((entry) => (entry.verb === 'elect' ? [entry.at] : [])));
+  return until > span && at <= from && from < at + electionTime ? at : undefined;
+}
+
+/**
+ * Whether a commanded election must end in this period, although a fault has interrupted it. If the election chose a
+ * node that has crashed since, no node can notice that.
+ */
+function continuesElection({ run, steps }: Observed, period: QuietPeriod): boolean {
+  const commanded = findInterruptedElect(run.scenario, period);
+  if (commanded === undefined) return false;
+  const [candidates, choices] = [runningAt(run, commanded), choicesOf(steps)];
+  return [...period.running.keys()].every((id) => {
+    const leader = choices.findLast(({ node }) => node === id)?.leader ?? id;
+    return period.running.has(leader) || !candidates.has(leader);
+  });
+}
+
 /**
  * The periods that are long enough for an election. Without a failure detector, nodes cannot react to a crash until a
  * node is asked to start an election.
  */
-export function electionPeriodsOf({ run }: Observed): readonly QuietPeriod[] {
-  const hasDetector = run.scenario.election?.begins !== 'when-told';
-  return quietPeriodsOf(run).filter(
-    ({ from, until, isStartOrElect }) => from + electionTime < until && (hasDetector || isStartOrElect),
+export function electionPeriodsOf(observed: Observed): readonly QuietPeriod[] {
+  const hasDetector = observed.run.scenario.election?.begins !== 'when-told';
+  return quietPeriodsOf(observed.run).filter(
+    (period) =>
+      period.from + electionTime < period.until &&
+      (hasDetector || period.isStartOrElect || continuesElection(observed, period)),
   );
 }
 
@@ -292,18 +319,17 @@ export const checkAnnouncement: Check = (observed) => {
 export const checkNeighbours: Check = (observed) => {
   const messages = messagesOf(observed);
   for (const period of electionPeriodsOf(observed)) {
-    const ring = [...period.running.keys()];
+    const ring = ringOf(observed.run).filter((id) => period.running.has(id));
     const winner = winnerOf(observed, period);
     const sends = messages.filter(({ from, to, arrival }) => !(isPing(arrival) && [from, to].includes(winner)));
-    const isShortcut = (from: number, to: number): boolean =>
-      ring.includes(to) && ![1, ring.length - 1].includes(Math.abs(ring.indexOf(from) - ring.indexOf(to)));
+    const isShortcut = (from: number, to: number): boolean => ring.includes(to) && !areNeighbours(ring, from, to);
     const send = sends.find(({ at, from, to }) => at >= period.from && at < period.until && isShortcut(from, to));
     if (send === undefined) continue;
     return {
       invariant: 'ring.neighbours',
       message: (quote) =>
         `${nameOf(send.from)} sent ${quote(JSON.stringify(send.type), 'a message')} to ${nameOf(send.to)}, which is not its neighbour on the ring.`,
-      hint: 'Send each message to the next node in the order of the ids. Skip a node only if it is down.',
+      hint: `Send each message to the next node ${describeRingOrder(observed.run)}. Skip a node only if it is down.`,
       at: send.at,
       since: period.from,
       nodes: [send.from, send.to],

@@ -4,7 +4,9 @@
  */
 import { nameOf } from '../text.ts';
 import { type CausalStep, causalStepsOf, happenedBefore, originOf, senderOf, traceBack } from './causality.ts';
-import type { Check, Observed } from './check.ts';
+import { type Check, type Observed, sendsOf } from './check.ts';
+import { runningAt } from './periods.ts';
+import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
 
 /** One stay in the critical section. */
 interface Visit {
@@ -97,8 +99,8 @@ export const checkPermission: Check = (observed) => {
   return undefined;
 };
 
-/** Checks that no node acts as a coordinator, which lets one node enter because of the message of another. */
-export const checkNoCoordinator: Check = (observed) => {
+/** Checks that a node gives only its own permission: it lets no node enter because of the message of another. */
+export const checkOwnPermission: Check = (observed) => {
   for (const { node, request, entry } of visitsOf(observed)) {
     const grant = originOf(entry).trigger;
     const third =
@@ -152,6 +154,103 @@ export const checkDeferral: Check = (observed) => {
       at: answer.at,
       since: request.at,
       nodes: [node, peer],
+    };
+  }
+  return undefined;
+};
+
+/** Checks that the messages of a lock go only to neighbours on the ring of all nodes, in either direction. */
+export const checkLockNeighbours: Check = ({ run, steps }) => {
+  const isDown = (id: number, at: number): boolean => !runningAt(run, at).has(id);
+  const ring = ringOf(run);
+  // A program may skip a node that is down, or that it has been told to suspect.
+  const maySkip = (from: number, at: number, id: number): boolean =>
+    isDown(id, at) ||
+    steps.findLast(
+      ({ input, ...step }) =>
+        step.node === from &&
+        step.at <= at &&
+        (input.type === 'suspect' || input.type === 'trust') &&
+        input.peer === id,
+    )?.input.type === 'suspect';
+  const send = sendsOf(steps).find(
+    ({ at, from, to }) =>
+      !areNeighbours(ring, from, to) &&
+      !areNeighbours(
+        ring.filter((id) => id === from || id === to || !maySkip(from, at, id)),
+        from,
+        to,
+      ),
+  );
+  return (
+    send && {
+      invariant: 'ring.neighbours',
+      message: (quote) =>
+        `${nameOf(send.from)} sent ${quote(JSON.stringify(send.type), 'a message')} to ${nameOf(send.to)}, which is not its neighbour on the ring.`,
+      hint: `Send each message to the next node ${describeRingOrder(run)}.`,
+      at: send.at,
+      since: send.at,
+      nodes: [send.from, send.to],
+    }
+  );
+};
+
+/**
+ * Checks that no node sends or receives every message from the first request on. That proves a coordinator only if
+ * every node has entered, and if there are at least four nodes: a line of three nodes always has a middle.
+ */
+export const checkNoCoordinator: Check = (observed) => {
+  const ids = observed.run.scenario.nodes.map(({ id }) => id);
+  const visits = visitsOf(observed);
+  const last = visits.at(-1);
+  if (last === undefined || ids.length < 4 || new Set(visits.map(({ node }) => node)).size < ids.length)
+    return undefined;
+  const sends = sendsOf(observed.steps.slice(Math.min(...visits.map(({ request }) => request.index))));
+  const centre = ids.find((id) => sends.length > 0 && sends.every(({ from, to }) => from === id || to === id));
+  if (centre === undefined) return undefined;
+  return {
+    invariant: 'mutex.no-coordinator',
+    message: `${nameOf(centre)} acted as a coordinator: every node entered, and every message went to or came from ${nameOf(centre)}.`,
+    hint: 'In this assignment, no single node may decide for all others.',
+    at: last.entry.at,
+    since: last.request.at,
+    nodes: ids,
+  };
+};
+
+/**
+ * Checks that of two requests, the one that happened before the other is served first. A chain through other nodes does
+ * not count if it has overtaken the first node's own message, because many correct locks put no timestamp into a reply.
+ */
+export const checkOrder: Check = (observed) => {
+  const steps = causalStepsOf(observed);
+  const visits = visitsOf(observed);
+
+  function isOvertaken(first: CausalStep, second: CausalStep): boolean {
+    const between = steps.slice(first.index, second.index);
+    const hasSent = between.some(
+      ({ node, actions }) =>
+        node === first.node && actions.some((action) => action.type === 'send' && action.to === second.node),
+    );
+    const isArrival = (step: CausalStep): boolean =>
+      step.node === second.node && senderOf(step) === first.node && (step.trigger?.index ?? -1) >= first.index;
+    // A restart makes the second node forget what had arrived.
+    const restart = between.findLastIndex(({ node, input }) => node === second.node && input.type === 'init');
+    return hasSent && !between.slice(restart + 1).some(isArrival);
+  }
+
+  for (const [i, { node, request, entry }] of visits.entries()) {
+    const passed = visits
+      .slice(i + 1)
+      .find((later) => happenedBefore(later.request, request) && !isOvertaken(later.request, request));
+    if (passed === undefined) continue;
+    return {
+      invariant: 'mutex.order',
+      message: `${nameOf(node)} entered before ${nameOf(passed.node)}, although the request of ${nameOf(passed.node)} happened before its own.`,
+      hint: 'If a chain of messages leads from one request to another, the first must be served first. Order the requests, for example by their Lamport timestamps.',
+      at: entry.at,
+      since: passed.request.at,
+      nodes: [node, passed.node],
     };
   }
   return undefined;

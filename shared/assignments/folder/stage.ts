@@ -3,7 +3,7 @@ import { listChoices } from '../../names.ts';
 import type { Workload } from '../../program/protocol.ts';
 import { foldKey, isMapping, type Mistake, mismatch, type Path, quote, withField } from '../../scenario/file/values.ts';
 import { convergenceTime } from '../checks/clock.ts';
-import { electionTime } from '../checks/election.ts';
+import { electionTime, findInterruptedElect } from '../checks/election.ts';
 import { waitLimit } from '../checks/mutex.ts';
 import { quietPeriodsOf } from '../checks/periods.ts';
 import { wordFor } from '../checks/winner.ts';
@@ -11,12 +11,12 @@ import { evaluateFormula } from '../formula.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import { assignmentLimits } from '../limits.ts';
 import { builtInStages } from '../stages/built-in.ts';
-import { checksByInvariant } from '../stages/checks.ts';
+import { checksByInvariant, invariantsOfVersion2 } from '../stages/checks.ts';
 import { idsUpTo, type Setup } from '../stages/stage.ts';
 import { findTemplateMistakes, usesOf } from '../stages/template.ts';
 import { formatLength } from '../text.ts';
 import type { MessageLimit, ScenarioTemplate, Stage, Variable, Winner } from '../types.ts';
-import type { AssignmentFields, StageFields } from './fields.ts';
+import { type AssignmentFields, type StageFields, versionKey } from './fields.ts';
 
 export interface Folder {
   /** Reports a mistake in the main file. */
@@ -41,11 +41,13 @@ const units: Readonly<Record<Workload, readonly MessageLimit['per'][]>> = {
   mutex: ['run', 'request', 'second'],
 };
 
+const needsVersion2 = `needs format version 2: write "${versionKey}: 2" in the first line`;
+
 type Report = (key: Path, message: string) => undefined;
 
 export function readStage(
   fields: StageFields,
-  { workload, winner: namedWinner }: AssignmentFields,
+  { [versionKey]: version, workload, winner: namedWinner }: AssignmentFields,
   path: Path,
   folder: Folder,
 ): Stage | undefined {
@@ -62,6 +64,9 @@ export function readStage(
   const winner = namedWinner ?? builtIn?.winner ?? 'any';
   const invariants = fields.check ?? (builtIn === undefined ? defaultInvariants[workload] : []);
   checkInvariants(invariants, workload, winner, report);
+  for (const [i, invariant] of invariants.entries())
+    if (version < 2 && invariantsOfVersion2[workload].includes(invariant))
+      report(['check', i], `${invariant} ${needsVersion2}`);
   if (builtIn === undefined && invariants.length === 0) report(['check'], mismatch([], 'at least one invariant'));
   if (messages !== undefined && !units[workload].includes(messages.per))
     report(['messages', 'per'], mismatch(messages.per, `${listChoices(units[workload])} for the workload ${workload}`));
@@ -75,13 +80,18 @@ export function readStage(
       report(['built-in'], `${builtInName} needs the winner highest or lowest, but the winner is any`);
     if (fields.vary !== undefined)
       report(['vary'], 'a built-in stage draws its own runs: remove vary, or use a scenario');
+    const exact = invariants.find(isExactTime);
+    if (exact !== undefined)
+      report(['check'], `${exact} needs a scenario: the built-in stages of cristian and berkeley check their own time`);
     checkFormula(messages, idsUpTo(5).slice(1), report);
+    // Version 1 checks `election.causality` in the stages of `election` without being asked.
+    const implied = version < 2 && builtInName?.startsWith('election/') ? (['election.causality'] as const) : [];
     const description = fields.description ?? wordFor({ winner }, builtIn.description);
     return {
       ...common,
       description,
       seeds: fields.seeds ?? builtIn.seeds,
-      rules: { ...rules, source: builtInName ?? '' },
+      rules: { ...rules, source: builtInName ?? '', invariants: [...implied, ...invariants] },
     };
   }
 
@@ -95,7 +105,9 @@ export function readStage(
   const counts = new Set<number>();
   const mistakes = findTemplateMistakes(template, workload, (setup) => {
     counts.add(setup.nodes.length);
-    return findUncheckedEnd(setup, invariants, messages).map(withField);
+    if (version < 2 && setup.election?.ring !== undefined)
+      return [withField({ path: ['election', 'ring'], message: `this ${needsVersion2}` })];
+    return [...findLostTime(setup, invariants), ...findUncheckedEnd(setup, invariants, messages)].map(withField);
   });
   file.report(mistakes);
   checkFormula(messages, [...counts], report);
@@ -171,6 +183,21 @@ function createTemplate(
   return { fields, nodes, delay, offset, drift, variables };
 }
 
+const isExactTime = (name: AssignmentInvariant): boolean => name === 'clock.leader' || name === 'clock.mean';
+
+/** After a fault or a lost message, the common time depends on which clocks took part. */
+function findLostTime(
+  { timeline, links = [], loss = 0 }: Setup,
+  invariants: readonly AssignmentInvariant[],
+): Mistake[] {
+  const exact = invariants.find(isExactTime);
+  const faults = { timeline: timeline.length > 0, links: links.some(({ verb }) => verb !== 'delay'), loss: loss > 0 };
+  const [field] = Object.entries(faults).find(([, hasFault]) => hasFault) ?? [];
+  if (exact === undefined || field === undefined) return [];
+  const message = `a fault may move the common time, so ${exact} could fail a correct program: check clock.validity or clock.median`;
+  return [{ path: [field], message }];
+}
+
 /** A stage whose run ends too early would pass every program, because most invariants allow some time. */
 function findUncheckedEnd(
   setup: Setup,
@@ -189,7 +216,9 @@ function findUncheckedEnd(
       return tooShort(`mutex.progress allows ${formatLength(waitLimit)} for the last request`);
   }
   const slow = invariants.find((name) =>
-    /^(?:clock\.(?:precision|validity)|election\.(?:agreement|highest|lowest|termination))$/.test(name),
+    /^(?:clock\.(?:precision|validity|leader|mean|median)|election\.(?:agreement|highest|lowest|termination))$/.test(
+      name,
+    ),
   );
   if (slow === undefined) return [];
   const time = slow.startsWith('clock') ? convergenceTime : electionTime;
@@ -204,7 +233,8 @@ function findUncheckedEnd(
           },
         ];
   if (last.from + time > span) return tooShort(`${slow} is checked from ${formatLength(time)} after ${last.cause}`);
-  return slow.startsWith('election') && election?.begins === 'when-told' && !last.isStartOrElect
+  const isCommanded = last.isStartOrElect || findInterruptedElect(setup, last) !== undefined;
+  return slow.startsWith('election') && election?.begins === 'when-told' && !isCommanded
     ? [
         {
           path: ['timeline'],

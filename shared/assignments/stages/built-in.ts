@@ -14,7 +14,7 @@ export interface BuiltInStage extends StagePlan {
 
 const groups: Readonly<Record<AssignmentName, readonly [Workload, readonly StagePlan[], Winner?]>> = {
   cristian: ['clock', clockStages('leader')],
-  berkeley: ['clock', clockStages('mean')],
+  berkeley: ['clock', clockStages('average')],
   bully: ['election', bullyStages, 'highest'],
   ring: ['election', ringStages, 'highest'],
   'ricart-agrawala': ['mutex', ricartAgrawalaStages],

@@ -11,15 +11,17 @@ import {
   checkTermination,
   type Elections,
 } from '../checks/election.ts';
-import {
-  checkChallenge,
-  checkLosersTakePart,
-  checkRound,
-  checkWinnerIsHeard,
-  checkWinnerTells,
-} from '../checks/election-algorithm.ts';
+import { checkLosersTakePart, checkRound, checkWinnerIsHeard, checkWinnerTells } from '../checks/election-algorithm.ts';
 import { checkExclusion, checkProgress } from '../checks/mutex.ts';
-import { checkDeferral, checkHandover, checkNoCoordinator, checkPermission } from '../checks/mutex-algorithm.ts';
+import {
+  checkDeferral,
+  checkHandover,
+  checkLockNeighbours,
+  checkNoCoordinator,
+  checkOrder,
+  checkOwnPermission,
+  checkPermission,
+} from '../checks/mutex-algorithm.ts';
 import { checkMajoritySide, checkQuorum, checkTerms } from '../checks/terms.ts';
 import type { AssignmentInvariant } from '../invariants.ts';
 import type { StageRules } from '../types.ts';
@@ -38,6 +40,9 @@ export const checksByInvariant: Readonly<Record<Workload, Partial<Record<Assignm
     'clock.bound': { checks: [checkBound] },
     'clock.precision': { checks: [checkPrecision] },
     'clock.validity': { checks: [checkValidity('range')] },
+    'clock.leader': { checks: [checkPrecision, checkValidity('leader', 'clock.leader')] },
+    'clock.mean': { checks: [checkPrecision, checkValidity('mean', 'clock.mean')] },
+    'clock.median': { checks: [checkPrecision, checkValidity('median', 'clock.median')] },
     'clock.causality': { algorithmChecks: [checkRoundTrip] },
   },
   election: {
@@ -49,7 +54,7 @@ export const checksByInvariant: Readonly<Record<Workload, Partial<Record<Assignm
     'election.termination': { checks: [checkTermination] },
     'election.causality': { algorithmChecks: inAllElections(checkWinnerIsHeard) },
     'bully.announcement': { algorithmChecks: inAllElections(checkWinnerTells) },
-    'bully.challenge': { algorithmChecks: inAllElections(checkChallenge, checkLosersTakePart) },
+    'bully.challenge': { algorithmChecks: inAllElections(checkLosersTakePart) },
     'ring.round': { algorithmChecks: inAllElections(checkRound) },
     'ring.neighbours': { checks: [checkNeighbours] },
   },
@@ -57,8 +62,18 @@ export const checksByInvariant: Readonly<Record<Workload, Partial<Record<Assignm
     'mutex.exclusion': { checks: [checkExclusion] },
     'mutex.progress': { checks: [checkProgress] },
     'mutex.causality': { algorithmChecks: [checkHandover] },
-    'mutex.permission': { algorithmChecks: [checkPermission, checkNoCoordinator, checkDeferral] },
+    'mutex.permission': { algorithmChecks: [checkPermission, checkOwnPermission, checkDeferral] },
+    'mutex.order': { algorithmChecks: [checkOrder] },
+    'mutex.no-coordinator': { algorithmChecks: [checkNoCoordinator] },
+    'ring.neighbours': { algorithmChecks: [checkLockNeighbours] },
   },
+};
+
+/** The invariants that version 2 of the format added. */
+export const invariantsOfVersion2: Readonly<Record<Workload, readonly AssignmentInvariant[]>> = {
+  clock: ['clock.leader', 'clock.mean', 'clock.median'],
+  election: [],
+  mutex: ['mutex.order', 'mutex.no-coordinator', 'ring.neighbours'],
 };
 
 export function checksOf({ workload, source, invariants, messages }: StageRules): Required<Checks> {

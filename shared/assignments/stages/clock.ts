@@ -5,22 +5,30 @@ import { type Random, randomInteger } from '../../random.ts';
 import type { ScenarioNode, TimelineEntry } from '../../scenario/scenario.ts';
 import { microseconds, milliseconds, none, seconds, sum } from '../../time.ts';
 import { type ClockTarget, checkBound, checkPrecision, checkValidity, convergenceTime } from '../checks/clock.ts';
-import { checkClientAsks, checkLeaderCorrects, checkRoundTrip } from '../checks/clock-algorithm.ts';
+import { checkRoundTrip } from '../checks/clock-algorithm.ts';
 import { crash, createNode, type DrawContext, drawTime, type Setup, type StagePlan, shuffle } from './stage.ts';
 
 /**
- * The offsets are evenly spaced, so that their mean is also their median and their trimmed mean. The leader has the
- * highest or the lowest offset, so that following the leader differs from averaging. Any three consecutive seeds move
- * clocks in both directions. All offsets are far from zero. Otherwise a program could use `now` (the time since its
- * node started) as a perfect clock.
+ * The leader has the highest or the lowest offset, so that following the leader differs from averaging. Any three
+ * consecutive seeds move clocks in both directions. All offsets are far from zero. Otherwise a program could use `now`
+ * (the time since its node started) as a perfect clock.
+ *
+ * Evenly spaced offsets have one right average, because their mean is also their median and their trimmed mean. But it
+ * is also the middle between the outer clocks. So with `isUneven`, all followers are close to the far end.
  */
-function drawClocks({ random, cycle }: DrawContext, count: number, drift = 0): readonly ScenarioNode[] {
+function drawClocks(
+  { random, cycle }: DrawContext,
+  count: number,
+  drift = 0,
+  isUneven = false,
+): readonly ScenarioNode[] {
   const leaderOffset = drawTime(random, 10, 60);
-  const gap = (cycle([-1, -1, 1, 1]) * drawTime(random, 0.3, 0.4)) / (count - 1);
+  const spread = isUneven ? drawTime(random, 0.36, 0.38) : drawTime(random, 0.3, 0.4);
+  const gap = (cycle([-1, -1, 1, 1]) * spread) / (count - 1);
   const ranks = [
     ...shuffle(
       random,
-      Array.from({ length: count - 1 }, (_, i) => i + 1),
+      Array.from({ length: count - 1 }, (_, i) => (isUneven ? count - 1 - i / 20 : i + 1)),
     ),
     0,
   ];
@@ -28,6 +36,12 @@ function drawClocks({ random, cycle }: DrawContext, count: number, drift = 0): r
   return ranks.map((rank, i) =>
     createNode(i + 1, microseconds(leaderOffset + rank * gap), leaderDrift - (2 * leaderDrift * rank) / (count - 1)),
   );
+}
+
+/** Only the links to and from the leader work. Nodes that each average what they can read then miss the average. */
+function cutFollowers(nodes: readonly ScenarioNode[]): NonNullable<Setup['links']> {
+  const names = nodes.slice(0, -1).map(({ name }) => name);
+  return [{ verb: 'lose', links: { from: names, to: names }, probability: 1 }];
 }
 
 /** The node starts after the others, so `now` is not a common clock that would give away the delay of a message. */
@@ -65,19 +79,22 @@ export function clockStages(target: ClockTarget): readonly StagePlan[] {
   const checks = [checkBound, checkPrecision, checkValidity(target)];
   // After a fault, the common time depends on which clocks took part.
   const checksWithFaults = [checkBound, checkPrecision, checkValidity('range')];
-  const algorithmChecks = {
-    leader: [checkRoundTrip, checkClientAsks],
-    mean: [checkRoundTrip, checkLeaderCorrects],
-    range: [],
-  }[target];
+  const algorithmChecks = target === 'range' ? [] : [checkRoundTrip];
+  const isBerkeley = target === 'average';
+  /** Any three consecutive seeds of Berkeley have both kinds of offsets. */
+  const drawOffsets = (context: DrawContext, count: number, drift = 0): readonly ScenarioNode[] =>
+    drawClocks(context, count, drift, isBerkeley && context.cycle([true, false, false, true]));
   return [
     {
       name: 'offsets',
-      description: 'The clocks start up to 0.4 s apart, and a message takes 1 to 3 ms.',
+      description: `The clocks start up to 0.4 s apart, and a message takes 1 to 3 ms.${isBerkeley ? ' Only messages to and from the leader arrive.' : ''}`,
       seeds: 4,
       checks,
       algorithmChecks,
-      draw: (context) => ({ ...base, nodes: drawClocks(context, context.cycle([4, 3])) }),
+      draw(context) {
+        const nodes = drawOffsets(context, context.cycle([4, 3]));
+        return { ...base, nodes, ...(isBerkeley && { links: cutFollowers(nodes) }) };
+      },
     },
     {
       name: 'slow-links',
@@ -90,7 +107,7 @@ export function clockStages(target: ClockTarget): readonly StagePlan[] {
         // The late node is one that sends the requests, so that no request is lost: a client of Cristian's algorithm,
         // or else the leader.
         const timeline = [startLate(context.random, target === 'leader' ? 1 : count)];
-        return { ...base, nodes: drawClocks(context, count), delay: slowLinks, timeline };
+        return { ...base, nodes: drawOffsets(context, count), delay: slowLinks, timeline };
       },
     },
     {
@@ -99,7 +116,7 @@ export function clockStages(target: ClockTarget): readonly StagePlan[] {
       seeds: 3,
       checks,
       algorithmChecks,
-      draw: (context) => ({ ...base, nodes: drawClocks(context, 3, maxDrift), span: sum(convergenceTime, driftTime) }),
+      draw: (context) => ({ ...base, nodes: drawOffsets(context, 3, maxDrift), span: sum(convergenceTime, driftTime) }),
     },
     {
       name: 'lost-messages',

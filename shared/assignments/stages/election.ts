@@ -20,7 +20,6 @@ import {
   electionTime,
 } from '../checks/election.ts';
 import {
-  checkChallenge,
   checkDecisions,
   checkLosersTakePart,
   checkRound,
@@ -176,7 +175,7 @@ function drawSuccessorDies(context: DrawContext): Setup {
  */
 type Rules = (which: Elections) => Pick<StagePlan, 'checks' | 'algorithmChecks'>;
 
-function commonStages(findLeader: FindLeader, rules: Rules): readonly StagePlan[] {
+function commonStages(findLeader: FindLeader, rules: Rules, detectorRules = rules): readonly StagePlan[] {
   return [
     {
       name: 'start',
@@ -203,7 +202,7 @@ function commonStages(findLeader: FindLeader, rules: Rules): readonly StagePlan[
       name: 'leader-dies',
       description: 'The leader crashes, and the failure detector tells every node.',
       seeds: 3,
-      ...rules('later'),
+      ...detectorRules('later'),
       draw: (context) => drawLeaderDies(context, findLeader, context.cycle([5, 3, 4])),
     },
     {
@@ -226,7 +225,7 @@ const strongestWins =
     ],
     algorithmChecks: [checkWinnerIsHeard, checkDecisions, ...ownChecks].map((check) => check(which)),
   });
-const bullyRules = strongestWins(checkWinnerTells, checkChallenge, checkLosersTakePart);
+const bullyRules = strongestWins(checkWinnerTells);
 const ringRules = strongestWins(checkRound);
 
 const messagesStage = (description: string, rules: Rules, checks: readonly Check[]): StagePlan => ({
@@ -239,7 +238,7 @@ const messagesStage = (description: string, rules: Rules, checks: readonly Check
 });
 
 export const bullyStages: readonly StagePlan[] = [
-  ...commonStages(strongestNode, bullyRules),
+  ...commonStages(strongestNode, bullyRules, strongestWins(checkWinnerTells, checkLosersTakePart)),
   messagesStage('One node starts an election, and the winner itself must tell every node.', bullyRules, [
     checkAnnouncement,
   ]),
@@ -261,7 +260,7 @@ export const ringStages: readonly StagePlan[] = [
   ),
 ];
 
-export const electionStages: readonly StagePlan[] = commonStages(rehearsedLeader, (which) => ({
+export const electionStages: readonly StagePlan[] = commonStages(rehearsedLeader, () => ({
   checks: [checkAgreement],
-  algorithmChecks: [checkWinnerIsHeard(which)],
+  algorithmChecks: [],
 }));

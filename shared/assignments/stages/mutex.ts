@@ -12,7 +12,7 @@ import { checkEntryCost, checkExclusion, checkProgress, recoveryTime, waitLimit 
 import {
   checkDeferral,
   checkHandover,
-  checkNoCoordinator,
+  checkOwnPermission,
   checkPermission,
   findTimedEntry,
 } from '../checks/mutex-algorithm.ts';
@@ -210,7 +210,7 @@ const hardStages = (algorithmChecks: readonly Check[]): readonly StagePlan[] => 
 /** No node crashes in these stages, because a token or a coordinator would be lost with it. */
 export const mutexStages: readonly StagePlan[] = [...basicStages([checkHandover]), ...hardStages([checkHandover])];
 
-const asksEveryNode = [checkPermission, checkNoCoordinator, checkDeferral];
+const asksEveryNode = [checkPermission, checkOwnPermission, checkDeferral];
 
 export const ricartAgrawalaStages: readonly StagePlan[] = [
   ...basicStages(asksEveryNode),

@@ -37,10 +37,11 @@ function read(fields: Fields): { readonly scenario: Scenario } | Rejection {
 const defaultNamePattern = new RegExp(String.raw`(?<![$\w])(?:${defaultNames.join('|')}|p\d+)\b`, 'i');
 
 /** A number of nodes gives n1, n2 and so on, unless the lines use the names that other scenario files give them. */
-function nodesFieldOf({ nodes, timeline, links }: Fields): unknown {
+function nodesFieldOf({ nodes, timeline, links, election }: Fields): unknown {
+  const ring = isMapping(election) ? election.ring : undefined;
   const count = nodes ?? 5;
   const isCount = (typeof count === 'number' || typeof count === 'string') && /^\d{1,2}$/.test(`${count}`);
-  return isCount && !defaultNamePattern.test(JSON.stringify([timeline, links]))
+  return isCount && !defaultNamePattern.test(JSON.stringify([timeline, links, ring]))
     ? idsUpTo(Number(count)).map(nameOf)
     : count;
 }
@@ -121,11 +122,8 @@ const finalTimes = {
 function findBadField(fields: Fields, workload: Workload): Rejection | undefined {
   if (fields.expect !== undefined)
     return reject(['expect'], 'a stage does not check expect: remove it, and list invariants under check');
-  if (isMapping(fields.election) && fields.election.ring !== undefined)
-    return reject(
-      ['election', 'ring'],
-      'a program is not told of a ring: remove it, and give the order in the instructions',
-    );
+  if (workload !== 'election' && isMapping(fields.election) && fields.election.ring !== undefined)
+    return reject(['election', 'ring'], `found a ring for the workload ${workload}, expected one only for election`);
   const section = fields[workload];
   const algorithm = isMapping(section) ? section.algorithm : section;
   if (algorithm !== undefined && (typeof algorithm !== 'string' || matchName(algorithm, ['program']) === undefined))

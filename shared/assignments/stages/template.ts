@@ -91,6 +91,13 @@ const defaultClocks = (workload: Workload): Readonly<Record<'offset' | 'drift', 
     ? { offset: { min: seconds(10), max: milliseconds(10_400), unit: 'us' }, drift: { min: 0, max: 0, unit: 'ppm' } }
     : { offset: { min: 0, max: seconds(2), unit: 'us' }, drift: { min: -100, max: 100, unit: 'ppm' } };
 
+/** From three nodes on, the ring is never that of the ascending ids. */
+function drawRing(random: Random, nodes: readonly ScenarioNode[]): readonly string[] {
+  const ring = shuffle(random, nodes);
+  const isAscending = ring.every(({ id }, i) => ring[(i + 1) % ring.length]?.id === (id % ring.length) + 1);
+  return (isAscending ? ring.toReversed() : ring).map(({ name }) => name);
+}
+
 /** One draw of everything but the nodes that depend on the program. */
 interface Draft {
   readonly nodes: readonly ScenarioNode[];
@@ -107,8 +114,8 @@ function drawDraft(
   random: Random,
 ): Draft | { readonly mistakes: readonly Mistake[]; readonly values: Values } {
   const drawn = drawValues(template, random);
-  const fill = (values: Values, nodes: readonly ScenarioNode[]): Fields => ({
-    ...(mapTexts(template.fields, (text) => substitute(text, values, nodes)) as Fields),
+  const fill = (values: Values, nodes: readonly ScenarioNode[], more: Fields = {}): Fields => ({
+    ...(mapTexts({ ...template.fields, ...more }, (text) => substitute(text, values, nodes)) as Fields),
     ...(count !== undefined && { nodes: count }),
   });
   const read = readStageNodes(fill(drawn, []));
@@ -133,11 +140,14 @@ function drawDraft(
     links: { from: [nameOf(id)] },
     delay: constantDelay(microseconds(drawNumber(random, delay as Range))),
   }));
+  const { election } = template.fields;
+  const shuffled = isMapping(election) &&
+    election.ring === 'shuffled' && { election: { ...election, ring: drawRing(random, nodes) } };
   return {
     nodes,
     values: { ...drawn, ...Object.fromEntries(chosen), n: `${nodes.length}` },
     build(values, change = (fields) => fields) {
-      const result = readStageScenario(change(fill(values, nodes)), workload);
+      const result = readStageScenario(change(fill(values, nodes, shuffled || {})), workload);
       if ('mistakes' in result) return result;
       const links = [...delays, ...(result.setup.links ?? [])];
       const common = delay && { delay: constantDelay(microseconds(delay.max)) };

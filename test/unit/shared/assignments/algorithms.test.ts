@@ -6,13 +6,15 @@
 import { describe, expect, it } from 'vitest';
 import { causalStepsOf, happenedBefore } from '../../../../shared/assignments/checks/causality.ts';
 import { assignments, runTrial } from '../../../../shared/assignments/index.ts';
+import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { runProgram } from '../../../../shared/sim/run-program.ts';
 import { milliseconds } from '../../../../shared/time.ts';
-import { failuresOf } from '../../../programs/submissions.ts';
+import { launchInProcess } from '../../../programs/examples.ts';
+import { correctSubmissions, failuresOf } from '../../../programs/submissions.ts';
 import { trialOf } from '../../../programs/trials.ts';
 import { bully, cristian, launcher, ricartAgrawala, scenarioOf, send, timer } from '../program/fake.ts';
 import { changRoberts, edited, follow, variants } from './variants.ts';
-import { silentPrograms, wrongAlgorithms } from './wrong-algorithms.ts';
+import { partlyCaught, silentPrograms, wrongAlgorithms } from './wrong-algorithms.ts';
 
 it.each(wrongAlgorithms)('%s: a program that %s gets less than half of the points', (name, _, create, invariant) => {
   const failures = failuresOf(name, launcher(create));
@@ -20,7 +22,7 @@ it.each(wrongAlgorithms)('%s: a program that %s gets less than half of the point
   expect(failures.map((failure) => failure.invariant)).toContain(invariant);
 });
 
-it.each(Object.values(assignments))(
+it.each(Object.values(assignments).filter(({ name }) => name !== 'election'))(
   '$name: a program that sends no message gets no point',
   ({ name, workload, stages }) => {
     expect(failuresOf(name, launcher(silentPrograms[workload]))).toHaveLength(stages.length);
@@ -56,8 +58,17 @@ it.each([
   ['bully', 'repeats its election for ever', keepsTimer, ['start', 'messages']],
   ['ring', 'follows itself when it starts', leadsAtFirst, ['start', 'restarts']],
   ['ricart-agrawala', 'sends surplus messages', repliesTwice, ['messages']],
+  ['election', 'follows the failure detector, and sends no message', silentPrograms.election, ['one-notices']],
 ])('%s: a program that %s fails only some stages', (name, _, create, stages) => {
   expect(failuresOf(name, launcher(create), { seeds: 2 }).map(({ trial }) => trial.stage)).toEqual(stages);
+});
+
+it.each(partlyCaught)('%s: a program that %s loses some stages', (name, _, create, stages) => {
+  expect(failuresOf(name, launcher(create)).map(({ trial }) => trial.stage)).toEqual(stages);
+});
+
+it.each(correctSubmissions.filter(([, path]) => path.endsWith('.mjs')))('%s: %s passes', (name, path) => {
+  expect(failuresOf(name, launchInProcess(path), { seeds: 1 }).map(({ message }) => message)).toEqual([]);
 });
 
 it('starts a late node once, and gives it another `now`', () => {
@@ -93,6 +104,32 @@ describe('the causal order', () => {
     const arrivals = steps.filter(({ input }) => input.type === 'message');
     expect(arrivals.map(({ trigger }) => Math.round(trigger.at / 1e6))).toEqual([0, 3, 4]);
   });
+
+  it.each(['clock', 'election', 'mutex'])(
+    'finds the send of each message of %s that is slowed or doubled',
+    (workload) => {
+      const counts =
+        (id) =>
+        ({ type, now }) =>
+          type === 'init' || type === 'timer'
+            ? [
+                ...[1, 2].map((to) => send(to, 'same')),
+                ...(id === 1 ? [send(3, 'count', { now })] : []),
+                timer('again', 0.1),
+              ]
+            : [];
+      const fault = { at: milliseconds(500), links: {}, lasts: milliseconds(500) };
+      const timeline = [
+        { ...fault, verb: 'delay', delay: uniformDelay(milliseconds(50), milliseconds(400)) },
+        { ...fault, verb: 'duplicate', probability: 0.5 },
+      ];
+      const played = runProgram(scenarioOf(workload, { timeline, span: milliseconds(2_000) }), launcher(counts));
+      const arrivals = causalStepsOf(played).filter(({ input }) => input.type === 'message');
+      expect(arrivals.some(({ at, trigger }) => at - trigger.at > milliseconds(200))).toBe(true);
+      for (const { input, trigger } of arrivals)
+        expect([trigger.node, trigger.input.now]).toEqual([input.peer, input.message.now ?? trigger.input.now]);
+    },
+  );
 
   it('follows a chain through another node, in one direction only', () => {
     const relays =

@@ -70,7 +70,7 @@ it.each([
     /claims that its clock is within 0 ms/,
   ],
   ['clock.validity', 'cristian', 'offsets', berkeley, /the leader’s uncorrected clock/],
-  ['clock.validity', 'berkeley', 'offsets', cristian, /the mean of the uncorrected clocks/],
+  ['clock.validity', 'berkeley', 'offsets', cristian, /the average of the uncorrected clocks/],
   [
     'clock.validity',
     'clock',
@@ -241,6 +241,13 @@ describe('shrinking', () => {
     const { scenario, trace } = shrunk('ring', 'one-notices', ignoring(changRoberts, 'undelivered'), 1);
     expect(scenario.timeline.map(({ verb }) => verb)).toEqual(['kill', 'elect']);
     expect(trace.join('\n')).toMatch(/ n\d +elect /);
+  });
+
+  it('keeps the leader of the clocks if its followers cannot reach each other', () => {
+    const neverMoves = without(berkeley, ({ type }) => type === 'adjust');
+    const { scenario, steps } = shrunk('berkeley', 'offsets', neverMoves, 1);
+    expect(scenario.nodes).toHaveLength(2);
+    expect(steps.some(({ input }) => input.message?.type === 'report')).toBe(true);
   });
 
   it('keeps a majority running if any algorithm is allowed', () => {

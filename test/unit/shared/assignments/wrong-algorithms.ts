@@ -51,28 +51,6 @@ const followsHeartbeats = withInit(({ id, peers }) => {
   };
 });
 
-/** Every node broadcasts its id, and follows each higher id at once. */
-const floodsIds = withInit(({ id, peers }) => {
-  let highest;
-  return ({ type, peer }) => {
-    if (type === 'trust' || type === 'undelivered') return [];
-    const before = highest;
-    highest = type === 'timer' ? undefined : Math.max(highest ?? id, type === 'message' ? peer : 0);
-    if (type === 'timer') return [follow(before)];
-    return [
-      ...(before === undefined ? [...toAll(peers, 'id'), timer('end', 0.2)] : []),
-      ...(highest > (before ?? id) ? [follow(highest)] : []),
-    ];
-  };
-});
-
-/** Only the leader sends heartbeats. A higher node waits less for them, so it takes over first. */
-const waitsByRank = withInit(({ id, nodes, peers }) => ({ type, peer }) => {
-  const wait = timer('wait', 1 + (nodes.length - id) / 2);
-  if (type === 'timer') return [follow(id), ...toAll(peers, 'beat'), timer('wait', 0.5)];
-  return type === 'init' ? [wait] : type === 'message' && peer > id ? [follow(peer), wait] : [];
-});
-
 /** The highest node that the failure detector trusts announces itself, and the others only listen. */
 const announcesItself = withInit(({ id, nodes, peers }) => {
   const up = new Set(nodes);
@@ -169,10 +147,6 @@ export const wrongAlgorithms = [
   ['bully', 'follows the detector and greets all nodes', followsDetector(greets), 'election.causality'],
   ['bully', 'follows the detector and sends heartbeats', followsDetector(beats), 'election.causality'],
   ['bully', 'follows the detector beside a real election', besideElection(bully), 'election.causality'],
-  ['bully', 'follows the highest node that sends heartbeats', followsHeartbeats, 'bully.announcement'],
-  ['bully', 'broadcasts every id', floodsIds, 'bully.challenge'],
-  ['bully', 'waits by rank for the heartbeats of the leader', waitsByRank, 'bully.challenge'],
-  ['bully', 'lets the highest trusted node announce itself', announcesItself, 'bully.challenge'],
   ['bully', 'is a ring election', changRoberts, 'bully.announcement'],
   ['ring', 'follows the detector and sends a message round the ring', followsDetector(circles), 'election.causality'],
   ['ring', 'follows the detector and sends heartbeats', followsDetector(beats), 'election.causality'],
@@ -192,8 +166,23 @@ export const wrongAlgorithms = [
     broadcastsTime(delayByNow, true),
     'clock.precision',
   ],
-  ['cristian', 'acknowledges a broadcast time', guessesDelay(acknowledges), 'clock.causality'],
-  ['cristian', 'greets the leader once, and then uses its broadcasts', guessesDelay(greetsLeader), 'clock.causality'],
-  ['berkeley', 'has no coordinator', everyNodeAverages, 'clock.causality'],
   ['clock', 'takes the delay from `now`', broadcastsTime(delayByNow), 'clock.precision'],
+];
+
+/** Programs that keep most rules about messages. Each row has the stages whose runs give the program away. */
+export const partlyCaught = [
+  [
+    'bully',
+    'lets the highest trusted node announce itself',
+    announcesItself,
+    ['one-notices', 'leader-dies', 'messages'],
+  ],
+  ['cristian', 'acknowledges a broadcast time', guessesDelay(acknowledges), ['slow-links']],
+  [
+    'cristian',
+    'greets the leader once, and then uses its broadcasts',
+    guessesDelay(greetsLeader),
+    ['slow-links', 'lost-messages'],
+  ],
+  ['berkeley', 'has no coordinator', everyNodeAverages, ['offsets', 'slow-links']],
 ];

@@ -40,9 +40,10 @@ it('describes every invariant of the assignments in some task', async () => {
   const folder = temporaryFolder();
   for (const name of [...assignmentNames, ...exampleNames]) await lockstep('new', name, folder);
   const tasks = filesIn(folder).flatMap((file) => (file.startsWith('TASK') ? [read(folder, file)] : []));
+  const onlyForLecturers = ['clock.leader', 'clock.mean', 'clock.median', 'mutex.order'];
   expect(
     Object.keys(assignmentInvariants).filter((name) => !tasks.some((task) => task.includes(`\`${name}\``))),
-  ).toEqual([]);
+  ).toEqual(onlyForLecturers);
 });
 
 it('creates the folder, and writes Python by default', async () => {
