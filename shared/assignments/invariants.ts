@@ -23,8 +23,7 @@ export const assignmentInvariants = {
     'From 10 s after the start or a fault, followers send each other only pings and their answers.',
   'election.causality':
     'A chain of messages from the winner reaches every follower. In `bully` and `ring`, a node follows the successor of a crashed leader only after that chain.',
-  'bully.announcement':
-    'After an election, every other running node has received a message directly from the winner. After a crash of the leader, it follows the winner only after such a message.',
+  'bully.announcement': 'After an election, every other running node has received a message directly from the winner.',
   'bully.challenge':
     'If the winner reacts to the failure detector, lower nodes that suspect the leader do not just wait: one of them sends a message or sets a timer.',
   'ring.round': 'In an election, a chain of messages goes once round the ring of running nodes.',

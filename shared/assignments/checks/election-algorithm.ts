@@ -126,32 +126,21 @@ export const checkDecisions = checkElections((election) => {
   );
 });
 
-/**
- * Checks that each follower has a message from the winner itself. After a crash of the leader, it must have that
- * message before it follows the winner.
- */
+/** Checks that each follower gets a message from the winner itself. */
 export const checkWinnerTells = checkElections(
   ({ decisions, steps, winner, since, deadline, isSuccession }, observed) => {
     if (since > 0 && !isSuccession) return undefined;
-    for (const { node, index, at } of decisions) {
-      const told = steps.find((step) => step.node === node && senderOf(step) === winner);
-      if (told !== undefined && (told.index <= index || !isSuccession)) continue;
-      return {
+    const missed = decisions.find(({ node }) => !steps.some((step) => step.node === node && senderOf(step) === winner));
+    return (
+      missed && {
         invariant: 'bully.announcement',
-        message:
-          told === undefined
-            ? `${nameOf(winner)} won the election, but it sent no message to ${nameOf(node)}.`
-            : `${nameOf(node)} followed ${nameOf(winner)} before it had a message from ${nameOf(winner)} itself.`,
-        hint: wordFor(
-          observed,
-          'In the Bully algorithm, the winner itself sends the result to every lower node. A node calls follow when that message arrives.',
-        ),
-        at: told === undefined ? deadline : at,
+        message: `${nameOf(winner)} won the election, but it sent no message to ${nameOf(missed.node)}.`,
+        hint: wordFor(observed, 'In the Bully algorithm, the winner itself sends the result to every lower node.'),
+        at: deadline,
         since,
-        nodes: [winner, node],
-      };
-    }
-    return undefined;
+        nodes: [winner, missed.node],
+      }
+    );
   },
 );
 

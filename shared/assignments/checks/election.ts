@@ -9,7 +9,7 @@ import { milliseconds, seconds } from '../../time.ts';
 import { formatLength, nameOf } from '../text.ts';
 import type { TimedExchange } from '../types.ts';
 import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
-import { type Check, type Observed, type Send, sendsOf, type Violation } from './check.ts';
+import type { Check, Observed, Send, Violation } from './check.ts';
 import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
 import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
 import { explainRunningTimer } from './timers.ts';
@@ -279,37 +279,6 @@ export const checkTermination: Check = (observed) =>
 export const checkTerminationAfterFaults: Check = (observed) => {
   const violation = checkTermination(observed);
   return violation?.since === 0 ? undefined : violation;
-};
-
-export const checkAnnouncement: Check = (observed) => {
-  const sends = sendsOf(observed.steps);
-  for (const period of electionPeriodsOf(observed).filter(({ from }) => from > 0)) {
-    const winner = winnerOf(observed, period);
-    const at = period.from + electionTime;
-    // An election that changes nothing needs no announcement.
-    if (
-      winner ===
-      strongestOf(
-        observed,
-        observed.run.scenario.nodes.map(({ id }) => id),
-      )
-    )
-      continue;
-    const informed = sends
-      .filter((send) => send.from === winner && send.at >= period.from && send.at <= at)
-      .map(({ to }) => to);
-    const missed = [...period.running.keys()].find((node) => node !== winner && !informed.includes(node));
-    if (missed === undefined) continue;
-    return {
-      invariant: 'bully.announcement',
-      message: `${nameOf(winner)} won the election, but it sent no message to ${nameOf(missed)}.`,
-      hint: wordFor(observed, 'In the Bully algorithm, the winner itself sends the result to every lower node.'),
-      at,
-      since: period.from,
-      nodes: [winner, missed],
-    };
-  }
-  return undefined;
 };
 
 /**

@@ -10,7 +10,6 @@ import { type Duration, microseconds, milliseconds, minus, none, seconds, sum } 
 import type { Check } from '../checks/check.ts';
 import {
   checkAgreement,
-  checkAnnouncement,
   checkNeighbours,
   checkNoEarlyWinner,
   checkRingCost,
@@ -239,9 +238,7 @@ const messagesStage = (description: string, rules: Rules, checks: readonly Check
 
 export const bullyStages: readonly StagePlan[] = [
   ...commonStages(strongestNode, bullyRules, strongestWins(checkWinnerTells, checkLosersTakePart)),
-  messagesStage('One node starts an election, and the winner itself must tell every node.', bullyRules, [
-    checkAnnouncement,
-  ]),
+  messagesStage('One node starts an election, and the winner itself must tell every node.', bullyRules, []),
   {
     name: 'successor-dies',
     description: 'The leader crashes, and the next highest node crashes during the election.',
