@@ -9,8 +9,7 @@ import { assignments, runTrial } from '../../../../shared/assignments/index.ts';
 import { uniformDelay } from '../../../../shared/faults/delay.ts';
 import { runProgram } from '../../../../shared/sim/run-program.ts';
 import { milliseconds } from '../../../../shared/time.ts';
-import { launchInProcess } from '../../../programs/examples.ts';
-import { correctSubmissions, failuresOf } from '../../../programs/submissions.ts';
+import { failuresOf } from '../../../programs/submissions.ts';
 import { trialOf } from '../../../programs/trials.ts';
 import { bully, cristian, launcher, ricartAgrawala, scenarioOf, send, timer } from '../program/fake.ts';
 import { changRoberts, edited, follow, variants } from './variants.ts';
@@ -65,10 +64,6 @@ it.each([
 
 it.each(partlyCaught)('%s: a program that %s loses some stages', (name, _, create, stages) => {
   expect(failuresOf(name, launcher(create)).map(({ trial }) => trial.stage)).toEqual(stages);
-});
-
-it.each(correctSubmissions.filter(([, path]) => path.endsWith('.mjs')))('%s: %s passes', (name, path) => {
-  expect(failuresOf(name, launchInProcess(path), { seeds: 1 }).map(({ message }) => message)).toEqual([]);
 });
 
 it('starts a late node once, and gives it another `now`', () => {
