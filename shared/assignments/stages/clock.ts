@@ -41,7 +41,11 @@ function drawClocks(
 /** Only the links to and from the leader work. Nodes that each average what they can read then miss the average. */
 function cutFollowers(nodes: readonly ScenarioNode[]): NonNullable<Setup['links']> {
   const names = nodes.slice(0, -1).map(({ name }) => name);
-  return [{ verb: 'lose', links: { from: names, to: names }, probability: 1 }];
+  return names.map((from) => ({
+    verb: 'lose',
+    links: { from: [from], to: names.filter((name) => name !== from) },
+    probability: 1,
+  }));
 }
 
 /** The node starts after the others, so `now` is not a common clock that would give away the delay of a message. */
