@@ -61,8 +61,9 @@ it('has the same inputs and actions as the reference page, with the same fields 
           [JSON.parse(steps[0].input).workload, type, ...Object.keys(fields)].join(' '),
         ),
     );
-  expect(new Set(recorded(({ input }) => JSON.parse(input)))).toEqual(new Set(documented('Input')));
-  // The record is older than the optional term.
+  // The record is older than the optional ring and the optional term.
+  const inputs = recorded(({ input }) => JSON.parse(input)).map((text) => text.replace(' nodes ', '$&ring '));
+  expect(new Set(inputs)).toEqual(new Set(documented('Input')));
   const actions = recorded(({ answer }) => JSON.parse(answer).do).map((text) => text.replace(/leader id$/, '$& term'));
   expect(new Set(actions)).toEqual(new Set(documented('Action')));
 });

@@ -23,7 +23,7 @@ export interface PartStatus {
 }
 
 /**
- * `problem` is a clause for what the view itself sees. It comes first, because a checker excuses much that a fault
+ * `problem` is a clause for what the view itself sees. It comes first, because a checker tolerates much that a fault
  * causes, and its verdicts arrive only once a second.
  */
 export function partStatusOf({ verdicts }: Pick<StateView, 'verdicts'>, part: Part, problem?: string): PartStatus {

@@ -31,7 +31,7 @@ export function studentsCopyOf(files: FolderFiles): ReadonlyMap<string, string> 
   const value = Object.fromEntries(fields);
   const read = (text: string): FolderResult => readAssignmentFolder(new Map([...whole.files, [mainFileName, text]]));
   const expanded = read(formatAssignmentFile(value));
-  // Without its aliases, the file may be too large. The library names the anchors anew.
+  // Without its aliases, the file may be too large. The library gives the anchors new names.
   const copy = expanded.ok ? expanded : read(new Document(value).toString({ lineWidth: 0, indentSeq: false }));
   if (!copy.ok)
     throw new Error(`The students' copy cannot be written. Move long scenarios to files of their own.\n${copy.error}`);

@@ -108,7 +108,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
     at - lastEventAt > silentPeriods * periodOf(node);
 
   /**
-   * Nothing records the pause of a real node that exchanges no heartbeats. For any other node silence is no excuse,
+   * Nothing records the pause of a real node that exchanges no heartbeats. For any other node silence explains nothing,
    * because an algorithm that has stopped is silent too.
    */
   function findPause(nodes: readonly NodeId[], since: TrueTime, at: TrueTime): BrokenAssumption | undefined {
@@ -183,7 +183,7 @@ export function trackWaits(segments: SegmentsByNode, observer: Observer, setup: 
 
 /**
  * A handler for every event, which looks for violations at regular intervals. One that a fault explains is not recorded,
- * because it is over when the cluster has recovered. Any other is, so that a later fault cannot excuse it.
+ * because it is over when the cluster has recovered. Any other is, so that a later fault cannot explain it.
  */
 export function recordUnexplained(findings: Findings, findAll: (at: TrueTime) => readonly Violation[]): Handler {
   let nextCheckAt = 0;

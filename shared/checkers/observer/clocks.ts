@@ -15,7 +15,7 @@ interface PastRate {
   readonly until: TrueTime;
 }
 
-/** The drift of a clock that stands still, in ppm. */
+/** The drift of a frozen clock, in ppm. */
 const frozen = -1_000_000;
 
 export function observeClocks(tracker: AssumptionTracker): EventHandlers {

@@ -232,20 +232,21 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     expect(checkResults(countInLastMinute('lockstep_mutex_entries_total'), scrapes, expected)).toBe('ok');
   });
 
-  test('shows no verdict on an invariant that has not been checked', () => {
+  test('shows no verdict on an invariant that has not been checked, and says when it holds again', () => {
     const values = {
-      holds: '0x10 1x10 0x10',
-      'at-risk': '0x32',
-      'expected-violation': '0x32',
-      bug: '0x21 1x10',
-      inconclusive: '0x32',
+      holds: '0x10 1x10 0x30',
+      'at-risk': '0x52',
+      'expected-violation': '0x32 1x19',
+      bug: '0x21 1x10 0x19',
+      inconclusive: '0x52',
     };
     const scrapes = Object.fromEntries(
       Object.entries(values).map(([verdict, each]) => [`lockstep_rule_verdict{rule="a",verdict="${verdict}"}`, each]),
     );
-    expect(
-      checkResults(verdictsOn('a'), scrapes, { '5s': {}, '15s': { '{rule="a"}': 0 }, '25s': { '{rule="a"}': 3 } }),
-    ).toBe('ok');
+    scrapes['lockstep_rule_violated{rule="a"}'] = '0x32 1x7 0x11';
+    const state = (value) => ({ '{rule="a"}': value });
+    const expected = { '5s': {}, '15s': state(0), '25s': state(3), '35s': state(2), '45s': state(5) };
+    expect(checkResults(verdictsOn('a'), scrapes, expected)).toBe('ok');
   });
 
   test('calls a node down after two failed scrapes if it has run, and after 30 s if it never starts', () => {
