@@ -33,6 +33,9 @@ const releases = [
   { commit: '9d941c63', scenarios: 57, hasTodaysEvents: true },
 ];
 
+/** The releases gave `at-risk` for a follower that is overdue at the end, although that is a violation. */
+const corrected = { holdover: ['holdover clock.progress expected-violation'] };
+
 it.for(releases)(
   'opens the history of every scenario of $commit',
   { timeout: 900_000 },
@@ -50,9 +53,10 @@ it.for(releases)(
         found.flatMap(({ rule, verdict }) =>
           ['holds', 'at-risk'].includes(verdict) ? [] : [`${name} ${rule} ${verdict}`],
         );
-      expect(violations(JSON.parse((await lockstep('replay', path, '--of', name, '--json')).out).verdicts)).toEqual(
-        violations(verdicts),
-      );
+      expect(violations(JSON.parse((await lockstep('replay', path, '--of', name, '--json')).out).verdicts)).toEqual([
+        ...violations(verdicts),
+        ...(corrected[name] ?? []),
+      ]);
     }
   },
 );
