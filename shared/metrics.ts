@@ -57,8 +57,8 @@ export const clockStates: Readonly<Record<Status, string>> = {
   disrupted: 'disrupted',
 };
 
-/** The label value of each status that the console shows for a clock (`shared/report/sync-status.ts`). */
-export const shownClockStates = { ...clockStates, 'catching-up': 'catching_up' } as const;
+/** The statuses that the console shows for a clock (`shared/report/sync-status.ts`). The metric's value is the index. */
+export const shownClockStates = ['unknown', 'synchronized', 'catching-up', 'free-running', 'disrupted'] as const;
 
 /** The roles of a node in elections. */
 export const electionRoles = ['follower', 'candidate', 'leader'] as const;
@@ -168,8 +168,8 @@ export const metrics = {
   }),
   lockstep_console_clock_state: gauge(
     consoleOnly,
-    "Status of the peer's clock as the console shows it; 1 for the current state, and all 0 while the peer is down. Only a clock within 10 ms of its leader is synchronized.",
-    { peer: 'peers', state: Object.values(shownClockStates) },
+    "Status of the peer's clock as the console shows it: 0 unknown, 1 within 10 ms of its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",
+    { peer: 'peers' },
   ),
   lockstep_clock_drift_estimate_ratio: gauge(
     clockNodes,

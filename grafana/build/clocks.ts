@@ -12,7 +12,7 @@
 import { linkFaults } from '../../shared/metrics.ts';
 import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
-import { algorithmOf, exactIncrease, maxInSyncSeconds, node, stateOf } from './expressions.ts';
+import { algorithmOf, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
 import { stat, timeline, timeSeries } from './panels.ts';
 import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-panels.ts';
@@ -96,8 +96,6 @@ const bugs = stat({
   colours: ['green', [1, 'red']],
 });
 
-const shownStates = ['unknown', 'synchronized', 'catching_up', 'free_running', 'disrupted'];
-
 const status = timeline({
   id: 27,
   title: 'Clock status',
@@ -105,7 +103,7 @@ const status = timeline({
     'A clock is in sync within 10 ms of its leader. It is catching up while its node knows that it is further off, and corrects it. A gap means that the node was down.',
   queries: [
     {
-      expr: `(${stateOf('lockstep_console_clock_state', 'state', shownStates, 'peer', 'peer=~"$node"')}) and on (peer) (lockstep_console_clock_state == 1)`,
+      expr: 'lockstep_console_clock_state{peer=~"$node"} >= 0',
       legend: '{{peer}}',
     },
   ],

@@ -113,8 +113,8 @@ export function consoleMetrics(
 function setClockStates(registry: Meters, cluster: StateView): void {
   for (const node of cluster.nodes) {
     const shown = node.up ? shownStatusOf(node, cluster) : undefined;
-    for (const [status, state] of Object.entries(shownClockStates))
-      registry.set('lockstep_console_clock_state', { peer: node.name, state }, status === shown ? 1 : 0);
+    const index = (shownClockStates as readonly unknown[]).indexOf(shown);
+    registry.set('lockstep_console_clock_state', { peer: node.name }, index < 0 ? Number.NaN : index);
   }
 }
 

@@ -43,17 +43,13 @@ describe('the console exports', () => {
     const { kmc } = startNodes(monitor, { kmc: 400_000, mit: 400_000, mobile: 9_000 });
     // kmc does not know yet that its clock is ahead.
     kmc?.sendSegment({ errorUs: 400_000, offsetUs: 0 });
-    const statesOf = async (peer: string): Promise<string[]> => {
-      const found: string[] = [];
-      for (const state of Object.values(shownClockStates))
-        if ((await value(`lockstep_console_clock_state{peer="${peer}",state="${state}"}`)) !== '0') found.push(state);
-      return found;
-    };
-    expect(await statesOf('kmc')).toEqual([]);
+    const statusOf = async (peer) =>
+      shownClockStates[Number(await value(`lockstep_console_clock_state{peer="${peer}"}`))];
+    expect(await statusOf('kmc')).toBeUndefined();
     monitor.tick(100_000);
-    expect(await statesOf('mobile')).toEqual(['synchronized']);
-    expect(await statesOf('mit')).toEqual(['catching_up']);
-    expect(await statesOf('kmc')).toEqual(['unknown']);
+    expect(await statusOf('mobile')).toBe('synchronized');
+    expect(await statusOf('mit')).toBe('catching-up');
+    expect(await statusOf('kmc')).toBe('unknown');
   });
 
   it('a violation while it lasts, and counts one that is inconclusive', async () => {
