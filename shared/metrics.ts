@@ -403,7 +403,7 @@ export const metrics = {
   }),
   lockstep_rule_violations_total: counter(consoleOnly, 'Invariant violations, each counted once.', {
     rule: 'rules',
-    verdict: ['expected-violation', 'inconclusive', 'bug'],
+    verdict: ['expected-violation', 'bug'],
   }),
   lockstep_console_info: gauge(consoleOnly, 'URL of the web UI; always 1.', { url: 'own' }),
   lockstep_console_viewers: gauge(consoleOnly, 'Browsers connected to the web UI.'),

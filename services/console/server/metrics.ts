@@ -21,7 +21,7 @@ import type { ElectionView, StateView, VerdictName } from '../protocol/live-fram
 import type { Live } from './live.ts';
 
 const verdictNames: readonly VerdictName[] = ['holds', 'at-risk', 'expected-violation', 'bug', 'inconclusive'];
-const violations: readonly VerdictName[] = ['expected-violation', 'inconclusive', 'bug'];
+const violations: readonly VerdictName[] = ['expected-violation', 'bug'];
 /**
  * An election with one of these verdicts was not affected by any fault, so the formulas for message counts apply to it.
  */

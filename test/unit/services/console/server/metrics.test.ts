@@ -52,21 +52,18 @@ describe('the console exports', () => {
     expect(await statusOf('kmc')).toBe('unknown');
   });
 
-  it('a violation while it lasts, and counts one that is inconclusive', async () => {
+  it('a violation while it lasts, also one that is inconclusive', async () => {
     const { monitor, value } = setUp();
     const verdicts = vi.spyOn(LiveChecker.prototype, 'verdicts');
     onTestFinished(() => verdicts.mockRestore());
     const metricsWith = async (facts) => {
       verdicts.mockReturnValue([{ rule: 'clock.bound', verdict: 'inconclusive', ...facts }]);
       monitor.tick(100_000);
-      return [
-        await value('lockstep_rule_violated{rule="clock.bound"}'),
-        await value('lockstep_rule_violations_total{rule="clock.bound",verdict="inconclusive"}'),
-      ];
+      return value('lockstep_rule_violated{rule="clock.bound"}');
     };
-    expect(await metricsWith({ isViolated: false })).toEqual(['0', '0']);
-    expect(await metricsWith({ isViolated: true, ongoing: { verdict: 'inconclusive' } })).toEqual(['1', '1']);
-    expect(await metricsWith({ isViolated: true })).toEqual(['0', '1']);
+    expect(await metricsWith({ isViolated: false })).toBe('0');
+    expect(await metricsWith({ isViolated: true, ongoing: { verdict: 'inconclusive' } })).toBe('1');
+    expect(await metricsWith({ isViolated: true })).toBe('0');
   });
 
   it('a partition while it lasts', async () => {
