@@ -1,7 +1,9 @@
 /** Turns a correction into a title, a picture and its arithmetic, in the form of the lessons. */
+
 import { formatAll } from '../../../shared/checkers/plural.ts';
 import { toOffset } from '../../../shared/offset.ts';
 import type { ConsoleEvent, NodeView } from '../../console/protocol/live-frames.ts';
+import { agreeingClocks } from '../analysis/agreeing-clocks.ts';
 import { markAt, type OffsetRow, type Picture } from '../lessons/pictures.ts';
 import { type Correction, isLarge, isRefusal } from './corrections.ts';
 
@@ -39,14 +41,10 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const members = clocks.filter(({ role }) => role === 'member');
   const read = members.flatMap((clock) => {
     const offset = clock === master ? 0 : samples.find(({ of }) => of === clock.id)?.offset;
-    return offset === undefined ? [] : [{ clock, us: round(offset) }];
+    return offset === undefined ? [] : [{ id: clock.id, clock, us: round(offset) }];
   });
   const averageUs = round(event.average);
-  // The event lists the candidates. Those that agree are the ones nearest to the result.
-  const counted = read
-    .filter(({ clock }) => includes(event.averaged, clock.id))
-    .toSorted((a, b) => Math.abs(a.us - averageUs) - Math.abs(b.us - averageUs))
-    .slice(0, Number(event.agreeing));
+  const counted = agreeingClocks(event, read, averageUs);
   const isMean = event.rule !== 'median' && event.rule !== 'trimmed';
   const rule = isMean ? 'mean' : event.rule === 'median' ? 'median' : 'trimmed mean';
   const isLeftOut = (one: (typeof read)[number]): boolean =>

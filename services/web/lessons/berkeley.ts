@@ -1,5 +1,7 @@
 /** Lessons on Berkeley's algorithm: one round, a clock that jumps, and a frozen clock. */
+
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
+import { agreeingClocks } from '../analysis/agreeing-clocks.ts';
 import { freezeCommand, stepCommand } from '../control/commands.ts';
 import { berkeleyCluster } from './clusters.ts';
 import {
@@ -61,11 +63,7 @@ function roundsOf({ events, members, node }: Context): readonly Round[] {
       return offset === undefined ? [] : [{ ...member, us: Number(offset) }];
     });
     const meanUs = Number(finished.average);
-    // The event lists the candidates. Those that agree are the ones nearest to the result.
-    const agreeing = offsets
-      .filter(({ id }) => (finished.averaged as readonly number[]).includes(id))
-      .toSorted((a, b) => Math.abs(a.us - meanUs) - Math.abs(b.us - meanUs))
-      .slice(0, Number(finished.agreeing));
+    const agreeing = agreeingClocks(finished, offsets, meanUs);
     return [
       {
         finished,

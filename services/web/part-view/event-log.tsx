@@ -5,13 +5,6 @@ import { entriesAbout, type Part } from '../history/log.ts';
 import { store, utcOffsetMinutes } from '../state/model.ts';
 import { formatTimeOfDay } from '../text/format.ts';
 
-const tones = {
-  plain: statusIcons.plain,
-  good: statusIcons.good,
-  warn: statusIcons.warn,
-  bad: statusIcons.bad,
-} as const;
-
 export function EventLog({ part }: { readonly part: Part }) {
   const wallUs = store.hello.value?.wallUs ?? 0;
   const entries = entriesAbout(store.log.value, part);
@@ -25,7 +18,7 @@ export function EventLog({ part }: { readonly part: Part }) {
       {/* A scrollable list must be reachable by keyboard. */}
       <ol tabIndex={0} aria-labelledby="log-title">
         {entries.map(({ id, atUs, text, tone, times, routine }) => {
-          const Shape = routine && tone === 'plain' ? statusIcons.routine : tones[tone];
+          const Shape = routine && tone === 'plain' ? statusIcons.routine : statusIcons[tone];
           return (
             <li key={id} class={`${tone} ${routine ? 'routine' : ''}`}>
               <time>{formatTimeOfDay(wallUs + atUs, utcOffsetMinutes()).slice(0, 8)}</time>

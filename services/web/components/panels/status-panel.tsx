@@ -9,12 +9,6 @@ import { describeSetup } from '../../text/algorithms.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
-const tones = {
-  plain: statusIcons.plain,
-  good: statusIcons.good,
-  warn: statusIcons.warn,
-  bad: statusIcons.bad,
-} as const;
 const maxChanges = 3;
 
 const disconnected: StatusSummary = {
@@ -66,7 +60,7 @@ export function StatusPanel() {
   const wallUs = store.hello.value?.wallUs ?? 0;
   if (sentence === undefined) return null;
   const { text, tone } = sentence;
-  const Shape = tones[tone];
+  const Shape = statusIcons[tone];
   return (
     <section class="panel now" aria-labelledby="now-title">
       <h2 id="now-title" class="unseen">
