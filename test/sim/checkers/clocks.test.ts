@@ -1,4 +1,4 @@
-/** The clock verdicts on whole scenarios: no false `bug`, no bug that excuses itself, and the present state. */
+/** The clock verdicts on whole scenarios: no false `bug`, no bug that explains itself, and the present state. */
 import { describe, expect, it } from 'vitest';
 import { berkeley, defaults } from '../../../shared/clocks/berkeley/berkeley.ts';
 import { mutants } from '../../../shared/clocks/berkeley/mutants.ts';
@@ -93,12 +93,12 @@ describe('clock.progress', () => {
     expect(progress.isViolated).toBe(true);
   });
 
-  it('is not excused by the disagreement that the refused rounds leave', () => {
+  it('is not explained by the disagreement that the refused rounds leave', () => {
     const timeline = ['5s step kmc 1s', '5s step mit 2s'];
     expect(play({ nodes: 3, timeline, span: '110s' }, mutant('refuses-later-rounds')).progress.verdict).toBe('bug');
   });
 
-  it('is not excused on real nodes by the silence of an algorithm that has stopped', () => {
+  it('is not explained on real nodes by the silence of an algorithm that has stopped', () => {
     const stops = mutateSteps({ effects: ({ state, effects }) => (state.round > 2 ? [] : effects) });
     expect(play({ nodes: 3, election: 'bully', span: '20s' }, stops, { jitter: 1 }).progress.verdict).toBe('bug');
   });
@@ -163,7 +163,7 @@ describe('berkeley.average', () => {
     expect(play(fields).of('berkeley.average').verdict).toBe('holds');
   });
 
-  it('is not excused by small jumps that were read correctly', () => {
+  it('is not explained by small jumps that were read correctly', () => {
     const averagesAll = () => berkeley({ ...defaults, ...outlier.tuning.berkeley, gamma: seconds(3_600) });
     expect(check(outlier, averagesAll).of('berkeley.average').verdict).toBe('bug');
   });
@@ -174,7 +174,7 @@ it('a jump explains the wrong bound of an adjustment that was held back since be
   expect(play({ nodes: ['kmc', 'mit'], timeline, span: '110s' }).of('clock.bound').verdict).toBe('expected-violation');
 });
 
-it('a jump does not excuse a late step', () =>
+it('a jump does not explain a late step', () =>
   expect(
     play({ timeline: ['10s step kmc 1s'], span: '14s' }, mutant('always-steps')).of('clock.monotonic').verdict,
   ).toBe('bug'));

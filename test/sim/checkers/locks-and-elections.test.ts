@@ -157,7 +157,7 @@ describe('a refused write', () => {
   });
 });
 
-it('a ledger that persists nothing is not excused by its lost state', () => {
+it('a ledger that persists nothing is not explained by its lost state', () => {
   const fields = { nodes: withLedger, mutex: 'central', timeline: ['6s restart ledger'], span: '8s' };
   const mutate = mutateEffects((effect) => (effect.kind === 'persist' && effect.keep.register ? undefined : effect));
   expect(bugsOf(fields, mutate).map(({ rule }) => rule)).toEqual(['ledger.value']);

@@ -129,7 +129,7 @@ describe('the Lock view', () => {
     },
   );
 
-  it('says that Ricart-Agrawala stands still after a crash, and sorts the queue by timestamp', () => {
+  it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });
     const { entries, problem } = lockOf(run);
     expect(problem).toBe('nobody can enter without an answer from master');
