@@ -105,7 +105,8 @@ describe('on a live cluster', () => {
     async (lesson) => {
       const { page, errors } = observed;
       await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-      await page.getByRole('link', { name: lesson.title }).click();
+      // Until the cluster has recovered from the last lesson, the link with this title opens a simulation in a new tab.
+      await page.locator(`a[href="#lesson=${lesson.name}"]`, { hasText: lesson.title }).click();
       await checkLesson(page, lesson, 'live');
       expect(errors.splice(0).join('\n')).toBe('');
     },
