@@ -326,6 +326,7 @@ describe('a run', () => {
       report(
         `an election: ${last?.delivered} messages, ${JSON.stringify(last?.expected)} by the closed form, ${JSON.stringify(last?.verdict)}`,
       );
+      expect(last?.verdict.verdict, 'another election must not hide a bug').not.toBe('bug');
       const cost = Object.entries(last?.messages ?? {}).map(
         ([kind, { delivered }]) => [`${kind} delivered`, delivered] as const,
       );
