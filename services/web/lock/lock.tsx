@@ -20,11 +20,11 @@ import { Queue } from './queue.tsx';
 import {
   type Entry,
   entriesUpTo,
+  isStalled,
   isWorthInterrupting,
   presentScene,
   recentScene,
   type Scene,
-  standsStill,
 } from './scene.ts';
 import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
 import './lock.css';
@@ -91,7 +91,7 @@ function LockPictures({
   const scene = useSteady(
     nowUs,
     (isExact) =>
-      (isExact || standsStill(entries, nowUs)
+      (isExact || isStalled(entries, nowUs)
         ? undefined
         : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
       presentScene(entries, nowUs, isByTimestamp),

@@ -129,12 +129,12 @@ export const presentScene = (entries: readonly Entry[], nowUs: number, isByTimes
   sceneOf(entries, nowUs, undefined, isByTimestamp);
 
 /** Critical sections follow each other much faster than this. */
-const standstillUs = 1_500_000;
+const stallUs = 1_500_000;
 
 /** Whether a node has been waiting or inside for a while, and nobody has entered or left meanwhile. */
-export const standsStill = (entries: readonly Entry[], nowUs: number): boolean =>
-  entries.some((entry) => !hasEnded(entry) && entry.requestUs < nowUs - standstillUs) &&
-  entries.every(({ enterUs, endUs }) => [enterUs, endUs].every((us) => us === never || us < nowUs - standstillUs));
+export const isStalled = (entries: readonly Entry[], nowUs: number): boolean =>
+  entries.some((entry) => !hasEnded(entry) && entry.requestUs < nowUs - stallUs) &&
+  entries.every(({ enterUs, endUs }) => [enterUs, endUs].every((us) => us === never || us < nowUs - stallUs));
 
 /** The time that the messages after an exit need to arrive and to be reported. */
 const settleUs = 300_000;

@@ -5,7 +5,7 @@ import { leadersOf } from '../analysis/activity.ts';
 import { deadlockedNodes } from '../analysis/waits.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
 import { formatRoughDuration } from '../text/format.ts';
-import { type Entry, hasEnded, hasEntered, presentScene, type Scene, standsStill } from './scene.ts';
+import { type Entry, hasEnded, hasEntered, isStalled, presentScene, type Scene } from './scene.ts';
 
 type NameOf = (id: number) => string;
 
@@ -53,7 +53,7 @@ export function lockProblemOf(
   const paused = inside.filter(({ node }) => state.nodes.some(({ id, up }) => id === node && !up));
   if (paused.length > 0) return `${namesOf(paused, nameOf)} is paused inside the critical section`;
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
-  if (inside.length === 0 && standsStill(entries, nowUs)) {
+  if (inside.length === 0 && isStalled(entries, nowUs)) {
     const needed = state.nodes.filter(
       ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
     );
