@@ -1,12 +1,12 @@
 /**
- * A student's first day on Windows, from a fresh clone. The tests run in order, and the first installs the packages.
+ * A student's first day on Windows, from a fresh clone. The tests run in order, and `npm start` installs the packages.
  * They work beside the clone, because `npx lockstep` in the clone needs a junction, which Wine cannot create.
  */
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { filesUnder } from '../architecture/sources.ts';
-import { keepWineRunning, listRunning, root, run, startInConsole } from './shell.ts';
+import { describeUnfinished, keepWineRunning, listRunning, root, run, startInConsole } from './shell.ts';
 
 const project = join(import.meta.dirname, '..', '..');
 const [clone, work] = ['my clone', 'my work'];
@@ -30,9 +30,19 @@ beforeAll(async () => {
   mkdirSync(join(root, work));
   releaseWine = await keepWineRunning();
 });
+afterEach(({ task }) => {
+  if (task.result?.state === 'fail') console.error(describeUnfinished());
+});
 afterAll(async () => {
   await releaseWine();
   rmSync(root, { recursive: true, maxRetries: 20 });
+});
+
+it('a line ends when its command does, even if a process stays behind', async () => {
+  const stay =
+    "child_process.spawn(process.execPath, ['-e', 'setInterval(Date, 1000)'], { detached: true, stdio: 'ignore' })";
+  const { out } = await run('.', `node -e "const child = ${stay}; child.unref(); console.log(child.pid)"`);
+  expect(await run('.', `taskkill /f /pid ${Number(out)}`)).toMatchObject({ code: 0 });
 });
 
 describe('a cluster', () => {

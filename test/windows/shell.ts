@@ -1,6 +1,16 @@
 /** Runs lines in cmd.exe, on Windows or under Wine, in a temporary folder whose path has a space. */
 import { spawn } from 'node:child_process';
-import { copyFileSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import {
+  closeSync,
+  copyFileSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
@@ -27,22 +37,28 @@ export interface Result {
 }
 
 let lineCount = 0;
+const unfinished = new Map<() => string, string>();
 
-/** The line goes into a batch file, so that only cmd.exe parses it. `folder` is relative to `root`. */
+/** The lines that are still running, with their output. This explains a test that has timed out. */
+export const describeUnfinished = (): string =>
+  Array.from(unfinished, ([out, line]) => `still running: ${line}\n${out().slice(-2_000)}`).join('\n');
+
+/**
+ * The line goes into a batch file, so that only cmd.exe parses it. `folder` is relative to `root`. The output goes to a
+ * file: Wine's own helper processes would inherit a pipe, and can keep it open until Wine shuts down.
+ */
 export function start(folder: string, line: string): { out(): string; readonly result: Promise<Result> } {
   const batch = `line-${++lineCount}.cmd`;
   writeFileSync(join(root, batch), `@echo off\r\ncd /d "%~dp0${folder}"\r\n${line.replaceAll('%', '%%')}\r\n`);
   const [program, ...args] = [...findWindowsRunner(), 'cmd', '/c', batch];
-  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] });
-  let text = '';
-  for (const pipe of [child.stdout, child.stderr]) pipe.setEncoding('utf8').on('data', (more) => (text += more));
-  const out = () => text.replaceAll('\r\n', '\n');
-  return {
-    out,
-    result: new Promise((resolve, reject) =>
-      child.once('error', reject).once('close', (code) => resolve({ code, out: out() })),
-    ),
-  };
+  const log = join(root, `${batch}.log`);
+  const file = openSync(log, 'w');
+  const child = spawn(program, args, { cwd: root, env, stdio: ['ignore', file, file] });
+  closeSync(file);
+  const out = () => readFileSync(log, 'utf8').replaceAll('\r\n', '\n');
+  unfinished.set(out, line);
+  const result = once(child, 'exit').then(([code]) => ({ code, out: out() }));
+  return { out, result: result.finally(() => unfinished.delete(out)) };
 }
 
 export const run = (folder: string, line: string): Promise<Result> => start(folder, line).result;
@@ -51,12 +67,11 @@ export const run = (folder: string, line: string): Promise<Result> => start(fold
 export async function keepWineRunning(): Promise<() => Promise<unknown>> {
   writeFileSync(join(root, 'running'), '');
   const script = "console.log('ready'); setInterval(() => fs.existsSync('running') || process.exit(), 500)";
-  const { out } = start('.', `node -e "${script}" & echo ended`);
+  const { out, result } = start('.', `node -e "${script}"`);
   await vi.waitUntil(() => out().includes('ready'), { timeout: 800_000 });
   return () => {
     rmSync(join(root, 'running'));
-    // The services of Wine keep the pipes of its first program open.
-    return vi.waitUntil(() => out().includes('ended'), { timeout: 60_000 });
+    return result;
   };
 }
 
