@@ -1,6 +1,6 @@
 /**
- * Writes out the arithmetic of Berkeley's first round, so that a student can check it by hand. The leader logs it, and
- * `up` and `demo` print it.
+ * Writes out the arithmetic of a Berkeley round that takes the mean of all clocks, so that a student can check it by
+ * hand. That is the first round, and the one after a scramble. The leader logs it, and `up`, `demo` and `scramble` print it.
  */
 import type { HistoryEvent } from '../../shared/history.ts';
 
@@ -10,6 +10,7 @@ import type { HistoryEvent } from '../../shared/history.ts';
  */
 export function firstRoundExplainer(
   nameOf: (id: number) => string,
+  { showsAdjustments = false } = {},
 ): (event: HistoryEvent) => readonly string[] | undefined {
   /** By coordinator and peer: the offset that was read last. */
   const offsetsUs = new Map<string, number>();
@@ -25,20 +26,23 @@ export function firstRoundExplainer(
     const terms = clocks.flatMap(({ name, us }) => (us === undefined ? [] : [{ name, tenths: Math.round(us / 100) }]));
     if (terms.length < clocks.length) return [];
     const total = terms.reduce((sum, { tenths }) => sum + tenths, 0);
-    const offsets = terms
-      .map(({ name, tenths }) => `${name} ${tenths > 0 ? '+' : ''}${formatTenths(tenths)}`)
-      .join(', ');
+    const offsets = terms.map(({ name, tenths }) => `${name} ${formatSigned(tenths)}`).join(', ');
     const sum = terms
       .map(({ tenths }, i) =>
         i === 0 ? formatTenths(tenths) : `${tenths < 0 ? '-' : '+'} ${formatTenths(Math.abs(tenths))}`,
       )
       .join(' ');
-    const mean = formatTenths(Math.sign(total) * Math.round(Math.abs(total) / terms.length));
+    const mean = Math.sign(total) * Math.round(Math.abs(total) / terms.length);
+    const adjustments = terms.map(({ name, tenths }) => `${name} ${formatSigned(mean - tenths)}`).join(', ');
     return [
       `Berkeley round ${round}: each clock minus ${nameOf(node)}'s clock, in ms: ${offsets}`,
-      `Berkeley round ${round}: the mean is (${sum}) / ${terms.length} = ${formatTenths(total)} / ${terms.length} = ${mean} ms; every clock moves to the mean`,
+      `Berkeley round ${round}: the mean is (${sum}) / ${terms.length} = ${formatTenths(total)} / ${terms.length} = ${formatTenths(mean)} ms; every clock moves to the mean`,
+      ...(showsAdjustments
+        ? [`Berkeley round ${round}: each adjustment is the mean minus the offset, in ms: ${adjustments}`]
+        : []),
     ];
   };
 }
 
 const formatTenths = (tenths: number): string => (tenths === 0 ? '0' : (tenths / 10).toFixed(1));
+const formatSigned = (tenths: number): string => `${tenths > 0 ? '+' : ''}${formatTenths(tenths)}`;

@@ -32,6 +32,8 @@ export class Cluster {
   /** The nodes whose latest request has not been granted. */
   readonly waiting = new Set<NodeId>();
   readonly inside = new Map<NodeId, EventOf<'mutex.entered'>>();
+  /** When a node last started or switched its algorithms. */
+  setupChangedAt = 0;
   readonly #names = new Map<NodeId, string>();
   /**
    * Each node's latest switch (a change of algorithms in a running cluster). A switch applies only to the incarnation
@@ -54,7 +56,8 @@ export class Cluster {
   #ledger: readonly NodeId[] = [];
   readonly #consecutiveLosses = new Map<number, number>();
   readonly #on: EventHandlers = {
-    'node.started': ({ node, name, role, incarnation }) => {
+    'node.started': ({ node, name, role, incarnation, trueUs }) => {
+      this.setupChangedAt = trueUs;
       this.#clearNode(node);
       this.#names.set(node, name);
       if (role === 'member') this.members.add(node);
@@ -67,10 +70,11 @@ export class Cluster {
       this.up.delete(node);
     },
     'node.switched': (event, node) => {
+      this.setupChangedAt = event.trueUs;
       const announced = this.#announced.get(node);
       // A leader reports its own switch before it sends it.
       const term = announced?.number === event.number ? announced.term : (this.follows.get(node)?.term ?? null);
-      if ((this.#switchOf(node)?.number ?? 0) <= event.number) this.#switched.set(node, { ...event, term });
+      if ((this.switchOf(node)?.number ?? 0) <= event.number) this.#switched.set(node, { ...event, term });
     },
     'election.elected': (event) => {
       this.follows.set(event.node, event);
@@ -129,7 +133,7 @@ export class Cluster {
    */
   get latestSwitch(): Switched | undefined {
     return [...this.up.keys()]
-      .flatMap((id) => this.#switchOf(id) ?? [])
+      .flatMap((id) => this.switchOf(id) ?? [])
       .toSorted(compareSetupVersions)
       .at(-1);
   }
@@ -139,7 +143,7 @@ export class Cluster {
    */
   electionConfig(configured: ElectionConfig, node?: NodeId): ElectionConfig {
     const { election: algorithm = configured.algorithm, mode = configured.mode } =
-      (node === undefined ? this.latestSwitch : this.#switchOf(node)) ?? {};
+      (node === undefined ? this.latestSwitch : this.switchOf(node)) ?? {};
     return { ...configured, algorithm, mode };
   }
   /** The nodes that consider themselves leader. */
@@ -188,7 +192,7 @@ export class Cluster {
     return ids.map((id) => this.name(id)).join(', ');
   }
 
-  #switchOf(node: NodeId): Switched | undefined {
+  switchOf(node: NodeId): Switched | undefined {
     const switched = this.#switched.get(node);
     return switched?.incarnation === this.up.get(node) ? switched : undefined;
   }

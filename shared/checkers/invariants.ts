@@ -17,6 +17,7 @@ export const invariants = [
   'election.counts',
   'ring.winner',
   'ring.hops',
+  'switch.agreement',
   'mutex.exclusion',
   'mutex.progress',
   'mutex.entries',

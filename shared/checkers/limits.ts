@@ -66,6 +66,13 @@ export const maxInFlight = 4_096;
  */
 export const maxSilentIntervals = 12;
 
+// Switches
+
+/** A switch must reach every member within this many heartbeat intervals, which leaves room for tolerated losses. */
+export const switchHeartbeats = 20;
+/** The time limit is at least this long. A cluster without heartbeats repeats a switch once a second. */
+export const minSwitchTime = seconds(15);
+
 // Locks
 
 /**

@@ -3,9 +3,9 @@
  * `run`, `simulate`, `replay`, the console and the browser all use it. Events must arrive in the order of true time.
  */
 import { detectorDefaults } from '../detector/heartbeat.ts';
-import type { ElectionConfig } from '../elections/config.ts';
+import { type ElectionConfig, fixedLeaderConfig } from '../elections/config.ts';
 import type { HistoryEvent } from '../history.ts';
-import type { Duration, TrueTime } from '../time.ts';
+import { type Duration, none, type TrueTime } from '../time.ts';
 import { forever } from './broken-assumptions.ts';
 import { type ClockAssumptions, ClockChecker } from './clock.ts';
 import type { Cluster } from './cluster.ts';
@@ -15,6 +15,7 @@ import { ElectionChecker } from './election.ts';
 import type { FaultPlan, PlannedEntry } from './faults.ts';
 import { MutexChecker, type MutexCheckerConfig } from './mutex.ts';
 import type { Observer } from './observer.ts';
+import { switchAgreement } from './switch.ts';
 import type { Verdict } from './verdict.ts';
 
 /** A family of algorithms that is omitted is not checked. */
@@ -34,6 +35,7 @@ export class RunChecker {
   readonly mutex: MutexChecker | undefined;
   /** One for each family that is checked. */
   readonly observers: readonly Observer[];
+  readonly #switches: ReturnType<typeof switchAgreement> | undefined;
   readonly #dispatcher: Dispatcher;
 
   constructor({ clocks, election, mutex, faults, counting }: CheckedCluster) {
@@ -44,6 +46,9 @@ export class RunChecker {
     this.elections = election && new ElectionChecker(election, counting, dispatcher);
     this.mutex = mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher);
     this.observers = [this.clocks, this.elections, this.mutex].flatMap((checker) => checker?.observer ?? []);
+    const observer = (this.elections ?? this.clocks)?.observer;
+    const hasHeartbeats = detector.every < fixedLeaderConfig.detector.every;
+    this.#switches = observer && switchAgreement(observer, hasHeartbeats ? detector.every : none);
   }
 
   get cluster(): Cluster {
@@ -85,9 +90,12 @@ export class RunChecker {
 
   /** `clocksUntil` is the time up to which the rates of the clocks are known. */
   #verdicts(at: TrueTime, clocksUntil: TrueTime): readonly Verdict[] {
-    return [this.clocks?.verdicts(at, clocksUntil), this.elections?.verdicts(at), this.mutex?.verdicts(at)].flatMap(
-      (verdicts) => verdicts ?? [],
-    );
+    return [
+      this.clocks?.verdicts(at, clocksUntil),
+      this.elections?.verdicts(at),
+      this.#switches?.verdicts(at),
+      this.mutex?.verdicts(at),
+    ].flatMap((verdicts) => verdicts ?? []);
   }
 }
 

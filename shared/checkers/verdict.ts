@@ -42,6 +42,8 @@ export interface VerdictFacts extends Judgement {
   readonly lastUs?: number | undefined;
   /** What was checked, if `finding` is a violation. */
   readonly summary?: string | undefined;
+  /** A sentence that every summary shows, even if the invariant holds: which clock is still far, and for how long. */
+  readonly outlook?: string | undefined;
   /** The algorithm that was judged, if a switch has replaced it. */
   readonly under?: string | undefined;
   /** The events that show the violation and the broken assumption that explains it, earliest first. */

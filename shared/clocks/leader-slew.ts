@@ -1,15 +1,13 @@
 /**
  * How fast a leader may slew its own clock.
  *
- * Each of its messages announces a limit, and a follower's error bound grows at that rate. A follower may miss every
- * later message, so a limit is a promise for the whole term: the leader may lower it, but not raise it. A new leader
- * therefore starts with a high limit, and lowers it as it becomes sure of the group's time.
- *
- * The exception is a jump of the leader's own clock, which has made the old bounds wrong already
- * (`shared/clocks/berkeley/safeguards/own-jump.ts`).
+ * Each of its messages announces a limit, and a follower's error bound grows at that rate. The limit is usually low, so
+ * that the bounds stay narrow. A Berkeley leader that is far from the group's time announces a higher limit, and uses it
+ * one round later. A follower that misses this announcement has a wrong bound. So that this is rare, a new leader starts
+ * with a high limit, and lowers it as it becomes sure of the group's time.
  */
 import type { Adjustment, Reading } from '../protocol.ts';
-import { type Duration, driftOver, magnitude, type Ppm, ppm, sum } from '../time.ts';
+import { type Duration, driftOver, magnitude, none, type Ppm, ppm, sum } from '../time.ts';
 import type { CorrectionPolicy } from './correction.ts';
 import type { SyncState } from './sync-state.ts';
 
@@ -27,9 +25,25 @@ const allowedSlewRate = ({ policy }: Settings, sync: SyncState, now: Pick<Readin
     Math.max(policy.leader, sync.status === 'synchronized' ? Math.max(sync.slewLimit, now.slewing) : policy.follower),
   );
 
-/** The largest correction that the leader can complete in time. */
-export const maxTimelyCorrection = (settings: Settings, sync: SyncState, now: Pick<Reading, 'slewing'>): Duration =>
-  driftOver((periodsToCatchUp * settings.period) as Duration, allowedSlewRate(settings, sync, now));
+const isTimely = ({ period }: Settings, pending: Duration, rate: Ppm): boolean =>
+  magnitude(pending) <= driftOver((periodsToCatchUp * period) as Duration, rate);
+
+/**
+ * The limit that a leader announces while it has `pending` to slew: that of a follower if the leader is far off. It is
+ * not far off if `limit` is fast enough, or if the `error` of its readings can explain the distance.
+ */
+export const raiseLimit = (settings: Settings, limit: Ppm, pending: Duration, error: Duration): Ppm =>
+  magnitude(pending) <= error || isTimely(settings, pending, limit)
+    ? limit
+    : ppm(Math.max(limit, settings.policy.follower));
+
+/** The effects that raise a slow slew to the `announced` rate, for a leader that has no new correction to do so. */
+export function hastenSlew(settings: Settings, announced: Ppm, now: Reading) {
+  const rate = ppm(announced - Math.abs(now.frequency));
+  return announced < settings.policy.follower || rate <= now.slewing || isTimely(settings, now.pending, now.slewing)
+    ? []
+    : [{ kind: 'adjust-clock', adjustment: { how: 'slew', by: none, rate } } as const];
+}
 
 /**
  * Sets the rate of the leader's `planned` correction, and returns the limit to announce from now on. The slew shares

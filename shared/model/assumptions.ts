@@ -29,6 +29,7 @@ export const assumptions = {
   'steady-rates': 'the rate of a raw clock changes only gradually',
   'continuous-clocks': 'no raw clock jumps',
   'honest-clocks': 'every node reports its clock truthfully',
+  'announced-slew': 'every follower hears from the leader before the leader begins to slew fast',
   'agreeing-clocks': 'enough clocks are synchronised and agree on a correction within the panic limit',
   fencing: 'the resource rejects fencing tokens older than the newest that it has seen',
   inquiry: "Maekawa's arbiters recall a grant if a request with higher priority arrives",

@@ -4,7 +4,6 @@
  *
  * Before it handles an input, a member checks whether it was paused and whether its lease has expired.
  */
-import { limitToAnnounce } from '../clocks/berkeley/berkeley.ts';
 import { answerTimeRequest } from '../clocks/cristian/cristian.ts';
 import { leaderMessageOf } from '../detector/discovery.ts';
 import { detectStall, type PeerRecord, peerRecordOf } from '../detector/heartbeat.ts';
@@ -13,7 +12,7 @@ import { type ElectionConfig, fixedLeaderConfig } from '../elections/config.ts';
 import type { Election } from '../elections/election.ts';
 import { isKindOfLock, isTimerOf, lockTimersOf } from '../locks/index.ts';
 import { type Input, type NodeId, type Reading, type Signal, unchanged, unreachable } from '../protocol.ts';
-import { type Duration, type Ppm, ppm } from '../time.ts';
+import { type Duration, type Ppm, ppm, sum } from '../time.ts';
 import { andThen, emitEvent, ignoreInput, joinSteps, type Message, type NodeStep, sendTo } from './composition.ts';
 import { partsOf } from './parts.ts';
 import { isCommand, isOfElection, partOf, timersOf } from './routing.ts';
@@ -55,6 +54,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
         switchProgress: {
           due: undefined,
           open: true,
+          hasRequest: false,
           nextGeneration: lockPart === undefined ? 0 : 1,
           ready: new Set(),
         },
@@ -213,7 +213,10 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
       return emitEvent(state, { kind: 'election.stale', from, message: kind, term });
     }
     if (kind !== 'cristian.request') return route(state, input, kind, now);
-    const reply = answerTimeRequest(state.clock.state.sync, message, input.departed, now, selfSlew(state, now));
+    const { clock } = state;
+    // Devices follow the group's time, even if the leader has refused to move its own clock there.
+    const served = clock.rule === 'berkeley' ? { ...now, pending: sum(now.pending, clock.state.unapplied) } : now;
+    const reply = answerTimeRequest(clock.state.sync, message, input.departed, served, selfSlew(state, now));
     return reply === undefined ? ignoreInput(state, input) : sendTo(state, from, reply);
   }
 
@@ -245,9 +248,7 @@ function createMember(config: NodeConfig, program: ProgramParts): SwitchableMemb
     const promised = ppm(
       Math.max(config[settingsOf(setup.clock)].policy.leader, clock.state.sync.slewLimit, now.slewing),
     );
-    const limit =
-      clock.rule === 'berkeley' ? limitToAnnounce(config.berkeley, clock.state, promised, [], now) : promised;
-    return ppm(limit + Math.abs(now.frequency));
+    return ppm(promised + Math.abs(now.frequency));
   }
 }
 

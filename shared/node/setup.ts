@@ -115,6 +115,8 @@ export interface SwitchProgress {
   readonly due: Setup | undefined;
   /** Whether the lock may be used. */
   readonly open: boolean;
+  /** Whether this member has a request for the critical section, which it makes when the new lock opens. */
+  readonly hasRequest: boolean;
   /** The lowest generation of a lock that this member may still open. */
   readonly nextGeneration: number;
   /** On the leader: the members that have reported their switch. */

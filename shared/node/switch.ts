@@ -5,7 +5,7 @@
  * The leader numbers the switch and broadcasts it. Each member stops the old part and starts the new one, whose
  * messages carry that number. A lock is switched in two phases, because two locks at once would break mutual exclusion.
  * First each member leaves the critical section and reports that. When all unsuspected members have reported, the new
- * lock opens: members may use it.
+ * lock opens: members may use it. A member that was waiting for the old lock then requests the new one.
  *
  * Every heartbeat names the newest switch that its sender knows. A peer that knows only an older switch is behind. Any
  * member, leader or not, sends its setup to such a peer, because the two may not understand each other's election
@@ -89,6 +89,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
     if (input.kind === 'message') return receive(state, input, now);
     if (input.kind === 'command' && input.command.kind === 'node.switch')
       return handleCommand(state, input.command, now);
+    if (input.kind === 'command' && input.command.kind === 'mutex.enter' && isClosed(state))
+      return unchanged<MemberState>({ ...state, switchProgress: { ...state.switchProgress, hasRequest: true } });
     if (input.kind === 'timer' && input.timer === 'node.switch')
       return isClosed(state) ? sendReminders(state, now) : repeatSwitch(state);
     return run(state, input, now);
@@ -220,7 +222,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const open = isSameLock(setup, state.setup) && state.switchProgress.open;
-    const progress = { ...state.switchProgress, due: undefined, open, ready: new Set<NodeId>() };
+    const hasRequest = !open && (state.switchProgress.hasRequest || state.mutex?.contender.phase === 'wanted');
+    const progress = { ...state.switchProgress, due: undefined, open, hasRequest, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
     const switched = andThen(emitEvent<MemberState>({ ...state, switchProgress: progress }, event), (next) =>
@@ -323,10 +326,13 @@ export function switchable(inner: SwitchableMember): MemberNode {
     const { setup, switchProgress } = state;
     const nextGeneration = setup.mutex === null ? switchProgress.nextGeneration : setup.since.mutex + 1;
     const opened = emitEvent<MemberState>(
-      { ...state, switchProgress: { ...switchProgress, open: true, nextGeneration } },
+      { ...state, switchProgress: { ...switchProgress, open: true, hasRequest: false, nextGeneration } },
       { kind: 'node.opened', number: setup.number },
     );
-    return andThen(opened, (next) => tagOutgoing(inner.open(next, now)));
+    const started = andThen(opened, (next) => tagOutgoing(inner.open(next, now)));
+    return switchProgress.hasRequest
+      ? andThen(started, (next) => run(next, { kind: 'command', command: { kind: 'mutex.enter' } }, now))
+      : started;
   }
 }
 

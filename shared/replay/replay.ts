@@ -9,6 +9,7 @@ import { parseDelay } from '../faults/delay.ts';
 import { type HistoryFile, type HistoryHeader, inTimeOrder } from '../formats/history.ts';
 import type { RunRecord, ScenarioRecord } from '../formats/run-record.ts';
 import { type HistoryEvent, isNote } from '../history.ts';
+import { isNewerCheck } from '../scenario/lessons.ts';
 import {
   type CheckResult,
   compareWithExpectations,
@@ -69,10 +70,11 @@ export function planReplay(header: HistoryHeader, sorted: readonly HistoryEvent[
   const fileScenario = record === undefined ? guessScenario(sorted) : recordedScenario(record);
   const from = (record?.fromUs ?? sorted[0]?.trueUs ?? 0) as TrueTime;
   const span = elapsed(from, (record?.untilUs ?? sorted.at(-1)?.trueUs ?? from) as TrueTime);
+  const isOlder = record === undefined || /^0\.[0-4]\./.test(record.release);
   const jitter = (record?.scenario?.jitterUs ?? none) as Duration;
   return {
     run: {
-      scenario: { ...(given ?? fileScenario), span },
+      scenario: { ...(given ?? fileScenario), span, ...(isOlder && { hasOlderChecks: true }) },
       from,
       epoch: 0,
       jitter,
@@ -179,5 +181,10 @@ export function resultWithoutExpectations(
   const settlingTime = settlingTimeOf(electionConfigOf(run.scenario), run.scenario.nodes.length);
   const endsDuringElection = lastActivity !== undefined && elapsed(lastActivity.trueUs, endOf(run)) < settlingTime;
   const decided = endsDuringElection ? verdicts.filter(({ rule }) => rule !== 'election.counts') : verdicts;
-  return { verdicts: decided, expectations: [], unexpected: [], held: !decided.some(isFailure) };
+  return {
+    verdicts: decided,
+    expectations: [],
+    unexpected: [],
+    held: !decided.some((found) => isFailure(found) && !(found.isViolated && isNewerCheck(run.scenario, found))),
+  };
 }

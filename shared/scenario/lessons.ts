@@ -9,7 +9,18 @@ export interface Lessons {
    * Set if the scenario comes from a file of format version 1, or from a history of the release that wrote such files.
    */
   readonly isVersion1?: true;
+  /** Set for a file of format version 1 or 2. The releases of those files did not check a round in which a clock jumped. */
+  readonly isBeforeVersion3?: true;
+  /** Set for a history that a release up to 0.4 recorded. */
+  readonly hasOlderChecks?: true;
 }
+
+/** The invariants that are new or stricter since release 0.4. */
+const changedInvariants: readonly string[] = ['berkeley.average', 'clock.convergence', 'switch.agreement'];
+
+/** Whether a verdict comes from a check that is newer than the history. It is then shown, but fails nothing. */
+export const isNewerCheck = ({ hasOlderChecks }: Lessons, { rule }: Verdict): boolean =>
+  hasOlderChecks === true && changedInvariants.includes(rule);
 
 /** The invariants that a file of version 1 could name. This list never changes. */
 const invariantsOfVersion1: readonly string[] = [
@@ -44,19 +55,20 @@ const invariantsOfVersion1: readonly string[] = [
  * The scenario's lessons, and the verdicts that pass in their place. The author of a version 1 file could not expect the
  * violation of a later invariant, so that counts as expected too.
  */
-export function lessonsFor(
-  { lessons = {}, isVersion1 }: Lessons,
-  verdicts: readonly Verdict[],
-): Readonly<Record<string, VerdictKind>> {
+export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Readonly<Record<string, VerdictKind>> {
+  const { lessons = {}, isVersion1, isBeforeVersion3 } = scenario;
   const isAccepted = (found: Verdict): boolean => {
     const { rule, verdict, isViolated, evidence } = found;
     const expected = lessons[rule];
+    if (isNewerCheck(scenario, found) && (isViolated || expected !== undefined)) return true;
     // Earlier releases counted the refusal of the last node to enter as a violation of fencing, and files expect that.
     if (rule === 'mutex.fencing' && expected === 'expected-violation' && !isViolated && verdict !== 'inconclusive')
       return evidence?.some(({ kind }) => kind === 'ledger.refused') === true;
-    // No file of an earlier release could name this invariant, and every long fault keeps some clock from the others.
-    if (rule === 'clock.convergence') return expected === undefined && isViolated && verdict !== 'bug';
+    // No file of an earlier release could name these invariants, and every long fault keeps some node from the others.
+    if (rule === 'clock.convergence' || rule === 'switch.agreement')
+      return expected === undefined && isViolated && verdict !== 'bug';
     if (verdict !== 'expected-violation') return false;
+    if (isBeforeVersion3 && expected === undefined && rule === 'berkeley.average') return true;
     if (isVersion1 && expected === undefined && !invariantsOfVersion1.includes(rule)) return true;
     return isProgress(found) && isDelayAccepted(found, expected, verdicts);
   };

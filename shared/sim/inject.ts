@@ -73,7 +73,8 @@ function scramble(sim: Simulator): void {
   const running = sim.processes.flatMap(({ spec: { id }, up, paused, state: own }) =>
     up && !paused && own !== undefined ? [{ id, role: own.role }] : [],
   );
-  for (const { node, by } of scrambleSteps(running, leader, state.setup))
+  const errorOf = ({ id }: { readonly id: NodeId }): number => sim.process(id).clock.clockTime(sim.now()) - sim.now();
+  for (const { node, by } of scrambleSteps(running, leader, state.setup, errorOf))
     injectFault(sim, { verb: 'clock', node: node.id, fault: { fault: 'step', by } });
 }
 

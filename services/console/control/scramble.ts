@@ -18,7 +18,7 @@ export async function scramble(
       ok: false,
       error: 'there is no leader to bring the clocks together again: wait for an election, then repeat the command',
     };
-  const planned = scrambleSteps(running, leaderId, setup);
+  const planned = scrambleSteps(running, leaderId, setup, ({ clock }) => clock.errorUs ?? 0);
   if (planned.length === 0)
     return { ok: false, error: 'too few nodes are running: there is no clock that could recover from a step' };
   const results = await Promise.all(

@@ -47,6 +47,11 @@ const asymmetric: Scenario = {
   nodes: [...cristianCluster.nodes, device(101, -90), device(102, 70), device(103, 20), device(104, -10)],
   links: [{ verb: 'delay', links: { from: ['p3'] }, delay: uniformDelay(milliseconds(25), milliseconds(45)) }],
 };
+const withJump = (node: string, ms: number): Scenario => ({
+  ...berkeleyCluster,
+  timeline: [{ at: seconds(8), verb: 'clock', node, fault: { fault: 'step', by: milliseconds(ms) } }],
+  span: seconds(40),
+});
 /** Scenarios for the clock mutants that the default scenario does not expose. */
 const exposingScenarios: Readonly<Record<string, Scenario>> = {
   // The leader corrects its own clock gradually, and the mutant ignores the part of that correction which is not
@@ -62,7 +67,7 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
     delay: { distribution: 'exponential', mean: milliseconds(120) },
     tuning: { berkeley: { discipline: 'offset', period: milliseconds(300), gather: milliseconds(200) } },
   },
-  // The lie makes the coordinator set the clock of p4 wrong. Then p4 misses a round, so that its clock has no vote, and
+  // The lie makes the coordinator set the clock of p4 wrong. Then p4 misses a round, so that its clock stays wrong, and
   // becomes the coordinator.
   'berkeley/overrules-the-majority': {
     ...berkeleyCluster,
@@ -73,6 +78,13 @@ const exposingScenarios: Readonly<Record<string, Scenario>> = {
       { at: seconds(6), verb: 'kill', node: 'p5' },
     ],
   },
+  'berkeley/follows-a-leader-that-jumped': {
+    ...withJump('p5', 500),
+    delay: constantDelay(milliseconds(50)),
+    span: seconds(14),
+  },
+  'berkeley/slews-back-and-forth': withJump('p5', 5_000),
+  'berkeley/ignores-large-corrections': withJump('p1', 500),
   'berkeley/refuses-later-rounds': { ...berkeleyCluster, span: seconds(30) },
   'berkeley/averages-every-clock': {
     ...berkeleyCluster,

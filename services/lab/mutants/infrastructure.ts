@@ -123,6 +123,27 @@ const lateAnnouncement: Scenario = {
 
 const nodeMutants: readonly Mutant[] = [
   {
+    name: 'node/never-learns-of-a-switch',
+    says: 'a member that was cut off during a switch ignores that switch afterwards',
+    rule: 'switch.agreement',
+    baseline: {
+      ...autoElectionScenario(3),
+      timeline: [
+        { at: seconds(2), verb: 'partition', sides: [['p1'], ['p2', 'p3']], lasts: seconds(3) },
+        { at: seconds(3), verb: 'switch', node: 'p3', choice: { clock: 'cristian' } },
+      ],
+      span: seconds(45),
+    },
+    mutate: mutateInputs((input, state) =>
+      input.kind === 'message' &&
+      input.message.kind === 'node.switch' &&
+      state.role === 'member' &&
+      state.election.leadership.member.self === 1
+        ? undefined
+        : input,
+    ),
+  },
+  {
     name: 'node/follows-the-past',
     says: 'follows a leader whose term is older than one that it has already seen',
     rule: 'election.term-order',

@@ -17,7 +17,7 @@ import { type CheckResult, namesOf, type RunContext, type Scenario } from '../..
 import { formatTable } from '../../../shared/table.ts';
 import { type Duration, formatBound, formatOffset } from '../../../shared/time.ts';
 import { type Layout, wrapLine } from '../terminal/text.ts';
-import { formatProblems, summariseHeld } from '../terminal/verdicts.ts';
+import { formatProblems, listOutlooks, summariseHeld } from '../terminal/verdicts.ts';
 import { isAboutClocks, type Story } from './story.ts';
 
 /** The story and the violations get at least this many lines, even if the report then needs more than its rows. */
@@ -44,6 +44,7 @@ export function formatRunSummary(
   const head = [...wrap(`${scenario.name}: ${scenario.title}`), ''];
   const table = isAboutClocks(scenario) ? formatClocks(scenario, clocks) : [];
   const tail = [
+    ...listOutlooks(result.verdicts).flatMap((outlook) => wrap(outlook)),
     ...declinedSwitches.flatMap((declined) => wrap(describeDeclinedSwitch(declined))),
     ...(expectations.length === 0 ? [] : ['Expectations:', ...expectations]),
     ...(jitter === 0 ? [] : wrap(describeJitter(jitter))),

@@ -10,7 +10,7 @@ import { caveatsOf } from '../../console/protocol/caveats.ts';
 import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';
 import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
-import { formatProblems, styleOfVerdict, summariseHeld } from './verdicts.ts';
+import { formatProblems, listOutlooks, styleOfVerdict, summariseHeld } from './verdicts.ts';
 
 export const plain: Paint = (_, text) => text;
 
@@ -59,7 +59,11 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
   const head = formatHead(state, width, paint);
   const recent = indent([...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap));
-  const held = indent([`${summariseHeld(state.verdicts)} ${hint}`.trim()].filter((line) => line !== '').flatMap(wrap));
+  const held = indent(
+    [...listOutlooks(state.verdicts), `${summariseHeld(state.verdicts)} ${hint}`.trim()]
+      .filter((line) => line !== '')
+      .flatMap(wrap),
+  );
   // The table has its titles, and an empty line on each side.
   const freeRows = rows - head.length - 3 - recent.length - held.length;
   const problemRows = freeRows - state.nodes.length;

@@ -93,3 +93,7 @@ export function summariseHeld(verdicts: readonly Verdict[]): string {
       : `${count > 1 ? 'All ' : ''}${pluralise(count, 'invariant holds', 'invariants hold')}`;
   return `${holding}${atRisk.length === 0 ? '' : ` (${pluralise(atRisk.length, 'is', 'are')} at risk)`}.`;
 }
+
+/** For example `kmc is still 480 ms from the clock of master, and needs 9.6 s more.` */
+export const listOutlooks = (verdicts: readonly Verdict[]): readonly string[] =>
+  verdicts.flatMap(({ outlook }) => (outlook === undefined ? [] : [printable(`${outlook}.`)]));

@@ -56,7 +56,9 @@ export function eventLogger(
     if (event.kind === 'message.sent' && isElectionMessage(event.message)) addRecipient(event);
     // Three in four events are messages, and they have no other line above level debug.
     if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
-    if (!wasCorrected) for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
+    // With AVERAGE=mean, every round would be explained.
+    if (!wasCorrected || average !== 'mean')
+      for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
     const context = { nameOf, average, format, wasCorrected, wasCorrectedInTerm, isReportedUnsynchronised, suspects };
     const { level, text } = lineOf(event, context);
     wasCorrected ||= isCorrection(event);

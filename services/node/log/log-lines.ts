@@ -148,6 +148,11 @@ function clockLine(event: HistoryEvent, context: LineContext): LogLine | undefin
       );
     case 'berkeley.round-refused':
       return warn(`Berkeley round ${event.round} corrected no clock: ${event.reason}`);
+    case 'berkeley.ignored':
+      if (event.reason !== 'panic') return undefined;
+      return warn(
+        `refuses to move its clock, because ${readingFailures.panic}; to repair it, restart ${nameOf(event.node)}`,
+      );
     case 'berkeley.excluded': {
       const cause = event.why === 'frozen' ? 'its clock has stopped' : 'its clock is too far from the others';
       return warn(`leaves ${nameOf(event.of)} out of the average: ${cause}`);

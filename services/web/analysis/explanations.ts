@@ -12,6 +12,7 @@ import { pluralise } from '../../../shared/plural.ts';
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 import { findAlgorithm, messageNameOf } from '../text/algorithms.ts';
+import { averageNameOf } from '../text/arithmetic.ts';
 import { joinNames, withNames } from '../text/event-sentences.ts';
 import { formatSigned, formatTimeSpan } from '../text/format.ts';
 
@@ -94,8 +95,8 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'berkeley.sampled': (e) =>
     `The round trip took ${formatTimeSpan(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
   'berkeley.round-finished': (e) =>
-    `A majority of ${e.agreeing} clocks agree. The leader averages them and sends each member its adjustment.`,
-  'berkeley.round-refused': (e) => `An average needs a majority of clocks that agree: ${withoutHyphens(e.reason)}.`,
+    `${e.rule === 'gamma' ? `A majority of ${e.agreeing} clocks agree. The leader averages them` : `The leader takes the ${averageNameOf(e.rule)} of the clocks that count`} and sends each member its adjustment.`,
+  'berkeley.round-refused': (e) => `The leader will read the clocks again: ${withoutHyphens(e.reason)}.`,
   'berkeley.adjusted': (e) =>
     e.how === 'step'
       ? `A correction of ${formatSigned(toNumber(e.by))} is too large to slew, so the node stepped its clock.`

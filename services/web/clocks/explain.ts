@@ -57,7 +57,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
     working: [
       isOwn
         ? `Only the clock of ${master.name} counts, so the ${rule} is ${signed(averageUs)}`
-        : average(rule, terms, averageUs),
+        : average(rule, terms, averageUs, { showsSum: true }),
       ...read.map(
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),

@@ -205,7 +205,7 @@ const outlierStep = (round: Round, { name }: LessonNode): Step => ({
         text: `This master counts the clock of ${name} like any other.`,
       }
     : {
-        rule: 'The master leaves a clock out of the mean if it is far from the others.',
+        rule: 'The master leaves a clock out of the mean if a majority of the clocks agree without it.',
         text: `With ${name}, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}. One faulty clock must not move the correct ones.`,
       }),
   picture: meanPicture(round),

@@ -77,6 +77,11 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
     source: 'Chang and Roberts 1979',
   },
   'ring.hops': { statement: 'Termination: no message goes round the ring for ever.', source: 'Chang and Roberts 1979' },
+  'switch.agreement': {
+    statement:
+      'Agreement on the algorithms: after a switch, members that can hear each other end with the same algorithms.',
+    source: 'Lockstep',
+  },
   'mutex.exclusion': {
     statement: 'Mutual exclusion: two nodes are never in the critical section at the same true time.',
     source: 'Dijkstra 1965',

@@ -23,6 +23,7 @@ export const violationTitles: Readonly<Record<string, string>> = {
   'election.counts': 'An election with an unexpected number of messages',
   'ring.winner': 'The wrong winner of a ring election',
   'ring.hops': 'A message that keeps going round the ring',
+  'switch.agreement': 'Members that run different algorithms',
   'mutex.exclusion': 'Two nodes in the critical section at the same time',
   'mutex.progress': 'A request for the lock that is not granted',
   'mutex.entries': 'An entry without a request, or an exit without an entry',

@@ -6,37 +6,24 @@
  * guarantee this invariant. The plain mean and the `historical` rule (that of BSD's `timed`) do not, and exist to
  * demonstrate the failure.
  *
- * A round may leave clocks out of its average. But it must not leave out and move a majority of correct clocks that are
- * in sync with each other.
- *
- * A cluster's first round may take the plain mean whatever the configured rule. No clock has been corrected yet, so
- * each counts as correct wherever it is. The mean must lie within the range of them all, and tolerates no clock that is
- * misreported.
+ * The coordinator's list of the averaged clocks is not trusted. The history shows which clocks have been corrected, and
+ * so must count. If a majority of them was read to agree, the result must be their time. If no two agree, the default
+ * rule must take the mean of all. That mean, like the one of a cluster's first round, must lie within the range of all
+ * the clocks, and tolerates no clock that is misreported.
  */
 
 import { type Average, toleratedFaults } from '../../clocks/agreement.ts';
 import { boundMemory } from '../../clocks/estimation/track.ts';
 import type { EventOf, HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
-import { clockAt, targetErrorAt } from '../../oracle.ts';
+import { targetErrorAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import {
-  type Duration,
-  formatOffset,
-  longest,
-  magnitude,
-  minus,
-  none,
-  shortest,
-  sum,
-  type TrueTime,
-} from '../../time.ts';
-import { forever } from '../broken-assumptions.ts';
+import { type Duration, formatOffset, longest, mean, minus, none, shortest, sum, type TrueTime } from '../../time.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
-import type { SegmentEvent, SegmentsByNode } from './bound.ts';
+import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
 import { summariseAverage, type Tally } from './tally.ts';
 
 /** The assumptions that a clock must satisfy to count as correct. */
@@ -61,8 +48,8 @@ interface CurrentRound {
   readonly disturbed: Set<NodeId>;
   /** The clocks that had a fault since it began. Each may have been read before or after its fault. */
   readonly changed: Set<NodeId>;
-  /** The clocks that were in sync when it began. */
-  readonly inSync: readonly NodeId[];
+  /** The clocks that had been corrected when it began, and have not restarted since. */
+  readonly corrected: Set<NodeId>;
 }
 
 export function averageChecker(
@@ -76,13 +63,10 @@ export function averageChecker(
   /** By coordinator: the maximum error of the readings in its current round. */
   const readingErrors = new Map<NodeId, Duration>();
   const currentRounds = new Map<NodeId, CurrentRound>();
-  /**
-   * By follower: its latest segment with an error bound. That bound, as it grows, shows for how long the clock stays in
-   * sync without a leader.
-   */
-  const lastBounded = new Map<NodeId, SegmentEvent>();
-  /** By node: the sum of its corrections since its start, as far as the history shows them. */
-  const corrections = new Map<NodeId, Duration>();
+  /** The nodes whose clocks have been corrected since their start, as far as the history shows. */
+  const corrected = new Set<NodeId>();
+  /** By coordinator: the peers that it has excluded as faulty. */
+  const excluded = new Map<NodeId, Set<NodeId>>();
   let rounds = 0;
   /** Rounds that took the median although another rule is configured. */
   let fallbacks = 0;
@@ -95,52 +79,49 @@ export function averageChecker(
    * A coordinator's next round starts while its previous adjustments are in transit. It reads no clock until those
    * adjustments have arrived.
    */
-  function handleAdjustment({ node, round, by }: EventOf<'berkeley.adjusted'>): void {
-    corrections.set(node, sum(corrections.get(node) ?? none, by));
+  function handleAdjustment({ node, round }: EventOf<'berkeley.adjusted'>): void {
+    corrected.add(node);
     const leader = cluster.follows.get(node)?.leader;
     for (const [coordinator, current] of currentRounds)
       if (round !== current.round - 1 || (leader ?? coordinator) !== coordinator) current.disturbed.add(node);
   }
 
-  function isInSync(node: NodeId, at: TrueTime): boolean {
-    const segment = lastBounded.get(node);
-    return segment !== undefined && (clockAt(segment, undefined, at).boundUs ?? forever) <= gamma;
+  function forgetCorrections(node: NodeId): void {
+    corrected.delete(node);
+    for (const current of currentRounds.values()) current.corrected.delete(node);
   }
 
-  /**
-   * A majority of the clocks that the round has read, if they are in sync and agree, but were moved by more than
-   * `width` without all having a vote.
-   */
-  function findOverruled(
-    { node, averaged, average, trueUs: at }: EventOf<'berkeley.round-finished'>,
-    width: Duration,
-  ): readonly NodeId[] {
+  /** Says how the result contradicts the round's own readings, if it does. No fault can explain that. */
+  function findWrongChoice({ node, heard, averaged, average }: EventOf<'berkeley.round-finished'>): string | undefined {
     const current = currentRounds.get(node);
-    const read = [...(current?.offsets ?? [])];
-    const moved = read.filter(
-      ([id, offset]) =>
-        current?.inSync.includes(id) &&
-        isInSync(id, at) &&
-        !current.disturbed.has(id) &&
-        !current.changed.has(id) &&
-        Math.abs(offset - average) > width,
-    );
-    const agreeing = majorityOffsets(
-      moved.map(([, offset]) => offset),
-      gamma,
-      read.length + 1,
-    );
-    const majority = moved.filter(([, offset]) => agreeing.includes(offset)).map(([id]) => id);
-    return majority.every((id) => averaged.includes(id)) ? [] : majority;
+    if (current?.offsets.size !== heard - 1) return undefined;
+    const width = (gamma + 2 * (readingErrors.get(node) ?? none)) as Duration;
+    const clocks = [[node, none] as const, ...current.offsets].filter(([id]) => current.corrected.has(id));
+    const offsets = clocks.map(([, offset]) => offset);
+    const moved = offsets.filter((offset) => Math.abs(offset - average) > width + gamma);
+    const agreeing = majorityOffsets(moved, width, heard);
+    const overruled = clocks.filter(([, offset]) => agreeing.includes(offset)).map(([id]) => id);
+    const mayBeLeftOut = (id: NodeId): boolean => excluded.get(node)?.has(id) === true;
+    if (overruled.some((id) => !mayBeLeftOut(id) && (configured === 'gamma' || !averaged.includes(id))))
+      return `moved ${cluster.formatNames(overruled)} away from the time on which they agreed, although they are a majority`;
+    if (configured !== 'gamma' || heard < 3 || clocks.length < heard || clocks.some(([id]) => mayBeLeftOut(id)))
+      return undefined;
+    const isScattered = offsets.every((a, i) => offsets.slice(i + 1).every((b) => Math.abs(a - b) > width));
+    return isScattered && Math.abs(average - mean(offsets)) > gamma
+      ? `moved the group by ${formatOffset(average)}, although no two clocks agree and their mean is ${formatOffset(mean(offsets))}`
+      : undefined;
   }
 
   function checkRound(event: EventOf<'berkeley.round-finished'>): void {
     const { node: coordinator, averaged, trueUs: at, average: moved, rule } = event;
     if (rule === 'median' && rule !== configured) fallbacks += 1;
-    // A coordinator cannot recognise a correction of at most gamma: see `showsCorrection`.
-    const isFirstMean =
-      rule === 'mean' && rule !== configured && averaged.every((id) => magnitude(corrections.get(id) ?? none) <= gamma);
-    const tolerated = isFirstMean ? 0 : toleratedBy(rule, averaged.length);
+    const wrongChoice = findWrongChoice(event);
+    if (wrongChoice !== undefined) {
+      rounds += 1;
+      findings.recordEvent(event, `a round of ${cluster.name(coordinator)} ${wrongChoice}`);
+      return;
+    }
+    const tolerated = rule === 'mean' && rule !== configured ? 0 : toleratedBy(rule, averaged.length);
     const own = segments.get(coordinator);
     const averagedSegments = averaged.flatMap((id) => segments.get(id) ?? []);
     const current = currentRounds.get(coordinator);
@@ -158,7 +139,10 @@ export function averageChecker(
     // violation is then marked as unsure.
     const hostUncertainty = longest(none, ...averaged.map((id) => hosts.uncertaintyBetween(coordinator, id)));
     const readingError = minus(readingErrors.get(coordinator) ?? none, hostUncertainty);
-    const width = sum(gamma, readingError, readingError);
+    // Without a majority within gamma, a round allows for the error of its readings, and may misread them as well.
+    const isNarrow = rule !== 'gamma' || majorityOffsets(averaged.map(readingOf), gamma, event.heard).length > 0;
+    const limit = isNarrow ? gamma : sum(gamma, readingError, readingError);
+    const width = sum(limit, readingError, readingError);
     const agreeing = majorityOffsets(offsets, width);
     // A jump or a lie that goes unnoticed affects the readings for as long as they are remembered.
     const since = (at - boundMemory) as TrueTime;
@@ -193,15 +177,6 @@ export function averageChecker(
           ...(hostUncertainty === none ? {} : { unsure: hostClockUncertainty(averaged, at, hostUncertainty) }),
         },
       );
-    const overruled = current?.changed.has(coordinator) ? [] : findOverruled(event, width);
-    if (overruled.length > 0) {
-      const description = `a round of ${cluster.name(coordinator)} moved ${cluster.formatNames(overruled)} away from the time on which they agreed`;
-      findings.recordEvent(event, `${description}, although they are a majority`, {
-        assumptions: [...clockAssumptions.average, ...correctClockAssumptions],
-        about: overruled,
-      });
-      return;
-    }
     if (agreeing.length === 0 && majorityRules.includes(rule)) {
       reportViolation('although no majority of the clocks agrees');
       return;
@@ -214,12 +189,12 @@ export function averageChecker(
     if (moved >= low - readingError && moved <= high + readingError) return;
     // A faulty clock that is read within gamma of a correct one is accepted as correct, and can pull the mean by less
     // than gamma.
-    const isAccepted = (id: NodeId): boolean => Math.abs(readingOf(id) - moved) < gamma;
+    const isAccepted = (id: NodeId): boolean => Math.abs(readingOf(id) - moved) < limit;
     const isPulled =
       majorityRules.includes(rule) &&
       faulty.some(isAccepted) &&
-      moved >= low - readingError - gamma &&
-      moved <= high + readingError + gamma;
+      moved >= low - readingError - limit &&
+      moved <= high + readingError + limit;
     reportViolation(
       `but the correct clocks are in [${formatOffset(low)}, ${formatOffset(high)}], with a reading error of at most ${formatOffset(readingError)}`,
       isPulled,
@@ -232,15 +207,13 @@ export function averageChecker(
     tally,
     on: {
       'node.started': (event) => {
-        corrections.delete(event.node);
-        lastBounded.delete(event.node);
+        forgetCorrections(event.node);
         disturb(event);
       },
-      'node.switched': ({ node }) => lastBounded.delete(node),
-      'clock.line': (segment, node) => {
-        if (segment.leader === node || segment.status === 'disrupted') lastBounded.delete(node);
-        else if (segment.boundUs !== null) lastBounded.set(node, segment);
-      },
+      ...onCorrection(({ node }) => corrected.add(node)),
+      'berkeley.ignored': ({ node, reason }) => reason === 'panic' && forgetCorrections(node),
+      'berkeley.excluded': ({ node, of }) => excluded.set(node, (excluded.get(node) ?? new Set<NodeId>()).add(of)),
+      'berkeley.readmitted': ({ node, of }) => excluded.get(node)?.delete(of),
       'node.stopped': disturb,
       'clock.fault': ({ node }) => {
         for (const { changed } of currentRounds.values()) changed.add(node);
@@ -248,13 +221,13 @@ export function averageChecker(
       'berkeley.adjusted': handleAdjustment,
       'berkeley.round-started': (event) => {
         readingErrors.set(event.node, none);
-        const inSync = [...lastBounded.keys()].filter((id) => isInSync(id, event.trueUs));
+        if (event.round === 1) excluded.delete(event.node);
         currentRounds.set(event.node, {
           round: event.round,
           offsets: new Map(),
           disturbed: new Set(),
           changed: new Set(),
-          inSync,
+          corrected: new Set(corrected),
         });
       },
       'berkeley.sampled': ({ node, of, offset, error }) => {

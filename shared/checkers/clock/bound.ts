@@ -7,17 +7,18 @@
  * segment holds at every instant in between.
  */
 
-import { minJumpedPeers } from '../../clocks/berkeley/safeguards/own-jump.ts';
 import { boundMemory } from '../../clocks/estimation/track.ts';
 import type { EventOf } from '../../history.ts';
 import { toOffset } from '../../offset.ts';
-import { type ClockAt, type ClockSegment, clockAt, isWithinBound } from '../../oracle.ts';
+import { type ClockAt, type ClockSegment, clockAt, isWithinBound, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
 import { type Duration, formatBound, formatOffset, magnitude, minus, none, sum, type TrueTime } from '../../time.ts';
+import type { BrokenAssumption, Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers, Handler } from '../invariant-checker.ts';
+import { promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
 import type { Verdict } from '../verdict.ts';
 import { summariseBound, type Tally } from './tally.ts';
@@ -40,6 +41,10 @@ export const onCorrection = (handler: Handler<Correction>): EventHandlers => ({
  */
 type Basis = readonly { readonly at: TrueTime; readonly leaderSteps: Duration }[];
 
+/** The rate at which the clock really slews, as a fraction. */
+export const slewOf = (segment: SegmentEvent): number =>
+  Math.abs(pendingAt(segment, (segment.trueUs + 1e9) as TrueTime) - segment.pendingUs) / 1e9;
+
 export function boundChecker(observer: Observer, hosts: Hosts) {
   /**
    * The current clock segment of each node. The other invariants receive each event first, so they see this map as it
@@ -51,10 +56,12 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   const readAt = new Map<NodeId, TrueTime>();
   /** The devices that ask every member for the leader's time. */
   const askingAll = new Set<NodeId>();
-  /** By Berkeley coordinator: the peers that it has read in its current round. */
-  const peersRead = new Map<NodeId, readonly NodeId[]>();
-  /** By coordinator: its latest round in which faulty peers made its own clock seem to have jumped. */
-  const misledRounds = new Map<NodeId, { readonly at: TrueTime; readonly by: readonly NodeId[] }>();
+  /** By Berkeley coordinator: the times of its last two results. Each round announces the slew rate of the next. */
+  const roundEnds = new Map<NodeId, readonly TrueTime[]>();
+  /** By coordinator: the segment with which its latest fast slew began, and when it had to announce that slew. */
+  const fastSlews = new Map<NodeId, { readonly segment: SegmentEvent; readonly announcedAt: TrueTime }>();
+  /** By node: its current bound allows for everything that the leader had announced by this time. */
+  const informedAt = new Map<NodeId, TrueTime>();
   const boundKinds = [
     {
       findings: observer.createFindings('clock.bound', clockAssumptions.bound),
@@ -85,16 +92,14 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
 
   /**
    * The nodes whose faults can make the bound of `node` wrong, and since when. A device that asks all members tolerates
-   * a faulty minority. A node that has missed the announcement of a misled coordinator depends on those who misled it.
+   * a faulty minority.
    */
   function findSources(
     node: NodeId,
     leader: NodeId,
     at: TrueTime,
   ): { readonly of: readonly NodeId[]; readonly since: TrueTime } {
-    const misled = misledRounds.get(leader);
-    const hasMissed = misled !== undefined && misled.at > (bases.get(node)?.[0]?.at ?? at);
-    const own = { of: [node, leader, ...(hasMissed ? misled.by : [])], since: oldestReadingOf(node, at) };
+    const own = { of: [node, leader], since: oldestReadingOf(node, at) };
     if (!askingAll.has(node)) return own;
     const { members } = observer.cluster;
     const since = Math.min(own.since, ...[...members].map((id) => oldestReadingOf(id, at))) as TrueTime;
@@ -131,7 +136,8 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
           ? { unsure: hostClockUncertainty([node, leader ?? node], at, hostUncertainty) }
           : {};
         const message = `${observer.cluster.name(node)} reports an offset of ${formatOffset(toOffset(offsetUs))} ${formatBound(bound)}, but the true offset is ${formatOffset(toOffset(trueOffsetUs))}`;
-        report(boundKind, { at, since, of, ...unsure, description: message, proof: [segment] });
+        const missed = findMissedAnnouncement(segment, { at, since, of });
+        report(boundKind, { at, since, of, unsure: missed, ...unsure, description: message, proof: [segment] });
       }
     }
   }
@@ -145,6 +151,7 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
   function forget(node: NodeId): void {
     segments.delete(node);
     bases.delete(node);
+    informedAt.delete(node);
   }
 
   function recordCorrection(event: Correction, node: NodeId, at: TrueTime): void {
@@ -173,29 +180,50 @@ export function boundChecker(observer: Observer, hosts: Hosts) {
     }
   }
 
-  /**
-   * If all its peers jump, a coordinator cannot tell that from a jump of its own clock, and follows them faster than it
-   * had promised. See `shared/clocks/berkeley/safeguards/own-jump.ts`.
-   */
-  function checkIfMisled({ node, averaged, trueUs: at }: EventOf<'berkeley.round-finished'>): void {
-    const isFaulty = (id: NodeId): boolean =>
-      observer.brokenAssumptions.findExplanation(clockAssumptions.bound, { since: at, at, of: [id] }) !== undefined;
-    if (!averaged.every((id) => id === node || isFaulty(id))) return;
-    const by = (peersRead.get(node) ?? []).filter(isFaulty);
-    if (by.length >= minJumpedPeers) misledRounds.set(node, { at, by });
+  function noteSlew(segment: SegmentEvent, node: NodeId, at: TrueTime): void {
+    const basis = bases.get(node);
+    const [before, ends] = [segments.get(node), roundEnds.get(node)];
+    // A device's correction may use any reply since the correction before it.
+    informedAt.set(node, basis?.at(observer.cluster.members.has(node) ? -1 : 0)?.at ?? at);
+    if (before === undefined || ends === undefined || !segment.slewing) return;
+    if (slewOf(segment) > 2 * Math.max(slewOf(before), promisedSlew.leader / 1e6))
+      fastSlews.set(node, { segment, announcedAt: ends[0] ?? at });
+  }
+
+  /** The cause of a wrong bound that is older than the announcement of a fast slew, unless a clock fault explains it. */
+  function findMissedAnnouncement({ node, leader }: SegmentEvent, cause: Cause): BrokenAssumption | undefined {
+    const { cluster, brokenAssumptions } = observer;
+    const slew = leader === null ? undefined : fastSlews.get(leader);
+    if (slew === undefined || brokenAssumptions.findExplanation(clockAssumptions.bound, cause)) return undefined;
+    const { segment, announcedAt } = slew;
+    const sources = askingAll.has(node) ? [node, ...cluster.members] : [node];
+    const missed = sources.find((id) => (informedAt.get(id) ?? announcedAt) < announcedAt);
+    if (missed === undefined) return undefined;
+    const description = `${cluster.name(missed)} had not heard that ${cluster.name(segment.node)} would slew fast`;
+    return {
+      assumption: 'announced-slew',
+      of: [missed],
+      from: segment.trueUs,
+      until: cause.at,
+      description,
+      proof: [segment],
+    };
+  }
+
+  function noteRoundEnd(_: unknown, node: NodeId, at: TrueTime): void {
+    roundEnds.set(node, [roundEnds.get(node)?.at(-1) ?? at, at]);
   }
 
   const on: EventHandlers = {
-    'berkeley.round-started': ({ node }) => peersRead.delete(node),
-    'berkeley.sampled': ({ of }, node, at) => {
-      peersRead.set(node, [...(peersRead.get(node) ?? []), of]);
-      readAt.set(of, at);
-    },
-    'berkeley.round-finished': checkIfMisled,
+    'berkeley.sampled': ({ of }, _, at) => readAt.set(of, at),
+    'berkeley.round-finished': noteRoundEnd,
+    'berkeley.round-refused': noteRoundEnd,
+    'node.switched': (_, node, at) => roundEnds.has(node) && roundEnds.set(node, [at]),
     ...onCorrection(recordCorrection),
     'clock.line': (event, node, at) => {
       // Check both the end of the old segment and the start of the new one.
       check(at, node);
+      noteSlew(event, node, at);
       segments.set(node, event);
       check(at, node);
     },

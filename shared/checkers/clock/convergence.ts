@@ -1,25 +1,30 @@
 /**
  * Checks that the clocks come together: a clock that is far from the group's time keeps coming closer to it.
  *
- * The group's time is the leader's target clock. A follower is *far* from it if message delays and drift cannot explain
+ * The group's time is the leader's target clock, with any adjustment that the leader has refused.
+ *
+ * A clock is *far* from that time if message delays and drift cannot explain
  * its distance. A slew takes as long as the distance needs, so the time limit applies to the *lag*: the time by which a
  * far clock has fallen behind a slow slew. No limit here comes from an error bound or a rate that a node reports.
  *
  * A user's program promises neither a rate nor an accuracy, so a cluster that runs one is not checked.
  */
 
+import { panicLimit } from '../../clocks/correction.ts';
 import { boundMemory } from '../../clocks/estimation/track.ts';
 import { isClockKind } from '../../clocks/index.ts';
+import type { HistoryEvent } from '../../history.ts';
 import { errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { formatSpan, type TrueTime } from '../../time.ts';
+import { formatSpan, later, type TrueTime } from '../../time.ts';
 import type { Violation } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { handlingTime, lagLimits, promisedSlew } from '../limits.ts';
 import type { Observer } from '../observer.ts';
-import { onCorrection, type SegmentEvent, type SegmentsByNode } from './bound.ts';
+import type { Verdict } from '../verdict.ts';
+import { onCorrection, type SegmentEvent, type SegmentsByNode, slewOf } from './bound.ts';
 import { recordUnexplained, type Waits } from './waits.ts';
 
 interface Position {
@@ -38,10 +43,15 @@ export function convergenceChecker(
   const { cluster } = observer;
   const { drift: rho = 0 } = observer.limits;
   const findings = observer.createFindings('clock.convergence', clockAssumptions.bound);
-  /** The clocks that were far at the last check. */
+  /** The clocks that were far at the last check, or still have a lag. */
   const far = new Map<NodeId, { readonly at: TrueTime; readonly distance: number; readonly lag: number }>();
   /** The slowest recent message. No reading is wrong by more than the delay of its messages. */
   let slowest = { delay: 0, until: 0 };
+  /** By Berkeley coordinator: its latest adjustment beyond the panic limit, unless it has applied it. */
+  const unapplied = new Map<NodeId, number>();
+  /** The Berkeley nodes that refused their latest adjustment. */
+  const refusing = new Set<NodeId>();
+  let lastFaultAt = Number.NEGATIVE_INFINITY;
   let corrections = 0;
 
   /** With several leaders the highest counts, and without any the highest member. */
@@ -54,30 +64,33 @@ export function convergenceChecker(
   function positionOf(node: NodeId, at: TrueTime): Position | undefined {
     const [segment, leader] = [segments.get(node), findLeader()];
     if (segment === undefined || leader === undefined) return undefined;
-    const [ahead, pending] = [errorAt(segment, at) - errorAt(leader, at), pendingAt(leader, at)];
+    const refused = unapplied.get(leader.node) ?? 0;
+    const [ahead, pending] = [errorAt(segment, at) - errorAt(leader, at) - refused, pendingAt(leader, at)];
     // While the leader slews, a follower may be anywhere between the leader's clock and its target.
     const distance =
-      segment === leader ? Math.abs(pending) : Math.max(0, ahead - Math.max(0, pending), Math.min(0, pending) - ahead);
+      segment === leader
+        ? Math.abs(pending + refused)
+        : Math.max(0, ahead - Math.max(0, pending), Math.min(0, pending) - ahead);
     // A device may read a follower, which has read the leader.
-    const misreading = (cluster.members.has(node) ? 1 : 2) * slowest.delay + handlingTime;
-    const rate = 2 * rho + (segment === leader ? 0 : Math.abs(leader.ratePpm));
+    const hops = cluster.members.has(node) ? 1 : 2;
+    // A fault that hides in the delays makes readings wrong by up to a round trip, for as long as they are remembered.
+    const misreading = hops * (at - lastFaultAt <= boundMemory ? 2 : 1) * slowest.delay + handlingTime;
+    const rate = 2 * rho + (segment === leader ? promisedSlew.leader : Math.abs(leader.ratePpm));
     const tolerance = misreading + (rate * waits.limitOf(node, leader.node)) / 1e6;
     return { segment, leader, distance, isFar: distance > tolerance + hosts.uncertaintyBetween(node, leader.node) };
   }
 
   const maxLagOf = ({ segment, leader }: Position): number => lagLimits * waits.limitOf(segment.node, leader.node);
-  /** The rate at which the clock really slews, as a fraction. */
-  const slewOf = (segment: SegmentEvent): number =>
-    Math.abs(pendingAt(segment, (segment.trueUs + 1e9) as TrueTime) - segment.pendingUs) / 1e9;
 
   function lagOf(now: Position, before: ReturnType<typeof far.get>, at: TrueTime): number {
     const { segment, leader, distance } = now;
     if (before === undefined) return 0;
-    const rate = (promisedSlew[segment === leader ? 'leader' : 'follower'] - 2 * rho) / 2e6;
-    if (rate <= 0 || at <= (waits.clocks.get(segment.node)?.settling?.until ?? 0)) return before.lag;
     const passed = at - before.at;
-    // Each round moves the leader's target by a reading error, which can be more than the leader slews in a period.
-    const gain = segment === leader ? slewOf(segment) * passed : before.distance - distance;
+    if (!now.isFar) return Math.max(0, before.lag - passed);
+    const isSlow = segment === leader && waits.algorithmOf(leader.node) !== 'berkeley';
+    const rate = (promisedSlew[isSlow ? 'leader' : 'follower'] - 2 * rho) / 2e6;
+    if (rate <= 0 || at <= (waits.clocks.get(segment.node)?.settling?.until ?? 0)) return before.lag;
+    const gain = before.distance - distance;
     // A jump adds to the lag only as much as a clock that slews the wrong way.
     return Math.min(Math.max(0, before.lag + Math.min(passed - gain / rate, 2 * passed)), maxLagOf(now));
   }
@@ -95,8 +108,8 @@ export function convergenceChecker(
     return {
       ...waits.premisesOf(node, since, at),
       assumptions: clockAssumptions.convergence,
-      // Any member's clock can move the group's time, for as long as its readings are remembered.
-      or: { since: (since - boundMemory) as TrueTime, at, of: all, assumptions: clockAssumptions.bound },
+      // Any member's clock can move the group's time. The time limit already leaves room for the repair.
+      or: { since: later(since, observer.limits.aftermath), at, of: all, assumptions: clockAssumptions.bound },
       description: `${describe(now, 'was')}, and did not catch up`,
       proof: [now.segment],
     };
@@ -107,41 +120,68 @@ export function convergenceChecker(
   function check(at: TrueTime): readonly Violation[] {
     for (const node of waits.clocks.keys()) {
       const now = positionOf(node, at);
-      if (now?.isFar) far.set(node, { at, distance: now.distance, lag: lagOf(now, far.get(node), at) });
+      const lag = now === undefined ? 0 : lagOf(now, far.get(node), at);
+      if (now !== undefined && (now.isFar || lag > 0)) far.set(node, { at, distance: now.distance, lag });
       else far.delete(node);
     }
     return findAll(at);
   }
 
   /** Names the clock that needs the most time to catch up, or else the farthest. */
-  function summarise(at: TrueTime): string {
-    const positions = [...waits.clocks.keys()].flatMap((node) => positionOf(node, at) ?? []);
-    const needed = ({ segment, distance }: Position): number => distance / slewOf(segment);
-    const [last] = positions
-      .filter(({ isFar }) => isFar)
-      .toSorted((a, b) => needed(b) - needed(a) || b.distance - a.distance);
-    const errors = positions.map(({ segment }) => errorAt(segment, at));
-    if (last === undefined || (far.get(last.segment.node)?.lag ?? 0) >= maxLagOf(last))
-      return `the clocks are now up to ${formatSpan(errors.length > 0 ? Math.max(...errors) - Math.min(...errors) : 0)} apart`;
+  function describeOutlook(positions: readonly Position[]): string | undefined {
+    const needed = ({ segment, leader, distance }: Position): number => {
+      // A Berkeley leader that is far off begins its fast slew with its next round.
+      const isFast = segment === leader && waits.algorithmOf(leader.node) === 'berkeley';
+      return distance / (isFast ? promisedSlew.follower / 1e6 : slewOf(segment));
+    };
+    const farOff = positions.filter(({ isFar }) => isFar);
+    const stuck = farOff.find(({ segment }) => refusing.has(segment.node));
+    const [last] = farOff.toSorted((a, b) => needed(b) - needed(a) || b.distance - a.distance);
+    if (stuck !== undefined)
+      return `${describe(stuck, 'is')}, and refuses to move so far; to repair it, restart ${cluster.name(stuck.segment.node)}`;
+    if (last === undefined || (far.get(last.segment.node)?.lag ?? 0) >= maxLagOf(last)) return undefined;
     const outlook = Number.isFinite(needed(last)) ? `needs ${formatSpan(needed(last))} more` : 'waits for a correction';
     return `${describe(last, 'is still')}, and ${outlook}`;
+  }
+
+  function verdicts(at: TrueTime): readonly Verdict[] {
+    const positions = [...waits.clocks.keys()].flatMap((node) => positionOf(node, at) ?? []);
+    const errors = positions.map(({ segment }) => errorAt(segment, at));
+    const spread = errors.length > 0 ? Math.max(...errors) - Math.min(...errors) : 0;
+    const outlook = describeOutlook(positions);
+    return findings
+      .verdicts(at, corrections, outlook ?? `the clocks are now up to ${formatSpan(spread)} apart`, findAll(at))
+      .filter(({ isViolated }) => isViolated || corrections > 0)
+      .map((verdict) => ({ ...verdict, ...(outlook !== undefined && { outlook }) }));
+  }
+
+  function noteFault({ trueUs }: HistoryEvent): void {
+    lastFaultAt = trueUs;
   }
 
   return {
     on: {
       each: recordUnexplained(findings, check),
-      'node.stopped': ({ node }) => far.delete(node),
+      'node.stopped': ({ node }) => {
+        far.delete(node);
+        refusing.delete(node);
+        unapplied.delete(node);
+      },
+      'node.switched': ({ node, clock }) => clock !== 'berkeley' && unapplied.delete(node),
+      'berkeley.round-finished': ({ node, average }) => Math.abs(average) > panicLimit && unapplied.set(node, average),
+      'berkeley.ignored': ({ node, reason }) => reason === 'panic' && refusing.add(node),
+      'clock.fault': noteFault,
+      'node.lies': noteFault,
       readsMessage: isClockKind,
       'message.received': ({ from, delayUs: delay }, node, at) => {
         if (delay >= slowest.delay || at > slowest.until) slowest = { delay, until: at + waits.limitOf(node, from) };
       },
       ...onCorrection((_, node) => {
+        refusing.delete(node);
+        unapplied.delete(node);
         if (waits.leaderOf(node) !== node && findLeader() !== undefined) corrections += 1;
       }),
     },
-    verdicts: (at) =>
-      findings
-        .verdicts(at, corrections, summarise(at), findAll(at))
-        .filter(({ isViolated }) => isViolated || corrections > 0),
+    verdicts,
   };
 }

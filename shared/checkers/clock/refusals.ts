@@ -53,6 +53,8 @@ export function trackRefusals(
   /** No reading takes longer, so none is wrong by more. */
   const longestPeriod = Math.max(berkeley.period, cristian.period);
   const rounds = new Map<NodeId, TrueRound>();
+  /** By coordinator: the result of its last round, which is its own adjustment. */
+  const averages = new Map<NodeId, number>();
   /** The coordinators that received no report in their last round. */
   const unanswered = new Set<NodeId>();
   /**
@@ -94,8 +96,8 @@ export function trackRefusals(
 
   /**
    * Whether too few clocks were read, or correct readings of them can differ by more than gamma. A reading is too high
-   * by at most the delay of the fastest poll, and too low by at most that of the fastest report. Only the discipline
-   * `offset` may keep refusing clocks that disagree. The others must recover, or the refusals would explain themselves.
+   * by at most the delay of the fastest poll, and too low by at most that of the fastest report. Up to release 0.4.0, the
+   * discipline `offset` kept refusing clocks that disagree. The others must recover, or refusals would explain themselves.
    */
   function mayDisagree(coordinator: NodeId, probed: TrueRound['probes'], at: TrueTime): boolean {
     const drift = maxDriftOver(berkeley.period, maxDivergenceRate(berkeley.rho));
@@ -120,10 +122,11 @@ export function trackRefusals(
       observer.recordBroken(event, 'agreeing-clocks', [node], `${name(node)} refused a round: ${event.reason}`);
   }
 
-  /** Records that a follower refused to correct its clock, if the clocks of `servers` or `isSupported` support that. */
+  /** Records that a node refused to correct its clock, if the clocks of `servers` or `isSupported` support that. */
   function recordRefusal(event: HistoryEvent, why: string, servers: readonly NodeId[], isSupported = false): void {
     const { node, trueUs: at } = event;
-    const offset = Math.abs(trueOffset(node, segments.get(node)?.leader, at));
+    const leader = segments.get(node)?.leader;
+    const offset = Math.abs(leader === node ? (averages.get(node) ?? 0) : trueOffset(node, leader, at));
     const isFarOff = why === beyondPanicLimit && offset + longestPeriod > panicLimit;
     const refusal = isFarOff
       ? `to move its clock by ${formatDuration(offset, 'min', 0)}, because its limit is ${formatDuration(panicLimit, 's')}`
@@ -155,7 +158,10 @@ export function trackRefusals(
     readsMessage: isClockKind,
     'message.received': handleMessage,
     'berkeley.round-started': ({ node, round }) => rounds.set(node, { round, polls: new Map(), probes: new Map() }),
-    'berkeley.round-finished': ({ node }) => unanswered.delete(node),
+    'berkeley.round-finished': ({ node, average }) => {
+      unanswered.delete(node);
+      averages.set(node, average);
+    },
     'berkeley.round-refused': handleRefusedRound,
     'berkeley.ignored': handleIgnored,
     'cristian.ignored': handleIgnored,

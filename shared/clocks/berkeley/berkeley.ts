@@ -3,7 +3,7 @@
  * in Berkeley UNIX 4.3BSD", IEEE TSE 15(7):847-853).
  *
  * No node is assumed to know the true time. The leader is the coordinator, and in every period it moves all clocks to
- * their average. This file has the six steps of such a round, and `shared/clocks/agreement.ts` has the average. To
+ * their average. This file has the six steps of such a round, and `average.ts` has the average. To
  * follow the paper, read `targetOf(now)` as "this node's clock".
  *
  * `discipline: offset` runs these steps as they stand. The other disciplines also correct the rates of the clocks
@@ -14,10 +14,10 @@ import type { Adjustment, Effect, NodeId, Protocol, Reading, Step } from '../../
 import { chainTransition, peers, unchanged } from '../../protocol.ts';
 import type { Duration, RawTime } from '../../time.ts';
 import { elapsed, half, maxDriftOver, microseconds, minus, ppm, shortest, sum } from '../../time.ts';
-import { averageOffsets } from '../agreement.ts';
 import { planCorrection, withFrequency } from '../correction.ts';
 import { createClockProtocol, handleSilenceTimer } from '../handlers.ts';
 import { maxRelativeDrift, statusChange, targetOf } from '../sync-state.ts';
+import { decideAverage } from './average.ts';
 import { roundEvents } from './events.ts';
 import { fittedMethod } from './fitted/method.ts';
 import type { Adjust, Poll, Report } from './messages.ts';
@@ -30,15 +30,12 @@ import {
   recordRound,
   refuseRound,
 } from './safeguards/coordinator.ts';
-import { reviewDecision } from './safeguards/decision.ts';
-import { selectVoters } from './safeguards/eligible.ts';
-import { ignoreIfInvalid } from './safeguards/guards.ts';
+import { ignoreIfInvalid, ignoreMessage } from './safeguards/guards.ts';
 import { handleDeposed, handleLeader } from './safeguards/leader-change.ts';
 import { buildReport, notePoll, recordAdjustment, refuseAdjustment } from './safeguards/peer.ts';
 import type { Agreed, Berkeley, Config, Gathering, PeerReading, State } from './types.ts';
 import { defaults, emptyGathering, initialState, waitForReports } from './types.ts';
 
-export { limitToAnnounce } from './safeguards/coordinator.ts';
 export { type Berkeley, type Config, defaults } from './types.ts';
 
 /** Step 1. The coordinator polls every peer m times (`probes`), and notes its own clock, T1. */
@@ -63,16 +60,9 @@ function startRound(config: Config, state: State, now: Reading): Step<Berkeley> 
 }
 
 /** Step 2. A peer answers each poll at once with a report of its clock, T2. */
-function handlePoll(
-  config: Config,
-  state: State,
-  from: NodeId,
-  poll: Poll,
-  departed: RawTime,
-  now: Reading,
-): Step<Berkeley> {
-  const next = notePoll(config, state, from, poll, now);
-  const message = buildReport(config, next, poll, targetOf(now), departed, now);
+function handlePoll(state: State, from: NodeId, poll: Poll, departed: RawTime, now: Reading): Step<Berkeley> {
+  const next = notePoll(state, from, poll);
+  const message = buildReport(next, poll, targetOf(now), departed, now);
   return { state: next, effects: [{ kind: 'send', to: from, message }, ...statusChange(state.sync, next.sync)] };
 }
 
@@ -134,7 +124,7 @@ const endRound = (config: ConfigWithMethod, state: State, now: Reading): Step<Be
 
 /**
  * Step 4. The coordinator averages the offsets, including its own, which is zero. So that a faulty clock does not move
- * the others, the default rule leaves out the clocks that disagree. It refuses the round unless a majority remains.
+ * the others, the default rule leaves out the clocks that disagree with a majority.
  *
  *     average = the mean of the largest set of offsets within gamma of each other
  */
@@ -142,18 +132,9 @@ function averageClocks(config: ConfigWithMethod, state: State, now: Reading): St
   if (state.gathering === undefined) return unchanged(state);
   const measurement = config.method.readPeers(state, state.gathering, now);
   const fault = findReadingFault(config, state, state.gathering, measurement.readings);
-  if (fault !== undefined) return refuseRound(state, fault);
-  const { voters, basis } = selectVoters(config, state, measurement);
-  const offsets = voters.map(({ offset }) => offset);
-  const agreement = averageOffsets(config.average, offsets, config.gamma);
-  const decision = reviewDecision(
-    config,
-    state,
-    measurement.readings,
-    { voters, basis, rule: config.average, agreement },
-    now,
-  );
-  if (decision.agreement.kind === 'refused') return refuseRound(state, decision.agreement.reason);
+  if (fault !== undefined) return refuseRound(config, state, fault, now);
+  const decision = decideAverage(config, state, measurement);
+  if (decision.agreement.kind === 'refused') return refuseRound(config, state, decision.agreement.reason, now);
   return sendAdjustments(config, state, measurement, { ...decision, agreement: decision.agreement }, now);
 }
 
@@ -175,19 +156,21 @@ function sendAdjustments(
   const { average } = decision.agreement;
   const rates = measurement.planRates(decision.voters);
   const own = planOwnCorrection(config, state, measurement.readings, average, rates.common, now);
-  if (own === undefined) return refuseRound(state, 'the average is beyond the panic limit');
+  const adjustment = withFrequency(own.adjustment, rates.common, now);
   const adjustments = measurement.readings.map((peer): Effect<Berkeley> => {
     const by = minus(average, peer.offset);
     return { kind: 'send', to: peer.of, message: buildAdjust(state, peer, by, rates, own.clock) };
   });
-  const next = recordRound(config, state, measurement, average, own.clock, now);
+  const next = recordRound(config, state, measurement, decision, own, now);
   return {
     state: next,
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       ...roundEvents(state, next, measurement, decision),
       ...adjustments,
-      ...adjustClock(state.round, withFrequency(own.adjustment, rates.common, now)),
+      ...(own.unapplied === 0
+        ? adjustClock(state.round, adjustment)
+        : [...ignoreMessage(state, 'panic', state.member.self).effects, { kind: 'adjust-clock', adjustment } as const]),
       ...statusChange(state.sync, next.sync),
     ],
   };
@@ -231,7 +214,7 @@ export function berkeley(settings: Config = defaults): Protocol<Berkeley> {
     receive(state, from, message, departed, now) {
       const ignored = ignoreIfInvalid(state, from, message);
       if (ignored !== undefined) return ignored;
-      if (message.kind === 'berkeley.poll') return handlePoll(config, state, from, message, departed, now);
+      if (message.kind === 'berkeley.poll') return handlePoll(state, from, message, departed, now);
       if (message.kind === 'berkeley.report') return handleReport(config, state, from, message, departed, now);
       return handleAdjust(config, state, from, message, now);
     },

@@ -24,8 +24,8 @@ export const messages = {
   'berkeley.poll': { term: senderTerm, round: count, probe: count },
   /**
    * `term` and `round` are copied from the poll; the term is needed because a restarted coordinator counts rounds from
-   * one again. `clock` is the peer's target clock. `inStep` is the round of its last correction, or `null` if it is not
-   * known to be in sync.
+   * one again. `clock` is the peer's target clock. `inStep` is the round of its last correction, or `null` if it has had
+   * none. Releases up to 0.4.0 also send `null` after an imprecise correction.
    */
   'berkeley.report': {
     term,

@@ -8,7 +8,7 @@ import { resetFrequency } from '../correction.ts';
 import type { FittedEvent } from '../disciplines/index.ts';
 import type { SyncState } from '../sync-state.ts';
 import type { Adjust, Report } from './messages.ts';
-import type { Berkeley, Config, Decision, Gathering, PeerReading, State, Voter } from './types.ts';
+import type { Berkeley, Config, Gathering, PeerReading, State, Voter } from './types.ts';
 
 export interface Method {
   /** What a node keeps, and does, when it learns of a leader. `sync` is its state under that leader. */
@@ -19,8 +19,6 @@ export interface Method {
   /** Stores what the method needs from a report, beyond the minimum delays. */
   readonly recordReport: (state: State, from: NodeId, report: Report, departed: RawTime, now: Reading) => State;
   readonly readPeers: (state: State, gathering: Gathering, now: Reading) => Measurement;
-  /** The decision to take instead, if the rounds keep failing. */
-  readonly recover: (state: State, decision: Decision, now: Reading) => Decision;
   /**
    * Whether the coordinator now spaces its probes over the whole period. Such a spread round ends when the next one
    * starts.
@@ -55,10 +53,7 @@ export interface Rates {
 
 const unchangedRates: Rates = { common: ppm(0), forPeer: (_, limit) => ({ frequency: ppm(0), steady: null, limit }) };
 
-/**
- * The paper's method remembers nothing between rounds and corrects no rate. It refuses rounds for as long as no
- * majority agrees.
- */
+/** The paper's method remembers no reading between rounds, and corrects no rate. */
 export const paperMethod = (
   config: Config,
   estimateOffsets: (config: Config, gathering: Gathering, now: Reading) => readonly PeerReading[],
@@ -72,7 +67,6 @@ export const paperMethod = (
     events: [],
     followed,
   }),
-  recover: (_, decision) => decision,
   spreadsProbes: () => false,
   startSpreadRound: unchanged,
   sendNextProbe: unchanged,

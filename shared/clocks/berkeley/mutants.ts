@@ -1,6 +1,6 @@
 /** Mutants of Berkeley's algorithm: versions with a deliberate bug, which the checkers must find. */
 import type { Effect, Input } from '../../protocol.ts';
-import { minus, none, ppm, seconds, sum } from '../../time.ts';
+import { magnitude, minus, none, ppm, seconds, sum } from '../../time.ts';
 import { alterSentMessages, type Mutant, mutateSteps, withoutCorrections } from '../mutant.ts';
 import { targetOf } from '../sync-state.ts';
 import { berkeley } from './berkeley.ts';
@@ -26,6 +26,11 @@ function refuseFromRound(first: number, effects: readonly Effect<Berkeley>[]): r
     ...nextRound,
   ];
 }
+
+/** The coordinator takes every peer for one that has just started. */
+const countOnlyOwnClock = mutateSteps<Berkeley>({
+  state: (state) => ({ ...state, gathering: state.gathering && { ...state.gathering, correctedPeers: new Set() } }),
+});
 
 export const mutants: readonly Mutant<Berkeley>[] = [
   {
@@ -92,8 +97,39 @@ export const mutants: readonly Mutant<Berkeley>[] = [
     name: 'berkeley/overrules-the-majority',
     says: 'a new coordinator whose own clock is far off moves the other clocks to it, although they agree with each other',
     rule: 'berkeley.average',
+    plant: countOnlyOwnClock,
+  },
+  {
+    name: 'berkeley/follows-a-leader-that-jumped',
+    says: "after a jump of the coordinator's clock, the group moves to that clock",
+    rule: 'berkeley.average',
+    plant: countOnlyOwnClock,
+  },
+  {
+    name: 'berkeley/slews-back-and-forth',
+    says: 'the slew of the coordinator changes its sign in every round',
+    rule: 'clock.convergence',
     plant: mutateSteps({
-      state: (state) => ({ ...state, gathering: state.gathering && { ...state.gathering, correctedPeers: new Set() } }),
+      effects: ({ state, effects }, { pending }) =>
+        effects.map((e) =>
+          e.kind === 'adjust-clock' &&
+          state.sync.leading &&
+          state.round % 2 === 0 &&
+          magnitude(pending) > defaults.gamma
+            ? { ...e, adjustment: { ...e.adjustment, by: minus(e.adjustment.by, sum(pending, pending)) } }
+            : e,
+        ),
+    }),
+  },
+  {
+    name: 'berkeley/ignores-large-corrections',
+    says: 'a follower does not apply a large correction',
+    rule: 'clock.convergence',
+    plant: mutateSteps({
+      effects: ({ state, effects }) =>
+        effects.filter(
+          (e) => e.kind !== 'adjust-clock' || state.sync.leading || magnitude(e.adjustment.by) < seconds(0.25),
+        ),
     }),
   },
   {

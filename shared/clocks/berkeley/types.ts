@@ -5,16 +5,17 @@ import {
   type Duration,
   microseconds,
   milliseconds,
+  none,
   type Ppm,
   ppm,
   type RawTime,
   seconds,
   shortest,
 } from '../../time.ts';
-import type { Agreement, Average } from '../agreement.ts';
+import { type Agreement, type Average, median } from '../agreement.ts';
 import { type CorrectionPolicy, defaultPolicy } from '../correction.ts';
 import type { Discipline, FittedEvent } from '../disciplines/index.ts';
-import { initialSyncState, type Round, type StatusChanged, type SyncState } from '../sync-state.ts';
+import { initialSyncState, type StatusChanged, type SyncState } from '../sync-state.ts';
 import type { CoordinatorHoldover, TrackedPeer } from './fitted/types.ts';
 import type { Message } from './messages.ts';
 import type { ExclusionEvent, Trusts } from './safeguards/outliers.ts';
@@ -46,7 +47,7 @@ export interface Config {
    * them has been corrected.
    */
   readonly firstRound: 'mean' | 'median';
-  /** Clocks further apart than this are not averaged together. */
+  /** Clocks agree if they are at most this far apart. */
   readonly gamma: Duration;
   /** The maximum drift that error bounds assume. */
   readonly rho: Ppm;
@@ -154,6 +155,10 @@ export interface PeerReading {
   readonly steady?: SteadyReading | undefined;
 }
 
+/** How precisely the coordinator has read the group: the error of its typical reading. */
+export const typicalError = (readings: readonly PeerReading[]): Duration =>
+  readings.length > 0 ? median(readings.map(({ error }) => error)) : none;
+
 export interface SteadyReading {
   readonly error: Duration;
   readonly rates: readonly [slowest: Ppm, fastest: Ppm];
@@ -165,11 +170,6 @@ export type Voter = Pick<PeerReading, 'of' | 'offset'>;
 /** The result of a round. */
 export interface Decision {
   readonly voters: readonly Voter[];
-  /**
-   * Which clocks have a vote. `regular`: those that are in sync. `fallback`: clocks that may never have been in sync,
-   * so they need no majority. `recovery`: those that did not jump.
-   */
-  readonly basis: 'regular' | 'fallback' | 'recovery';
   readonly rule: Average;
   readonly agreement: Agreement;
 }
@@ -183,7 +183,6 @@ export interface Gathering {
   /** The latest incarnation of each peer that has reported. */
   readonly incarnations: ReadonlyMap<NodeId, Incarnation>;
   readonly probed: ReadonlyMap<NodeId, ProbeSummary>;
-  readonly inStep: ReadonlyMap<NodeId, Round>;
   /** The peers whose reports have shown that their clocks were corrected before this round. */
   readonly correctedPeers: ReadonlySet<NodeId>;
   /** The peers that have reported since a clock was first seen to jump in this round, if one was. */
@@ -199,10 +198,7 @@ export interface State {
   readonly member: Member;
   readonly sync: SyncState;
   readonly round: number;
-  /**
-   * The coordinator's current round: when it started, the reports so far, and the round in which each clock was last
-   * corrected.
-   */
+  /** The coordinator's current round: when it started, and the reports so far. */
   readonly gathering: Gathering | undefined;
   /** The coordinator's record of each peer's clock. */
   readonly followed: ReadonlyMap<NodeId, TrackedPeer>;
@@ -210,6 +206,10 @@ export interface State {
   /** The outlier record of each peer, and the raw time of the coordinator's last completed round. */
   readonly trusts: Trusts;
   readonly completed: RawTime | undefined;
+  /** Whether the coordinator refused its last round. */
+  readonly hasRefused: boolean;
+  /** The coordinator's own adjustment in its last completed round, if that was beyond the panic limit. Otherwise 0. */
+  readonly unapplied: Duration;
   /** The last round in which this peer reported, and whether it has applied that round's adjustment. */
   readonly reported: { readonly round: number; readonly adjusted: boolean } | undefined;
 }
@@ -223,6 +223,8 @@ export const initialState = (member: Member): State => ({
   holdover: undefined,
   trusts: new Map(),
   completed: undefined,
+  hasRefused: false,
+  unapplied: none,
   reported: undefined,
 });
 
@@ -231,7 +233,6 @@ export const emptyGathering = (sent: ProbeDeparture): Gathering => ({
   sent,
   incarnations: new Map(),
   probed: new Map(),
-  inStep: new Map(),
   correctedPeers: new Set(),
   heardSinceJump: undefined,
   spread: 0,

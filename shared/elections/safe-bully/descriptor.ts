@@ -42,9 +42,10 @@ export const safeBully = {
     },
   ],
   laps: 0,
-  // A candidate waits until the votes for another node have expired, and again if its first proposal fails.
+  // A candidate waits until the votes for another node have expired, and again if its first proposal fails. A node
+  // that has lost its disk does not vote for two timeouts of the detector.
   extraWaits: ({ lease, detector }) => ({
-    election: sum(lease, lease),
+    election: longest(sum(lease, lease), (2 * detectorTimeout(detector)) as Duration),
     silence: longest(lease, (2 * detectorTimeout(detector)) as Duration),
   }),
   variant: (options) => applyMutant(options, safe(createAlgorithm(timeoutsOf(options)), options)),

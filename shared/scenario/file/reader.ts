@@ -84,6 +84,7 @@ export function readScenario(value: unknown): ScenarioReadResult {
     timeline,
     expectations: expectationsOf(expected),
     lessons,
+    ...(version < 3 && { isBeforeVersion3: true }),
     ...(version < 2 && { isVersion1: true }),
   };
   return { ok: true, scenario, expected };

@@ -3,7 +3,12 @@
  * again.
  */
 import type { Command } from 'commander';
+import { maxInSyncUs } from '../../../../shared/report/sync-status.ts';
 import { formatDuration } from '../../../../shared/time.ts';
+import { firstRoundExplainer } from '../../../common/first-round.ts';
+import { type ConsoleEndpoint, fetchHistory, fetchNewestSeq, fetchState } from '../../client/console-client.ts';
+import { waitForResult } from '../../client/wait.ts';
+import { Failure } from '../../failure.ts';
 import { addLiveOptions, executeCommand, type LiveFlags, runOnCluster } from '../live.ts';
 import { parseCommandLine } from '../parse-command-line.ts';
 
@@ -24,12 +29,37 @@ export function registerScramble(program: Command): void {
       .addHelpText('before', examples),
   ).action((flags: LiveFlags, command: Command) => {
     const { verb } = parseCommandLine<'scramble'>(command);
-    return runOnCluster(flags, async ({ console }) => {
+    return runOnCluster(flags, async ({ console }, logProgress) => {
+      const since = await fetchNewestSeq(console);
       const { steps = [] } = await executeCommand(console, verb, []);
-      const lines = steps.map(
-        ({ node, byUs }) => `${node}: clock stepped by ${byUs > 0 ? '+' : ''}${formatDuration(byUs, 'ms')}`,
-      );
+      for (const { node, byUs } of steps)
+        logProgress(`${node}: clock stepped by ${byUs > 0 ? '+' : ''}${formatDuration(byUs, 'ms')}`);
+      const lines = flags.json === true ? [] : await fetchAverage(console, since);
       return { fields: { verb, steps }, text: [...lines, note].join('\n') };
     });
   });
+}
+
+/** The leader reads the clocks twice before it takes their mean. By default, that takes at most four seconds. */
+const roundTimeoutMs = 10_000;
+
+/** The arithmetic of the first Berkeley round after the event `since` that moves the clocks, if it takes their mean. */
+async function fetchAverage(endpoint: ConsoleEndpoint, since: number): Promise<readonly string[]> {
+  try {
+    const { setup, nodes } = await fetchState(endpoint);
+    if (setup?.clock !== 'berkeley') return [];
+    const nameOf = (id: number): string => nodes.find((node) => node.id === id)?.name ?? `node ${id}`;
+    return await waitForResult(roundTimeoutMs, 'no round finished', async () => {
+      const events = await fetchHistory(endpoint, since);
+      const apart = events.findIndex(
+        (e) => e.kind === 'berkeley.sampled' && Math.abs(e.offset) > e.error + maxInSyncUs,
+      );
+      const rounds = events.map(firstRoundExplainer(nameOf, { showsAdjustments: true }));
+      return apart >= 0 && rounds.slice(apart).find((sentences) => sentences !== undefined);
+    });
+  } catch (error) {
+    // The steps have succeeded, so the command must not fail.
+    if (error instanceof Failure) return [];
+    throw error;
+  }
 }

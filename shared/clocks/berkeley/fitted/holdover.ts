@@ -16,13 +16,12 @@ import {
   remoteEstimate,
 } from '../../holdover.ts';
 import type { Round, SyncState } from '../../sync-state.ts';
-import { inSyncSince } from '../safeguards/eligible.ts';
 import type { Config, State } from '../types.ts';
 import type { CoordinatorHoldover, TrackedPeer } from './types.ts';
 
 /** Returns `undefined` unless this node is the new coordinator. */
 export function beginHoldover(config: Config, sync: SyncState, now: Reading): CoordinatorHoldover | undefined {
-  const since = inSyncSince(config, sync);
+  const since = sync.corrected?.in;
   const own = holdoverOf(sync, { period: config.period, perPeriod: config.probes }, now);
   return sync.leading ? { began: now.raw, own: own && since && { ...own, since } } : undefined;
 }

@@ -7,12 +7,10 @@ import { withEntry } from '../../../model/sets.ts';
 import { unchanged } from '../../../protocol.ts';
 import { disciplines, type FittedDiscipline } from '../../disciplines/index.ts';
 import type { Method } from '../method.ts';
-import { noteJump } from '../safeguards/own-jump.ts';
 import type { Config, State } from '../types.ts';
 import { beginHoldover } from './holdover.ts';
 import { readPeers, trackReport } from './readings.ts';
-import { recover } from './recovery.ts';
-import { sendNextProbe, startSpreadRound } from './spread-rounds.ts';
+import { noteJump, sendNextProbe, startSpreadRound } from './spread-rounds.ts';
 
 /** A coordinator has no fitted lines until it has completed a round, and sends all probes of that round at once. */
 const spreadsProbes = ({ completed }: State): boolean => completed !== undefined;
@@ -26,7 +24,6 @@ export const fittedMethod = (config: Config, discipline: FittedDiscipline): Meth
     return { ...state, gathering, followed: withEntry(state.followed, from, after) };
   },
   readPeers: (state, _, now) => readPeers(config, disciplines[discipline], state, now),
-  recover: (state, decision, now) => recover(config, state, decision, now),
   spreadsProbes,
   startSpreadRound: (state, now) => (spreadsProbes(state) ? startSpreadRound(config, state, now) : unchanged(state)),
   sendNextProbe: (state) => sendNextProbe(config, state),

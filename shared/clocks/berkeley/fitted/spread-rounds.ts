@@ -1,8 +1,10 @@
 /** Spread rounds: the probes are spaced evenly over the period, so that no probe waits for another. */
-import { peers, type Reading, type Step } from '../../../protocol.ts';
+import { including } from '../../../model/sets.ts';
+import { type NodeId, peers, type Reading, type Step } from '../../../protocol.ts';
 import type { Duration } from '../../../time.ts';
 import { targetOf } from '../../sync-state.ts';
-import { type Berkeley, type Config, emptyGathering, type State } from '../types.ts';
+import { type Berkeley, type Config, emptyGathering, type Gathering, type State } from '../types.ts';
+import type { TrackedPeer } from './types.ts';
 
 /**
  * Starts a round whose first probe is slightly delayed, so that the adjustments of the previous round can arrive first.
@@ -40,3 +42,17 @@ export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
 
 const probeSpacing = ({ period, probes }: Config, { member }: State): Duration =>
   Math.floor(period / (probes * peers(member).length + 1)) as Duration;
+
+/** Updates `heardSinceJump` for a report of `from`, which has changed that peer's record from `before` to `after`. */
+export function noteJump(
+  gathering: Gathering,
+  from: NodeId,
+  before: TrackedPeer | undefined,
+  after: TrackedPeer,
+): Gathering {
+  const isNewJump = after.jumped && before?.jumped !== true;
+  const { heardSinceJump = isNewJump ? new Set<NodeId>() : undefined } = gathering;
+  if (heardSinceJump === undefined) return gathering;
+  // The exchange that shows a jump may have begun before it, so only the next one is a reading of the new time.
+  return { ...gathering, heardSinceJump: isNewJump ? heardSinceJump : including(heardSinceJump, from) };
+}

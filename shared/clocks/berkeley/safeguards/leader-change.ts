@@ -5,10 +5,17 @@
 import type { Reading, Step } from '../../../protocol.ts';
 import { elapsed } from '../../../time.ts';
 import type { Leader } from '../../handlers.ts';
-import { asReference, isNewer, type SyncState, settleDelay, statusChange, withoutLeader } from '../../sync-state.ts';
+import {
+  asReference,
+  isNewer,
+  type SyncState,
+  settleDelay,
+  statusChange,
+  withLeader,
+  withoutLeader,
+} from '../../sync-state.ts';
 import type { ConfigWithMethod } from '../method.ts';
-import type { Berkeley, Config, State } from '../types.ts';
-import { syncUnderLeader } from './eligible.ts';
+import { type Berkeley, type Config, initialState, type State } from '../types.ts';
 
 export function handleLeader(
   config: ConfigWithMethod,
@@ -16,7 +23,7 @@ export function handleLeader(
   { leader, term }: Leader,
   now: Reading,
 ): Step<Berkeley> {
-  const underLeader = syncUnderLeader(config, state, leader, term, now);
+  const underLeader = withLeader(state.sync, leader, term, state.member.self);
   const sync =
     underLeader.leading && underLeader.updates > 0 ? becomeCoordinator(config, state, underLeader, now) : underLeader;
   // A leader that reconnects in the same term continues its round, so this node's record of its last report stays
@@ -27,17 +34,7 @@ export function handleLeader(
   const round = isNewTerm ? 0 : state.round;
   const { holdover, effects } = config.method.beginTerm(underLeader, now);
   return {
-    state: {
-      ...state,
-      sync,
-      round,
-      gathering: undefined,
-      followed: new Map(),
-      holdover,
-      trusts: new Map(),
-      completed: undefined,
-      reported,
-    },
+    state: { ...initialState(state.member), sync, round, holdover, reported },
     effects: [
       { kind: 'clear-timer', timer: 'berkeley.gather' },
       { kind: 'clear-timer', timer: 'berkeley.probe' },

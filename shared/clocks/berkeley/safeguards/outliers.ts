@@ -1,7 +1,7 @@
 /**
  * Excludes peers with persistently faulty clocks from the average, like the `timed` daemon of Gusella and Zatti.
  *
- * A clock that is further than the tolerance gamma from the average in three consecutive rounds is excluded. It is
+ * A clock that is certainly further than gamma from the average in three consecutive rounds is excluded. It is
  * readmitted after five good rounds. A frozen clock is excluded at once. Excluded peers still receive adjustments.
  */
 import type { NodeId } from '../../../protocol.ts';
@@ -10,6 +10,7 @@ import { type Duration, magnitude, minus } from '../../../time.ts';
 interface PeerOffset {
   readonly of: NodeId;
   readonly offset: Duration;
+  readonly error: Duration;
 }
 
 export type ExclusionReason = 'beyond-gamma' | 'frozen';
@@ -51,11 +52,11 @@ export function updateTrusts(
   since: Duration | undefined,
 ): Trusts {
   const next = new Map(trusts);
-  for (const { of, offset } of readings) {
+  for (const { of, offset, error } of readings) {
     const before = trusts.get(of);
     // A clock counts as frozen if it was in sync and has since fallen behind by more than half of the elapsed time.
-    const frozen = before !== undefined && since !== undefined && offset < -since / 2;
-    const good = magnitude(minus(offset, average)) <= gamma;
+    const frozen = before !== undefined && since !== undefined && offset - average + error < -since / 2;
+    const good = magnitude(minus(offset, average)) <= gamma + error;
     next.set(
       of,
       frozen

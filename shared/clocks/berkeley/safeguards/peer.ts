@@ -12,23 +12,22 @@ import {
   type SyncState,
   statusChange,
   targetOf,
+  withLeader,
 } from '../../sync-state.ts';
 import type { Adjust, Poll, Report } from '../messages.ts';
 import type { Berkeley, Config, State } from '../types.ts';
-import { inSyncSince, syncUnderLeader } from './eligible.ts';
 import { ignoreMessage } from './guards.ts';
 
 /** Records the round and the term of a poll, so that the peer accepts only the adjustment of that round. */
-export function notePoll(config: Config, state: State, from: NodeId, { term, round }: Poll, now: Reading): State {
+export function notePoll(state: State, from: NodeId, { term, round }: Poll): State {
   const isNewTerm = isNewer(state.sync, term);
-  const sync = isNewTerm ? syncUnderLeader(config, state, from, term, now) : state.sync;
+  const sync = isNewTerm ? withLeader(state.sync, from, term, state.member.self) : state.sync;
   const last = isNewTerm ? undefined : state.reported;
   return { ...state, sync, reported: last?.round === round ? last : { round, adjusted: false } };
 }
 
 /** The report of `clock`, in answer to a poll that left at `origin`. */
 export const buildReport = (
-  config: Config,
   { member, sync }: State,
   { term, round, probe }: Poll,
   clock: ClockTime,
@@ -45,7 +44,7 @@ export const buildReport = (
   clock,
   corrected: (clock - now.raw) as Duration,
   frequency: now.frequency,
-  inStep: inSyncSince(config, sync) ?? null,
+  inStep: sync.corrected?.in ?? null,
 });
 
 /** The peer's state after it has applied an adjustment. */

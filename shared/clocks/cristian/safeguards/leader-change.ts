@@ -4,6 +4,7 @@
  */
 import { chainTransition, type NodeId, peers, type Reading, type Step, type Term } from '../../../protocol.ts';
 import type { Leader } from '../../handlers.ts';
+import { hastenSlew } from '../../leader-slew.ts';
 import { isNewer, settleDelay, statusChange, withLeader, withoutLeader } from '../../sync-state.ts';
 import type { Reply } from '../messages.ts';
 import type { ConfigWithMethod } from '../method.ts';
@@ -33,6 +34,8 @@ export function handleLeader(
   };
   const effects: Step<Cristian>['effects'] = [
     { kind: 'clear-timer', timer: 'cristian.attempt' },
+    // A switch from Berkeley's algorithm may come before the round that would have begun the leader's fast slew.
+    ...hastenSlew(config, state.sync.slewLimit, now),
     ...config.method.beginTerm(now),
     underLeader.leading
       ? { kind: 'clear-timer', timer: 'cristian.reading' }
