@@ -53,6 +53,7 @@ export function noteJump(
   const isNewJump = after.jumped && before?.jumped !== true;
   const { heardSinceJump = isNewJump ? new Set<NodeId>() : undefined } = gathering;
   if (heardSinceJump === undefined) return gathering;
-  // The exchange that shows a jump may have begun before it, so only the next one is a reading of the new time.
-  return { ...gathering, heardSinceJump: isNewJump ? heardSinceJump : including(heardSinceJump, from) };
+  // An exchange that contradicts itself empties the track, and so gives no reading.
+  const isRead = after.track.exchanges.length > 0 || !isNewJump;
+  return { ...gathering, heardSinceJump: isRead ? including(heardSinceJump, from) : heardSinceJump };
 }
