@@ -1,5 +1,4 @@
 /** Checks that a switch of algorithms reaches every running member, once the members can hear each other. */
-import { choiceOf, isSameChoice } from '../node/setup.ts';
 import type { NodeId } from '../protocol.ts';
 import type { Duration, TrueTime } from '../time.ts';
 import type { Violation } from './findings.ts';
@@ -7,6 +6,7 @@ import type { InvariantChecker } from './invariant-checker.ts';
 import { minSwitchTime, switchHeartbeats } from './limits.ts';
 import type { Observer } from './observer.ts';
 
+const parts = ['election', 'mode', 'clock', 'discipline', 'mutex'] as const;
 const spreadsSwitch = (kind: string): boolean => kind === 'node.switch' || kind === 'heartbeat.beat';
 
 /** `heartbeatInterval` is 0 in a cluster without heartbeats. */
@@ -21,7 +21,7 @@ export function switchAgreement(observer: Observer, heartbeatInterval: Duration)
       if (latest === undefined) return [];
       const isBehind = (id: NodeId): boolean => {
         const own = cluster.switchOf(id);
-        return own === undefined || !isSameChoice(choiceOf(own), choiceOf(latest));
+        return own === undefined || parts.some((part) => own[part] !== latest[part]);
       };
       const behind = cluster.live.filter(isBehind);
       const summary =

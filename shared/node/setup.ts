@@ -115,7 +115,7 @@ export interface SwitchProgress {
   readonly due: Setup | undefined;
   /** Whether the lock may be used. */
   readonly open: boolean;
-  /** Whether this member has a request for the critical section, which it makes when the new lock opens. */
+  /** Whether a command `enter` has not been granted yet. A workload needs no such record, because it asks again. */
   readonly hasRequest: boolean;
   /** The lowest generation of a lock that this member may still open. */
   readonly nextGeneration: number;

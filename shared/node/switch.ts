@@ -5,7 +5,7 @@
  * The leader numbers the switch and broadcasts it. Each member stops the old part and starts the new one, whose
  * messages carry that number. A lock is switched in two phases, because two locks at once would break mutual exclusion.
  * First each member leaves the critical section and reports that. When all unsuspected members have reported, the new
- * lock opens: members may use it. A member that was waiting for the old lock then requests the new one.
+ * lock opens: members may use it. A command `enter` that the old lock has not granted then goes to the new one.
  *
  * Every heartbeat names the newest switch that its sender knows. A peer that knows only an older switch is behind. Any
  * member, leader or not, sends its setup to such a peer, because the two may not understand each other's election
@@ -80,7 +80,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
     step(state, input, now) {
       const result = dispatch(state, input, now);
-      const { due } = result.state.switchProgress;
+      const { due, hasRequest } = result.state.switchProgress;
+      if (hasRequest && isInside(result.state)) return { ...result, state: withRequest(result.state, false) };
       return due === undefined || isInside(result.state) ? result : joinSteps(result, adopt(result.state, due, now));
     },
   };
@@ -89,8 +90,8 @@ export function switchable(inner: SwitchableMember): MemberNode {
     if (input.kind === 'message') return receive(state, input, now);
     if (input.kind === 'command' && input.command.kind === 'node.switch')
       return handleCommand(state, input.command, now);
-    if (input.kind === 'command' && input.command.kind === 'mutex.enter' && isClosed(state))
-      return unchanged<MemberState>({ ...state, switchProgress: { ...state.switchProgress, hasRequest: true } });
+    if (input.kind === 'command' && input.command.kind === 'mutex.enter')
+      return run(withRequest(state, state.setup.mutex !== null), input, now);
     if (input.kind === 'timer' && input.timer === 'node.switch')
       return isClosed(state) ? sendReminders(state, now) : repeatSwitch(state);
     return run(state, input, now);
@@ -222,8 +223,7 @@ export function switchable(inner: SwitchableMember): MemberNode {
 
   function adopt(state: MemberState, setup: Setup, now: Reading): MemberStep {
     const open = isSameLock(setup, state.setup) && state.switchProgress.open;
-    const hasRequest = !open && (state.switchProgress.hasRequest || state.mutex?.contender.phase === 'wanted');
-    const progress = { ...state.switchProgress, due: undefined, open, hasRequest, ready: new Set<NodeId>() };
+    const progress = { ...state.switchProgress, due: undefined, open, ready: new Set<NodeId>() };
     const { number, since } = setup;
     const event = { kind: 'node.switched', number, generation: since.mutex, ...choiceOf(setup) } as const;
     const switched = andThen(emitEvent<MemberState>({ ...state, switchProgress: progress }, event), (next) =>
@@ -326,12 +326,12 @@ export function switchable(inner: SwitchableMember): MemberNode {
     const { setup, switchProgress } = state;
     const nextGeneration = setup.mutex === null ? switchProgress.nextGeneration : setup.since.mutex + 1;
     const opened = emitEvent<MemberState>(
-      { ...state, switchProgress: { ...switchProgress, open: true, hasRequest: false, nextGeneration } },
+      { ...state, switchProgress: { ...switchProgress, open: true, nextGeneration } },
       { kind: 'node.opened', number: setup.number },
     );
     const started = andThen(opened, (next) => tagOutgoing(inner.open(next, now)));
     return switchProgress.hasRequest
-      ? andThen(started, (next) => run(next, { kind: 'command', command: { kind: 'mutex.enter' } }, now))
+      ? andThen(started, (next) => dispatch(next, { kind: 'command', command: { kind: 'mutex.enter' } }, now))
       : started;
   }
 }
@@ -345,6 +345,10 @@ function isBehind(heartbeat: SetupTags, state: MemberState): boolean {
   );
 }
 
+const withRequest = (state: MemberState, hasRequest: boolean): MemberState => ({
+  ...state,
+  switchProgress: { ...state.switchProgress, hasRequest },
+});
 const isInside = ({ mutex }: MemberState): boolean => mutex?.contender.phase === 'held';
 /**
  * True while the new lock may not be used yet, as far as this member knows. A message of the new lock shows that the

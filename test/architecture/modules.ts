@@ -452,6 +452,7 @@ export const architecture: Architecture = {
   'shared/replay/': {
     description: 'Checks a history file again.',
     imports: [
+      'shared/scenario/lessons.ts',
       'shared/scenario/timeline.ts',
       ...foundations,
       ...algorithms,

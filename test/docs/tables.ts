@@ -271,7 +271,7 @@ export const generators = {
     ),
 
   'clock-invariants': (before) => invariantTable(['clock', 'berkeley'], before),
-  'election-invariants': (before) => invariantTable(['election', 'ring', 'detector'], before),
+  'election-invariants': (before) => invariantTable(['election', 'ring', 'detector', 'switch'], before),
   'lock-invariants': (before) => invariantTable(['mutex', 'ledger'], before),
   'lock-assumptions': () =>
     table(

@@ -39,11 +39,11 @@ export const discussions: Readonly<Record<string, Discussion>> = {
     questions: [
       [
         'How many clocks must agree before another one is left out of the average?',
-        'A majority: three of five. If two of the five clocks jump, both are brought back. Without a majority, the leader corrects no clock in that round.',
+        'A majority: three of five. If two of the five clocks jump, both are brought back. If no two clocks agree, none is left out. Try `npx lockstep scramble`.',
       ],
       [
         'What happens if three of five clocks are wrong by the same amount?',
-        "They are the majority, so the two correct clocks are moved towards them. Berkeley's algorithm gives agreement, not the true time. A follower gets there within seconds. The leader needs much longer, because it slews at only 500 ppm.",
+        "They are the majority, so the two correct clocks are moved to them, even if one is the leader's. Berkeley's algorithm gives agreement, not the true time.",
       ],
     ],
   },

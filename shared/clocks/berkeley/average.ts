@@ -28,12 +28,17 @@ export function decideAverage(config: Config, state: State, measurement: Measure
       ? plain
       : takeAll(readings.length === peers(state.member).length ? config.firstRound : 'median', voters);
 
-  // Two readings can be wrong in opposite directions. The narrow limit comes first, because it leaves out more faults.
+  const close = findMajority(voters, clocks, gamma);
+  if (close !== undefined) return close;
+  const refusal: Decision = { voters, rule, agreement: averageOffsets(rule, offsetsOf(clocks), gamma) };
+  // Peers are read one after another. If the coordinator's clock is frozen, they all keep jumping, and only seem to differ.
+  if ((state.gathering?.jumpedPeers.size ?? 0) > Math.max(1, readings.length / 2)) return refusal;
+  // Two readings can be wrong in opposite directions.
   const tolerance = sum(gamma, typicalError(readings), typicalError(readings));
-  const majority = findMajority(voters, clocks, gamma) ?? findMajority(voters, clocks, tolerance);
+  const majority = findMajority(voters, clocks, tolerance);
   if (majority !== undefined) return majority;
   // Clocks may have jumped while they were read, so the coordinator first reads them again.
-  if (!state.hasRefused) return { voters, rule, agreement: averageOffsets(rule, offsetsOf(clocks), tolerance) };
+  if (!state.hasRefused) return refusal;
   const isScattered = voters.length >= 3 && largestSubset(offsetsOf(voters), tolerance).length === 1;
   return isScattered ? takeAll('mean', voters) : takeAll('median', withOddCount(voters));
 }

@@ -185,6 +185,8 @@ export interface Gathering {
   readonly probed: ReadonlyMap<NodeId, ProbeSummary>;
   /** The peers whose reports have shown that their clocks were corrected before this round. */
   readonly correctedPeers: ReadonlySet<NodeId>;
+  /** The peers whose clocks were seen to jump against the coordinator's in this round. */
+  readonly jumpedPeers: ReadonlySet<NodeId>;
   /** The peers that have reported since a clock was first seen to jump in this round, if one was. */
   readonly heardSinceJump: ReadonlySet<NodeId> | undefined;
   /**
@@ -234,6 +236,7 @@ export const emptyGathering = (sent: ProbeDeparture): Gathering => ({
   incarnations: new Map(),
   probed: new Map(),
   correctedPeers: new Set(),
+  jumpedPeers: new Set(),
   heardSinceJump: undefined,
   spread: 0,
 });

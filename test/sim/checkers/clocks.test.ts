@@ -2,11 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import { berkeley, defaults } from '../../../shared/clocks/berkeley/berkeley.ts';
 import { mutants } from '../../../shared/clocks/berkeley/mutants.ts';
-import { mutateSteps } from '../../../shared/clocks/mutant.ts';
+import { alterSentMessages, mutateSteps } from '../../../shared/clocks/mutant.ts';
+import { headerOf, writeHistorySpan } from '../../../shared/formats/history.ts';
+import { scenarioConfigOf } from '../../../shared/formats/run-record.ts';
+import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
 import { outlier } from '../../../shared/scenario/catalog/clock/averaging.ts';
 import { checkRun } from '../../../shared/scenario/scenario.ts';
 import { runScenario } from '../../../shared/sim/run-scenario.ts';
 import { ppm, seconds } from '../../../shared/time.ts';
+import { parseHistory } from '../../released-history.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
 /** `more` changes the run after it has ended. */
@@ -131,16 +135,22 @@ describe('clock.convergence', () => {
 
   const pulled = { tuning: { berkeley: { average: 'mean' } }, timeline: ['10s step kmc 3s'], span: '100s' };
 
-  it('says the same of a leader that may only slew slowly', () =>
-    expect(play(pulled).convergence).toMatchObject({
+  it('says the same of a leader', () =>
+    expect(play({ timeline: ['10s step master 3s'], span: '40s' }).convergence).toMatchObject({
       verdict: 'holds',
-      finding: expect.stringMatching(/^master is still 55\d\.\d ms from the group's time, and needs 1\d min more$/),
+      outlook: expect.stringMatching(/^master is still 1\.\d+ s from the group's time, and needs 3\d\.\d s more$/),
     }));
 
   it('is a bug if only the leader slews too slowly', () => {
-    const policy = { ...defaults.policy, leader: ppm(0.5) };
-    const slowLeader = () => berkeley({ ...defaults, average: 'mean', policy });
-    expect(play({ ...pulled, span: '120s' }, slowLeader).convergence.verdict).toBe('bug');
+    const slowLeader = mutateSteps({ after: (state) => ({ ...state, sync: { ...state.sync, slewLimit: ppm(0) } }) });
+    expect(play(pulled, slowLeader).convergence.verdict).toBe('bug');
+  });
+
+  it.each(['master', 'kmc'])('names %s and the remedy if its clock is beyond the panic limit', (name) => {
+    const { ongoing, outlook } = play({ timeline: [`10s step ${name} 1h`], span: '45s' }).convergence;
+    expect(ongoing.finding).toContain(`${name} was 60 min from`);
+    expect(ongoing.cause.description).toContain(`${name} refused to move its clock by 60 min`);
+    expect(outlook).toContain(`restart ${name}`);
   });
 
   it('holds soon after a jump of the leader', () =>
@@ -166,6 +176,66 @@ describe('berkeley.average', () => {
   it('is not explained by small jumps that were read correctly', () => {
     const averagesAll = () => berkeley({ ...defaults, ...outlier.tuning.berkeley, gamma: seconds(3_600) });
     expect(check(outlier, averagesAll).of('berkeley.average').verdict).toBe('bug');
+  });
+});
+
+describe('a fast slew of the leader', () => {
+  const jumps = ['mit', 'tapmi', 'sols'].map((name) => `10s step ${name} 500ms`);
+
+  it('explains the wrong bound of a follower that could not hear of it', () =>
+    expect(play({ timeline: ['9s lose master:kmc 1', ...jumps] }).of('clock.bound').ongoing).toMatchObject({
+      verdict: 'expected-violation',
+      cause: { assumption: 'announced-slew' },
+    }));
+
+  it('is a bug if it was not announced', () => {
+    const silent = mutateSteps({
+      effects: ({ effects }) =>
+        alterSentMessages(effects, (m) => (m.kind === 'berkeley.adjust' ? { ...m, limit: 600 } : m)),
+    });
+    expect(play({ timeline: jumps }, silent).of('clock.bound').verdict).toBe('bug');
+  });
+});
+
+describe('a check that is newer than a file', () => {
+  it.each([
+    [2, true],
+    [3, false],
+  ])('shows its verdict for a scenario of version %d, which passes: %s', (lockstep, held) => {
+    const verdicts = { 'clock.bound': 'expected-violation', 'clock.steady': 'expected-violation' };
+    const tuning = { berkeley: { average: 'mean' } };
+    const result = play({
+      lockstep,
+      nodes: 4,
+      tuning,
+      span: '12s',
+      timeline: ['5s step kmc 60s'],
+      expect: { verdicts },
+    });
+    expect([result.of('berkeley.average').verdict, result.held]).toEqual(['expected-violation', held]);
+  });
+
+  it.each([
+    ['0.4.0', true],
+    ['0.5.0', false],
+  ])('shows its verdict for a history of release %s, which passes: %s', (release, held) => {
+    const scenario = scenarioOf({ timeline: ['5s step master 500ms'], span: '10s' });
+    const { history } = runScenario({
+      ...scenario,
+      tuning: { berkeley: { plant: mutant('follows-a-leader-that-jumped') } },
+    });
+    const header = headerOf({
+      release,
+      runtime: 'simulator',
+      config: scenarioConfigOf(scenario),
+      switches: [],
+      caveats: [],
+    });
+    const result = checkReplay(
+      replayOf(parseHistory(writeHistorySpan({ header, events: history, untilUs: scenario.span }))),
+    );
+    expect(result.verdicts).toContainEqual(expect.objectContaining({ rule: 'berkeley.average', verdict: 'bug' }));
+    expect(result.held).toBe(held);
   });
 });
 

@@ -176,6 +176,27 @@ describe('a Berkeley leader that has jumped', () => {
     },
   );
 
+  it.each([
+    ['a follower jumps with it', { timeline: ['7s step kmc 500ms'] }],
+    ['the links take 50 ms', { nodes: 5, delay: '50ms', timeline: [] }],
+    ['the discipline is switched', { timeline: ['7.3s switch --discipline kalman'] }],
+    ["the cluster switches to Cristian's algorithm", { timeline: ['9.5s switch --clock cristian'] }],
+  ])('also returns if %s', (_, { timeline, ...fields }) => {
+    const run = simulate(1, { ...fields, span: '30s', timeline: ['7s step master 500ms', ...timeline] });
+    expect(peakSpread(run, 27)).toBeLessThan(5_000);
+    expect(movementOf(run, 'mit', 7)).toBeLessThan(10_000);
+    expect(run.bugs).toEqual([]);
+  });
+
+  it('by an hour keeps the other nodes together, and a restart repairs it', () => {
+    const timeline = ['10s step master 1h', '20s step kmc 200ms', '20s step mobile 200ms', '45s restart master'];
+    const run = simulate(1, { span: '55s', timeline });
+    const others = [...(since(run, 44)[0]?.clocks ?? expect.fail())].filter(([name]) => name !== 'master');
+    expect(rangeOf(others.map(([, { errorUs }]) => errorUs))).toBeLessThan(5_000);
+    expect(peakSpread(run, 54)).toBeLessThan(5_000);
+    expect(run.bugs).toEqual([]);
+  });
+
   it('returns if it jumped just before it became the leader', () => {
     const run = simulate(1, { span: '30s', timeline: ['7s step sols 500ms', '7.1s kill master'] });
     expect(peakSpread(run, 27)).toBeLessThan(5_000);
@@ -205,6 +226,14 @@ describe('a Berkeley leader that has jumped', () => {
   });
 });
 
+it.each(phases)('a Berkeley leader that freezes at $second s moves no other member', ({ second, seed }) => {
+  for (const seconds of [4, 4.9]) {
+    const run = simulate(seed, { span: '18s', timeline: [`${second}s freeze master --for ${seconds}s`] });
+    for (const name of followers) expect(movementOf(run, name, second)).toBeLessThan(10_000);
+    expect(run.bugs).toEqual([]);
+  }
+});
+
 describe('a Berkeley leader whose peers have jumped', () => {
   const isDeviceRight = (jumped: readonly string[], ...more: readonly string[]): boolean => {
     const run = simulate(1, { span: '30s', timeline: [...more, ...jumped.map((name) => `7s step ${name} 500ms`)] });
@@ -213,12 +242,12 @@ describe('a Berkeley leader whose peers have jumped', () => {
   };
   const cutOff = '6s lose master:mobile 1';
 
-  it('keeps the bound of a device that hears nothing, if one peer did not jump', () =>
-    expect(isDeviceRight(followers.slice(1), cutOff)).toBe(true));
+  it('keeps the bound of a device that hears nothing, if only a minority did', () =>
+    expect(isDeviceRight(followers.slice(2), cutOff)).toBe(true));
 
   it('keeps the bound of a device that hears the announcement, if all did', () =>
     expect(isDeviceRight(followers)).toBe(true));
 
-  it('breaks the bound of a device that hears nothing, if all did, and their jumps count as the cause', () =>
+  it('breaks the bound of a device that hears nothing, if all did, which is no bug', () =>
     expect(isDeviceRight(followers, cutOff)).toBe(false));
 });

@@ -1,6 +1,6 @@
 /**
- * A live cluster's first Berkeley round takes the mean of all clocks. No later round does, so one faulty clock cannot
- * move clocks that were in sync.
+ * A live cluster's first Berkeley round takes the mean of all clocks. A later round does so only if no two clocks
+ * agree, so one faulty clock cannot move clocks that were in sync.
  */
 import { describe, expect, it } from 'vitest';
 import { protocolConfig } from '../../../services/common/config/protocol-config.ts';
@@ -80,7 +80,6 @@ describe.each(['strip', 'offset'])('with the discipline %s', (discipline) => {
       ],
     ],
     ['a member lies to a restarted leader', ['9s lie mit 60s', ...restartAll(['master'])]],
-    ['the clocks are scrambled and the leader restarts', ['9900ms scramble', ...restartAll(['master'])]],
   ])('the group keeps its time when %s', (_, timeline) => {
     for (const seed of [1, 2, 3]) {
       const { rounds, errorMsOf, verdictsOf } = run({ timeline }, { firstRound, discipline }, seed);
@@ -91,11 +90,11 @@ describe.each(['strip', 'offset'])('with the discipline %s', (discipline) => {
   });
 });
 
-it('a restarted leader recognises corrected peers even if no reading is precise enough to put them in sync', () => {
+it('a restarted leader recognises corrected peers on slow links, and leaves its own clock out', () => {
   const timeline = ['10s kill master', '11s scramble', '12s restart master'];
   const { rounds } = run({ delay: 'uniform:40ms:90ms', timeline });
-  expect(rounds.at(-1).node).toBe(5);
-  expect(meanRounds(rounds)).toEqual([rounds[0]]);
+  const first = rounds.find(({ node, trueUs }) => node === 5 && trueUs > 12e6);
+  expect(first.averaged).not.toContain(5);
 });
 
 it('takes the mean again after all members have restarted', () => {

@@ -173,12 +173,12 @@ describe('a Berkeley leader does not stay apart from its followers', () => {
   });
 });
 
-it('a Berkeley group whose clocks jumped apart refuses two rounds, and then converges', () => {
+it('a Berkeley group whose clocks jumped apart refuses one round, and then converges', () => {
   const run = simulate({
     span: '60s',
     timeline: ['20s step kmc 480ms', '20s step mit -480ms', '20s step tapmi 240ms', '20s step sols -240ms'],
   });
-  expect(run.events.filter(({ kind }) => kind === 'berkeley.round-refused')).toHaveLength(2);
+  expect(run.events.filter(({ kind }) => kind === 'berkeley.round-refused')).toHaveLength(1);
   expect(run.peakSpread(45, 60)).toBeLessThan(3_000);
   expect(bugs(run)).toEqual([]);
 });

@@ -51,8 +51,7 @@ describe('a group converges again', () => {
     cluster.run(seconds(span));
     expect(cluster.leaders()).toEqual([3, 4]);
     cluster.sim.setLinkRules(links);
-    // A leader whose clock has not jumped may have to slew at 500 ppm.
-    cluster.run(seconds(100));
+    cluster.run(seconds(25));
     expect(cluster.leaders()).toEqual([4]);
     expect(rounds(cluster, seconds(span + 10))).toBeGreaterThan(3);
     expect(spread(cluster, [1, 2, 3, 4])).toBeLessThan(10_000);

@@ -43,17 +43,21 @@ export function sendNextProbe(config: Config, state: State): Step<Berkeley> {
 const probeSpacing = ({ period, probes }: Config, { member }: State): Duration =>
   Math.floor(period / (probes * peers(member).length + 1)) as Duration;
 
-/** Updates `heardSinceJump` for a report of `from`, which has changed that peer's record from `before` to `after`. */
+/** Notes the jumps in a report of `from`, which has changed that peer's record from `before` to `after`. */
 export function noteJump(
   gathering: Gathering,
   from: NodeId,
   before: TrackedPeer | undefined,
   after: TrackedPeer,
 ): Gathering {
+  const jumpedPeers = after.track.contradicted ? including(gathering.jumpedPeers, from) : gathering.jumpedPeers;
   const isNewJump = after.jumped && before?.jumped !== true;
   const { heardSinceJump = isNewJump ? new Set<NodeId>() : undefined } = gathering;
-  if (heardSinceJump === undefined) return gathering;
   // An exchange that contradicts itself empties the track, and so gives no reading.
   const isRead = after.track.exchanges.length > 0 || !isNewJump;
-  return { ...gathering, heardSinceJump: isRead ? including(heardSinceJump, from) : heardSinceJump };
+  return {
+    ...gathering,
+    jumpedPeers,
+    heardSinceJump: heardSinceJump && isRead ? including(heardSinceJump, from) : heardSinceJump,
+  };
 }

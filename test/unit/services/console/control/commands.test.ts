@@ -355,8 +355,8 @@ describe('scramble', () => {
     };
   }
 
-  it('steps every node but the leader, and lists the steps', async () => {
-    const { execute, sent } = setUp();
+  it('steps every node but the leader under Cristian, and lists the steps', async () => {
+    const { execute, sent } = setUp({ clock: 'cristian' });
     const steps = [
       { node: 'kmc', byUs: 480_000 },
       { node: 'mit', byUs: -480_000 },
@@ -366,17 +366,17 @@ describe('scramble', () => {
     expect(sent()).toEqual(['step kmc 480ms', 'step mit -480ms', 'step mobile 240ms']);
   });
 
-  it('steps a minority of the members under Berkeley with the discipline offset', async () => {
+  it('steps the leader too under Berkeley', async () => {
     const { execute, sent } = setUp({ discipline: 'offset' });
     await execute(command('scramble'));
-    expect(sent()).toEqual(['step kmc 480ms', 'step mobile -480ms']);
+    expect(sent()).toEqual(['step kmc 440ms', 'step mit -0.4s', 'step master 0.2s', 'step mobile 240ms']);
   });
 
   it('names a node that was not stepped', async () =>
     expect(await setUp({}, 'mit').execute(command('scramble'))).toMatchObject({
       ok: false,
       error: 'mit was not stepped: mit does not answer',
-      steps: [{ node: 'kmc' }, { node: 'mobile' }],
+      steps: [{ node: 'kmc' }, { node: 'master' }, { node: 'mobile' }],
     }));
 
   it('is rejected without a leader', async () =>

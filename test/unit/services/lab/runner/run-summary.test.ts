@@ -58,3 +58,8 @@ it('tells the same in a replay', async () => {
   const ran = await lockstep('run', 'holder-paused', '--history', history);
   expect(`Ran in the simulator, seed 1\n${(await lockstep('replay', history)).out}`).toBe(ran.out);
 });
+
+it('says which clock is still far at the end, and how long it needs', async () =>
+  expect((await run('span: 16s\ntimeline: [10s step tapmi 2s]')).out).toMatch(
+    /tapmi is still .* and needs 3\d\.\d s more/,
+  ));

@@ -177,13 +177,14 @@ it('logs that a Berkeley round used the median only if another average is config
   expect(await sentences(rounds.slice(0, 1), { average: 'median' })).toEqual([]);
 });
 
-it('logs the sum of a first round that takes the mean, and of no later round', async () => {
+it('logs the sum of a round that takes the mean, but only of the first if every round does', async () => {
   const round = (number) => [
     { kind: 'berkeley.sampled', of: 2, offset: -10_040 },
     { kind: 'berkeley.round-finished', round: number, rule: 'mean', averaged: [1, 2] },
     { kind: 'berkeley.adjusted', by: -5_020, how: 'slew' },
   ];
-  expect(await sentences([...round(1), ...round(2)])).toEqual([
+  expect(await sentences([...round(1), ...round(2)])).toContainEqual(expect.stringContaining('round 2: the mean is'));
+  expect(await sentences([...round(1), ...round(2)], { average: 'mean' })).toEqual([
     "info Berkeley round 1: each clock minus kmc's clock, in ms: kmc 0, mit -10.0",
     'info Berkeley round 1: the mean is (0 - 10.0) / 2 = -10.0 / 2 = -5.0 ms; every clock moves to the mean',
     'info first clock correction (Berkeley): moves its clock back by 5.02 ms, gradually',

@@ -127,49 +127,52 @@ describe('a Berkeley coordinator', () => {
     expect(coordinator.adjustments).toEqual([{ how: 'step', by: 703_000 }]);
   });
 
-  it.each([
-    ['newest term', [corrected(3, 1), corrected(2, 9), corrected(2, 9), null], [one]],
-    ['newest round', [corrected(2, 9), corrected(2, 8), corrected(2, 8), corrected(2, 9)], [one, four]],
-  ])(
-    'averages the clocks that were corrected together in the %s, and adjusts the others to them',
-    (_, rounds, averaged) => {
-      round();
-      for (const [i, inStep] of rounds.entries())
-        report(peers[i] as NodeId, (averaged as NodeId[]).includes(peers[i] as NodeId) ? 100 : -100, { inStep });
-      expect(coordinator.event('berkeley.round-finished')).toMatchObject({ average: 100_000, averaged, rule: 'gamma' });
-    },
-  );
-
-  it('takes the median of all clocks, including its own, while no reading is accurate enough', () => {
-    start({ gamma: milliseconds(5) });
-    for (const ms of [0, 8, 14]) {
-      runRound([ms, ms, -ms, -ms], { inStep: null });
-      expect(coordinator.event('berkeley.round-finished')).toMatchObject({
-        average: 0,
-        agreeing: 5,
-        averaged: [five, ...peers],
-      });
-    }
-  });
-
-  it('does not follow clocks that join later while no reading is accurate enough, because they can follow it sooner', () => {
-    start({ gamma: milliseconds(5) });
-    runRound([0], { inStep: null });
-    runRound([2, 124, 125, 126], { inStep: null });
-    expect(coordinator.event('berkeley.round-finished')).toMatchObject({ average: 1_000, averaged: [five, one] });
-    expect(sentAdjustments()).toContainEqual([two, -123_000]);
-  });
-
-  it('does not follow a minority with accurate readings if most readings are inaccurate', () => {
-    start({ gamma: milliseconds(5) });
-    runRound([0, 0, 0, 0], { inStep: null });
+  it('counts every corrected clock, in whichever round it was corrected', () => {
     round();
-    report(one, -1_500);
-    for (const id of [two, three, four]) report(id, 0, { inStep: null });
+    report(one, 100, { inStep: corrected(3, 1) });
+    report(two, -100, { inStep: corrected(2, 9) });
+    report(three, -100, { inStep: corrected(2, 8) });
+    report(four, 100, { inStep: null });
     expect(coordinator.event('berkeley.round-finished')).toMatchObject({
-      average: 0,
-      averaged: [five, two, three, four],
+      average: -100_000,
+      averaged: [one, two, three],
     });
+  });
+
+  it('does not follow a majority of clocks that have just joined', () => {
+    settleFromStart();
+    runRound([123, 124, 125, 126], { inStep: null });
+    expect(coordinator.event('berkeley.round-finished')).toMatchObject({ average: 0, averaged: [five] });
+  });
+
+  it.each([
+    ['only if no majority is within gamma', [3, 6, 35, -1_500], 3_000],
+    ['to find a majority', [24, 36, 900, -1_500], 20_000],
+  ])('allows for the error of its readings %s', (_, offsets, average) => {
+    settle();
+    runRound(offsets);
+    expect(coordinator.event('berkeley.round-finished')).toMatchObject({ average, agreeing: 3, rule: 'gamma' });
+  });
+
+  it.each([
+    [[800, 200, 620, 380], 'mean', 400],
+    [[100, 500], 'mean', 200],
+    [[0, 200, 300, 700], 'median', 200],
+    [[0, 500, 500], 'median', 0],
+    [[-300, -300, -900], 'median', -300],
+    [[500], 'median', 0],
+  ])('reads peers at %j ms twice, and then takes the %s, %d ms', (offsets, rule, ms) => {
+    settle();
+    runRound(offsets);
+    expect(refusal()).toContain('no majority');
+    runRound(offsets);
+    expect(coordinator.event('berkeley.round-finished')).toMatchObject({ rule, average: milliseconds(ms) });
+  });
+
+  it('does not take its peers for frozen if its own clock jumps ahead', () => {
+    settle();
+    runRound([-5_000, -5_000, -5_000, -5_000]);
+    expect(coordinator.event('berkeley.excluded')).toBeUndefined();
   });
 
   it('refuses a round in which no majority agrees, adjusts no clock, and reports how many agree', () => {
@@ -314,13 +317,12 @@ describe('a Berkeley coordinator', () => {
     expect(events).toEqual(['berkeley.excluded', 'berkeley.readmitted']);
   });
 
-  it('refuses an average beyond the panic limit once its first rounds are over', () => {
-    for (let i = 0; i < 3; i++) settle();
-    start({ average: 'mean' });
-    for (let i = 0; i < 3; i++) settle();
-    runRound([0, 0, 0, 6_000_000]);
-    expect(refusal()).toBe('the average is beyond the panic limit');
-    expect([coordinator.sent, coordinator.adjustments]).toEqual([[], []]);
+  it('refuses only its own correction beyond the panic limit', () => {
+    settle();
+    runRound([3_600_000, 3_600_000, 3_600_000, 3_600_004]);
+    expect(coordinator.event('berkeley.ignored')).toMatchObject({ reason: 'panic', from: five });
+    expect(sentAdjustments().map(([, by]) => by)).toEqual([1_000, 1_000, 1_000, -3_000]);
+    expect(coordinator.adjustments).toMatchObject([{ by: 0 }]);
   });
 
   it('never steps once it is synchronised, because the error bounds of its peers depend on its clock', () => {
@@ -344,18 +346,18 @@ describe('a Berkeley coordinator', () => {
       expect(slew()).toEqual({ rate: 50_000, limit: 50_000 });
     });
 
-    it('keeps its promise if one peer shows that its own clock did not jump', () => {
+    it('also announces it if its own clock did not jump', () => {
       settleFromStart();
       runRound([700, 700, 700, 0]);
-      expect(slew()).toEqual({ rate: 500, limit: 500 });
+      expect(slew()).toEqual({ rate: 500, limit: 50_000 });
     });
 
-    it('cannot raise a limit that it has lowered', () => {
+    it('must announce a fast slew again after it has lowered its limit', () => {
       settleFromStart();
       runRound([700, 700, 700, 700]);
       runRound([0, 0, 0, 0]);
       runRound([15, 15, 15, 15]);
-      expect(slew()).toEqual({ rate: 1_001, limit: 1_001 });
+      expect(slew()).toEqual({ rate: 1_001, limit: 50_000 });
     });
 
     it('has left room to correct a misreading of the group in five periods', () => {

@@ -107,25 +107,25 @@ describe('a Berkeley peer', () => {
     });
   });
 
-  it('does not report that it is in step until its reading is accurate enough', () => {
+  it('reports its last correction, however imprecise that was', () => {
     const reports = [25_000, 20_000].map((error, i) => {
       peer
         .receive(five, poll({ round: 4 + i }), i * 2e6)
         .receive(five, adjust({ round: 4 + i, by: us(0), error: us(error) }), i * 2e6 + 30_000);
       return peer.receive(five, poll({ round: 5 + i }), (i + 1) * 2e6).sent[0]?.message;
     });
-    expect(reports).toMatchObject([{ inStep: null }, { inStep: { term: leaderTerm, round: 5 } }]);
+    expect(reports).toMatchObject([
+      { inStep: { term: leaderTerm, round: 4 } },
+      { inStep: { term: leaderTerm, round: 5 } },
+    ]);
   });
 
-  it.each([
-    ['still is if a new leader polls it soon', 30e6, { term: leaderTerm, round: 4 }],
-    ['is not if a new leader polls it so late that it may have drifted', 200e6, null],
-  ])('was in step, and %s', (_, at, inStep) => {
+  it.each([30e6, 200e6])('reports its last correction to a new leader after %d µs', (at) => {
     peer.receive(five, poll(), 0).receive(five, adjust({ by: us(0) }), 30_000);
     const later = term(four, 1, 2);
     expect(
       peer.follow(four, later, at).receive(four, poll({ term: later, round: 1 }), at).sent[0]?.message,
-    ).toMatchObject({ inStep });
+    ).toMatchObject({ inStep: { term: leaderTerm, round: 4 } });
   });
 
   it('steps by a large correction only in its first three corrections', () => {

@@ -36,12 +36,12 @@ describe('an experiment', () => {
     expect(digestOf(simulate(calm).history)).toBe(digestOf(history));
   });
 
-  it('scrambles the clocks of the followers', () => {
+  it('scrambles the clocks of all members', () => {
     const { history } = simulate({ ...calm, edits: ['4s scramble'] });
     const farOff = history.filter(
-      (event) => event.kind === 'clock.line' && event.trueUs === 4e6 && Math.abs(event.errorUs) > 200_000,
+      (event) => event.kind === 'clock.line' && event.trueUs === 4e6 && Math.abs(event.errorUs) > 100_000,
     );
-    expect(new Set(farOff.map(({ node }) => node))).toEqual(new Set([1, 2]));
+    expect(new Set(farOff.map(({ node }) => node))).toEqual(new Set([1, 2, 3]));
   });
 
   it('applies a fault to one message, and to no other message sent by then', () => {
