@@ -90,6 +90,7 @@ it('shows which version recorded a URL or a saved run of 0.1.0', async () => {
 it.each([
   ['0.2.0', '6ff4177'],
   ['0.3.0', '9d941c63'],
+  ['0.4.0', '690dceca'],
 ])('opens a URL of %s with its changes', async (version, commit) => {
   const page = await open(site.url + readFileSync(released(`${commit}/share-address.txt`), 'utf8').trim());
   await page.getByRole('region', { name: 'Your changes' }).getByText('kill tapmi').waitFor();
@@ -115,17 +116,23 @@ it('opens the text that the editor of 0.2.0 saved, which still passes', async ()
   }
 });
 
-it('opens the URL of an assignment of 0.3.0 with the text that its editor saved, which still passes', async () => {
-  const stored = JSON.parse(readFileSync(released('9d941c63/editor-local-storage.json'), 'utf8'));
-  const page = await open('about:blank');
-  await page.addInitScript((items) => Object.assign(localStorage, items), stored);
-  await page.goto(site.url + readFileSync(released('9d941c63/assignment-address.txt'), 'utf8').trim());
-  const code = codeViewOf(page);
-  await page.getByLabel('Language').selectOption('JavaScript');
-  const draft = stored[`lockstep.code.${stored['lockstep.code.last.lock-lab.javascript']}`];
-  expect(await code.download('lock-lab.mjs')).toBe(draft);
-  expect(await code.check()).toContain('Your program passed all');
-});
+it.each([
+  ['0.3.0', '9d941c63', 'lock-lab'],
+  ['0.4.0', '690dceca', 'time-lab'],
+])(
+  'opens the URL of an assignment of %s with the text that its editor saved, which still passes',
+  async (_, commit, name) => {
+    const stored = JSON.parse(readFileSync(released(`${commit}/editor-local-storage.json`), 'utf8'));
+    const page = await open('about:blank');
+    await page.addInitScript((items) => Object.assign(localStorage, items), stored);
+    await page.goto(site.url + readFileSync(released(`${commit}/assignment-address.txt`), 'utf8').trim());
+    const code = codeViewOf(page);
+    await page.getByLabel('Language').selectOption('JavaScript');
+    const draft = stored[`lockstep.code.${stored[`lockstep.code.last.${name}.javascript`]}`];
+    expect(await code.download(`${name}.mjs`)).toBe(draft);
+    expect(await code.check()).toContain('Your program passed all');
+  },
+);
 
 it('explains a URL of a later version, and leaves it in the address bar', async () => {
   const page = await open(`${site.url}#run=3.abc&view=lab`);

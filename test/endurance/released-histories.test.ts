@@ -26,20 +26,22 @@ async function checkOut(commit) {
   return { folder, run };
 }
 
-const releases = [
-  { commit: '0913cc4', scenarios: 46, hasTodaysEvents: false },
-  { commit: '86be207', scenarios: 57, hasTodaysEvents: true },
-  { commit: '6ff4177', scenarios: 57, hasTodaysEvents: true },
-  { commit: '9d941c63', scenarios: 57, hasTodaysEvents: true },
-];
+/** Releases before 0.4.0 gave `at-risk` for a follower that is overdue at the end, although that is a violation. */
+const overdue = { holdover: ['holdover clock.progress expected-violation'] };
 
-/** The releases gave `at-risk` for a follower that is overdue at the end, although that is a violation. */
-const corrected = { holdover: ['holdover clock.progress expected-violation'] };
+/** `corrected` has the violations that a release missed, by scenario. */
+const releases = [
+  { commit: '0913cc4', scenarios: 46, hasTodaysEvents: false, corrected: overdue },
+  { commit: '86be207', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
+  { commit: '6ff4177', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
+  { commit: '9d941c63', scenarios: 57, hasTodaysEvents: true, corrected: overdue },
+  { commit: '690dceca', scenarios: 57, hasTodaysEvents: true, corrected: {} },
+];
 
 it.for(releases)(
   'opens the history of every scenario of $commit',
   { timeout: 900_000 },
-  async ({ commit, scenarios: count, hasTodaysEvents }) => {
+  async ({ commit, scenarios: count, hasTodaysEvents, corrected }) => {
     const { folder, run } = await checkOut(commit);
     const { scenarios } = await run('scenarios');
     expect(scenarios).toHaveLength(count);

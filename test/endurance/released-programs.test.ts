@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
-import { unzipSync } from 'fflate';
+import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { libraryOf } from '../../services/starter/kit.ts';
 import { run } from '../interface/cli.ts';
@@ -25,7 +25,7 @@ const check = async (line: string, folder: string) =>
 
 const failsOnAlgorithm = {
   status: 'failed',
-  failure: { invariant: expect.stringMatching(/^(?:clock|election|mutex)\./) },
+  failure: { invariant: expect.stringMatching(/^(?:clock|election|mutex|logical)\./) },
 };
 
 describe.for(releasedSolutions)('$version in $language', (solution) => {
@@ -66,6 +66,9 @@ describe('an assignment folder', () => {
     ['9d941c63/assignments/copy-of-bully', '6ff4177', 'python', 'python3 bully.py', 6],
     ['9d941c63/assignments/copy-of-majority-election', '9d941c63', 'javascript', 'node majority-election.mjs', 10],
     ['9d941c63/assignments/clock-lab', '6ff4177', 'javascript', 'node cristian.mjs', 4],
+    ['690dceca/assignments/copy-of-vector-clock', '690dceca', 'javascript', 'node vector-clock.mjs', 5],
+    ['690dceca/assignments/time-lab', '690dceca', 'python', 'python3 lamport_clock.py', 4.5],
+    ['690dceca/assignments/fair-lock', '9d941c63', 'typescript', 'node ricart-agrawala.mts', 1],
   ])('gives a solution all points: %s', async (name, commit, language, command, points) => {
     const folder = copyReleased(commit, `programs/${language}`);
     cpSync(releasedPath(name), join(folder, 'assignment'), { recursive: true });
@@ -85,18 +88,26 @@ describe('an assignment folder', () => {
   });
 });
 
-it("a download of the editor passes its own copy of the assignment, and the lecturer's", async () => {
-  const folder = copyReleased('9d941c63', 'download');
-  for (const [name, bytes] of Object.entries(unzipSync(readFileSync(releasedPath('9d941c63/editor-download.zip'))))) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), bytes);
-  }
-  expect(await check('./assignment -- node lock-lab.mjs', folder)).toMatchObject({ score: 6, maxScore: 6 });
-  expect(await check('../assignments/lock-lab -- node lock-lab.mjs', folder)).toMatchObject({
-    score: 10,
-    maxScore: 10,
-  });
-});
+it.each([
+  ['9d941c63', 'lock-lab', 6, 10],
+  ['690dceca', 'time-lab', 2.5, 4.5],
+])(
+  "a download of the editor of %s passes its own copy of the assignment, and the lecturer's",
+  async (commit, lab, shown, all) => {
+    const folder = copyReleased(commit, 'download');
+    for (const [name, bytes] of Object.entries(
+      unzipSync(readFileSync(releasedPath(`${commit}/editor-download.zip`))),
+    )) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), bytes);
+    }
+    expect(await check(`./assignment -- node ${lab}.mjs`, folder)).toMatchObject({ score: shown, maxScore: shown });
+    expect(await check(`../assignments/${lab} -- node ${lab}.mjs`, folder)).toMatchObject({
+      score: all,
+      maxScore: all,
+    });
+  },
+);
 
 it('an exercise with a program has the result that 0.3.0 gave', async () => {
   const { exercise, runtime, input, ok, result, assignment } = readJson('9d941c63/exercise/own-program.json');
@@ -105,19 +116,25 @@ it('an exercise with a program has the result that 0.3.0 gave', async () => {
   expect(JSON.parse(out)).toMatchObject({ exercise, runtime, input, ok, result, assignment });
 });
 
-/** The paths start at the release's folders `check` and `grade`. `leader` is the one that a node of a failure follows. */
-const classes = [
-  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', submissions: '../submissions', leader: 2 },
+const following = (leader: number) => ({
+  event: [2, 'election.elected', leader],
+  action: `{"type":"leader","id":${leader}}`,
+});
+
+/** The paths start at the release's folder `check`. Each failure has `event`, and each of its nodes takes `action`. */
+const faultyPrograms = [
+  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', ...following(2) },
+  { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', ...following(1) },
   {
-    commit: '9d941c63',
-    assignment: '../assignments/lowest',
-    file: 'lowest.py',
-    submissions: '../submissions/moodle.zip',
-    leader: 1,
+    commit: '690dceca',
+    assignment: '../assignments/time-lab',
+    file: 'lamport_clock.py',
+    event: [expect.any(Number), 'message.received', '{"time":1}'],
+    action: '{"type":"report","timestamp":1}',
   },
 ];
 
-describe.for(classes)('a program of $commit with a bug', ({ commit, assignment, file, leader }) => {
+describe.for(faultyPrograms)('a program of $commit with a bug', ({ commit, assignment, file, event, action }) => {
   const found = (pattern: string): readonly string[] =>
     globSync(pattern, { cwd: releasedPath(`${commit}/check`) }).toSorted();
   const readRecorded = (name: string): string => readReleased(`${commit}/check/${name}`);
@@ -159,11 +176,13 @@ describe.for(classes)('a program of $commit with a bug', ({ commit, assignment, 
       text
         .match(/.+/g)
         .map((line) => JSON.parse(line))
-        .flatMap(({ kind, node, leader, peer }) =>
-          /^election\.elected|^heartbeat\.suspected/.test(kind) ? [[node, kind, leader ?? peer]] : [],
+        .flatMap(({ kind, node, leader, peer, message }) =>
+          /^election\.elected|^heartbeat\.suspected/.test(kind) || message?.kind === 'program.clock'
+            ? [[node, kind, leader ?? peer ?? message?.body]]
+            : [],
         );
     const recorded = storyOf(readRecorded(`${failure}/history.jsonl`));
-    expect(recorded).toContainEqual([2, 'election.elected', leader]);
+    expect(recorded).toContainEqual(event);
     expect(storyOf(readFileSync(history, 'utf8'))).toEqual(recorded);
   });
 
@@ -173,26 +192,63 @@ describe.for(classes)('a program of $commit with a bug', ({ commit, assignment, 
     const input = readRecorded(name);
     const { status, stdout } = spawnSync(python, [file], { cwd: folder, input, encoding: 'utf8' });
     expect([status, stdout.match(/"step":\d+/g)]).toEqual([0, input.match(/"step":\d+/g)]);
-    expect(stdout).toContain(`{"type":"leader","id":${leader}}`);
+    expect(stdout).toContain(action);
   });
 });
 
-it.for(classes)(
-  'a class of $commit gets the same scores',
-  async ({ commit, assignment, file, submissions: source }) => {
-    const results = copyReleased(commit, 'grade');
-    const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;
-    const { submissions } = JSON.parse((await run(line, {}, results)).out);
-    const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
-    expect(submissions.map(scoreOf)).toEqual(readJson(`${commit}/grade/grade.json`).submissions.map(scoreOf));
+const headingsOf = (report: string) => report.match(/^== .*/gm);
 
-    const read = (name) => readFileSync(join(results, name), 'utf8');
-    // The last column is a note for people.
-    const scoreColumns = read('scores.csv').split(/\r?\n/)[0].split(',').indexOf('note');
-    const columnsOf = (csv) => csv.match(/.+/g).map((row) => row.split(',').slice(0, scoreColumns));
-    expect(columnsOf(read('new.csv'))).toEqual(columnsOf(read('scores.csv')));
-    const headingsOf = (report) => report.match(/^== .*/gm);
-    for (const { submission } of submissions)
-      expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
+/** The last column of scores.csv is a note for people. */
+function scoresIn(csv: string): readonly (readonly string[])[] {
+  const rows = csv.match(/.+/g).map((row) => row.split(','));
+  return rows.map((row) => row.slice(0, rows[0].indexOf('note')));
+}
+
+// The paths start at the release's folder `grade`.
+it.for([
+  { commit: '6ff4177', assignment: 'bully', file: 'bully.py', source: '../submissions' },
+  { commit: '9d941c63', assignment: '../assignments/lowest', file: 'lowest.py', source: '../submissions/moodle.zip' },
+  {
+    commit: '690dceca',
+    assignment: '../assignments/time-lab',
+    file: 'time_lab.py',
+    source: '../submissions/moodle.zip',
   },
-);
+])('a class of $commit gets the same scores', async ({ commit, assignment, file, source }) => {
+  const results = copyReleased(commit, 'grade');
+  const line = `grade ${assignment} ${source} --seed 1 --seeds 1 --csv new.csv --reports new --json -- python3 ${file}`;
+  const { submissions } = JSON.parse((await run(line, {}, results)).out);
+  const scoreOf = ({ submission, score, maxScore, stages }) => [submission, score, maxScore, outcomesOf(stages)];
+  expect(submissions.map(scoreOf)).toEqual(readJson(`${commit}/grade/grade.json`).submissions.map(scoreOf));
+
+  const read = (name) => readFileSync(join(results, name), 'utf8');
+  expect(scoresIn(read('new.csv'))).toEqual(scoresIn(read('scores.csv')));
+  for (const { submission } of submissions)
+    expect(headingsOf(read(`new/${submission}.txt`))).toEqual(headingsOf(read(`feedback/${submission}.txt`)));
+});
+
+describe.each(readReleased('690dceca/gradebook/commands.txt').match(/.+/g))('a gradebook of 0.4.0: %s', (line) => {
+  const words = line
+    .replace(/ > .*/, '')
+    .match(/"[^"]*"|\S+/g)
+    .map((word) => word.replaceAll('"', ''));
+  const [scores, gradebook] = ['--csv', '--gradebook'].map((flag) => words[words.indexOf(flag) + 1]);
+  const [filled, feedback] = ['-filled.csv', '-feedback.zip'].map((end) => gradebook.replace('.csv', end));
+
+  it.each([gradebook, filled])('gives the same marks and reports from %s', async (source) => {
+    const folder = copyReleased('690dceca');
+    writeFileSync(join(folder, gradebook), readReleased(`690dceca/${source}`));
+    for (const name of [scores, filled, feedback]) rmSync(join(folder, name));
+    const { code, err } = await run(words, {}, folder);
+    expect(code, err).toBe(0);
+    const resultsIn = (place: string) => ({
+      scores: scoresIn(readFileSync(join(place, scores), 'utf8')),
+      filled: readFileSync(join(place, filled), 'utf8'),
+      reports: Object.entries(unzipSync(readFileSync(join(place, feedback)))).map(([name, bytes]) => [
+        name,
+        headingsOf(strFromU8(bytes)),
+      ]),
+    });
+    expect(resultsIn(folder)).toEqual(resultsIn(releasedPath('690dceca')));
+  });
+});

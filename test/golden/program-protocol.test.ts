@@ -12,7 +12,10 @@ import {
 } from '../interface/program-protocol.ts';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const conversations = parseConversations(read('program-protocol/1.txt'));
+// Release 0.4.0 added the workload `logical`.
+const conversations = ['program-protocol/1.txt', '../fixtures/released/690dceca/program-protocol-1.txt'].flatMap(
+  (path) => parseConversations(read(path)),
+);
 const limits = {
   answerMs: 2_000,
   initFactor: 5,
@@ -53,10 +56,8 @@ it('has the same inputs and actions as the reference page, with the same fields 
       ),
     );
   };
-  // The record is older than the workload `logical`.
-  const logical = playConversations().filter(([{ input }]) => JSON.parse(input).workload === 'logical');
   const recorded = (objectsOf) =>
-    [...conversations, ...logical].flatMap((steps) =>
+    conversations.flatMap((steps) =>
       steps
         .flatMap(objectsOf)
         .map(({ step: _, now: __, clock: ___, type, ...fields }) =>

@@ -23,16 +23,27 @@ beforeAll(async () => {
 /** The metrics library reads these from `/proc`, so they exist only on Linux. */
 const linuxOnly = ['process_virtual_memory_bytes', 'process_heap_bytes', 'process_open_fds', 'process_max_fds'];
 
+/**
+ * A record may have these by chance. The series exists only while Node waits for the system, and the keys only if the
+ * last election has not held. The same keys of a verdict are compared under `verdicts[]`.
+ */
+const momentary = /^(?:nodejs_active_requests$|elections\.last\.verdict\.(?:atUs|lastUs|summary|cause)\b)/;
+
 const checks = {
   'env.launcher': (names) => missingFrom(seen.launcher, names),
   routes: (routes) => missingFromEach(seen.routes, routes),
   routeKeys: (keys) => missingFromEach(seen.routeKeys, keys),
   commandApi: (api) => missingFromEach(seen.commandApi, api),
-  apiStateKeys: (keys) => missingFrom(seen.apiStateKeys, keys, '/api/state: '),
+  apiStateKeys: (keys) =>
+    missingFrom(
+      seen.apiStateKeys,
+      keys.filter((key) => !momentary.test(key)),
+      '/api/state: ',
+    ),
   nodeStateKeys: (keys) => missingFrom(seen.nodeStateKeys, keys, '/state: '),
   scrapedSeries: (series) =>
     missingFromEach(seen.scrapedSeries, series).filter(
-      (name) => process.platform === 'linux' || !linuxOnly.includes(name),
+      (name) => !momentary.test(name) && (process.platform === 'linux' || !linuxOnly.includes(name)),
     ),
   liveFrameKeys: (keys) => missingFromEach(seen.liveFrameKeys, keys),
   logKeys: (keys) => missingFromEach(seen.logKeys, keys),

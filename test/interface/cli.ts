@@ -15,8 +15,9 @@ const inherited = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(?:NODE_OPTIONS|MODE|VITEST.*|npm_.*)$/.test(name)),
 );
 
-export const start = (line, env = {}, cwd = root) =>
-  spawn(process.execPath, [entry, ...line.split(' ')], {
+/** `line` is a list of words if a word has a space. */
+export const start = (line: string | readonly string[], env = {}, cwd = root) =>
+  spawn(process.execPath, [entry, ...(typeof line === 'string' ? line.split(' ') : line)], {
     cwd,
     env: { ...inherited, ...env },
     stdio: ['ignore', 'pipe', 'pipe'],

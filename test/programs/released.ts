@@ -35,6 +35,11 @@ export const releasedSolutions: readonly ReleasedSolution[] = [
     ['javascript', 'majority-election', 'node majority-election.mjs'],
     ['typescript', 'ricart-agrawala', 'node ricart-agrawala.mts'],
   ]),
+  ...solutionsOf('0.4.0', '690dceca', [
+    ['python', 'lamport-clock', 'python3 lamport_clock.py'],
+    ['javascript', 'vector-clock', 'node vector-clock.mjs'],
+    ['typescript', 'vector-clock', 'node vector-clock.mts'],
+  ]),
 ];
 
 /** `name` starts with the commit, as in `6ff4177/check/failed.json`. */

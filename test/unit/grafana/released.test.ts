@@ -1,6 +1,6 @@
 /**
  * URLs of the released dashboards still open what they named. A URL has the uid of a dashboard, and may have the id of
- * a panel (`viewPanel=8`) and values of variables (`var-node=kmc`). The JSON file lists those of release 0.3.0.
+ * a panel (`viewPanel=8`) and values of variables (`var-node=kmc`). Each JSON file lists those of one release.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -12,8 +12,10 @@ interface Released {
   readonly panels: Readonly<Record<string, string>>;
 }
 
-const released: Readonly<Record<string, Released>> = JSON.parse(
-  readFileSync(new URL('released-9d941c63.json', import.meta.url), 'utf8'),
+const released = ['9d941c63', '690dceca'].flatMap((commit) =>
+  Object.entries<Released>(JSON.parse(readFileSync(new URL(`released-${commit}.json`, import.meta.url), 'utf8'))).map(
+    ([uid, dashboard]) => ({ commit, uid, ...dashboard }),
+  ),
 );
 
 const verdicts = 'Invariants';
@@ -45,7 +47,7 @@ const renamed: Readonly<Record<string, string>> = {
   'One-way delay by link': 'One-way delay from each node',
 };
 
-describe.each(Object.entries(released))('%s', (uid, { variables, panels }) => {
+describe.each(released)('$uid of $commit', ({ uid, variables, panels }) => {
   const dashboard = dashboards.find((each) => each.uid === uid);
   const present: readonly { readonly id: number; readonly title: string }[] = [
     ...dashboard.panels.filter(({ type }) => type === 'row'),

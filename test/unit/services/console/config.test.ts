@@ -1,6 +1,6 @@
 /** The environment variables of the console: defaults, and all errors reported together. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -9,6 +9,7 @@ import { Dispatcher } from '../../../../shared/checkers/dispatcher.ts';
 import { writeHistory } from '../../../../shared/formats/history.ts';
 import { replayOf } from '../../../../shared/replay/replay.ts';
 import { clockAssumptionsOf } from '../../../../shared/scenario/scenario.ts';
+import { releasedFiles, releasedPath } from '../../../interface/records.ts';
 import { parseHistory } from '../../../released-history.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
@@ -54,6 +55,11 @@ it('keeps the token of its file, unless that is damaged or another is set', () =
   expect(tokenWith('the-earlier-token\n')).toBe('the-earlier-token');
   expect(tokenWith('the-earlier-token\n', { OPERATOR_TOKEN: 'the-configured-token' })).toBe('the-configured-token');
   expect(tokenWith('the-ear')).toMatch(/^[0-9a-f]{32}$/);
+});
+
+it.each(releasedFiles('*/console-token'))('keeps the token in %s', (name) => {
+  const TOKEN_FILE = releasedPath(name);
+  expect(`${configWith({ TOKEN_FILE }).access.operatorToken}\n`).toBe(readFileSync(TOKEN_FILE, 'utf8'));
 });
 
 it('allows the configured host names', () => {

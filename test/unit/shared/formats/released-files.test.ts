@@ -37,6 +37,7 @@ describe('a released history', () => {
     expect(found('86be207/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([2, 2, 2, 2]);
     expect(found('6ff4177/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3, 3, 3, 3, 3]);
     expect(found('9d941c63/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
+    expect(found('690dceca/history-*').map((name) => parseHistory(textOf(name)).version)).toEqual([3]);
   });
 
   it('is inconclusive if a verdict depends on the missing configuration, and decided with --of', async () => {
@@ -59,6 +60,10 @@ describe('a released history', () => {
     expect([code, JSON.parse(out)]).toMatchObject([exitCode, { events, verdicts }]);
   });
 
+  it.each(found('690dceca/check/failures/*/history.jsonl'))('of a logical clock opens completely: %s', (name) =>
+    expectFullyReadable(join(folder, name)),
+  );
+
   it('is decided by its own run record from version 3 on', async () => {
     const { code, out } = await lockstep(
       'replay',
@@ -80,7 +85,9 @@ describe('a released history', () => {
 });
 
 it.each(found('*/scenario-*'))('a released scenario file meets its own expectations: %s', async (name) => {
-  const { code, out } = await lockstep('run', join(folder, name), '--json');
+  const vectorClock = `'${process.execPath}' '${join(folder, '690dceca/programs/javascript/vector-clock.mjs')}'`;
+  const options = textOf(name).includes('logical: program') ? ['--program', vectorClock] : [];
+  const { code, out } = await lockstep('run', join(folder, name), ...options, '--json');
   expect([code, JSON.parse(out).held]).toEqual([0, true]);
 });
 
@@ -130,6 +137,7 @@ describe('a run shared by 0.1.0', () => {
 describe.each([
   ['0.2.0', '6ff4177'],
   ['0.3.0', '9d941c63'],
+  ['0.4.0', '690dceca'],
 ])('a run shared by %s', (release, commit) => {
   const urls = jsonLinesOf(`${commit}/shared-urls.jsonl`);
 
@@ -185,10 +193,7 @@ describe('an export of 0.2.0', () => {
   });
 });
 
-describe.each([
-  ['6ff4177', 'berkeley'],
-  ['9d941c63', 'cristian'],
-])('an exercise of %s', (commit, reported) => {
+describe.each(['6ff4177', '9d941c63', '690dceca'])('an exercise of %s', (commit) => {
   const results = jsonLinesOf(`${commit}/exercise/results.jsonl`);
   const commands = textOf(`${commit}/exercise/commands.txt`).trimEnd().split('\n');
 
@@ -206,15 +211,22 @@ describe.each([
     },
   );
 
-  it('can be repeated with the command in its report', async () => {
-    const [, line] = /<code>npx lockstep (.*?)<\/code><\/footer>/.exec(textOf(`${commit}/exercise/${reported}.html`));
+  /** The words of the command in a report, with their quotes. */
+  const commandIn = (html: string): readonly string[] =>
+    /<code>npx lockstep (.*?)<\/code><\/footer>/
+      .exec(html)[1]
+      .replace(/&#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)))
+      .match(/"[^"]*"|\S+/g);
+
+  it.each(found(`${commit}/exercise/*.html`))('can be repeated with the command in %s', async (name) => {
+    const words = commandIn(textOf(name));
     const report = join(temporaryFolder(), 'report.html');
-    const { out } = await lockstep(...line.split(' '), '--report', report);
+    const { out } = await lockstep(...words.map((word) => word.replaceAll('"', '')), '--report', report);
     // The paragraphs are the lab sheet's lines, the working and the answer. A remark follows them.
-    for (const paragraph of textOf(`${commit}/exercise/${reported}.txt`).split('\n\n').slice(0, 3))
+    for (const paragraph of textOf(name.replace('.html', '.txt')).split('\n\n').slice(0, 3))
       expect(out).toContain(paragraph);
     // The new report quotes a list, which PowerShell would split.
-    expect(readFileSync(report, 'utf8').replaceAll('&#34;', '"')).toContain(line.replace(/\S+,\S+/, '"$&"'));
+    expect(commandIn(readFileSync(report, 'utf8'))).toEqual(words.map((word) => word.replace(/^[^"]+,.+/, '"$&"')));
   });
 });
 
