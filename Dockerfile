@@ -2,30 +2,29 @@
 # It uses no BuildKit feature (`# syntax=`, `COPY --chmod`, `RUN --mount`): Compose falls back to the classic builder if buildx is missing.
 ARG NODE_IMAGE=node:24.18.1-trixie-slim
 
-FROM ${NODE_IMAGE} AS base
+# Builds the web UI and the programs; the build tools stay in this stage. A checkout may be readable by its owner alone (umask 077), so this
+# stage also makes its files readable for the user `node`. The last stage copies only from this one, which keeps these modes.
+FROM ${NODE_IMAGE} AS sources
 WORKDIR /app
 COPY package.json package-lock.json ./
-
-FROM base AS deps
-RUN npm ci --omit=dev --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error && chmod -R a+rX .
-
-# Builds the web UI; the build tools stay in this stage. A checkout may be readable by its owner alone (umask 077), so this stage also
-# makes the sources readable for the user `node`. The last stage copies only from other stages, which keeps these modes.
-FROM base AS sources
 RUN npm ci --ignore-scripts --no-audit --no-fund && npm cache clean --force --loglevel error
 COPY tsconfig.json ./
 COPY shared ./shared
 COPY services ./services
-RUN npm run build:page
+RUN npm run build:page && npm run build:programs
+# Compose files and manifests start a program by the name of its source, so that name becomes a link to the bundle.
+RUN for program in node/main node/key node/targets console/main lab/main; do ln -sf /app/dist/program/services/$program.js services/$program.ts; done
 COPY grafana ./grafana
-RUN chmod -R a+rX shared services grafana dist
+RUN node services/lab/build-prometheus-config.ts grafana/prometheus && chmod -R a+rX package.json shared services grafana dist
 
 FROM ${NODE_IMAGE} AS runtime
 # Debian packages for users' own programs, such as python3 (docs/deploy/own-program.md). The default image has none.
 ARG PACKAGES=""
 RUN test -z "$PACKAGES" || (apt-get update && apt-get install --yes --no-install-recommends $PACKAGES && rm -rf /var/lib/apt/lists/*)
-# Removes the package managers. The directories belong to the user `node`, so that new volumes mounted there do too.
+# Removes the package managers, and the setuid and setgid bits, so that no program can gain privileges even without `no-new-privileges`.
+# The directories belong to the user `node`, so that new volumes mounted there do too.
 RUN rm -rf /usr/local/lib/node_modules /usr/local/bin/npm /usr/local/bin/npx /usr/local/bin/corepack /usr/local/bin/yarn* /opt/yarn* \
+ && find / -xdev -type f -perm /6000 -exec chmod a-s {} + \
  && install -d -o node -g node -m 0700 /run/lockstep /var/lib/lockstep \
  && install -d -o node -g node -m 0755 /etc/lockstep /app/compiled
 WORKDIR /app
@@ -33,18 +32,18 @@ ENV NODE_ENV=production NODE_OPTIONS="--max-old-space-size=128 --max-semi-space-
 # Nodes redial peers by name until they answer. The name of a stopped container is forwarded to the host's DNS servers, which may not
 # respond. That takes ten seconds by default, and four such lookups would block all threads, so no running peer could be resolved.
 ENV RES_OPTIONS="timeout:1 attempts:1" UV_THREADPOOL_SIZE=32
-COPY --from=deps /app ./
+COPY --from=sources /app/package.json ./
 COPY --from=sources /app/shared ./shared
 COPY --from=sources /app/services ./services
 COPY --from=sources /app/grafana ./grafana
-COPY --from=sources /app/dist/page ./dist/page
+COPY --from=sources /app/dist ./dist
 ARG VERSION=dev
 LABEL org.opencontainers.image.title="Lockstep" \
       org.opencontainers.image.description="A lab for clock synchronisation, leader election and mutual exclusion, on a real cluster and in a simulator" \
       org.opencontainers.image.licenses="MIT" \
       org.opencontainers.image.version="${VERSION}"
 USER node
-# Fills the compile cache, because compiling is half of the start-up time of eleven programs. Each runs until it exits for lack of settings (78).
+# Fills the compile cache. Each program runs until it exits for lack of settings (78).
 RUN for program in node console; do node services/$program/main.ts 2>/dev/null; test $? = 78 || exit 1; done
 EXPOSE 4100
 CMD ["node", "services/node/main.ts"]

@@ -16,7 +16,8 @@ x-hardened: &hardened
   stop_grace_period: 5s
   read_only: true
   cap_drop: [ALL]
-  security_opt: ["no-new-privileges:true"]
+  # Off by default, because Docker from Ubuntu's snap is reported to start no container with it. Lockstep's image has no setuid files.
+  security_opt: ["no-new-privileges:${NO_NEW_PRIVILEGES:-false}"]
   logging: {driver: json-file, options: {max-size: 5m, max-file: "3"}}
 
 # Settings for the containers that use Lockstep's own image.
@@ -75,6 +76,8 @@ x-clock: &clock
   TUNING:
   # Long enough to see the initial clock offsets before the first correction.
   SETTLE_MS: "${SETTLE_MS:-3000}"
+  # When the whole cluster starts, members wait up to 15 s for each other; `off` for no wait.
+  WAIT_FOR_MEMBERS:
   # The first correction also waits until this Prometheus has ten samples of every clock; `off` for no wait.
   WAIT_FOR_PROMETHEUS: "${WAIT_FOR_PROMETHEUS:-http://prometheus:9090}"
   # For NTP clients inside the network `cluster`. Port 123 would need a privilege. The port is not published.
@@ -224,7 +227,7 @@ services:
     image: prom/prometheus:v3.13.2
     user: "65534:65534"
     command:
-      # PROMETHEUS_CONFIG=NAME selects grafana/prometheus/NAME.yml. Prometheus reads it when it starts.
+      # from-file.yml is derived from grafana/prometheus/prometheus.yml. PROMETHEUS_CONFIG=NAME selects NAME.yml in that folder instead.
       - --config.file=/etc/lockstep/prometheus/${PROMETHEUS_CONFIG:-from-file}.yml
       - --storage.tsdb.path=/prometheus
       - --storage.tsdb.retention.time=6h

@@ -1,5 +1,10 @@
-# Like from-file.yml, but the console lists the targets. Docker Swarm needs this, because it cannot run a program before Prometheus.
-# Prometheus logs an error for each request that it makes before the console has started. A test keeps the rest of the two files equal.
+# Scrapes every node and the console once a second. For finer detail use the web UI, which updates ten times a second.
+#
+# The console lists the nodes, so this file suits any number of them. A node's name is a target label, not a metric label, so a node cannot
+# report under another name. The file works with Prometheus 2.42 and later.
+#
+# Compose and Kubernetes read from-file.yml, which the image derives from this file. It takes the same list from a file, because Prometheus
+# logs an error for each request that it makes before the console has started.
 global:
   scrape_interval: 1s
   scrape_timeout: 900ms

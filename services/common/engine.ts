@@ -17,39 +17,6 @@ function setFlags(flags: readonly string[]): void {
   if (process.versions.node.startsWith('24.')) for (const flag of flags) setFlagsFromString(flag);
 }
 
-/**
- * Tunes V8 for a program that runs for hours and handles a few dozen inputs a second. This saves 7 to 10 % of an
- * idle cluster's CPU time.
- */
-export function tuneEngine(): void {
-  setFlags([
-    // By default, V8 optimises a function after several hundred calls, so most code would run unoptimised for minutes.
-    '--invocation-count-for-maglev=20',
-    '--invocation-count-for-maglev-with-delay=30',
-    '--minimum-invocations-after-ic-update=20',
-    '--no-baseline-batch-compilation',
-    // The second optimiser costs more than it saves, except for code that runs very often.
-    '--invocation-count-for-turbofan=20000',
-    // The space for new objects is small. Waking helper threads costs more than collecting it, and on a busy machine
-    // the program waits for them.
-    '--no-parallel-scavenge',
-    '--no-minor-gc-task',
-    '--no-concurrent-array-buffer-sweeping',
-    // Inputs and effects have more than four shapes, which is the default limit for reading a field without a slow
-    // lookup.
-    '--max-valid-polymorphic-map-count=10',
-  ]);
-}
-
-/**
- * Turns the optimising compilers off, and returns a function that turns them on again. In a burst of work, hundreds of
- * functions are compiled at once. That takes up to 70 MiB outside the heap, which the process never gives back.
- */
-export function suspendOptimisers(): () => void {
-  setFlags(['--no-maglev', '--no-turbofan']);
-  return () => setFlags(['--maglev', '--turbofan']);
-}
-
 /** V8 applies `heap-growing-percent` only after a full collection. A quick command is not worth one. */
 const firstCollectionMs = 1_000;
 

@@ -9,12 +9,12 @@ import { switchable } from '../../shared/node/switch-arguments.ts';
 import { structureOf } from '../../shared/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
-import { suspendOptimisers, tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog, routineLevel } from '../common/log.ts';
 import { startProcessMetrics } from '../common/metrics.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
+import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { Ticker } from '../common/ticker.ts';
 import { WallAnchor } from '../common/wall-anchor.ts';
 import { startCollector } from './collector.ts';
@@ -45,14 +45,14 @@ const tickOffsetMs = 15;
 const stallThresholdUs = 1_000_000;
 const configErrorExitCode = 78;
 
+process.on('uncaughtExceptionMonitor', restoreSourcePositions);
+
 const configResult = readConfig(process.env);
 if (!configResult.ok) fail(configResult.errors);
 else await run(configResult.config);
 
 async function run(config: Config): Promise<void> {
   const { access, cluster, runtime, orchestrator } = config;
-  tuneEngine();
-  let resumeOptimisers: (() => void) | undefined = suspendOptimisers();
   initTrueTime(config.trueTime);
   const printer = new Printer(1);
   const log = createLog('console', config.logLevel, config.logFormat);
@@ -153,16 +153,12 @@ async function run(config: Config): Promise<void> {
     lastTickUs = now;
     monitor.tick(now);
     live.tick();
-    // The first verdict shows that the nodes' backlogs have been read and checked.
-    if (monitor.snapshot.state.verdicts.length > 0) {
-      resumeOptimisers?.();
-      resumeOptimisers = undefined;
-    }
     logProgress(monitor.snapshot.state);
     report?.(monitor.snapshot.state);
   });
 
   closeWithGrace({ delay: 3_000, logger: false }, async ({ err, signal }) => {
+    restoreSourcePositions(err);
     if (err !== undefined) log.fatal({ err }, 'exits because of an internal error');
     else log.info({ signal }, 'stopped');
     ticker.stop();

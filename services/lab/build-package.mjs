@@ -1,5 +1,5 @@
 /**
- * Builds the contents of the npm package: the web UI, the compiled programs, and the build context of the Docker image.
+ * Builds the contents of the npm package: the web UI, the bundled programs, and the build context of the Docker image.
  * This file is JavaScript because npm may run it on Node 20.
  *
  * npm runs only the script `prepare` when it installs from a git URL, but it also runs that script on every `npm ci` in
@@ -27,8 +27,8 @@ function run(command) {
 const isDependency = realpathSync(process.env.npm_config_local_prefix ?? root) !== root;
 
 if (isDependency || !process.argv.includes('--if-dependency')) {
-  for (const folder of ['program', 'docker']) rmSync(join(root, 'dist', folder), { recursive: true, force: true });
+  rmSync(join(root, 'dist', 'docker'), { recursive: true, force: true });
   run('npm run -s build:page -- --logLevel warn');
-  run('tsc -p tsconfig.package.json');
+  run('npm run -s build:programs');
   for (const path of dockerFiles) cpSync(join(root, path), join(root, 'dist', 'docker', path), { recursive: true });
 }

@@ -14,8 +14,8 @@ var cannotStart = 78;
 
 var root = path.join(__dirname, '..', '..');
 var source = path.join(__dirname, 'main.ts');
-/** The packed package contains compiled programs, because Node does not strip types under node_modules. */
-var isPacked = !fs.existsSync(source);
+/** The packed package and the image contain bundled programs. In the image, the source's name is a link to its bundle. */
+var isPacked = !fs.existsSync(source) || fs.lstatSync(source).isSymbolicLink();
 var main = isPacked ? path.join(root, 'dist', 'program', 'services', 'lab', 'main.js') : source;
 
 /** The compile cache cuts the start-up time of a command by a third. Commands still work if it is not writable. */

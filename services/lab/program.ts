@@ -4,11 +4,13 @@
  * A usage error states what is allowed and exits with code 2. A `Failure` or an operating system error is printed as
  * one line. A stack trace is printed only for a bug in Lockstep itself.
  */
+
 import { Command, CommanderError } from 'commander';
 import { tokenise } from '../../shared/faults/tokeniser.ts';
 import { matchName } from '../../shared/names.ts';
 import { commandNames } from '../../shared/scenario/command-names.ts';
 import { version } from '../common/package.ts';
+import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { registerCommands } from './commands/index.ts';
 import { exitCodes, Failure, isSystemError, reasonOf } from './failure.ts';
 import { formatMainHelp, helpTopics, subcommandTerm } from './help.ts';
@@ -79,6 +81,7 @@ export async function runLab(
     if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.success : exitCodes.usage;
     const failure = isSystemError(error) ? new Failure(formatSystemError(error)) : error;
     if (!(failure instanceof Failure)) {
+      restoreSourcePositions(error);
       err(`this is a bug in Lockstep: ${error instanceof Error ? error.stack : String(error)}\n`);
       return exitCodes.failed;
     }

@@ -3,11 +3,11 @@
 import closeWithGrace from 'close-with-grace';
 import type { ProgramError } from '../../shared/program/process.ts';
 import { readConfig } from '../common/config/node-config.ts';
-import { tuneEngine } from '../common/engine.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog, routineLevel } from '../common/log.ts';
 import { version } from '../common/package.ts';
 import { Printer } from '../common/printer.ts';
+import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { waitWhileKilled } from './control/kill-marker.ts';
 import { startNode } from './node.ts';
 import { waitAfterFailure } from './program/after-failure.ts';
@@ -24,13 +24,12 @@ function exitWithErrors(lines: readonly string[]): never {
 if (Number(process.versions.node.split('.')[0]) < 24)
   exitWithErrors([`this is Node ${process.versions.node}: Node 24 or newer is needed`]);
 
+process.on('uncaughtExceptionMonitor', restoreSourcePositions);
+
 const result = readConfig(process.env);
 if (!result.ok) exitWithErrors(result.errors);
 
 const { config } = result;
-// Manual elections belong to short experiments. Early compilation would delay their messages, which can make a timeout
-// expire.
-if (config.node.election?.begins !== 'when-told') tuneEngine();
 const { port } = config.self;
 const hostClock = initTrueTime(config.trueTime);
 const log = createLog(config.self.name, config.logLevel, config.logFormat);
@@ -71,6 +70,7 @@ void node.started.then(() => {
 });
 
 const grace = closeWithGrace({ delay: deadlineMs, logger: false }, async ({ err }) => {
+  restoreSourcePositions(err);
   if (err !== undefined) log.fatal({ err }, 'exits because of an internal error');
   await node.stop();
 });

@@ -145,12 +145,22 @@ describe('a container', () => {
         CapAdd: null,
         CapDrop: ['ALL'],
       });
-      expect(HostConfig.SecurityOpt, Name).toContain('no-new-privileges:true');
+      expect(HostConfig.SecurityOpt, Name).toEqual(['no-new-privileges:false']);
       expect(Config.User, Name).not.toMatch(/^(|0|root)(:.*)?$/);
       expect(HostConfig.Binds?.join() ?? '', Name).not.toContain('docker.sock');
       for (const bindings of Object.values(HostConfig.PortBindings ?? {}))
         for (const { HostIp } of bindings) expect(HostIp, Name).toBe('127.0.0.1');
     }
+  });
+
+  test('has no setuid or setgid file', async () => {
+    const find = ['find', '/', '-xdev', '-type', 'f', '-perm', '/6000'];
+    expect(await here.docker('run', '--rm', '--network=none', '--user=root', here.image, ...find)).toBe('');
+  });
+
+  test('cannot gain privileges at all with NO_NEW_PRIVILEGES=true', async () => {
+    const run = ['run', '--rm', '--no-deps', '-T', 'key', 'cat', '/proc/self/status'];
+    expect(await here.composeWith({ NO_NEW_PRIVILEGES: 'true' }, ...run)).toMatch(/^NoNewPrivs:\s+1$/m);
   });
 
   test('runs as an ordinary user, cannot write its own files, and has no package manager', async () => {

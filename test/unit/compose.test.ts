@@ -32,7 +32,7 @@ describe('the security posture', () => {
     ['no user', 'prometheus', { user: undefined }],
     ['writable file system', 'mit', { read_only: false }],
     ['new privileges', 'key', { security_opt: [] }],
-    ['seccomp off', 'sols', { security_opt: ['no-new-privileges:true', 'seccomp:unconfined'] }],
+    ['seccomp off', 'sols', { security_opt: [...compose.services.sols.security_opt, 'seccomp:unconfined'] }],
     ['host network', 'master', { network_mode: 'host' }],
     ['default network', 'master', { networks: undefined }],
     ['process ids of the host', 'tapmi', { pid: 'host' }],
@@ -83,7 +83,7 @@ describe('one image', () => {
     expect(copied.length).toBeGreaterThan(3);
     for (const line of copied) {
       const [, from, path = ''] = /^COPY --from=(\w+) \/app\/?([^/ ]*)/.exec(line) ?? [];
-      const stage = stages.find((text) => text.startsWith(`base AS ${from}\n`)) ?? '';
+      const stage = stages.find((text) => text.includes(` AS ${from}\n`)) ?? '';
       const [, readable = ''] =
         /chmod -R a\+rX (.+)$/.exec(stage.split('\n').findLast((step) => /^[A-Z]/.test(step)) ?? '') ?? [];
       expect(readable.split(' '), line).toContain(path || '.');

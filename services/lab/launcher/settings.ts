@@ -32,6 +32,7 @@ export const launcherVariables: readonly string[] = [
 /** Only docker-compose.yml reads these. */
 const composeVariables: readonly string[] = [
   ...['GRAFANA_PORT', 'PROMETHEUS_PORT', 'PROMETHEUS_CONFIG', 'LOCKSTEP_BIND', 'LOCKSTEP_VERSION', 'LOCKSTEP_IMAGE'],
+  'NO_NEW_PRIVILEGES',
 ];
 
 interface Assignment {
