@@ -14,7 +14,7 @@ import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import { algorithmOf, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { stat, timeline, timeSeries } from './panels.ts';
+import { commandToTry, stat, timeline, timeSeries } from './panels.ts';
 import { down, lastEvent, leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
 const offset = `lockstep_clock_offset_seconds{${node}}`;
@@ -22,7 +22,7 @@ const trueOffset = `lockstep_clock_true_offset_seconds{${node}}`;
 
 const leaderId = 'lockstep_election_leader_id';
 /**
- * Containers start one after another, so another member may lead for a moment before the highest one is up. An
+ * If the highest member starts very late, another member leads before it. An
  * uncorrected clock is far from each of them. Its offset from such a leader is left out, because it would be a spike.
  */
 const aheadOfLeader = `-(${trueOffset} unless on (node) (lockstep_clock_state{state="unknown"} == 1 and on (node) ${leaderId} < ${leaderId} offset -15s))`;
@@ -201,10 +201,15 @@ export const clocks = dashboard({
   algorithms: { choice: 'clock', label: 'Clock algorithm', counter: 'lockstep_sync_rounds_total' },
   answer: {
     id: 35,
-    title: 'Do the clocks agree? To set them apart, run: docker compose run --rm lockstep scramble',
+    title: 'Do the clocks agree?',
     tiles: [
-      { panel: trueOffsets, ...left, h: 9 },
+      { panel: trueOffsets, ...left, h: 7 },
       { panel: leadership, ...left, h: 6 },
+      {
+        panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble'),
+        ...left,
+        h: 2,
+      },
       { panel: spread, ...right },
       { panel: furthestAhead, ...right },
       { panel: lastEvent(38), ...right },

@@ -16,7 +16,7 @@ interface DashboardSpec {
    * dashboard may never be drawn at a short interval.
    */
   readonly refresh?: '1s' | '5s';
-  /** The first screen. Its title is the question that the dashboard answers, and a command to try. */
+  /** The first screen. Its title is the question that the dashboard answers. */
   readonly answer: Section;
   readonly details: readonly Section[];
 }
@@ -117,6 +117,8 @@ const variable = (name: string, label: string, query: string): Variable => ({
 
 const selector = (name: keyof typeof allValues, label: string, query: string): Variable => ({
   ...variable(name, label, query),
+  // Only when the page loads. Otherwise every refresh would fetch the values, and the graphs would wait for that.
+  refresh: 1,
   multi: true,
   includeAll: true,
   allValue: allValues[name],

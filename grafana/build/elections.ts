@@ -3,7 +3,7 @@ import { coloursByName, electionKindOverrides } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import { exactIncrease, kindOf, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
-import { absent, stat, timeline, timeSeries } from './panels.ts';
+import { absent, commandToTry, stat, timeline, timeSeries } from './panels.ts';
 import { leader, roleStates, roles, verdicts } from './shared-panels.ts';
 
 /** Turns NaN into `absent`. While the console is down, there is no value at all. */
@@ -49,9 +49,9 @@ const leadership = timeline({
 
 const messages = timeSeries({
   id: 12,
-  title: 'Election messages delivered in the last 10 s',
+  title: 'Messages delivered in all elections of the last 10 s',
   description:
-    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type.',
+    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type. Elections that are less than ten seconds apart add up, so the graph can be higher than the count of the last election.',
   queries: [
     {
       expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kindOf('election')}}`, 'kind'),
@@ -104,11 +104,12 @@ export const elections = dashboard({
   algorithms: { choice: 'election', label: 'Election algorithm', counter: 'lockstep_election_started_total' },
   answer: {
     id: 17,
-    title: 'Who won the last election, and what did it cost? To start one, run: docker compose kill master',
+    title: 'Who won the last election, and what did it cost?',
     tiles: [
       ...sideBySide(3, leader(1), duration, cost, prediction),
-      ...sideBySide(6, leadership),
-      ...sideBySide(6, messages),
+      ...sideBySide(5, leadership),
+      ...sideBySide(5, messages),
+      ...sideBySide(2, commandToTry(23, 'To start an election', 'docker compose kill master')),
     ],
   },
   details: [

@@ -9,7 +9,7 @@ import { dashboard } from './dashboard.ts';
 import { algorithmOf, averageOverStep, countInLastMinute, exactIncrease, node } from './expressions.ts';
 import { sideBySide } from './layout.ts';
 import { dashed, stat, timeSeries } from './panels.ts';
-import { verdicts } from './shared-panels.ts';
+import { partitionCommand, verdicts } from './shared-panels.ts';
 
 const algorithm = algorithmOf('mutex');
 const writes = (result: 'refused' | 'stale_accepted'): string => `lockstep_ledger_writes_total{result="${result}"}`;
@@ -132,9 +132,12 @@ export const mutex = dashboard({
   algorithms: { choice: 'mutex', label: 'Lock algorithm', counter: 'lockstep_mutex_entries_total' },
   answer: {
     id: 19,
-    title:
-      'Did only one member hold the lock at a time? Try: docker compose run --rm lockstep partition "kmc,mit,tapmi/sols,master"',
-    tiles: [...sideBySide(3, ...headline), ...sideBySide(6, overlaps), ...sideBySide(6, entries)],
+    title: 'Did only one member hold the lock at a time?',
+    tiles: [
+      ...sideBySide(3, ...headline),
+      ...sideBySide(10, overlaps, entries),
+      ...sideBySide(2, partitionCommand(30)),
+    ],
   },
   details: [
     { id: 20, title: 'Cost of an entry', tiles: sideBySide(8, cost, waits) },

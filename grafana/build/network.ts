@@ -4,7 +4,7 @@ import { dashboard } from './dashboard.ts';
 import { averageOverStep, downTargets, labelled, node, orNone } from './expressions.ts';
 import { sideBySide } from './layout.ts';
 import { stat, timeline, timeSeries } from './panels.ts';
-import { down, lastEvent } from './shared-panels.ts';
+import { down, lastEvent, partitionCommand } from './shared-panels.ts';
 
 const faults = stat({
   id: 5,
@@ -115,15 +115,15 @@ export const network = dashboard({
   description: 'Reachability, message delivery, link delays, injected faults and process health.',
   answer: {
     id: 22,
-    title:
-      'Can the members reach each other? Try: docker compose run --rm lockstep partition "kmc,mit,tapmi/sols,master"',
+    title: 'Can the members reach each other?',
     tiles: [
       { panel: faults, x: 0, w: 6, h: 3 },
       { panel: down(24), x: 6, w: 5, h: 3 },
       { panel: loss, x: 11, w: 6, h: 3 },
       { panel: lastEvent(25), x: 17, w: 7, h: 3 },
-      ...sideBySide(6, reach),
-      ...sideBySide(6, messages, delays),
+      ...sideBySide(5, reach),
+      ...sideBySide(5, messages, delays),
+      ...sideBySide(2, partitionCommand(30)),
     ],
   },
   details: [{ id: 26, title: 'Processes', tiles: sideBySide(8, lag, memory) }],

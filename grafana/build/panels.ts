@@ -206,3 +206,12 @@ export const dashed = (names: string): Override => ({
   matcher: { id: 'byRegexp', options: names },
   properties: [{ id: 'custom.lineStyle', value: { fill: 'dash', dash: [6, 4] } }],
 });
+
+/** A command that the reader can select and copy. In a section's title, a click on it would collapse the section. */
+export const commandToTry = (id: number, purpose: string, command: string): Panel => ({
+  id,
+  type: 'text',
+  title: '',
+  targets: [],
+  options: { mode: 'markdown', content: `${purpose}: \`${command}\`` } satisfies Options<'text'>,
+});

@@ -9,6 +9,7 @@ import type * as dashboards from '@grafana/grafana-foundation-sdk/dashboard';
 import type * as prometheus from '@grafana/grafana-foundation-sdk/prometheus';
 import type * as stat from '@grafana/grafana-foundation-sdk/stat';
 import type * as stateTimeline from '@grafana/grafana-foundation-sdk/statetimeline';
+import type * as text from '@grafana/grafana-foundation-sdk/text';
 import type * as timeSeries from '@grafana/grafana-foundation-sdk/timeseries';
 
 /** The JSON form of a declared type: enum members become their values, and methods are removed. */
@@ -33,6 +34,7 @@ interface Kinds {
     readonly options: Json<stateTimeline.Options>;
     readonly custom: Json<stateTimeline.FieldConfig>;
   };
+  readonly text: { readonly options: Json<text.Options>; readonly custom: Record<never, never> };
   readonly timeseries: { readonly options: Json<timeSeries.Options>; readonly custom: Json<timeSeries.FieldConfig> };
 }
 

@@ -1,6 +1,6 @@
 /** Panels that appear on several dashboards. Each function takes the panel's id on its dashboard. */
 import { downTargets, labelled, node, orNone, stateOf, verdictsOn } from './expressions.ts';
-import { absent, type Query, stat, timeline } from './panels.ts';
+import { absent, commandToTry, type Query, stat, timeline } from './panels.ts';
 import type { Panel } from './schema.ts';
 
 export const leader = (id: number): Panel =>
@@ -31,26 +31,34 @@ export const down = (id: number): Panel =>
   });
 
 const up = 'up{job="lockstep"}';
-const started = 'min(process_start_time_seconds{job="lockstep"})';
+const startTime = 'process_start_time_seconds{job="lockstep"}';
+const started = `min(${startTime})`;
+const stalls = 'lockstep_stalls_total';
+const seenByConsole = 'label_replace(lockstep_console_clock_state @ end() >= 0, "node", "$1", "peer", "(.*)")';
 const steps = 'lockstep_clock_faults_total{kind=~"step|flip"}';
 /** The other faults make a node go down, which is an event of its own. */
 const faults = 'lockstep_console_faults_active{kind!~"kill|wipe|pause"}';
 
 /**
- * Each condition holds in the second of its event. `$1` is the value of `label`. One failed scrape is no event, because
- * a busy machine causes those. Nor is a node that comes up in the cluster's first 30 seconds, so "went down" counts
- * only while the node is still down.
+ * Each condition holds in the second of its event. `$1` is the value of `label`. On a busy machine a running node misses
+ * scrapes, so they alone are no event. A node went down only if it is still down, also for the console. It came back if
+ * it has a new process, and it resumed if it has measured a pause. The cluster's first 30 seconds belong to its start.
  */
 const events = [
   {
     text: '$1 went down',
     label: 'node',
-    when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1 and ${up} @ end() == 0`,
+    when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1 and ${up} @ end() == 0 unless on (node) ${seenByConsole}`,
   },
   {
     text: '$1 came back',
     label: 'node',
-    when: `${up} == 1 and max_over_time(${up}[2s] offset 1s) == 0 and on () time() - ${started} > 30`,
+    when: `${startTime} unless ${startTime} == last_over_time(${startTime}[10m] offset 1s) and on () time() - ${started} > 30`,
+  },
+  {
+    text: '$1 resumed',
+    label: 'node',
+    when: `${stalls} - last_over_time(${stalls}[10m] offset 1s) > 0 and on (node) max_over_time(${up}[2s] offset 1s) == 0 and on () time() - ${started} > 30`,
   },
   { text: 'clocks set apart', label: 'kind', when: `${steps} - last_over_time(${steps}[10s] offset 1s) > 0` },
   { text: '$1 began', label: 'kind', when: `${faults} > ${faults} offset 1s` },
@@ -64,7 +72,7 @@ export const lastEvent = (id: number): Panel =>
     id,
     title: 'Last event',
     description:
-      'The last of these events: the cluster started, a node went down or came back, clocks were set apart by `step` or `scramble`, or an injected fault began or ended.',
+      'The last of these events: the cluster started, a node went down, came back or resumed after a pause, clocks were set apart by `step` or `scramble`, or an injected fault began or ended.',
     queries: [
       {
         expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none for')}`,
@@ -109,3 +117,6 @@ export const verdicts = (id: number, invariants: string): Panel =>
     namedIn: 'legend',
     nameWidth: 184,
   });
+
+export const partitionCommand = (id: number): Panel =>
+  commandToTry(id, 'To cut the network', 'docker compose run --rm lockstep partition "kmc,mit,tapmi/sols,master"');

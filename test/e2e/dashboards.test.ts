@@ -217,29 +217,12 @@ async function readAgreeingPanels(time: number): Promise<Screen> {
 const redPanels = ({ panels }: Screen): readonly string[] =>
   panels.filter(({ colours }) => colours.some((colour) => colour.endsWith('red'))).map(({ title }) => title);
 
-/** Whether the event is the return of a node that had not restarted, but had only missed scrapes. */
-async function hasMissedScrapesAt(time: number, event: string): Promise<boolean> {
-  const [, node] = /^(\w+) came back$/.exec(event) ?? [];
-  if (node === undefined) return false;
-  const starts = await prometheus.range(
-    `process_start_time_seconds{job="lockstep",node="${node}"}`,
-    time - 10,
-    time + 2,
-  );
-  const samples = starts.flatMap(({ values }) => values);
-  return samples.some(([at]) => at < time - 2) && new Set(samples.map(([, start]) => start)).size === 1;
-}
-
-/**
- * Checks the name of the last event, and that its age puts it between these times. On a busy machine, a node can miss two
- * scrapes afterwards, and its return is then the last event.
- */
+/** Checks the name of the last event, and that its age puts it between these times. */
 async function expectLastEvent({ at, figuresOf }: Screen, event: string | RegExp, from: number, to: number) {
   const figures = figuresOf('Last event');
   const happened = at - Number(Object.values(figures)[0]);
   expect(Object.keys(figures)).toHaveLength(1);
   expect(happened, Object.keys(figures)[0]).toBeGreaterThanOrEqual(from);
-  if (await hasMissedScrapesAt(happened, Object.keys(figures)[0])) return;
   expect(Object.keys(figures)[0]).toMatch(event);
   expect(happened).toBeLessThanOrEqual(to);
 }
@@ -282,8 +265,7 @@ describe('a run', () => {
       'Last event',
       'Failure detection time',
     ]);
-    // On a busy machine, nodes miss scrapes while they start.
-    await expectLastEvent(screen, /cluster started|came back/, 0, started + 5);
+    await expectLastEvent(screen, 'cluster started', 0, started + 5);
     // kmc starts furthest ahead of master. An offset from an earlier leader can be larger, but not above the spread.
     const [furthest] = Object.values(screen.figuresOf('Furthest ahead in the graph'));
     const kmc = observed.answers.map((state) => named(state, 'kmc')).filter(({ leader }) => leader === 'master');
@@ -338,7 +320,7 @@ describe('a run', () => {
     expect(await changes(), 're-electing the leader is not a change of leader').toBe(changed);
     const panel = panelQueries.find(
       ({ panel, legend }) =>
-        panel === 'lockstep-elections: Election messages delivered in the last 10 s' && legend === '{{kind}}',
+        panel === 'lockstep-elections: Messages delivered in all elections of the last 10 s' && legend === '{{kind}}',
     );
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(

@@ -56,7 +56,9 @@ test('the program elects a new leader when the container of the old one is kille
   await waitForLeader('sols');
   expect(await here.compose('logs', 'sols')).toContain('sends coordinator to kmc, mit, tapmi, master');
 
-  const query = panelQueries.find(({ panel }) => panel.startsWith('lockstep-elections: Election messages delivered'));
+  const query = panelQueries.find(({ panel }) =>
+    panel.startsWith('lockstep-elections: Messages delivered in all elections'),
+  );
   const own = ['coordinator', 'election', 'ok'].map((type) => `program.election.${type}`);
   const answer = await eventually(
     "the program's types on the dashboard of the elections",

@@ -4,8 +4,9 @@ import type { Override } from '../../../grafana/build/schema.ts';
 
 export const dashboards = files.map(([, text]) => JSON.parse(text));
 
-/** The panels of a dashboard, including those in collapsed rows. */
-export const panelsOf = ({ panels }) => panels.flatMap((panel) => (panel.type === 'row' ? panel.panels : [panel]));
+/** The panels of a dashboard that show data, including those in collapsed rows. */
+export const panelsOf = ({ panels }) =>
+  panels.flatMap((panel) => (panel.type === 'row' ? panel.panels : [panel])).filter(({ type }) => type !== 'text');
 
 export const panels = dashboards.flatMap(panelsOf);
 

@@ -63,8 +63,11 @@ describe.each(dashboards.map((dashboard) => [dashboard.uid, dashboard]))('the fi
     expect(heading).toMatchObject({
       type: 'row',
       collapsed: false,
-      title: expect.stringMatching(/\? .*docker compose /),
+      title: expect.stringMatching(/\?$/),
     });
+    expect(open.filter(({ type }) => type === 'text')).toMatchObject([
+      { options: { content: expect.stringMatching(/`docker compose .+`$/) } },
+    ]);
     // 16 grid units are 600 pixels. Grafana's own bars take about 110.
     expect(Math.max(...open.map(({ gridPos }) => gridPos.y + gridPos.h))).toBeLessThanOrEqual(16);
     for (const row of rest.slice(open.length)) expect(row).toMatchObject({ type: 'row', collapsed: true });
@@ -146,7 +149,7 @@ describe('colours', () => {
   });
 
   test.each(electionNames)('each message kind of %s has its own colour', (name) => {
-    const panel = titled('Election messages delivered in the last 10 s');
+    const panel = titled('Messages delivered in all elections of the last 10 s');
     const colours = kindsOfElection(name).flatMap((kind) => fixedColourOf(panel, kind) ?? []);
     expect(new Set(colours).size).toBe(kindsOfElection(name).length);
   });

@@ -2,12 +2,14 @@
  * Checks the dashboards, the provisioning and the Prometheus configuration against the metric registry and each other.
  * A panel that queries an unknown metric stays empty, which looks like a healthy cluster.
  */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { files } from '../../../grafana/build/files.ts';
 import { sideBySide } from '../../../grafana/build/layout.ts';
 import { timeSeries } from '../../../grafana/build/panels.ts';
+import { withTargetsFromFile } from '../../../services/lab/build-prometheus-config.ts';
 import { type MetricName, metrics } from '../../../shared/metrics.ts';
 import { dashboards, panels, panelsOf } from './dashboards.ts';
 import { alerts, findErrors, metricsIn, recording } from './expressions.ts';
@@ -129,7 +131,7 @@ describe('dashboards', () => {
     '%s: every panel has a unique id, its own place and a description',
     (_, dashboard) => {
       const rows = dashboard.panels.filter(({ type }) => type === 'row');
-      const all = [...rows, ...panelsOf(dashboard)];
+      const all = [...dashboard.panels, ...rows.flatMap((row) => row.panels)];
       expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
       expect(new Set(all.map(({ title }) => title)).size).toBe(all.length);
       for (const { title, description } of panelsOf(dashboard)) expect(description, title).toMatch(/\.$/);
@@ -195,7 +197,8 @@ test('no panel or alert counts an incident under both its name and its alias', (
 describe('provisioning', () => {
   const { datasources } = yaml('grafana/provisioning/datasources/prometheus.yaml');
   const { providers } = yaml('grafana/provisioning/dashboards/lockstep.yaml');
-  const prometheus = yaml('grafana/prometheus/from-file.yml');
+  const prometheusText = readFileSync(at('grafana/prometheus/prometheus.yml'), 'utf8');
+  const prometheus = parse(withTargetsFromFile(prometheusText));
   const { services } = yaml('docker-compose.yml');
 
   test('names one data source, which every panel uses', () => {
@@ -296,6 +299,16 @@ describe('provisioning', () => {
   test('scrapes the console, and the targets that the service `key` writes beside the configuration', () => {
     const [, file] = /targets\.ts \/etc\/lockstep\/prometheus\/(\S+)$/.exec(services.key.command.at(-1)) ?? [];
     expect(prometheus.scrape_configs).toEqual([{ ...job, file_sd_configs: [{ files: [file] }] }]);
+  });
+
+  test("keeps a user's edits of prometheus.yml", () => {
+    const ownJob = { job_name: 'own', http_sd_configs: [{ url: 'http://own/targets' }] };
+    const edited = `${prometheusText.replace('900ms', '700ms')}  - ${JSON.stringify(ownJob)}\n`;
+    expect(parse(withTargetsFromFile(edited))).toEqual({
+      ...prometheus,
+      global: { ...prometheus.global, scrape_timeout: '700ms' },
+      scrape_configs: [...prometheus.scrape_configs, ownJob],
+    });
   });
 
   test('on Swarm, differs only in that the console lists the targets', () => {

@@ -2,8 +2,8 @@
  * Tests the Prometheus rules. promtool parses every configuration, rule and query, and simulates each alert. Those
  * tests are skipped if promtool is not installed.
  */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -77,9 +77,11 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     return promtool('check', 'rules', path);
   }
 
-  test.each(['prometheus.yml', 'from-file.yml'])('accepts %s', (file) =>
-    expect(promtool('check', 'config', file)).toBe('ok'),
-  );
+  test.each(['prometheus.yml', 'from-file.yml'])('accepts %s, as the image has it', (file) => {
+    cpSync(folder, scratch, { recursive: true });
+    execFileSync(process.execPath, ['services/lab/build-prometheus-config.ts', scratch]);
+    expect(promtool('check', 'config', join(scratch, file))).toBe('ok');
+  });
   test.each(['recording.yml', 'alerts.yml'])('accepts %s', (file) =>
     expect(promtool('check', 'rules', file)).toBe('ok'),
   );
@@ -260,9 +262,15 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     expect(checkResults(`max by (node) ${downTargets('node!=""')}`, scrapes, expected)).toBe('ok');
   });
 
-  test('names the last event with its age, and takes neither a slow start nor one failed scrape for an event', () => {
+  test('names the last event with its age, and takes neither a slow start nor failed scrapes for an event', () => {
     const scrapes = {
       'process_start_time_seconds{job="lockstep",node="kmc"}': '0x900',
+      'process_start_time_seconds{job="lockstep",node="mit"}': '_x5 4x54 stale _x19 79x820',
+      // sols misses scrapes from 40 s, and is paused from 160 s.
+      'process_start_time_seconds{job="lockstep",node="sols"}': '1x39 stale _x4 1x114 stale _x4 1x735',
+      'up{job="lockstep",node="sols"}': '1x39 0x4 1x114 0x4 1x735',
+      'lockstep_stalls_total{node="sols"}': '0x39 stale _x4 0x114 stale _x4 1x735',
+      'lockstep_console_clock_state{peer="sols"}': '1x159 NaN NaN NaN NaN NaN 1x735',
       'up{job="lockstep",node="kmc"}': '1x39 0 1x860',
       'up{job="lockstep",node="mit"}': '0x4 1x4 0x4 1x44 0x19 1x820',
       'lockstep_clock_faults_total{node="kmc",kind="step"}': '0x99 1x800',
@@ -271,12 +279,15 @@ describe.skipIf(!hasPromtool)(`promtool${skipNote}`, () => {
     const event = (name: string, age: number) => ({ [`{event="${name}"}`]: age });
     expect(
       checkResults(queryOf('Last event'), scrapes, {
+        '44s': event('cluster started', 44),
         '50s': event('cluster started', 50),
         '70s': event('mit went down', 9),
         '90s': event('mit came back', 10),
         '110s': event('clocks set apart', 10),
         '130s': event('partition began', 10),
         '150s': event('partition ended', 10),
+        '164s': event('sols went down', 3),
+        '175s': event('sols resumed', 10),
         '800s': event('none for', -1),
       }),
     ).toBe('ok');

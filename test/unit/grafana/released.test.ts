@@ -32,7 +32,7 @@ const renamed: Readonly<Record<string, string>> = {
   'Clock invariants': verdicts,
   'Error bounds': 'Drift and error bounds',
   'Error / bound': 'Share of the error bound that is used',
-  'Election messages by type': 'Election messages delivered in the last 10 s',
+  'Election messages by type': 'Messages delivered in all elections of the last 10 s',
   'Suspected failures': 'Suspected failures in the last 10 s',
   'Election invariants': verdicts,
   Entries: 'Entries in 1 min',
