@@ -28,7 +28,9 @@ export class ElectionRecorder {
 
   constructor(nodes: readonly Pick<NodeRecord, 'id' | 'role'>[]) {
     const members = nodes.filter(({ role }) => role === 'member');
-    this.#absences = new Map(members.map(({ id }) => [id, [{ node: id, fromUs: null, toUs: null, isCrash: false }]]));
+    this.#absences = new Map(
+      members.map(({ id }) => [id, [{ node: id, fromUs: null, toUs: null, isCrash: false, isBeforeStart: true }]]),
+    );
   }
 
   /** Takes the events that the checker has received, in the same order. */

@@ -69,6 +69,8 @@ export interface ElectionSteps {
     readonly fromUs: number | null;
     readonly toUs: number | null;
     readonly isCrash: boolean;
+    /** Set for the period before the member's first start. Any other period without a crash is a pause. */
+    readonly isBeforeStart?: true;
   }[];
   /** In order of sending. Of a very long election, these are only the first of `messageCount`. */
   readonly messages: readonly ElectionMessage[];

@@ -55,12 +55,9 @@ const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atU
       Math.abs(atUs - sentUs - delayUs) < sameStepUs,
   );
 
-/**
- * Whether this is the election with which the cluster started. Each node then starts one by itself, and the highest
- * wins before the others have asked it.
- */
+/** Whether this is the election with which the cluster started. */
 export function isStartUp({ absences, starts: [first] }: ElectionSteps): boolean {
-  const hasStarted = absences.filter(({ fromUs, toUs }) => fromUs === null && toUs !== null);
+  const hasStarted = absences.filter(({ isBeforeStart, toUs }) => isBeforeStart && toUs !== null);
   const reason = reasonKindOf(first?.why ?? '');
   return (
     hasStarted.length > 1 &&
@@ -139,11 +136,11 @@ export function electionDiagramOf(
         text: causeOf(start),
       }),
     );
-  const presence = absences.flatMap(({ node, fromUs, toUs, isCrash }): readonly Mark[] => [
+  const presence = absences.flatMap(({ node, fromUs, toUs, isCrash, isBeforeStart }): readonly Mark[] => [
     ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: isCrash ? 'crash' : 'silent' } as const]),
     ...(toUs === null
       ? []
-      : [{ node, atUs: toUs, kind: 'step', text: fromUs === null || isCrash ? 'starts' : 'resumes' } as const]),
+      : [{ node, atUs: toUs, kind: 'step', text: isBeforeStart || isCrash ? 'starts' : 'resumes' } as const]),
   ]);
   const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
   const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {

@@ -49,7 +49,8 @@ export function LastElection() {
         <p class="waiting">
           <strong>Kill the leader, and the election is drawn here.</strong>
           <br />
-          At the start, every node held an election at once, so their messages are hard to follow.
+          {election.starts.length > 1 &&
+            'At the start, several nodes held an election at once, so their messages are hard to follow.'}
         </p>
       </Picture>
     );

@@ -4,6 +4,7 @@ import { isLeading, leadersOf } from '../analysis/activity.ts';
 import { Crown, statusIcons } from '../components/widgets/icons.tsx';
 import { useSize } from '../components/widgets/use-size.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../control/commands.ts';
+import { findHostRestart } from '../control/host-restart.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { usePlayhead } from '../state/use-playhead.ts';
 import { isPaused } from '../text/faults.ts';
@@ -67,7 +68,9 @@ function Members({
   )
     .split(',')
     .map(Number);
-  const down = places.filter(({ node }) => !node.up).map(({ node }) => node);
+  const hostCommands = places.map(({ node }) => findHostRestart(state, node));
+  const [hostCommand] = hostCommands.filter((command) => command !== undefined);
+  const down = places.filter(({ node }, i) => !node.up && hostCommands[i] === undefined).map(({ node }) => node);
   const size = places.length > 7 ? 'many' : 'few';
   const hasOwnButtons = isOneRow && down.length <= maxRestartButtons[size];
   return (
@@ -118,7 +121,7 @@ function Members({
                 <span class={role === 'follower' ? 'unseen' : 'role'}>
                   {role === 'follower' ? `follows ${node.leader ?? 'nobody'}` : role}
                 </span>
-                {!node.up && hasOwnButtons && (
+                {down.includes(node) && hasOwnButtons && (
                   <CommandButton
                     commands={[revive(state, node)]}
                     label={`${role === 'paused' ? 'Resume' : 'Restart'} ${node.name}`}
@@ -132,6 +135,11 @@ function Members({
         })}
       </ul>
       {timeouts.some((left) => left >= 0) && <p class="timeouts-note">No heartbeat: the time-outs run down.</p>}
+      {hostCommand !== undefined && (down.length === 0 || hasOwnButtons) && (
+        <p class="restart-all">
+          To restart, type <code>{hostCommand}</code>
+        </p>
+      )}
       {down.length > 0 && !hasOwnButtons && (
         <p class="restart-all">
           <CommandButton commands={down.map((node) => revive(state, node))}>Restart all</CommandButton>

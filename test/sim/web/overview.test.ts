@@ -206,6 +206,16 @@ describe('the last election', () => {
     expect(isStartUp(storeAfter(11, edits).store.highlights.elections.at(11e6))).toBe(expected);
   });
 
+  it.each([
+    ['1s pause master 8s', 'resumes'],
+    ['1s kill master 8s', 'starts'],
+  ])('after %s, marks that the node %s', (edit, text) => {
+    const { store, nameOf } = storeAfter(11, [edit]);
+    const election = store.highlights.elections.at(11e6);
+    const { marks } = electionDiagramOf(election, [], nameOf);
+    expect(marks.filter((mark) => ['starts', 'resumes'].includes(mark.text))).toMatchObject([{ node: 5, text }]);
+  });
+
   it('counts the delivered and the lost messages as the checker does, and explains its marks', () => {
     const { store, nameOf, state } = storeAfter(10, ['6s kill master']);
     const election = store.highlights.elections.at(10e6);

@@ -14,6 +14,7 @@ import {
   resumeCommand,
   scrambleCommand,
 } from '../../control/commands.ts';
+import { findHostRestart } from '../../control/host-restart.ts';
 import {
   isOperating,
   openDialog,
@@ -116,10 +117,12 @@ function startElection(): void {
 /** The commands that apply to the selected node in its current state. */
 function NodeCommands({ node, openClockDialog }: { readonly node: string; readonly openClockDialog: () => void }) {
   const duration = useSignal<string>('5s');
-  const shown = store.shown.value?.nodes.find(({ name }) => name === node);
-  const isNodePaused = isPaused(store.shown.value, node);
+  const state = store.shown.value;
+  const shown = state?.nodes.find(({ name }) => name === node);
+  const isNodePaused = isPaused(state, node);
   const resumable = operatorCapabilities.value?.resume !== 'line';
-  if (shown === undefined) return null;
+  if (state === undefined || shown === undefined) return null;
+  const hostCommand = findHostRestart(state, shown);
   return (
     <fieldset class="chosen" aria-label={`Commands for ${node}`}>
       <strong>{node}</strong>
@@ -151,6 +154,10 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
             Clock
           </button>
         </>
+      ) : hostCommand !== undefined ? (
+        <span>
+          To restart, type <code>{hostCommand}</code>
+        </span>
       ) : (
         <button type="button" onClick={() => requestCommand(isNodePaused ? resumeCommand(node) : restartCommand(node))}>
           {isNodePaused ? 'Resume node' : 'Restart'}

@@ -52,7 +52,7 @@ export function PlaybackControls() {
         class="lecture-switch"
         aria-pressed={isLecture.value}
         onClick={() => (isLecture.value = !isLecture.peek())}
-        title="l"
+        title="Larger text, for a projector (key: l)"
       >
         Lecture
       </button>
