@@ -15,6 +15,7 @@ import { isHousekeeping } from './node/routing.ts';
 import type { Node, NodeConfig, ProgramParts, State } from './node/types.ts';
 import type { Protocol } from './protocol.ts';
 
+export { maxDetectorTimeout, maxStartupWait } from './detector/heartbeat.ts';
 export type { Choice, ClockAlgorithmName, SetupVersion } from './node/setup.ts';
 export { compareSetupVersions, settingsOf } from './node/setup.ts';
 export { noLeaderToSwitch } from './node/switch-arguments.ts';

@@ -9,6 +9,7 @@
  */
 import { Agent, get } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { z } from 'zod';
 import type { Node } from '../../shared/node.ts';
 import type { ClockSegment } from '../../shared/oracle.ts';
@@ -19,6 +20,8 @@ import type { Cluster } from './cluster.ts';
 /** One sample a second. The home dashboard draws ten seconds about 50 pixels wide. */
 const samplesNeeded = 10;
 const pollMs = 500;
+/** The samples cannot be complete any sooner, and the machine is busiest while the nodes start. */
+const defaultFirstPollMs = (samplesNeeded - 1) * 1_000;
 /**
  * Longer than Prometheus needs to find the nodes, even if it asks the console for them. It then takes up to 2 s to fetch
  * their list, 5 s to apply it and 1 s to scrape them.
@@ -41,8 +44,11 @@ interface Options {
   readonly url: string | null;
   readonly cluster: Cluster;
   readonly log: { warn(message: string): void; debug(message: string): void };
+  /** Only the clocks of running nodes are awaited. */
+  readonly isRunning: (id: NodeId) => boolean;
   /** The wait ends after this long without a new sample. */
   readonly patienceMs?: number;
+  readonly firstPollMs?: number;
 }
 
 export class FirstSamples {
@@ -95,10 +101,16 @@ export class FirstSamples {
   }
 
   async #poll(url: string): Promise<void> {
-    const { cluster, log, patienceMs = defaultProgressTimeoutMs } = this.#options;
-    const clocks = cluster.filter(({ role }) => role !== 'ledger').map(({ name }) => name);
+    const {
+      cluster,
+      log,
+      isRunning,
+      patienceMs = defaultProgressTimeoutMs,
+      firstPollMs = defaultFirstPollMs,
+    } = this.#options;
     const started = performance.now();
     let best = { total: -1, at: started };
+    await sleep(firstPollMs, undefined, { ref: false });
     while (this.isWaiting) {
       // The window begins at this node's start, which leaves out the samples of an earlier run.
       const counts = await countSamples(url, performance.now() - started, this.#ended.signal).catch(
@@ -108,6 +120,7 @@ export class FirstSamples {
       let problem: string;
       if (counts instanceof Error) problem = `does not answer (${counts.message})`;
       else {
+        const clocks = cluster.filter(({ id, role }) => role !== 'ledger' && isRunning(id)).map(({ name }) => name);
         const lacking = clocks.filter((name) => (counts.get(name) ?? 0) < samplesNeeded);
         if (lacking.length === 0) {
           log.debug(`Prometheus has ${samplesNeeded} samples of every clock`);
@@ -123,10 +136,16 @@ export class FirstSamples {
         );
         return this.stop();
       }
-      await new Promise((resolve) => setTimeout(resolve, pollMs).unref());
+      await sleep(pollMs, undefined, { ref: false });
     }
   }
 }
+
+const series = z.object({
+  metric: z.object({ node: z.string().default('') }),
+  value: z.tuple([z.number(), z.coerce.number()]),
+});
+const queryResult = z.object({ data: z.object({ result: z.array(series) }) });
 
 const answerWithinMs = 3_000;
 /** An HTTP agent that uses no proxy. Node's global agent would use HTTP_PROXY if NODE_USE_ENV_PROXY is set. */
@@ -151,11 +170,7 @@ async function countSamples(url: string, windowMs: number, ended: AbortSignal): 
       },
     ).on('error', reject);
   });
-  const series = z.object({
-    metric: z.object({ node: z.string().default('') }),
-    value: z.tuple([z.number(), z.coerce.number()]),
-  });
-  const parsed = z.object({ data: z.object({ result: z.array(series) }) }).safeParse(body);
+  const parsed = queryResult.safeParse(body);
   if (!parsed.success) throw new Error('the answer is not a query result');
   return new Map(parsed.data.data.result.map(({ metric, value }) => [metric.node, value[1]]));
 }

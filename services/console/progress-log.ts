@@ -59,7 +59,7 @@ export function progressLogger(
     // The first status is logged as soon as every member has reported, to show the spread before the first correction.
     const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
     if (now >= statusDueMs || (!hasStatus && isComplete)) {
-      logStatus(log, state);
+      logStatus(log, state, (name) => wasUp.has(name));
       hasStatus = true;
       statusDueMs = now + statusEveryMs;
     }
@@ -71,8 +71,9 @@ export function progressLogger(
   };
 }
 
-function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
+function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, hasBeenUp: (name: string) => boolean): void {
   const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
+  const absence = leader === null && !down.some(hasBeenUp) ? 'not up yet' : 'down';
   const splitBrain = describeSplitBrain({ nodes });
   const parts = [
     splitBrain !== undefined
@@ -81,7 +82,7 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
         ? 'there is no leader'
         : `the leader is ${leader}`,
     ...(spreadUs === null ? [] : [`the clocks are ${formatMilliseconds(spreadUs)} apart (spread)`]),
-    ...(down.length === 0 ? [] : [`${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} down`]),
+    ...(down.length === 0 ? [] : [`${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} ${absence}`]),
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
 }

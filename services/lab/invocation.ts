@@ -34,6 +34,8 @@ function isFoundByNpx(folder: string): boolean {
 }
 
 export function findInvocation(folder: string = '.'): readonly string[] {
+  // Only the Compose service `lockstep` sets this variable. Its user types commands on the host, which may have no Node.
+  if (process.env.LOCKSTEP_CONSOLE) return ['docker', 'compose', 'run', '--rm', 'lockstep'];
   if (isFoundByNpx(realPath(resolve(folder)))) return ['npx', 'lockstep'];
   // npx adds a folder of its own to the PATH, which the user's shell does not have.
   const folders = (process.env.PATH ?? '').split(delimiter).filter((each) => !each.includes('node_modules'));

@@ -11,6 +11,7 @@ import type { HistoryEvent } from '../../shared/history.ts';
 import { MessageCounter } from '../../shared/host/counts.ts';
 import { type NodeConfig, node as nodeProtocol } from '../../shared/node.ts';
 import { ProgramError } from '../../shared/program/process.ts';
+import type { NodeId } from '../../shared/protocol.ts';
 import { stream } from '../../shared/random.ts';
 import { longest, milliseconds, seconds, shortest } from '../../shared/time.ts';
 import { wireVersions } from '../../shared/wire.ts';
@@ -45,6 +46,7 @@ import { describeNodeState, generationOf, registerOf, setupOf } from './metrics/
 import { NtpServer } from './ntp/ntp.ts';
 import { startLiveProgram } from './program/live-program.ts';
 import { NodeRuntime } from './runtime.ts';
+import { StartupWait } from './startup-wait.ts';
 import { type RestoredState, restoreState, StateError } from './state.ts';
 
 export interface RunningNode {
@@ -146,10 +148,31 @@ export function startNode(
   };
   const history = new History();
   const ticker = new Ticker();
-  const logEvent = eventLogger(log, nameOf, config.node.berkeley.average, config.logFormat);
+  const nodeConfig = restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node);
+  const member = { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) };
+  const startupWait =
+    config.waitsForMembers && self.role === 'member' && nodeConfig.election?.begins === 'by-itself'
+      ? new StartupWait({
+          member,
+          election: nodeConfig.election,
+          isLedgerMissing: () => cluster.some(({ id, role }) => role === 'ledger' && !transport.isUp(id)),
+          onGaveUp(ids) {
+            const missing = ids.map(nameOf);
+            const pronoun = missing.length === 1 ? 'it' : 'them';
+            log.warn({ missing }, `waited for ${missing.join(', ')} to start; the cluster goes on without ${pronoun}`);
+          },
+        })
+      : undefined;
+  const isAbsent = (peer: NodeId): boolean => startupWait?.isAbsent(peer) === true;
+  const logEvent = eventLogger(log, nameOf, config.node.berkeley.average, config.logFormat, isAbsent);
   const throttle = createLogThrottle();
   const mutexTracker = new MutexTracker(config.node.mutex);
-  const firstSamples = new FirstSamples({ url: config.waitForPrometheus, cluster, log });
+  const firstSamples = new FirstSamples({
+    url: config.waitForPrometheus,
+    cluster,
+    log,
+    isRunning: (id) => id === self.id || transport.isUp(id),
+  });
   const superseded = Promise.withResolvers<string>();
   const connectionLevel = routineLevel(config.logFormat, 'info');
   const transport: Transport = new Transport(self, cluster, identity, stream(seed, 'redial', self.id), config.pingMs, {
@@ -203,7 +226,6 @@ export function startNode(
   const nodeMetrics = createNodeMetrics(metricsSetup, wallNow());
   const { meters } = nodeMetrics;
   const counts = new MessageCounter(nodeMetrics.kinds, nodeMetrics.countMessage);
-  const nodeConfig = restored.found === 'nothing' ? configForFirstStart(config.node) : configForRestart(config.node);
   const program = config.program && startLiveProgram(nodeConfig, config.program, log);
   void program?.failed.then(() => firstSamples.stop());
 
@@ -299,20 +321,17 @@ export function startNode(
         });
   ticker.onTick(() => transport.detectPause());
   ticker.onTick(() => watchers.tick());
-  watchStalls(ticker, (forUs) => {
-    log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
-    meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
-  });
   // The protocol starts only when the port is open. Peers take a refused connection for a node that is down, and a
   // duplicate process that cannot listen must not replace the running node.
   server.once('listening', start);
 
   function start(): void {
+    const protocol = firstSamples.hold(program?.protocol ?? nodeProtocol(nodeConfig));
     try {
       runtime = new NodeRuntime({
         self,
-        member: { self: self.id, incarnation: restored.incarnation, members: membersOf(cluster) },
-        protocol: firstSamples.hold(program?.protocol ?? nodeProtocol(nodeConfig)),
+        member,
+        protocol: startupWait?.hold(protocol) ?? protocol,
         clock: restored.clock,
         drift: config.oscillator.drift,
         rules: config.rules,
@@ -330,6 +349,10 @@ export function startNode(
     }
     isStarted = true;
     transport.start();
+    watchStalls(ticker, (forUs) => {
+      log.warn({ forUs }, `was paused or too busy to run for ${formatMilliseconds(forUs)}`);
+      meters.add({ metric: 'lockstep_stalls_total', labels: {}, value: 1 });
+    });
     started.resolve();
   }
 

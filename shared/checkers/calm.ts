@@ -54,6 +54,8 @@ export class Calm {
    */
   changes = 0;
   lastChangeAt = 0 as TrueTime;
+  /** Until this time, the members of a real cluster that starts may be waiting for each other. */
+  startupEnd = 0 as TrueTime;
   readonly #cluster: Cluster;
   readonly #faults: Faults;
   readonly #broken: BrokenAssumptions;
@@ -75,7 +77,15 @@ export class Calm {
       this.#nextLookAt = at + Math.max(this.#needs.aftermath / 2, minLookInterval);
       this.#recoveredAt = this.recoveredSince((at - 1) as TrueTime);
     },
-    'node.started': (event) => event.role === 'member' && this.#noteMembership(event, `${event.name} started`),
+    'node.started': (event, node, at) => {
+      if (event.role !== 'member') return;
+      this.#noteMembership(event, `${event.name} started`);
+      const isRunning = this.#cluster.live.some((id) => id !== node && this.#cluster.follows.has(id));
+      if (!isRunning) this.startupEnd = later(at, this.#faults.startupTime);
+    },
+    'election.elected': (_event, _node, at) => {
+      if (at < this.startupEnd) this.startupEnd = at;
+    },
     'node.stopped': (event, node) =>
       this.#cluster.members.has(node) && this.#noteMembership(event, `${this.#cluster.name(node)} ${event.how}`),
     'heartbeat.trusted': ({ peer }, node, at) =>
@@ -147,7 +157,8 @@ export class Calm {
   #findUnnoticedChange(since: TrueTime): BrokenAssumption | undefined {
     const change = this.#membership;
     if (change === undefined) return undefined;
-    const isWithin = (wait: Duration): boolean => later(later(change.until, wait), this.#needs.aftermath) >= since;
+    const until = Math.max(change.until, this.startupEnd) as TrueTime;
+    const isWithin = (wait: Duration): boolean => later(later(until, wait), this.#needs.aftermath) >= since;
     return isWithin(none) || (isWithin(this.#faults.detectionTime) && !this.#hasEveryDetectorNoticed())
       ? change
       : undefined;

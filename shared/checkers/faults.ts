@@ -5,7 +5,13 @@
  * Both sources are needed. A live cluster has no timeline. A history records neither heartbeats nor retransmissions,
  * and it records a pause only when the pause has ended.
  */
-import { type DetectorConfig, detectorDefaults, detectorTimeout, maxDetectorTimeout } from '../detector/heartbeat.ts';
+import {
+  type DetectorConfig,
+  detectorDefaults,
+  detectorTimeout,
+  maxDetectorTimeout,
+  maxStartupWait,
+} from '../detector/heartbeat.ts';
 import { type Delay, maxDelayOf, worstDelayOf } from '../faults/delay.ts';
 import { linkFaultOfRecord } from '../faults/link-event.ts';
 import { type LinkRule, maxReorderDelay } from '../faults/link-rules.ts';
@@ -76,6 +82,8 @@ export class Faults {
   readonly maxDelay: Duration;
   /** Within this time, every failure detector has noticed a start or a stop. */
   readonly detectionTime: Duration;
+  /** How long the members may wait for each other when the whole cluster starts. Only real nodes do that. */
+  readonly startupTime: Duration;
   readonly isComplete: boolean;
   readonly #plan: FaultPlan;
   readonly #detector: DetectorConfig;
@@ -107,6 +115,7 @@ export class Faults {
     );
     this.maxDelay = longest(none, ...delays);
     this.detectionTime = (maxDetectorTimeout(detector) + detector.every + 2 * this.maxDelay) as Duration;
+    this.startupTime = plan === noPlan || isComplete ? none : ((maxStartupWait + this.detectionTime) as Duration);
     this.#configured = configured.map((rule) => ({
       rule,
       from: 0 as TrueTime,

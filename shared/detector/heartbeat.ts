@@ -111,6 +111,9 @@ const maxMissed = 12;
 export const maxDetectorTimeout = (config: DetectorConfig): Duration =>
   longest((maxMissed * config.every) as Duration, detectorTimeout(config));
 
+/** How long real members wait for each other when the whole cluster starts (`services/node/startup-wait.ts`). */
+export const maxStartupWait = milliseconds(15_000);
+
 export const peerRecordOf = ({ peers: all }: DetectorState, peer: NodeId): PeerRecord | undefined =>
   all.find((record) => record.peer === peer);
 

@@ -34,7 +34,7 @@ export interface Cluster {
  * `settings` are variables of the Compose file. Logs are JSON unless they set LOG_FORMAT; an empty value selects the
  * file's default.
  */
-async function cluster(settings: Readonly<Record<string, string>> = {}): Promise<Cluster> {
+export async function cluster(settings: Readonly<Record<string, string>> = {}): Promise<Cluster> {
   const [CONSOLE_PORT, PROMETHEUS_PORT, GRAFANA_PORT] = await freePorts(3);
   const version = `e2e-${process.pid}`;
   const name = `lockstep-${version}`;

@@ -30,6 +30,7 @@ const matrix = 'test/e2e/matrix.test.ts';
 const histories = 'test/endurance/released-histories.test.ts';
 const programs = 'test/endurance/released-programs.test.ts';
 const installed = 'test/endurance/installed.test.ts';
+const start = 'test/e2e/start.test.ts';
 const upgrade = 'test/e2e/upgrade.test.ts';
 
 const testsIn = (folder: string, except: readonly string[]): readonly string[] =>
@@ -114,7 +115,7 @@ export const parts: readonly Part[] = [
     name: 'containers',
     description: 'the container tests that are in neither .ci/run nor another part',
     load: 'waits',
-    commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, owner, matrix, upgrade])]],
+    commands: [['test:e2e', ...testsIn('test/e2e', [...mainContainerTests, owner, matrix, start, upgrade])]],
   },
   {
     name: 'kubernetes',
@@ -134,6 +135,13 @@ export const parts: readonly Part[] = [
         ...testsIn('test/endurance', [histories, programs, installed, ...assignments, ...simulations]),
       ],
     ],
+  },
+  {
+    name: 'start',
+    description: 'the log of docker compose up on one core and on two, with a late or a missing member',
+    load: 'alone',
+    needs: ['git-history'],
+    commands: [['test:e2e', start]],
   },
   {
     name: 'releases',

@@ -45,6 +45,8 @@ export function nodesEnvironment(scenario: Scenario, seed: number, settle: Durat
     LINK_LOSS: `${loss}`,
     LINKS: links.map((fault) => [fault.verb, ...formatLinkFaultArguments(fault)].join(' ')).join('; '),
     SETTLE_MS: inMs(settle),
+    // A timeline that restarts every member must take the same course as in the simulator.
+    WAIT_FOR_MEMBERS: 'off',
     TUNING: JSON.stringify({ ...algorithmTuning, berkeley: { ...tuning.berkeley, firstRound } }),
     ...(servers === undefined ? {} : { SERVERS: servers }),
     SEED: `${seed}`,

@@ -3,11 +3,17 @@
  * The process cannot notice such a gap unless it measures it.
  */
 import { milliseconds } from '../../../shared/time.ts';
+import { trueNow } from '../../common/clock.ts';
 import type { Ticker } from '../../common/ticker.ts';
 
 const stallThreshold = milliseconds(500);
 
-/** Calls `onStall` with the length of each stall, in microseconds. */
+/** Calls `onStall` with the length of each stall, in microseconds. The time before this call does not count. */
 export function watchStalls(ticker: Ticker, onStall: (forUs: number) => void): void {
-  ticker.onTick((lateUs) => lateUs > stallThreshold && onStall(lateUs));
+  const since = trueNow();
+  ticker.onTick((lateUs) => {
+    if (lateUs <= stallThreshold) return;
+    const forUs = Math.min(lateUs, trueNow() - since);
+    if (forUs > stallThreshold) onStall(forUs);
+  });
 }

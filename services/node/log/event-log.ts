@@ -10,7 +10,7 @@ import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { fullNameOf } from '../../../shared/model/message-names.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
 import type { LogFormat, Logger } from '../../common/log.ts';
-import { describeMessage, isCorrection, isElectionMessage, lineOf } from './log-lines.ts';
+import { describeMessage, isCorrection, isElectionMessage, type LineContext, lineOf } from './log-lines.ts';
 import type { NameOf } from './log-reasons.ts';
 
 interface Broadcast {
@@ -27,6 +27,7 @@ export function eventLogger(
   nameOf: NameOf,
   average: string,
   format: LogFormat,
+  isAbsent: LineContext['isAbsent'] = () => false,
 ): (event: HistoryEvent) => void {
   let wasCorrected = false;
   let wasCorrectedInTerm = false;
@@ -57,12 +58,21 @@ export function eventLogger(
     // Three in four events are messages, and they have no other line above level debug.
     if ((event.kind === 'message.sent' || event.kind === 'message.received') && !log.isLevelEnabled('debug')) return;
     if (!wasCorrected) for (const line of explainFirstRound(event) ?? []) log.info({ event: event.kind }, line);
-    const context = { nameOf, average, format, wasCorrected, wasCorrectedInTerm, isReportedUnsynchronised, suspects };
+    const context = {
+      nameOf,
+      average,
+      format,
+      wasCorrected,
+      wasCorrectedInTerm,
+      isReportedUnsynchronised,
+      suspects,
+      isAbsent,
+    };
     const { level, text } = lineOf(event, context);
     wasCorrected ||= isCorrection(event);
     wasCorrectedInTerm = event.kind !== 'election.elected' && (wasCorrectedInTerm || isCorrection(event));
     if (event.kind === 'clock.status' && level !== 'debug') isReportedUnsynchronised = event.status !== 'synchronized';
-    if (event.kind === 'heartbeat.suspected') suspects.add(event.peer);
+    if (event.kind === 'heartbeat.suspected' && level !== 'debug') suspects.add(event.peer);
     if (event.kind === 'heartbeat.trusted') suspects.delete(event.peer);
     if (level === 'debug') {
       log.debug({ event }, text);

@@ -9,7 +9,7 @@ import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/model/message-names.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
 import { describeClockReason } from '../../../shared/offset.ts';
-import type { FencingToken } from '../../../shared/protocol.ts';
+import type { FencingToken, NodeId } from '../../../shared/protocol.ts';
 import { type LogFormat, routineLevel } from '../../common/log.ts';
 import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
 import { describeReason, isLeaderChange, type NameOf } from './log-reasons.ts';
@@ -33,6 +33,8 @@ export interface LineContext {
   readonly isReportedUnsynchronised: boolean;
   /** The peers that this node suspected before the event. */
   readonly suspects: ReadonlySet<number>;
+  /** Whether the cluster has started without this member. One node has already warned of that. */
+  readonly isAbsent: (peer: NodeId) => boolean;
 }
 
 type Message = EventOf<'message.sent'>['message'];
@@ -101,12 +103,13 @@ const dropCauses = {
   corrupted: 'was corrupted on the link',
 } as const;
 
-function electionLine(event: HistoryEvent, { nameOf, suspects }: LineContext): LogLine | undefined {
+function electionLine(event: HistoryEvent, { nameOf, suspects, format, isAbsent }: LineContext): LogLine | undefined {
   switch (event.kind) {
     case 'heartbeat.suspected': {
       const evidence =
         event.why === 'unreachable' ? 'it refuses connections' : `no heartbeat for ${formatMilliseconds(event.silent)}`;
-      return warn(`suspects that ${nameOf(event.peer)} is down: ${evidence}`);
+      const level = isAbsent(event.peer) ? routineLevel(format, 'warn') : 'warn';
+      return { level, text: `suspects that ${nameOf(event.peer)} is down: ${evidence}` };
     }
     case 'heartbeat.trusted':
       return suspects.has(event.peer) ? info(`no longer suspects ${nameOf(event.peer)}`) : undefined;

@@ -28,7 +28,8 @@ export function detectorInvariant(observer: Observer, { every, missed }: Detecto
   /** When an opinion last became wrong: by a start, a stop or a false suspicion. */
   let changedAt = 0;
   /** Outside the simulator some faults are unknown, so any change, such as a lost message, may be a sign of one. */
-  const isDue = (at: TrueTime): boolean => at - (faults.isComplete ? changedAt : calm.lastChangeAt) > limit;
+  const isDue = (at: TrueTime): boolean =>
+    at - (faults.isComplete ? changedAt : Math.max(calm.lastChangeAt, calm.startupEnd)) > limit;
 
   function findWrongOpinions(): readonly WrongOpinion[] {
     const { live, members, up } = cluster;

@@ -32,7 +32,7 @@ import { requireWorkingProgram } from '../../launcher/own-program.ts';
 import { defaultConsolePort, defaultPortBase, loopback, readPortVariable } from '../../launcher/ports.ts';
 import { scaleIntervals } from '../../launcher/scaled-intervals.ts';
 import { readSettings } from '../../launcher/settings.ts';
-import { buildWebUi } from '../../launcher/web-build.ts';
+import { buildWebUi, webBuildState } from '../../launcher/web-build.ts';
 import { integerIn, parseSeedOption } from '../../options.ts';
 import { changesOf } from '../../terminal/changes.ts';
 import { bindKeyboard } from '../../terminal/keyboard.ts';
@@ -151,8 +151,6 @@ async function up({
     base: portBase ?? readPortVariable(env, 'LOCKSTEP_PORT_BASE') ?? defaultPortBase,
     console: consolePort ?? readPortVariable(env, 'CONSOLE_PORT') ?? defaultConsolePort,
   };
-  const began = performance.now();
-  const webBuild = buildWebUi();
   const view =
     json === true || !isInteractive() ? createPipedView(json === true, details) : createTerminalView(details);
   const members = clusterOf(nodes);
@@ -169,6 +167,10 @@ async function up({
     isStopping = true;
   };
   onInterrupt((signal) => stop(signal === 'SIGINT' ? exitCodes.interrupted : exitCodes.success));
+  // A build beside the nodes would delay their messages.
+  if (json !== true && webBuildState() !== 'current') console.log('Building the web UI…');
+  const buildError = await buildWebUi();
+  const began = performance.now();
   launcher = await launch({
     ...settings,
     nodes: hosts === undefined ? members : assignToHosts(members, hosts),
@@ -188,9 +190,7 @@ async function up({
     await view.showStart(launcher, performance.now() - began);
     if (hasProgram && json !== true)
       view.print([`  What your program prints is in the .log files in ${launcher.workspace.folder}`, '']);
-    void webBuild.then(
-      (buildError) => buildError !== undefined && view.log(`the web UI could not be built: ${buildError}`),
-    );
+    if (buildError !== undefined) view.log(`the web UI could not be built: ${buildError}`);
     view.bindKeys(launcher, () => stop(exitCodes.success));
     await followState(launcher, view, () => isStopping);
   } catch (error) {

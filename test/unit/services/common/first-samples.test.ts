@@ -30,12 +30,14 @@ async function prometheus(answer) {
   return { url: `http://127.0.0.1:${(server.address() as { port }).port}`, queries, server };
 }
 
-function waitFor(url, patienceMs = 600_000) {
+function waitFor(url, patienceMs = 600_000, isRunning = (_id) => true) {
   const warnings: string[] = [];
   const wait = new FirstSamples({
     url,
     cluster,
     patienceMs,
+    firstPollMs: 0,
+    isRunning,
     log: { warn: (line) => warnings.push(line), debug: () => undefined },
   });
   onTestFinished(() => wait.stop());
@@ -56,6 +58,13 @@ it('waits until every clock but that of the ledger has ten samples, counted from
   expect([queries.length, warnings]).toEqual([answers.length, []]);
   const [, windowMs] = /lockstep_clock_error_seconds\[(\d+)ms\]/.exec(queries.at(-1) ?? '') ?? [];
   expect(Number(windowMs)).toBeLessThanOrEqual(performance.now() - before);
+});
+
+it('does not wait for the clock of a node that is not running', async () => {
+  const { url } = await prometheus(() => counts({ kmc: 10, mobile: 10 }));
+  const { ended, warnings } = waitFor(url, undefined, (id) => id !== 2);
+  await ended();
+  expect(warnings).toEqual([]);
 });
 
 it('keeps waiting while samples arrive, however short the timeout', async () => {
