@@ -14,7 +14,7 @@ import { showView } from './navigation.ts';
 import { serveSite } from './site.ts';
 
 const folder = process.argv[2];
-const inDocs = ['overview', 'cluster', 'lab'];
+const inDocs = ['overview'];
 const laptop = { width: 1366, height: 768 };
 const screens = [{ width: 1920, height: 1080 }, laptop];
 const phones = [{ width: 390, height: 844 }];
@@ -209,8 +209,8 @@ async function inSite(): Promise<void> {
   try {
     await page.goto(site.url);
     await heading(/^The clocks disagree/);
-    if (folder === undefined) await recordAnimation(page, 'docs/pictures/story.gif', story);
-    else await screenshot('home', [...phones, ...screens]);
+    if (folder === undefined) return await recordAnimation(page, 'docs/pictures/story.gif', story);
+    await screenshot('home', [...phones, ...screens]);
     await page.goto('about:blank');
     await page.goto(`${site.url}#view=lab`);
     await page.getByText('Compare a broken algorithm with a correct one').click();
@@ -226,7 +226,7 @@ async function inSite(): Promise<void> {
 
 try {
   mkdirSync(folder ?? 'docs/pictures', { recursive: true });
-  await inCluster(overview, calm, ...(folder === undefined ? [] : [cone, election, split]));
+  await inCluster(overview, ...(folder === undefined ? [] : [calm, cone, election, split]));
   await inSite();
   Object.assign(process.env, crowded);
   if (folder !== undefined) await inCluster(crowd);

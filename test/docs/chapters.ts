@@ -3,7 +3,7 @@
  *
  * | In the chapter | Meaning |
  * |---|---|
- * | a `sh` block, or `npx lockstep ...` in the text | commands to run |
+ * | a `sh` block, `npx lockstep ...` in the text, or `npm start` in a table | commands to run |
  * | a `yaml` block | a scenario, which is saved under its name |
  * | a `python` block | methods that replace those of the reader's program |
  * | `<!-- output -->` and a `text` block | the whole last output |
@@ -32,7 +32,7 @@ export interface Reader {
 }
 
 const stepPattern =
-  /^(?:<!-- (?<marker>(?:output|status): [^\n]*|output|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+)`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
+  /^(?:<!-- (?<marker>(?:output|status): [^\n]*|output|live output) -->\n)?```(?<language>\w+)\n(?<code>.*?)^```$|`(?<inline>npx lockstep [^`]+|npm start(?=` \|))`|\]\((?<picture>pictures\/[\w-]+\.svg)\)/gms;
 
 /** The arguments of a command that starts with `npx lockstep`. */
 export const argumentsOf = (command: string): string[] =>

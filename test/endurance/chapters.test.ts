@@ -73,6 +73,8 @@ function createReader(): Reader & { readonly outputs: string[] } {
     outputs,
     folder: () => cwd,
     async run(command) {
+      // This reader has no Docker.
+      if (command.startsWith('docker ')) return undefined;
       if (/^npm start|^npx lockstep up/.test(command)) return startCluster(command);
       if (command.startsWith('cd ')) {
         cwd = join(cwd, command.slice(3));
