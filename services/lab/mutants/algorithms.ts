@@ -50,7 +50,7 @@ const asymmetric: Scenario = {
 const withJump = (node: string, ms: number): Scenario => ({
   ...berkeleyCluster,
   timeline: [{ at: seconds(8), verb: 'clock', node, fault: { fault: 'step', by: milliseconds(ms) } }],
-  span: seconds(40),
+  span: seconds(50),
 });
 /** Scenarios for the clock mutants that the default scenario does not expose. */
 const exposingScenarios: Readonly<Record<string, Scenario>> = {

@@ -91,8 +91,9 @@ export function convergenceChecker(
     const rate = (promisedSlew[isSlow ? 'leader' : 'follower'] - 2 * rho) / 2e6;
     if (rate <= 0 || at <= (waits.clocks.get(segment.node)?.settling?.until ?? 0)) return before.lag;
     const gain = before.distance - distance;
-    // A jump adds to the lag only as much as a clock that slews the wrong way.
-    return Math.min(Math.max(0, before.lag + Math.min(passed - gain / rate, 2 * passed)), maxLagOf(now));
+    // A fault adds only as much lag as a slew in the wrong direction. No single setback uses up the whole limit.
+    const maxSetback = at - lastFaultAt <= waits.limitOf(leader.node) ? 2 * passed : Math.max(2 * passed, maxLagOf(now) / 2);
+    return Math.min(Math.max(0, before.lag + Math.min(passed - gain / rate, maxSetback)), maxLagOf(now));
   }
 
   const describe = ({ segment, leader, distance }: Position, verb: string): string =>

@@ -60,7 +60,7 @@ describe('the clocks', () => {
   it('are drawn from the last scramble, forwards, and within a pixel of the snapshots', () => {
     const run = storeAfter(90, ['10s scramble', '70s kill master']);
     const convergence = run.store.highlights.convergences.at(90e6);
-    expect(convergence).toMatchObject({ cause: 'jump', nodes: [1, 2, 3, 4, 101, 102] });
+    expect(convergence).toMatchObject({ cause: 'jump', nodes: [1, 2, 3, 4, 5, 101, 102] });
     for (const atUs of [10.5e6, 20e6, 40e6, 90e6]) {
       const positions = curvesAt(run, atUs).samples.map(({ position }) => position);
       expect(positions).toEqual(positions.toSorted((a, b) => a - b));
@@ -204,6 +204,16 @@ describe('the last election', () => {
     [['1s kill master 3s', '1s kill sols 3s'], false],
   ])('after %j is that of the start: %s', (edits, expected) => {
     expect(isStartUp(storeAfter(11, edits).store.highlights.elections.at(11e6))).toBe(expected);
+  });
+
+  it.each([
+    ['1s pause master 8s', 'resumes'],
+    ['1s kill master 8s', 'starts'],
+  ])('after %s, marks that the node %s', (edit, text) => {
+    const { store, nameOf } = storeAfter(11, [edit]);
+    const election = store.highlights.elections.at(11e6);
+    const { marks } = electionDiagramOf(election, [], nameOf);
+    expect(marks.filter((mark) => ['starts', 'resumes'].includes(mark.text))).toMatchObject([{ node: 5, text }]);
   });
 
   it('counts the delivered and the lost messages as the checker does, and explains its marks', () => {
