@@ -84,7 +84,7 @@ export class ClockChecker {
     const monotonic = monotonicChecker(segments, observer);
     const waits = setup && trackWaits(segments, observer, setup);
     const liveness = waits
-      ? [progressChecker(observer, waits), convergenceChecker(segments, hosts, observer, waits)]
+      ? [progressChecker(observer, waits), convergenceChecker(segments, hosts, observer, waits, gamma)]
       : [];
     const average = averageChecker(segments, hosts, observer, { configured: rule, gamma });
     this.#invariants = combineCheckers([monotonic, ...liveness, average]);

@@ -30,10 +30,10 @@ const isTimely = ({ period }: Settings, pending: Duration, rate: Ppm): boolean =
 
 /**
  * The limit that a leader announces while it has `pending` to slew: that of a follower if the leader is far off. It is
- * not far off if `limit` is fast enough, or if the `error` of its readings can explain the distance.
+ * not far off if `limit` is fast enough, or if the distance is within `tolerance`.
  */
-export const raiseLimit = (settings: Settings, limit: Ppm, pending: Duration, error: Duration): Ppm =>
-  magnitude(pending) <= error || isTimely(settings, pending, limit)
+export const raiseLimit = (settings: Settings, limit: Ppm, pending: Duration, tolerance: Duration): Ppm =>
+  magnitude(pending) <= tolerance || isTimely(settings, pending, limit)
     ? limit
     : ppm(Math.max(limit, settings.policy.follower));
 

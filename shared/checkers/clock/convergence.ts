@@ -16,7 +16,7 @@ import { isClockKind } from '../../clocks/index.ts';
 import type { HistoryEvent } from '../../history.ts';
 import { errorAt, pendingAt } from '../../oracle.ts';
 import type { NodeId } from '../../protocol.ts';
-import { formatSpan, later, type TrueTime } from '../../time.ts';
+import { type Duration, formatSpan, later, type TrueTime } from '../../time.ts';
 import type { Violation } from '../findings.ts';
 import type { Hosts } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
@@ -39,6 +39,7 @@ export function convergenceChecker(
   hosts: Hosts,
   observer: Observer,
   waits: Waits,
+  gamma: Duration,
 ): InvariantChecker {
   const { cluster } = observer;
   const { drift: rho = 0 } = observer.limits;
@@ -76,7 +77,9 @@ export function convergenceChecker(
     // A fault that hides in the delays makes readings wrong by up to a round trip, for as long as they are remembered.
     const misreading = hops * (at - lastFaultAt <= boundMemory ? 2 : 1) * slowest.delay + handlingTime;
     const rate = 2 * rho + (segment === leader ? promisedSlew.leader : Math.abs(leader.ratePpm));
-    const tolerance = misreading + (rate * waits.limitOf(node, leader.node)) / 1e6;
+    // A Berkeley leader that still agrees with its group need not slew fast.
+    const slack = segment === leader && waits.algorithmOf(node) === 'berkeley' ? gamma : 0;
+    const tolerance = misreading + slack + (rate * waits.limitOf(node, leader.node)) / 1e6;
     return { segment, leader, distance, isFar: distance > tolerance + hosts.uncertaintyBetween(node, leader.node) };
   }
 

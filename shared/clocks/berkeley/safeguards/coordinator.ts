@@ -86,6 +86,9 @@ export function planOwnCorrection(
   const uncertainty = isColdStart || round > settlingRounds ? none : typicalError(readings);
   const { adjustment, limit } = limitLeaderSlew(config, sync, planned, { frequency, uncertainty }, now);
   const toSlew = planned.how === 'slew' ? sum(now.pending, planned.by) : now.pending;
+  // A fast slew puts the followers' bounds at risk, so a clock that still agrees does without, unless it has jumped.
+  const hasJumped = 2 * readings.filter(({ of }) => state.followed.get(of)?.jumped).length > readings.length;
+  const tolerance = sum(typicalError(readings), hasJumped ? none : config.gamma);
   const unapplied = minus(by, planned.by);
   return {
     adjustment,
@@ -93,7 +96,7 @@ export function planOwnCorrection(
     clock: {
       corrected: sum((targetOf(now) - now.raw) as Duration, by),
       pending: sum(toSlew, unapplied),
-      limit: raiseLimit(config, limit, toSlew, typicalError(readings)),
+      limit: raiseLimit(config, limit, toSlew, tolerance),
     },
   };
 }

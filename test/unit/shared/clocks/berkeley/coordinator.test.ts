@@ -352,12 +352,12 @@ describe('a Berkeley coordinator', () => {
       expect(slew()).toEqual({ rate: 500, limit: 50_000 });
     });
 
-    it('must announce a fast slew again after it has lowered its limit', () => {
+    it('does not raise its limit again while its clock agrees with the others', () => {
       settleFromStart();
       runRound([700, 700, 700, 700]);
       runRound([0, 0, 0, 0]);
       runRound([15, 15, 15, 15]);
-      expect(slew()).toEqual({ rate: 1_001, limit: 50_000 });
+      expect(slew()).toEqual({ rate: 1_001, limit: 1_001 });
     });
 
     it('has left room to correct a misreading of the group in five periods', () => {
