@@ -44,8 +44,8 @@ interface Options {
   readonly url: string | null;
   readonly cluster: Cluster;
   readonly log: { warn(message: string): void; debug(message: string): void };
-  /** Only the clocks of running nodes are awaited. */
-  readonly isRunning: (id: NodeId) => boolean;
+  /** Whether a node runs, or may still be starting. Other clocks are not awaited. */
+  readonly isAwaited: (id: NodeId) => boolean;
   /** The wait ends after this long without a new sample. */
   readonly patienceMs?: number;
   readonly firstPollMs?: number;
@@ -104,7 +104,7 @@ export class FirstSamples {
     const {
       cluster,
       log,
-      isRunning,
+      isAwaited,
       patienceMs = defaultProgressTimeoutMs,
       firstPollMs = defaultFirstPollMs,
     } = this.#options;
@@ -120,7 +120,7 @@ export class FirstSamples {
       let problem: string;
       if (counts instanceof Error) problem = `does not answer (${counts.message})`;
       else {
-        const clocks = cluster.filter(({ id, role }) => role !== 'ledger' && isRunning(id)).map(({ name }) => name);
+        const clocks = cluster.filter(({ id, role }) => role !== 'ledger' && isAwaited(id)).map(({ name }) => name);
         const lacking = clocks.filter((name) => (counts.get(name) ?? 0) < samplesNeeded);
         if (lacking.length === 0) {
           log.debug(`Prometheus has ${samplesNeeded} samples of every clock`);

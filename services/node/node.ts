@@ -171,7 +171,7 @@ export function startNode(
     url: config.waitForPrometheus,
     cluster,
     log,
-    isRunning: (id) => id === self.id || transport.isUp(id),
+    isAwaited: (id) => id === self.id || transport.isUp(id) || startupWait?.isWaiting === true,
   });
   const superseded = Promise.withResolvers<string>();
   const connectionLevel = routineLevel(config.logFormat, 'info');

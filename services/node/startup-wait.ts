@@ -45,6 +45,10 @@ export class StartupWait {
     this.#missing = new Set(peers(options.member));
   }
 
+  get isWaiting(): boolean {
+    return this.#phase.kind === 'waiting';
+  }
+
   /** Whether the cluster has started without this member, which has not been heard from since. */
   isAbsent(peer: NodeId): boolean {
     return this.#phase.kind !== 'joined-running-cluster' && this.#missing.has(peer);

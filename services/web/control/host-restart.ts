@@ -1,7 +1,7 @@
 /** Decides whether a button can restart a node, or whether the user must type a command on the host. */
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
+import { containerCommand } from '../../console/protocol/shell-commands.ts';
 import { store } from '../state/model.ts';
-import { shellCommandFor } from '../text/commands.ts';
 import { operatorCapabilities } from './operator.ts';
 
 /** The nodes that are down although their containers run. A fault ends a moment before its node is up again. */
@@ -17,5 +17,7 @@ export function findHostRestart({ faults }: StateView, { name, up, failure }: No
   else if (hasFault || failure !== undefined) downInContainer.add(name);
   const hello = store.hello.value;
   const needsContainer = hello?.world === 'docker' && operatorCapabilities.value?.restart === 'inside';
-  return needsContainer && !up && !downInContainer.has(name) ? shellCommandFor(hello, 'restart', name) : undefined;
+  if (!needsContainer || up || downInContainer.has(name)) return undefined;
+  // The container may be paused, and `docker compose start` would then do nothing.
+  return containerCommand(hello.orchestrator, 'restart', name);
 }

@@ -16,7 +16,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 it('gives the same result in worker threads as the sources do', () => {
-  const args = ['mutants', 'bully', '--json', '--jobs', '2'];
+  // A smaller run would stay on the main thread.
+  const args = ['compare', '--election', 'bully,ring', '--nodes', '10', '--for', '200s', '--json', '--jobs', '2'];
   expect(node(bundleOf('lab'), ...args)).toBe(node('services/lab/main.ts', ...args));
 });
 

@@ -33,6 +33,7 @@ const renamed: Readonly<Record<string, string>> = {
   'Error bounds': 'Drift and error bounds',
   'Error / bound': 'Share of the error bound that is used',
   'Election messages by type': 'Messages delivered in all elections of the last 10 s',
+  'Election messages delivered in the last 10 s': 'Messages delivered in all elections of the last 10 s',
   'Suspected failures': 'Suspected failures in the last 10 s',
   'Election invariants': verdicts,
   Entries: 'Entries in 1 min',
@@ -47,13 +48,16 @@ const renamed: Readonly<Record<string, string>> = {
   'One-way delay by link': 'One-way delay from each node',
 };
 
+/** The first section's title had a command after its question. */
+const withoutCommand = (title) => title.replace(/\? .*docker compose .*/, '?');
+
 describe.each(released)('$uid of $commit', ({ uid, variables, panels }) => {
   const dashboard = dashboards.find((each) => each.uid === uid);
   const present: readonly { readonly id: number; readonly title: string }[] = [
     ...dashboard.panels.filter(({ type }) => type === 'row'),
     ...panelsOf(dashboard),
   ];
-  const titles = new Map(Object.entries(panels).map(([id, title]) => [Number(id), renamed[title] ?? title]));
+  const titles = new Map(Object.entries(panels).map(([id, title]) => [Number(id), renamed[title] ?? withoutCommand(title)]));
 
   test('keeps the id of each panel that stays, and gives no released id to another panel', () => {
     const kept = present.filter(({ id, title }) => titles.has(id) || [...titles.values()].includes(title));

@@ -30,14 +30,14 @@ async function prometheus(answer) {
   return { url: `http://127.0.0.1:${(server.address() as { port }).port}`, queries, server };
 }
 
-function waitFor(url, patienceMs = 600_000, isRunning = (_id) => true) {
+function waitFor(url, patienceMs = 600_000, isAwaited = (_id) => true) {
   const warnings: string[] = [];
   const wait = new FirstSamples({
     url,
     cluster,
     patienceMs,
     firstPollMs: 0,
-    isRunning,
+    isAwaited,
     log: { warn: (line) => warnings.push(line), debug: () => undefined },
   });
   onTestFinished(() => wait.stop());
