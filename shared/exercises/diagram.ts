@@ -94,13 +94,14 @@ export function drawDiagram(diagram: Diagram): string {
   });
 }
 
-/** Ticks are at the times of events, in milliseconds since the first. */
+/** Ticks are at the times of events, in milliseconds since the first. A run of under 10 ms needs decimals. */
 function ticksOf(spans: readonly Span[], xOf: (atUs: number) => number): readonly Tick[] {
   const times = spans.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]).toSorted((a, b) => a - b);
+  const unitUs = (times.at(-1) ?? 0) - (times[0] ?? 0) < 10_000 ? 1 : 1_000;
   const ticks: Tick[] = [];
   for (const atUs of times) {
     const [last, x] = [ticks.at(-1), xOf(atUs)];
-    const text = last === undefined ? '0 ms' : `${Math.round((atUs - (times[0] ?? 0)) / 1_000)}`;
+    const text = last === undefined ? '0 ms' : `${(Math.round((atUs - (times[0] ?? 0)) / unitUs) * unitUs) / 1_000}`;
     if (last === undefined || x - last.x > textWidth(last.text + text, fontSize) / 2 + 4) ticks.push({ x, text });
   }
   return ticks;

@@ -145,3 +145,8 @@ it('dashes only the arrows that did not arrive, and gives an arrow the colour of
       .sort(),
   ).toEqual([false, false, true, true]);
 });
+
+it('labels the time axis of a round trip of less than a millisecond', () => {
+  const { html } = reportOf('cristian', { 'server-time': '3:00', 'round-trip': '334us' });
+  expect(textOf(html).split('\n')).toEqual(expect.arrayContaining(['0 ms', '0.167', '0.334']));
+});
