@@ -115,7 +115,7 @@ interface Row extends Clock {
 }
 
 function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | undefined {
-  const { clocks, masterUs, isTimeOfDay, isTwelveHour, remarks } = input;
+  const { clocks, masterUs, midnightUs, isTimeOfDay, isTwelveHour, remarks } = input;
   const history = run.history.slice(run.history.findLastIndex(({ kind }) => kind === 'berkeley.round-started'));
   const [[started], [finished]] = [
     eventsOf(history, 'berkeley.round-started'),
@@ -137,7 +137,7 @@ function answerOf(input: Clocks, limit: Limit | undefined, run: Run): Answer | u
   const leftOut = readings.filter((clock) => !averaged.includes(clock)).map(({ name }) => name);
   // The master's clock shows the given time when the round starts.
   const startedAt = run.epoch + started.trueUs;
-  const origin = isTimeOfDay ? startedAt - (startedAt % dayUs) : startedAt;
+  const origin = midnightUs ?? (isTimeOfDay ? startedAt - (startedAt % dayUs) : startedAt);
   const epoch = origin + masterUs - started.clockUs;
   const formatTime = isTwelveHour ? formatTwelveHourClock : formatClock;
   const reading = (offset: number): string => (isTimeOfDay ? formatTime : formatSigned)(masterUs + offset);

@@ -1,6 +1,6 @@
 /**
  * Parses the clocks of the Berkeley exercise: `3:00,3:25`, `KMC=3:00,MIT=3:25`, `KMC=0,MIT=+25min` or
- * `KMC=3:00,MIT=+25min`. The first clock is the master's.
+ * `KMC=3:00,MIT=+25min`. The master's clock is the one named MASTER, or else the first.
  */
 import { type Duration, microseconds } from '../time.ts';
 import { dayUs, formatSigned } from './format.ts';
@@ -14,7 +14,15 @@ import {
   quote,
   splitTimes,
 } from './input.ts';
-import { differenceOf, isTimeOfDayText, parseTimeOfDay, remarkOnNoon, usesTwelveHours } from './time-of-day.ts';
+import {
+  differenceOf,
+  findMidnight,
+  isTimeOfDayText,
+  parseTimeOfDay,
+  remarkOnNoon,
+  remarkOnReading,
+  usesTwelveHours,
+} from './time-of-day.ts';
 
 export interface Clock {
   readonly name: string;
@@ -25,9 +33,12 @@ export interface Clock {
 }
 
 export interface Clocks {
+  /** The master's clock comes first. */
   readonly clocks: readonly Clock[];
   /** The master's clock: since midnight if `isTimeOfDay`, and otherwise as an offset. */
   readonly masterUs: number;
+  /** The midnight before the master's time, counted from 1970, if a clock has a date. */
+  readonly midnightUs: number | undefined;
   readonly isTimeOfDay: boolean;
   /** Whether the student writes AM and PM. */
   readonly isTwelveHour: boolean;
@@ -62,20 +73,33 @@ function lastOffsetBeforeGap(offsets: readonly number[]): number {
   return sorted[gaps.lastIndexOf(Math.max(...gaps))] ?? 0;
 }
 
-/** With `keepsSetsTogether`, times of day that are close to each other get offsets that are close too. */
+/** A client may have a name that textbooks give to the master. */
+function remarkOnMaster(names: readonly string[]): readonly string[] {
+  const likely = names.find((name) => /^(?:MASTER|COORDINATOR|LEADER|(?:TIME-?)?(?:DAEMON|SERVER$))/.test(name));
+  return likely === undefined || likely === names[0]
+    ? []
+    : [`${names[0]} is the master, because its clock is the first. If ${likely} is the master, write its time first.`];
+}
+
+/** With `keepsSetsTogether`, times without a date that are close to each other get offsets that are close too. */
 export function parseClocks(input: string, keepsSetsTogether = false): Clocks {
-  const readings = nameClocks(splitTimes('clocks', input, 'clocks', 2, maxNodes)).map(({ name, value: text }) => {
+  const typed = nameClocks(splitTimes('clocks', input, 'clocks', 2, maxNodes)).map(({ name, value: text }) => {
     if (text === undefined) throw mismatch('clocks', name, `${name}= and ${expected}`);
     const time = isTimeOfDayText(text) ? parseTimeOfDay('clocks', text) : undefined;
     return { name, text, time, us: time?.us ?? parseOffset('clocks', text, expected) };
   });
+  const times = typed.flatMap(({ time }) => time ?? []);
+  // Beside times of day, an offset counts from the master's clock, so it cannot be that clock.
+  const named = typed.find(({ name, time }) => name === 'MASTER' && (time !== undefined || times.length === 0));
+  const readings = named === undefined ? typed : [named, ...typed.filter((each) => each !== named)];
   const { us: masterUs = 0, time: master } = readings[0] ?? {};
-  const isTwelveHour = usesTwelveHours(readings.flatMap(({ time }) => time ?? []));
+  const isTwelveHour = usesTwelveHours(times);
   const nearest = readings.map(({ time, us }) => (time && master ? differenceOf(time, master) : us));
-  const cut = keepsSetsTogether ? lastOffsetBeforeGap(nearest) : Number.POSITIVE_INFINITY;
+  const midnightUs = master && findMidnight(master, times);
+  const cut = keepsSetsTogether && midnightUs === undefined ? lastOffsetBeforeGap(nearest) : Number.POSITIVE_INFINITY;
   const unwrap = (offset: number): Duration =>
     microseconds(offset + dayUs * (Number(offset <= cut) - Number(cut >= 0)));
-  const remarks: string[] = [];
+  const remarks = [...remarkOnMaster(readings.map(({ name }) => name)), ...remarkOnReading(times)];
   const clocks = readings.map(({ name, text, time, us }): Clock => {
     if (time === undefined)
       return { name, text, offset: master === undefined ? microseconds(us - masterUs) : unwrap(us) };
@@ -93,5 +117,12 @@ export function parseClocks(input: string, keepsSetsTogether = false): Clocks {
       );
     return { name, text, offset };
   });
-  return { clocks, masterUs, isTimeOfDay: master !== undefined, isTwelveHour, remarks: [...new Set(remarks)] };
+  return {
+    clocks,
+    masterUs,
+    midnightUs,
+    isTimeOfDay: master !== undefined,
+    isTwelveHour,
+    remarks: [...new Set(remarks)],
+  };
 }

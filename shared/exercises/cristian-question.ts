@@ -102,6 +102,7 @@ function scenarioOf({ exchanges, minDelay = none }: Question, title: string, isR
 interface Row {
   readonly sample: EventOf<'cristian.sampled'>;
   readonly serverUs: number;
+  readonly midnightUs: number | undefined;
   readonly roundTrip: Duration;
   readonly client: { readonly sentUs: number; readonly receivedUs: number } | undefined;
 }
@@ -120,12 +121,12 @@ const roundingUs = 1;
 function outcomeOf({ exchanges }: Question, { history }: Run): Outcome | undefined {
   const samples = eventsOf(history, 'cristian.sampled');
   const [[read], [compared]] = [eventsOf(history, 'cristian.read'), eventsOf(history, 'cristian.compared')];
-  const rows = exchanges.flatMap(({ sentUs, serverUs }, i): readonly Row[] => {
+  const rows = exchanges.flatMap(({ sentUs, serverUs, midnightUs }, i): readonly Row[] => {
     const sample = samples[i];
     if (sample === undefined) return [];
     const { roundTrip } = sample;
     const client = sentUs === undefined ? undefined : { sentUs, receivedUs: sentUs + roundTrip };
-    return [{ sample, serverUs, roundTrip, client }];
+    return [{ sample, serverUs, midnightUs, roundTrip, client }];
   });
   const chosen = rows.find(({ roundTrip }) => roundTrip === read?.roundTrip);
   if (read === undefined || compared === undefined || chosen === undefined || rows.length < exchanges.length)
@@ -185,13 +186,13 @@ function answerOf(question: Question, run: Run): Answer | undefined {
 }
 
 /** The lines on the client's own clock are left out if the question does not give that clock. */
-function linesOf({ sample, serverUs, client }: Row, run: Run): readonly string[] {
+function linesOf({ sample, serverUs, midnightUs, client }: Row, run: Run): readonly string[] {
   const shown = { ...sample, server: serverUs as ClockTime, clockUs: (client?.receivedUs ?? 0) as ClockTime };
   const history = [shown, ...eventsOf(run.history, 'cristian.read')];
   const [returned = '', latency = '', actual = '', synchronised = '', error = ''] = formatCristianSheet({
     ...run,
     history,
-    epoch: run.epoch - (run.epoch % dayUs),
+    epoch: midnightUs ?? run.epoch - (run.epoch % dayUs),
   });
   return client === undefined ? [returned, latency, synchronised] : [returned, latency, actual, synchronised, error];
 }

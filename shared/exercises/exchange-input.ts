@@ -4,12 +4,14 @@
  */
 import { type Duration, microseconds, none } from '../time.ts';
 import { formatLength } from './format.ts';
-import { InputError, parseLength, splitTimes, withoutSpaces } from './input.ts';
+import { InputError, parseLength, splitLabel, splitTimes, withoutSpaces } from './input.ts';
 import {
   differenceOf,
+  findMidnight,
   isTimeOfDayText,
   parseTimeOfDay,
   remarkOnNoon,
+  remarkOnReading,
   type TimeOfDay,
   usesTwelveHours,
 } from './time-of-day.ts';
@@ -24,6 +26,8 @@ export interface Exchange {
   readonly sentUs: number | undefined;
   readonly roundTrip: Duration;
   readonly serverUs: number;
+  /** The midnight before the server's time, counted from 1970, if the question has a date. */
+  readonly midnightUs: number | undefined;
 }
 
 export interface Question {
@@ -55,6 +59,10 @@ export function parseReading(flag: Flag, text: string): Reading {
   return { flag, text, us, time };
 }
 
+/** `reading` minus `other`. */
+export const subtractReadings = (reading: Reading, other: Reading): Duration =>
+  reading.time && other.time ? differenceOf(reading.time, other.time) : microseconds(reading.us - other.us);
+
 function requireCompleteFlags(input: Input): void {
   const [first = 't0'] = questionFlags.filter((flag) => input[flag] !== undefined);
   if (input.clients !== undefined)
@@ -70,9 +78,19 @@ function requireCompleteFlags(input: Input): void {
 /** `maxTotal` limits the sum of the round trips. */
 export function parseQuestion(input: Input, maxTotal: Duration): Question {
   requireCompleteFlags(input);
+  const remarks = new Set<string>();
+  // Courses number the times in different ways, so the flag decides what a value is.
+  const dropLabel = (flag: Flag, text: string): string => {
+    const { label = '', value } = splitLabel(text);
+    if (/^t\d$/i.test(label) && label.toLowerCase() !== flag)
+      remarks.add(`Your ${label} is read as the value of --${flag}.`);
+    return value;
+  };
   const columns = columnFlags.flatMap((flag) => {
     const text = input[flag];
-    return text === undefined ? [] : [[flag, splitTimes(flag, text, 'values', 1, maxExchanges)] as const];
+    return text === undefined
+      ? []
+      : [[flag, splitTimes(flag, text, 'values', 1, maxExchanges).map((item) => dropLabel(flag, item))] as const];
   });
   const column = (wanted: Flag): readonly string[] => columns.find(([flag]) => flag === wanted)?.[1] ?? [];
   const readingsOf = (flag: Flag): readonly Reading[] => column(flag).map((text) => parseReading(flag, text));
@@ -85,18 +103,25 @@ export function parseQuestion(input: Input, maxTotal: Duration): Question {
         `the number of values is ${length}, but --server-time has ${server.length}: give each flag one value for each request, separated by commas`,
       );
   const notation = notationOf([...sent, ...received, ...server]);
-  const remarks = new Set<string>();
+  for (const remark of remarkOnReading([...sent, ...received, ...server].flatMap(({ time }) => time ?? [])))
+    remarks.add(remark);
   const exchanges = server.map((reply, i): Exchange => {
     const [t0, t1] = [sent[i], received[i]];
     const roundTrip = t0 && t1 ? roundTripOf(t0, t1, roundTrips[i]) : (roundTrips[i] ?? none);
     const client = t1 ?? t0;
     const remark = client?.time && reply.time && remarkOnNoon(client.time, reply.time);
     if (remark !== undefined) remarks.add(remark);
-    const clientUs = client?.time === undefined ? client?.us : reply.us + differenceOf(client, reply);
+    const clientUs = client && reply.us + subtractReadings(client, reply);
     return {
       sentUs: t1 !== undefined && clientUs !== undefined ? clientUs - roundTrip : clientUs,
       roundTrip,
       serverUs: reply.us,
+      midnightUs:
+        reply.time &&
+        findMidnight(
+          reply.time,
+          [t1, t0, ...server].map((each) => each?.time),
+        ),
     };
   });
   const total = exchanges.reduce((sum, { roundTrip }) => sum + roundTrip, 0);
@@ -105,7 +130,7 @@ export function parseQuestion(input: Input, maxTotal: Duration): Question {
       roundTrips.length > 0 ? 'round-trip' : 't1',
       `the round trips take ${formatLength(total)}, but this run allows ${formatLength(maxTotal)}: check the units, and write times as hours:minutes:seconds`,
     );
-  const { 'min-delay': minText } = input;
+  const minText = input['min-delay'] && dropLabel('min-delay', input['min-delay']);
   return {
     exchanges,
     minDelay: minText === undefined ? undefined : parseMinDelay(minText, exchanges),
@@ -131,7 +156,7 @@ export function notationOf(readings: readonly Reading[]): Question['notation'] {
 
 /** `stated` is the value of `--round-trip`, if the student gave it as well. */
 function roundTripOf(t0: Reading, t1: Reading, stated: Duration | undefined): Duration {
-  const roundTrip = t0.time === undefined ? microseconds(t1.us - t0.us) : differenceOf(t1, t0);
+  const roundTrip = subtractReadings(t1, t0);
   if (roundTrip < 0) {
     const remark = t0.time && t1.time && remarkOnNoon(t0.time, t1.time);
     const advice = remark ?? 'Give the time of the request with --t0, and the time of the reply with --t1.';

@@ -1,6 +1,6 @@
 /** Parses the values of an exercise's flags. Each error names the flag, what was found and what is allowed. */
 import { type Duration, explainDuration, magnitude, none, parseDuration, seconds } from '../time.ts';
-import type { Flag } from './types.ts';
+import type { Flag, Input } from './types.ts';
 
 export class InputError extends Error {
   constructor(flag: Flag, message: string) {
@@ -10,10 +10,35 @@ export class InputError extends Error {
 
 /** A real cluster on one host has this many members at most, and a diagram with more nodes cannot be read. */
 export const maxNodes = 50;
+const maxRun = 200;
 
 export const quote = (text: string): string => JSON.stringify(text.length > 40 ? `${text.slice(0, 40)}...` : text);
 export const mismatch = (flag: Flag, found: string, expected: string): InputError =>
   new InputError(flag, `found ${found.trim() === '' ? 'nothing' : quote(found)}, expected ${expected}`);
+
+/**
+ * Call this before an exercise reads its input: several patterns need quadratic time for a run of
+ * one kind of character.
+ */
+export function refuseLongRuns(input: Input): void {
+  for (const [flag, text] of Object.entries(input)) {
+    const run = text
+      .normalize('NFKC')
+      .match(/\d+|\s+|-+/g)
+      ?.find(({ length }) => length > maxRun);
+    if (run !== undefined)
+      throw new InputError(
+        flag as Flag,
+        `found ${quote(run)} with ${run.length} characters, expected at most ${maxRun}`,
+      );
+  }
+}
+
+/** Splits `T1=10` or `Time returned by server: 3:25`. A colon needs a space after it, because times have colons too. */
+export function splitLabel(text: string): { readonly label: string | undefined; readonly value: string } {
+  const [, label, value = text] = /^(\p{L}[^=:]*)(?:=|:\s)(.*)$/su.exec(text) ?? [];
+  return { label: label?.trim(), value: value.trim() };
+}
 
 /** Splits at commas, including the full-width commas that Chinese and Japanese keyboards type. */
 export function splitList(flag: Flag, text: string, noun: string, min: number, max: number): readonly string[] {
@@ -97,8 +122,14 @@ export const halfDay = seconds(12 * 3_600);
 export const maxRealOffset = seconds(3_600);
 
 function requireDuration(flag: Flag, text: string, expected: string): Duration {
-  const duration = /^[+-]?0$/.test(text.trim()) ? none : parseDuration(text);
-  const cause = explainDuration(text);
+  // Python prints a short time as 7.5e-05.
+  const decimal = text.replace(/^[+-]?\d(?:\.\d+)?e-\d+/i, (number) =>
+    Number(number)
+      .toFixed(12)
+      .replace(/\.?0+$/, ''),
+  );
+  const duration = /^[+-]?0$/.test(text.trim()) ? none : parseDuration(decimal);
+  const cause = explainDuration(decimal);
   if (duration === undefined) throw mismatch(flag, text, `${expected}${cause === undefined ? '' : ` (${cause})`}`);
   return duration;
 }
@@ -117,5 +148,5 @@ export function parseLength(flag: Flag, text: string, expected: string): Duratio
   return length;
 }
 
-/** A value without spaces, so that the command in a report needs no quotes. */
-export const withoutSpaces = (text: string): string => text.replaceAll(/\s/g, '');
+/** A value without spaces, so that the command in a report needs no quotes. Only the space after a date stays. */
+export const withoutSpaces = (text: string): string => text.replaceAll(/\s+/g, ' ').replaceAll(/(?<!\d) | (?!\d)/g, '');

@@ -1,5 +1,6 @@
 /** Parses a question on logical clocks: the events of each process, the messages between them, and the clocks. */
 import { listChoices, matchName } from '../names.ts';
+import { maxEvents, readEventLists, splitWords } from './event-list.ts';
 import { InputError, mismatch, parseInteger, quote, requireDistinct, splitList } from './input.ts';
 import type { Flag } from './types.ts';
 
@@ -16,7 +17,7 @@ export interface LogicalEvent {
 export type Senders = ReadonlyMap<LogicalEvent, LogicalEvent>;
 
 /** With more, the vectors and the diagram do not fit on a page. */
-const [maxProcesses, maxEvents] = [10, 60];
+const maxProcesses = 10;
 const maxValue = 1_000_000;
 
 function parseName(text: string): string {
@@ -25,17 +26,24 @@ function parseName(text: string): string {
 }
 
 /** Parses `P1: a b c; P2: d . . e`. Names keep their case, so a process `A` can have an event `a`. */
-export function parseEvents(text: string) {
+export function parseEvents(text: string, hasRates: boolean) {
   const rows = text
     .normalize('NFKC')
     .split(/[;\n]/)
-    .filter((row) => row.trim() !== '');
+    .filter((row) => row.trim() !== '')
+    .map((row) => {
+      const [, name, list = ''] = /^([^:=]*)[:=](.*)$/s.exec(row) ?? [];
+      if (name === undefined) throw mismatch('events', row.trim(), 'a process and its events, such as "P1: a b c"');
+      return { name, list };
+    });
+  const { lists, remarks } = readEventLists(
+    rows.map(({ list }) => list),
+    hasRates,
+  );
   const events: LogicalEvent[] = [];
-  const processes = rows.map((row, processIndex) => {
-    const [, name, list = ''] = /^([^:=]*)[:=](.*)$/s.exec(row) ?? [];
-    if (name === undefined) throw mismatch('events', row.trim(), 'a process and its events, such as "P1: a b c"');
+  const processes = rows.map(({ name }, processIndex) => {
     let [ticks, previous]: [number, LogicalEvent | undefined] = [1, undefined];
-    for (const word of list.split(/[\s,]+/).filter(Boolean)) {
+    for (const word of lists[processIndex] ?? []) {
       if (/^\.+$/.test(word)) ticks += word.length;
       else {
         previous = { name: parseName(word), processIndex, ticks, previous };
@@ -56,7 +64,7 @@ export function parseEvents(text: string) {
     'events',
     events.map(({ name }) => name),
   );
-  return { processes, events };
+  return { processes, events, remarks };
 }
 
 function findEvent(flag: Flag, text: string, events: readonly LogicalEvent[]): LogicalEvent {
@@ -70,11 +78,13 @@ function findEvent(flag: Flag, text: string, events: readonly LogicalEvent[]): L
 /** Parses `b>e,f>c` or `none`. One event may send several messages, and may also receive one. */
 export function parseMessages(text: string, events: readonly LogicalEvent[]): Senders {
   const senders = new Map<LogicalEvent, LogicalEvent>();
-  const items = text
-    .normalize('NFKC')
-    .replaceAll(/\s*(?:-*>|→)\s*/g, '>')
-    .split(/[\s,;]+/);
-  for (const item of /^\s*none\s*$/i.test(text) ? [] : items.filter(Boolean)) {
+  const items = splitWords(
+    text
+      .normalize('NFKC')
+      .replaceAll(/\s*(?:-*>|→)\s*/g, '>')
+      .replaceAll(';', ','),
+  );
+  for (const item of /^\s*none\s*$/i.test(text) ? [] : items) {
     const [, from, to = ''] = /^([^>]+)>([^>]+)$/.exec(item) ?? [];
     if (from === undefined)
       throw mismatch('messages', item, 'the event that sends and the event that receives, in quotes: "b>e,f>c"');
@@ -130,10 +140,7 @@ export function parseComparisons(
 ): readonly (readonly [LogicalEvent, LogicalEvent | undefined])[] {
   const items = text?.normalize('NFKC').replace(/;\s*$/, '').split(';') ?? [];
   return items.map((item) => {
-    const [a, b, ...others] = item
-      .split(/[\s,]+/)
-      .filter(Boolean)
-      .map((name) => findEvent('compare', name, events));
+    const [a, b, ...others] = splitWords(item).map((name) => findEvent('compare', name, events));
     if (a === undefined || a === b || others.length > 0)
       throw mismatch(
         'compare',

@@ -103,7 +103,7 @@ export const logical: Calculation = {
   assignment: 'lamport-clock',
   solve(typed) {
     const input = typed.events === undefined ? { ...defaults, ...typed } : { ...typed, events: typed.events };
-    const { processes, events } = parseEvents(input.events);
+    const { processes, events, remarks: onRanges } = parseEvents(input.events, input.rates !== undefined);
     const senders = parseMessages(input.messages ?? 'none', events);
     const starts = parseClockValues('start', input.start, processes, 0);
     const rates = parseClockValues('rates', input.rates, processes, 1);
@@ -114,6 +114,12 @@ export const logical: Calculation = {
     const comparisons = parseComparisons(input.compare, events).map(([a, b]) =>
       b === undefined ? compareWithAll(stamp(a), all) : comparePair(stamp(a), stamp(b), processes),
     );
+    const remarks = [
+      ...onRanges,
+      ...(events.some(({ ticks }) => ticks > 1) ? [dotNote] : []),
+      ...remarkOnMessages(question, input.messages),
+    ];
+    const hasFastReceiver = [...senders.keys()].some(({ processIndex }) => rates[processIndex] !== 1);
     return {
       ...describeInput(question, input),
       lines: [
@@ -126,10 +132,12 @@ export const logical: Calculation = {
         ...comparisons.map(({ answer }) => answer),
       ],
       working: [
+        ...(remarks.length > 0 ? [...remarks, ''] : []),
         ...formatRules(all, processes),
         '',
         `The total order sorts by Lamport timestamp. If two are equal, the order of the processes decides: ${processes.join(', ')}.`,
         ...comparisons.flatMap(({ reasons }) => ['', ...reasons]),
+        ...(hasFastReceiver ? ['', rateNote] : []),
       ],
       result: {
         processes,
@@ -146,6 +154,32 @@ export const logical: Calculation = {
     };
   },
 };
+
+const dotNote =
+  'Each dot is read as a tick without an event. If you mean events, name them, or write a range such as e1 to e4.';
+const rateNote =
+  'Here a receipt gives max(own value + rate, received value + 1). Some courses use max(own value, received value) + rate.';
+
+/** Names such as `s1` and `r1` suggest a message. It is not assumed, because they may be the events of processes S and R. */
+function remarkOnMessages({ events, senders }: Question, typed: string | undefined): readonly string[] {
+  if (typed !== undefined && senders.size === 0) return [];
+  const used = new Set([...senders].flat());
+  const local = events.filter((event) => !used.has(event));
+  const areNamedAsPair = (from: LogicalEvent, to: LogicalEvent): boolean =>
+    from.processIndex !== to.processIndex &&
+    /^(?:s|snd|send)(.*)>(?:r|rcv|recv?|receive)\1$/i.test(`${from.name}>${to.name}`);
+  const pairs = local.flatMap((from) =>
+    local.filter((to) => areNamedAsPair(from, to)).map((to) => `${from.name}>${to.name}`),
+  );
+  return [
+    ...(typed === undefined ? ['No messages were given with --messages, so every event is local.'] : []),
+    ...(pairs.length > 0
+      ? [
+          `Some local events are named like sends and receipts. If that is what they are, add --messages "${pairs.join()}".`,
+        ]
+      : []),
+  ];
+}
 
 function describeInput({ processes, events, senders, starts, rates }: Question, typed: Input) {
   const lists = processes.map((_, i) =>

@@ -16,40 +16,50 @@ import type { Calculation } from './types.ts';
 interface Estimate {
   readonly times: Times;
   /** T2 - T1. */
-  readonly there: number;
+  readonly there: bigint;
   /** T3 - T4. */
-  readonly back: number;
-  readonly delay: number;
-  /** NTP's offset. Like `accuracy`, it is rounded to a microsecond. */
-  readonly adjustment: number;
-  readonly accuracy: number;
+  readonly back: bigint;
+  readonly delay: bigint;
+  /** NTP's offset. Like `accuracy`, it is rounded up to the unit of the times. */
+  readonly adjustment: bigint;
+  readonly accuracy: bigint;
 }
 
 function estimate(times: Times): Estimate {
   const [t1, t2, t3, t4] = times;
   const [there, back] = [t2 - t1, t3 - t4];
-  const accuracy = Math.round((there - back) / 2);
+  const accuracy = (there - back + 1n) / 2n;
   return { times, there, back, delay: there - back, adjustment: back + accuracy, accuracy };
 }
 
 /** Formats values in the notation of the question. */
 interface Format {
   /** A clock's reading. */
-  time(us: number): string;
+  time(value: bigint): string;
   /** Without a sign. */
-  length(us: number): string;
-  signed(us: number): string;
-  operand(us: number): string;
+  length(value: bigint): string;
+  signed(value: bigint): string;
+  operand(value: bigint): string;
 }
 
-function formatOf({ notation }: NtpQuestion, shown: readonly number[]): Format {
-  const length = notation === 'number' ? (us: number) => `${Math.abs(us) / 1e6}` : formatLength;
-  const signed = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${length(us)}`;
-  const operand = notation === 'number' ? (us: number) => (us < 0 ? `(${signed(us)})` : length(us)) : formatOperand;
-  const areMultiples = (unitUs: number): boolean => shown.every((us) => us % unitUs === 0);
-  const decimals = areMultiples(1e6) ? 0 : areMultiples(1e3) ? 3 : 6;
+/** `value` divided by 10 ** `decimals`, without a sign. */
+function formatDecimal(value: bigint, decimals: number): string {
+  const digits = `${value < 0 ? -value : value}`.padStart(decimals + 1, '0');
+  return `${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`.replace(/\.?0+$/, '');
+}
+
+function formatOf({ notation, decimals }: NtpQuestion, shown: readonly bigint[]): Format {
+  const length = (value: bigint): string =>
+    notation === 'number' ? formatDecimal(value, decimals) : formatLength(Number(value));
+  const signed = (value: bigint): string => `${value === 0n ? '' : value < 0 ? '-' : '+'}${length(value)}`;
+  const operand =
+    notation === 'number'
+      ? (value: bigint) => (value < 0 ? `(${signed(value)})` : length(value))
+      : (us: bigint) => formatOperand(Number(us));
+  const areMultiples = (unitUs: bigint): boolean => shown.every((us) => us % unitUs === 0n);
+  const clockDecimals = areMultiples(1_000_000n) ? 0 : areMultiples(1_000n) ? 3 : 6;
   const clock = notation === '12-hour' ? formatTwelveHourClock : formatClock;
-  const time = notation.endsWith('hour') ? (us: number) => clock(us, decimals) : operand;
+  const time = notation.endsWith('hour') ? (us: bigint) => clock(Number(us), clockDecimals) : operand;
   return { time, length, signed, operand };
 }
 
@@ -71,15 +81,15 @@ export const ntp: Calculation = {
     const estimates = exchanges.map(estimate);
     const best = estimates.reduce((a, b) => (b.delay < a.delay ? b : a));
     const { delay, adjustment, accuracy } = best;
-    const newUs = best.times[3] + adjustment;
-    const format = formatOf(question, [...exchanges.flat(), newUs]);
+    const corrected = best.times[3] + adjustment;
+    const format = formatOf(question, [...exchanges.flat(), corrected]);
     const { length, signed } = format;
     if (delay < 0)
       throw new InputError(
         'times',
-        `${texts[estimates.indexOf(best)]} gives the delay ${signed(delay)}, but a delay cannot be negative. ${remarks[0] ?? `${order}.`}`,
+        `${texts[estimates.indexOf(best)]} gives the delay ${signed(delay)}, but a delay cannot be negative. ${[...new Set(remarks), order].join(' ')}.`,
       );
-    const newTime = withoutBrackets(format.time(newUs));
+    const newTime = withoutBrackets(format.time(corrected));
     const combined = combine(estimates, best);
     const isTable = exchanges.length > 1;
     return {
@@ -113,29 +123,34 @@ export const ntp: Calculation = {
       ],
       result: {
         exchange: estimates.indexOf(best) + 1,
-        ...toJson(best),
+        ...toJson(best, question),
         newTime:
           question.notation === '12-hour'
-            ? formatOf({ ...question, notation: '24-hour' }, [newUs]).time(newUs)
+            ? formatOf({ ...question, notation: '24-hour' }, [corrected]).time(corrected)
             : newTime,
-        exchanges: estimates.map(toJson),
+        exchanges: estimates.map((each) => toJson(each, question)),
         combined:
-          combined === undefined ? null : { request: combined.request, reply: combined.reply, ...toJson(combined) },
+          combined === undefined
+            ? null
+            : { request: combined.request, reply: combined.reply, ...toJson(combined, question) },
       },
       diagram: diagramOf(best, format),
     };
   },
 };
 
-const toJson = ({ adjustment, delay, accuracy }: Estimate) => ({
-  offsetUs: 0 - adjustment,
-  adjustmentUs: adjustment,
-  delayUs: delay,
-  accuracyUs: accuracy,
-});
+function toJson({ adjustment, delay, accuracy }: Estimate, { decimals }: NtpQuestion) {
+  const toUs = (value: bigint): number => Number(`${value}e${6 - decimals}`);
+  return {
+    offsetUs: toUs(-adjustment),
+    adjustmentUs: toUs(adjustment),
+    delayUs: toUs(delay),
+    accuracyUs: toUs(accuracy),
+  };
+}
 
-const describeClient = (adjustment: number, { length }: Format): string =>
-  `${adjustment === 0 ? 'equal to' : `${length(adjustment)} ${adjustment < 0 ? 'ahead of' : 'behind'}`} the server's`;
+const describeClient = (adjustment: bigint, { length }: Format): string =>
+  `${adjustment === 0n ? 'equal to' : `${length(adjustment)} ${adjustment < 0 ? 'ahead of' : 'behind'}`} the server's`;
 
 /**
  * Each message limits the offset from one side, so the best request and the best reply may belong to different
@@ -153,7 +168,7 @@ function formatChoice(estimates: readonly Estimate[], best: Estimate, format: Fo
   const { time, length, signed } = format;
   const rows = estimates.map(({ times, delay, adjustment }, i) => [
     `${i + 1}`,
-    ...times.map((us) => withoutBrackets(time(us))),
+    ...times.map((value) => withoutBrackets(time(value))),
     length(delay),
     signed(adjustment),
   ]);
@@ -185,7 +200,8 @@ function formatArithmetic(
 function diagramOf({ times }: Estimate, { time }: Format): StepDiagram {
   const [client, server] = [1, 2];
   const [t1, t2, t3, t4] = times;
-  const steps: Times = t4 < t1 ? [2, 3, 0, 1] : t3 < t2 ? [0, 2, 1, 3] : [0, 1, 2, 3];
+  const steps: readonly [number, number, number, number] =
+    t4 < t1 ? [2, 3, 0, 1] : t3 < t2 ? [0, 2, 1, 3] : [0, 1, 2, 3];
   return {
     lanes: [
       { id: server, label: 'SERVER', hue: 1 },
@@ -198,7 +214,7 @@ function diagramOf({ times }: Estimate, { time }: Format): StepDiagram {
     marks: [client, server, server, client].map((node, i) => ({
       node,
       atUs: steps[i] ?? 0,
-      text: `T${i + 1} = ${withoutBrackets(time(times[i] ?? 0))}`,
+      text: `T${i + 1} = ${withoutBrackets(time(times[i] ?? 0n))}`,
       kind: 'step',
     })),
     bars: [],

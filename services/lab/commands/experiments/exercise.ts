@@ -15,7 +15,7 @@ import {
   formatCommand,
   isCalculation,
 } from '../../../../shared/exercises/index.ts';
-import { InputError } from '../../../../shared/exercises/input.ts';
+import { InputError, refuseLongRuns } from '../../../../shared/exercises/input.ts';
 import { writeReport } from '../../../../shared/exercises/report.ts';
 import type { Flag, Input, Solution, Task } from '../../../../shared/exercises/types.ts';
 import { listChoices } from '../../../../shared/names.ts';
@@ -67,8 +67,9 @@ const notes = `
 Times:
   A time of day is 3:25, 14:05:30.5 or 3:25PM. Without AM or PM, it is on the 24-hour clock.
   The smaller difference counts, so 0:10 is 20 minutes ahead of 23:50.
+  A time may have a date, as in "2021-06-01 13:48:42.102021", or be a Unix or NTP timestamp.
   A duration needs a unit: us, ms, s, min or h. In cristian and ntp, all times may be durations.
-  In ntp, they may also be numbers without a unit.
+  In ntp, they may also be numbers without a unit, and have labels such as T1=10.
   Write decimals with a point, because a comma separates values. A table has up to 20 rows.
   In berkeley, an offset such as +25min (up to 12 hours) counts from the master's clock.
   Some courses measure --limit from the master's clock. If that differs, both results are shown.`;
@@ -82,7 +83,7 @@ const inputOptions: Readonly<Record<Flag, readonly [value: string, description: 
   'min-delay': ['duration', 'the shortest time that one message takes; it improves the accuracy'],
   clocks: [
     'clocks',
-    'a time or an offset for each clock, with or without NAME=; the first is the master (default: five clocks from 2:50 to 3:25)',
+    'a time or an offset for each clock, with or without NAME=; the master is the one named MASTER, or else the first (default: five clocks from 2:50 to 3:25)',
   ],
   limit: [
     'duration',
@@ -121,6 +122,8 @@ const separators: Readonly<Partial<Record<Flag, string>>> = {
   compare: ';',
 };
 
+const timeFlagsAdvice = 'ntp takes --times "T1=10,T2=46,T3=48,T4=24". cristian takes --t0, --t1 and --server-time.';
+
 const exercisesWith = (flag: Flag): readonly Name[] => names.filter((name) => all[name].flags.includes(flag));
 
 export function registerExercise(program: Command): void {
@@ -141,6 +144,14 @@ export function registerExercise(program: Command): void {
       before === undefined ? text : `${before}${separators[flag]}${text}`;
     command.addOption(flag in separators ? option.argParser(append) : option);
   }
+  // For --t2, Commander would suggest --t0 and --t1, which belong to another exercise.
+  command.configureOutput({
+    outputError(text, write) {
+      const [unknown] = /^.*unknown option '--t\d\b.*/i.exec(text) ?? [];
+      if (unknown !== undefined) command.showHelpAfterError(timeFlagsAdvice);
+      write(unknown === undefined ? text : `${unknown}\n`);
+    },
+  });
   addProgramOptions(command)
     .addOption(new Option('--on <runtime>', 'where the nodes run').choices(runtimeNames).default('simulator'))
     .option('--report <file>', 'also write an HTML page to print: input, output, diagram and arithmetic')
@@ -152,8 +163,12 @@ export function registerExercise(program: Command): void {
 }
 
 /** The shell splits `3:25 PM` or `8 ms` at the space. The second word would be taken for the student's program. */
-function refuseSplitValue([word = '']: readonly string[]): void {
+function refuseSplitValue([word = '']: readonly string[], input: Input): void {
   const [first = ''] = word.split(',');
+  if (/^\d+:\d/.test(first) && Object.values(input).some((text) => /\d{4}[-/]\d\d?[-/]\d\d?$/.test(text)))
+    throw usageFailure(
+      `${first} belongs to no flag, because the space after the date ends a value: put the whole value in quotes`,
+    );
   if (/^[ap]\.?m\.?$/i.test(first) || isTimeUnit(first))
     throw usageFailure(
       `${first} belongs to no flag, because a space ends a value: leave out the space, as in 3:25PM or 8ms, or put the whole value in quotes`,
@@ -226,7 +241,8 @@ async function runTask({ scenario, adaptProtocol }: Task, on: Runtime): Promise<
 }
 
 async function answerExercise(name: Name, input: Input, words: readonly string[], flags: Flags): Promise<void> {
-  refuseSplitValue(words);
+  readInput(() => refuseLongRuns(input));
+  refuseSplitValue(words, input);
   if (flags.report !== undefined) refuseOtherFormat(flags.report);
   refuseForeignFlags(name, input);
   return isCalculation(name) ? calculate(name, input, words, flags) : runExercise(name, input, words, flags);

@@ -84,6 +84,7 @@ describe('logical', () => {
     [{ events: 'P1: a b; c d' }, '--events: found "c d", expected a process and its events'],
     [{ events: 'P1: a; P2: a' }, '--events: found a twice'],
     [{ events: 'P1: a; P1: b' }, '--events: found P1 twice'],
+    [{ events: 'P: e1..e999999999; Q: b' }, 'a range of up to 60 events'],
     [{ events: '' }, '--events: found nothing'],
     [{ events: `P: ${range(60)}; Q: a` }, 'found 61 events, expected at most 60'],
     [{ compare: 'a,q' }, '--compare: there is no event "q"'],
@@ -144,7 +145,10 @@ describe('ntp', () => {
     ['1s,2s,3s,4', 'found "4" without a unit beside "1s"'],
     ['3:00,20s,3:01,3:02', /20s is a duration, but 3:00 is a time of day: write all times in the same way$/],
     ['3:00,3:61,3:01,3:02', 'found "3:61"'],
-    ['1,2,3,12345678901', 'found "12345678901", expected a number with at most 9 digits'],
+    ['T1=1,T2=2,T3=3,4', 'each of the labels T1 to T4 once'],
+    ['T1=1,T2=2,T2=3,T4=4', 'each of the labels T1 to T4 once'],
+    ['T0=1,T1=2,T2=3,T4=4', 'each of the labels T1 to T4 once'],
+    ['a=1,b=2,c=3,d=4', 'each of the labels T1 to T4 once'],
     ['1,2,3,4;'.repeat(21), 'found 21 exchanges'],
   ])('refuses %s', (times, message) => expect(() => ntp.solve({ times })).toThrow(message));
 });

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { calculations, exercises } from '../../../../../../shared/exercises/index.ts';
 import { lockstep, temporaryFolder } from '../../../../../run-command.ts';
 
 it.each([
@@ -103,6 +104,9 @@ it.each([
   ['logical --events P1: a b', /^a belongs to no flag.*in quotes/],
   ['logical --messages b>z', /^--messages: there is no event "z"/],
   ['ntp --t1 3:00', /^--t1 is for cristian: ntp takes --times/],
+  ['ntp --t1 10 --t2 46 --t3 48 --t4 24', /'--t2'\nntp takes --times "T1=.*\n$/],
+  ['ntp --tims 1', /Did you mean --times/],
+  ['cristian --server-time 2021-06-01 13:48:42 --round-trip 2ms', /^13:48:42 belongs to no flag.*in quotes/],
   ['--min-delay 5ms', /^--min-delay needs an exercise/],
   ['buly', /Did you mean bully/],
   ['--nodes 5', /needs an exercise/],
@@ -115,6 +119,18 @@ it.each([
   });
   expect(existsSync(path)).toBe(false);
 });
+
+it.each(Object.entries({ ...exercises, ...calculations }))(
+  '%s refuses 100,000 digits in any flag',
+  async (name, { flags }) => {
+    for (const flag of flags)
+      expect(await lockstep('exercise', name, `--${flag}`, `1,2,3,${'9'.repeat(100_000)}`)).toEqual({
+        code: 2,
+        out: '',
+        err: expect.stringMatching(`^--${flag}: .{0,60} 100000 characters, expected at most 200`),
+      });
+  },
+);
 
 it('prints a scenario to edit, whose run then says what has changed', async () => {
   const path = join(temporaryFolder(), 'mine.yaml');
