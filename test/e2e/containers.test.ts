@@ -153,6 +153,12 @@ describe('a container', () => {
     }
   });
 
+  test('prints commands that need no Node on the host', async () => {
+    const output = await here.compose('run', '--rm', '-T', 'lockstep', 'exercise');
+    expect(output).toContain('docker compose run --rm lockstep exercise bully');
+    expect(output).not.toContain('npx');
+  });
+
   test('has no setuid or setgid file', async () => {
     const find = ['find', '/', '-xdev', '-type', 'f', '-perm', '/6000'];
     expect(await here.docker('run', '--rm', '--network=none', '--user=root', here.image, ...find)).toBe('');

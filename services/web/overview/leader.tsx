@@ -5,6 +5,7 @@ import { Crown, statusIcons } from '../components/widgets/icons.tsx';
 import { useSize } from '../components/widgets/use-size.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../control/commands.ts';
 import { findHostRestart } from '../control/host-restart.ts';
+import { operatorCapabilities } from '../control/operator.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
 import { usePlayhead } from '../state/use-playhead.ts';
 import { isPaused } from '../text/faults.ts';
@@ -68,7 +69,9 @@ function Members({
   )
     .split(',')
     .map(Number);
-  const hostCommands = places.map(({ node }) => findHostRestart(state, node));
+  const hostCommands = places.map(({ node }) =>
+    findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart),
+  );
   const [hostCommand] = hostCommands.filter((command) => command !== undefined);
   const down = places.filter(({ node }, i) => !node.up && hostCommands[i] === undefined).map(({ node }) => node);
   const size = places.length > 7 ? 'many' : 'few';

@@ -122,7 +122,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
   const isNodePaused = isPaused(state, node);
   const resumable = operatorCapabilities.value?.resume !== 'line';
   if (state === undefined || shown === undefined) return null;
-  const hostCommand = findHostRestart(state, shown);
+  const hostCommand = findHostRestart(state, shown, store.hello.value, operatorCapabilities.value?.restart);
   return (
     <fieldset class="chosen" aria-label={`Commands for ${node}`}>
       <strong>{node}</strong>

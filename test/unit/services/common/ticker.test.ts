@@ -46,3 +46,13 @@ it.each([
   vi.advanceTimersToNextTimer().advanceTimersToNextTimer();
   expect([lateness, stalls, trueNow() % 100_000]).toEqual([expected, expectedStalls, 0]);
 });
+
+it('does not take the loading of a node for a stall', () => {
+  const ticker = new Ticker();
+  const counter = process.hrtime.bigint;
+  vi.spyOn(process.hrtime, 'bigint').mockImplementation(() => counter() + 2_000_000_000n);
+  const onStall = vi.fn();
+  watchStalls(ticker, onStall);
+  vi.advanceTimersToNextTimer();
+  expect(onStall).not.toHaveBeenCalled();
+});
