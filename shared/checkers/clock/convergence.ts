@@ -67,20 +67,20 @@ export function convergenceChecker(
     if (segment === undefined || leader === undefined) return undefined;
     const refused = unapplied.get(leader.node) ?? 0;
     const [ahead, pending] = [errorAt(segment, at) - errorAt(leader, at) - refused, pendingAt(leader, at)];
+    const distance = Math.abs(segment === leader ? pending + refused : ahead - pending);
     // While the leader slews, a follower may be anywhere between the leader's clock and its target.
-    const distance =
-      segment === leader
-        ? Math.abs(pending + refused)
-        : Math.max(0, ahead - Math.max(0, pending), Math.min(0, pending) - ahead);
+    const excess = segment === leader ? distance : Math.max(ahead - Math.max(0, pending), Math.min(0, pending) - ahead);
     // A device may read a follower, which has read the leader.
     const hops = cluster.members.has(node) ? 1 : 2;
     // A fault that hides in the delays makes readings wrong by up to a round trip, for as long as they are remembered.
     const misreading = hops * (at - lastFaultAt <= boundMemory ? 2 : 1) * slowest.delay + handlingTime;
-    const rate = 2 * rho + (segment === leader ? promisedSlew.leader : Math.abs(leader.ratePpm));
+    // A fast slew of the leader does not move its target.
+    const leaderRate = Math.min(Math.abs(leader.ratePpm), Math.abs(leader.driftPpm) + promisedSlew.leader);
+    const rate = 2 * rho + (segment === leader ? promisedSlew.leader : leaderRate);
     // A Berkeley leader that still agrees with its group need not slew fast.
     const slack = segment === leader && waits.algorithmOf(node) === 'berkeley' ? gamma : 0;
     const tolerance = misreading + slack + (rate * waits.limitOf(node, leader.node)) / 1e6;
-    return { segment, leader, distance, isFar: distance > tolerance + hosts.uncertaintyBetween(node, leader.node) };
+    return { segment, leader, distance, isFar: excess > tolerance + hosts.uncertaintyBetween(node, leader.node) };
   }
 
   const maxLagOf = ({ segment, leader }: Position): number => lagLimits * waits.limitOf(segment.node, leader.node);
@@ -95,12 +95,13 @@ export function convergenceChecker(
     if (rate <= 0 || at <= (waits.clocks.get(segment.node)?.settling?.until ?? 0)) return before.lag;
     const gain = before.distance - distance;
     // A fault adds only as much lag as a slew in the wrong direction. No single setback uses up the whole limit.
-    const maxSetback = at - lastFaultAt <= waits.limitOf(leader.node) ? 2 * passed : Math.max(2 * passed, maxLagOf(now) / 2);
+    const maxSetback =
+      at - lastFaultAt <= waits.limitOf(leader.node) ? 2 * passed : Math.max(2 * passed, maxLagOf(now) / 2);
     return Math.min(Math.max(0, before.lag + Math.min(passed - gain / rate, maxSetback)), maxLagOf(now));
   }
 
   const describe = ({ segment, leader, distance }: Position, verb: string): string =>
-    `${cluster.name(segment.node)} ${verb} ${formatSpan(distance)} from ${segment === leader ? "the group's time" : `the clock of ${cluster.name(leader.node)}`}`;
+    `${cluster.name(segment.node)} ${verb} ${formatSpan(distance)} from ${segment === leader || Math.abs(leader.pendingUs) > gamma ? "the group's time" : `the clock of ${cluster.name(leader.node)}`}`;
 
   function findStuck(node: NodeId, at: TrueTime): Violation | undefined {
     const known = far.get(node);

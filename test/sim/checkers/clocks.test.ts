@@ -153,6 +153,12 @@ describe('clock.convergence', () => {
     expect(outlook).toContain(`restart ${name}`);
   });
 
+  it('holds while a follower and the leader slew side by side, and names the one that needs longer', () =>
+    expect(play({ timeline: ['10s step master 3s', '10s step kmc 5s'], span: '60s' }).convergence).toMatchObject({
+      verdict: 'holds',
+      outlook: expect.stringMatching(/^kmc is still 2\.\d+ s from the group's time/),
+    }));
+
   it('holds soon after a jump of the leader', () =>
     expect(play({ election: 'bully', timeline: ['10s leap master'], span: '60s' }).convergence).toMatchObject({
       verdict: 'holds',
