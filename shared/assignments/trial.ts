@@ -11,6 +11,8 @@ import type { Trial, TrialOptions, TrialResult } from './types.ts';
 export interface PlayOptions extends TrialOptions {
   /** Receives the run if it passes. A result does not keep such a run. */
   readonly onPass?: (played: ProgramRun) => void;
+  /** Starts the programs of the second run, which tests determinism. By default, both runs start them in the same way. */
+  readonly launchAgain?: Launch;
 }
 
 /**
@@ -21,7 +23,7 @@ export function playTrial(
   trial: Trial,
   draw: Draw,
   launch: Launch,
-  { onPass, ...options }: PlayOptions = {},
+  { onPass, launchAgain = launch, ...options }: PlayOptions = {},
 ): TrialResult {
   const { assignment, stage, description, rules, seed } = trial;
   const runs: ProgramRun[] = [];
@@ -59,7 +61,7 @@ export function playTrial(
     const end = violation?.at;
     const second = play(
       played.run.scenario,
-      end === undefined ? launch : stopAfter(played.steps.filter(({ at }) => at <= end).length, launch),
+      end === undefined ? launchAgain : stopAfter(played.steps.filter(({ at }) => at <= end).length, launchAgain),
     );
     violation = compareRuns(played.steps, second.steps) ?? violation;
     if (violation === undefined && second.error !== undefined)

@@ -9,6 +9,7 @@ import type { Reply } from '../../../shared/program/process.ts';
 import { programLimits } from '../../../shared/program/protocol.ts';
 import { hasSignals, ownGroup, spawnProgram } from '../platform.ts';
 import type { SpawnPlan } from './command.ts';
+import { restartAnswer, restartSignal } from './fork-server.ts';
 import { ProgramOutput } from './output.ts';
 import { type Guard, killTree, killTreeSoon, sendSignal } from './process-group.ts';
 import { explainEarlyExit, explainSpawnError } from './start-failure.ts';
@@ -39,6 +40,7 @@ export class Child {
   #process: ChildProcess | undefined;
   #isRunning = false;
   #hasAnswered = false;
+  #restarted: Promise<void> | undefined;
   #failure: ChildFailure | undefined;
   #resolve: ((outcome: Outcome | Promise<Outcome>) => void) | undefined;
 
@@ -58,9 +60,25 @@ export class Child {
   }
 
   ask(line: string): Promise<Outcome> {
+    if (this.#restarted !== undefined) return this.#restarted.then(() => this.ask(line));
+    if (this.#isRunning) this.#process?.stdin?.write(`${line}\n`);
+    return this.#readOutcome();
+  }
+
+  /** Lets a fork server replace its program with a new one. Returns false if the server is not ready for that. */
+  restart(): boolean {
+    if (!this.#isRunning || !this.#hasAnswered || this.#restarted !== undefined) return false;
+    this.#process?.kill(restartSignal);
+    this.#restarted = this.#readOutcome().then((outcome) => {
+      this.#restarted = undefined;
+      if (!('answer' in outcome) || JSON.stringify(outcome.answer) !== restartAnswer) this.end();
+    });
+    return true;
+  }
+
+  #readOutcome(): Promise<Outcome> {
     return new Promise((resolve) => {
       this.#resolve = resolve;
-      if (this.#isRunning) this.#process?.stdin?.write(`${line}\n`);
       this.#settle();
     });
   }

@@ -7,6 +7,7 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
 import { type Launch, ProgramError, type ProgramProcess } from '../../../shared/program/process.ts';
 import type { Outcome } from './child.ts';
 import { type ProgramCommand, planSpawn } from './command.ts';
+import { planForkServer } from './fork-server.ts';
 import type { Request, ThreadData } from './thread.ts';
 
 export interface LauncherOptions {
@@ -19,6 +20,8 @@ export interface LauncherOptions {
 
 export interface ProgramLauncher {
   readonly launch: Launch;
+  /** A faster `launch`, if the command allows it. `fork-server.ts` has the conditions for its use. */
+  readonly fork: Launch | undefined;
   /**
    * Ends all programs, and returns when they have ended. If this process exits without calling `close`, a helper
    * process (the guard of `process-group.ts`) ends the programs a moment later.
@@ -35,7 +38,9 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
   const { cwd = process.cwd(), env = process.env, isCancelled = () => false } = options;
   const replies = new Int32Array(new SharedArrayBuffer(4));
   const { port1: port, port2 } = new MessageChannel();
-  const workerData: ThreadData = { plan: planSpawn(command, cwd, env), port: port2, replies };
+  const plan = planSpawn(command, cwd, env);
+  const forkPlan = planForkServer(plan);
+  const workerData: ThreadData = { plan, forkPlan, port: port2, replies };
   const file = new URL(`./thread${extname(import.meta.url)}`, import.meta.url);
   const thread = new Worker(file, {
     workerData,
@@ -62,9 +67,9 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     return undefined;
   }
 
-  function launch(): ProgramProcess {
+  function launch(isFork: boolean): ProgramProcess {
     const id = ++lastId;
-    send({ type: 'start', id });
+    send({ type: 'start', id, isFork });
     return {
       ask(line, timeoutMs) {
         if (isClosed) throw new ProgramError('the program has been ended');
@@ -81,7 +86,7 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
         const { reason, secretReason = reason, output } = outcome;
         throw new ProgramError((quote) => quote(reason, secretReason), output);
       },
-      end: () => send({ type: 'end', id }),
+      end: () => send({ type: 'end', id, isFork }),
     };
   }
 
@@ -94,5 +99,5 @@ export function createProgramLauncher(command: ProgramCommand, options: Launcher
     void thread.terminate();
   }
 
-  return { launch, close };
+  return { launch: () => launch(false), fork: forkPlan && (() => launch(true)), close };
 }

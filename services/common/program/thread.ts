@@ -10,6 +10,7 @@ import { startGuard } from './process-group.ts';
 
 export interface ThreadData {
   readonly plan: SpawnPlan;
+  readonly forkPlan: SpawnPlan | undefined;
   readonly port: MessagePort;
   /** Counts the replies, so that the caller can wait for a change. */
   readonly replies: Int32Array;
@@ -17,15 +18,16 @@ export interface ThreadData {
 
 /** `ask` and `close` get exactly one reply each. */
 export type Request =
-  | { readonly type: 'start' | 'end'; readonly id: number }
+  | { readonly type: 'start' | 'end'; readonly id: number; readonly isFork: boolean }
   | { readonly type: 'ask'; readonly id: number; readonly line: string }
   | { readonly type: 'time-out'; readonly id: number; readonly timeoutMs: number }
   | { readonly type: 'close' };
 
-const { plan, port, replies } = workerData as ThreadData;
+const { plan, forkPlan, port, replies } = workerData as ThreadData;
 const guard = startGuard();
 const running = new Set<Child>();
 const byId = new Map<number, Child>();
+const idleServers: Child[] = [];
 
 function reply(outcome: Outcome | 'closed'): void {
   port.postMessage(outcome);
@@ -33,8 +35,8 @@ function reply(outcome: Outcome | 'closed'): void {
   Atomics.notify(replies, 0);
 }
 
-function startChild(): Child {
-  const child = new Child(plan, guard);
+function startChild(spawnPlan: SpawnPlan): Child {
+  const child = new Child(spawnPlan, guard);
   running.add(child);
   void child.exited.then(() => running.delete(child));
   return child;
@@ -54,7 +56,7 @@ port.on('message', (request: Request) => {
   const child = byId.get(request.id);
   switch (request.type) {
     case 'start':
-      byId.set(request.id, startChild());
+      byId.set(request.id, request.isFork && forkPlan ? (idleServers.shift() ?? startChild(forkPlan)) : startChild(plan));
       return;
     case 'ask':
       return child === undefined
@@ -64,6 +66,6 @@ port.on('message', (request: Request) => {
       return child?.timeOut(request.timeoutMs);
     case 'end':
       byId.delete(request.id);
-      return child?.end();
+      return request.isFork && child?.restart() ? void idleServers.push(child) : child?.end();
   }
 });

@@ -47,8 +47,8 @@ const { program, closing } = workerData as ThreadData;
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
 const launcher = createProgramLauncher(program.command, { cwd: program.cwd, isCancelled });
 
-const launch: Launch = (node) => {
-  const child = launcher.launch(node);
+const withLimits = (start: Launch): Launch => (node) => {
+  const child = start(node);
   let size = 0;
   return {
     ask(line, timeoutMs) {
@@ -71,13 +71,29 @@ const launch: Launch = (node) => {
   };
 };
 
-/** Only a lecturer's stage needs the reader of scenario files, which would nearly double the start time of a thread. */
+const launch = withLimits(launcher.launch);
+let fork = launcher.fork && withLimits(launcher.fork);
+
+/**
+ * Only a pass counts with forks. After a failure, this trial and all later ones get ordinary starts. The second run
+ * of the test of determinism always does: forks share their memory addresses, on which the order of a set can depend.
+ */
 async function play(trial: Trial): Promise<Failure | undefined> {
+  if (fork !== undefined) {
+    if ((await playWith(trial, fork)) === undefined) return undefined;
+    fork = undefined;
+  }
+  return playWith(trial, launch);
+}
+
+/** Only a lecturer's stage needs the reader of scenario files, which would nearly double the start time of a thread. */
+async function playWith(trial: Trial, start: Launch): Promise<Failure | undefined> {
   const { source } = trial.rules;
-  if (typeof source === 'string') return playTrial(trial, findBuiltInDraw(source), launch, program).failure;
+  const options = { ...program, launchAgain: launch };
+  if (typeof source === 'string') return playTrial(trial, findBuiltInDraw(source), start, options).failure;
   const { runTrial } = await import('../../../shared/assignments/run-trial.ts');
   if (isCancelled()) throw new Cancelled();
-  return runTrial(trial, launch, program).failure;
+  return runTrial(trial, start, options).failure;
 }
 
 parentPort?.on('message', async (task: Task | 'close') => {
