@@ -8,7 +8,7 @@
 import { unzipSync } from 'fflate';
 
 /** Strict, as both platforms are: a quote may only enclose a field, and all rows have the same length. */
-function readCsv(text: string, separator: string): readonly (readonly string[])[] {
+export function readCsv(text: string, separator: string): readonly (readonly string[])[] {
   const rows = [['']];
   let isQuoted = false;
   for (let i = text.startsWith('\uFEFF') ? 1 : 0; i < text.length; i++) {
@@ -48,7 +48,7 @@ export function importMoodleGrades(csv: string, language: MoodleLanguage, maximu
   return Object.fromEntries(grades.filter(([, value]) => value >= 0 && value <= maximum));
 }
 
-/** Returns the participant, the name of the file and its contents. */
+/** Returns the id, the name of the file and its contents. In a group assignment, Moodle reads the id as a group's. */
 export function importMoodleFeedback(zip: Uint8Array) {
   return Object.entries(unzipSync(zip)).flatMap(([name, bytes]) => {
     const [, id, type, plugin, ...file] = name.split('_');

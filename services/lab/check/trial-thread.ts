@@ -47,29 +47,31 @@ const { program, closing } = workerData as ThreadData;
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
 const launcher = createProgramLauncher(program.command, { cwd: program.cwd, isCancelled });
 
-const withLimits = (start: Launch): Launch => (node) => {
-  const child = start(node);
-  let size = 0;
-  return {
-    ask(line, timeoutMs) {
-      try {
-        const reply = child.ask(line, timeoutMs);
-        size += JSON.stringify(reply).length;
-        if (size > maxMegabytesPerProcess * 1e6)
-          throw new ProgramError(`the program printed more than ${maxMegabytesPerProcess} MB in one run`);
-        return reply;
-      } catch (error) {
-        if (isCancelled()) throw new Cancelled();
-        // Only the system's refusal counts here. A program that has read its input can imitate the error of a shell,
-        // with any text.
-        throw error instanceof ProgramError && isStartFailure(error.secretReason)
-          ? new CannotStart(error.secretReason)
-          : error;
-      }
-    },
-    end: () => child.end(),
+const withLimits =
+  (start: Launch): Launch =>
+  (node) => {
+    const child = start(node);
+    let size = 0;
+    return {
+      ask(line, timeoutMs) {
+        try {
+          const reply = child.ask(line, timeoutMs);
+          size += JSON.stringify(reply).length;
+          if (size > maxMegabytesPerProcess * 1e6)
+            throw new ProgramError(`the program printed more than ${maxMegabytesPerProcess} MB in one run`);
+          return reply;
+        } catch (error) {
+          if (isCancelled()) throw new Cancelled();
+          // Only the system's refusal counts here. A program that has read its input can imitate the error of a shell,
+          // with any text.
+          throw error instanceof ProgramError && isStartFailure(error.secretReason)
+            ? new CannotStart(error.secretReason)
+            : error;
+        }
+      },
+      end: () => child.end(),
+    };
   };
-};
 
 const launch = withLimits(launcher.launch);
 let fork = launcher.fork && withLimits(launcher.fork);

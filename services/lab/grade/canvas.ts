@@ -6,10 +6,13 @@
  * A student's own name, such as `cs_101_2101_amal.py`, can have this form too. To read it as Canvas' would join several
  * students, so the names of the whole class decide together.
  */
-import { extname } from 'node:path';
+import { basename, extname } from 'node:path';
+import { isSourceName } from '../../common/program/start-failure.ts';
 import { usageFailure } from '../failure.ts';
 import { type Entry, rename, stemOf } from './entries.ts';
-import { formatNames, isDocument, isLibrary } from './file-names.ts';
+import { formatNames, isDocument, isLibrary, isZipName } from './file-names.ts';
+import { findOnlyCandidate } from './labs.ts';
+import { holdsProgram } from './nesting.ts';
 import type { Submission } from './platforms.ts';
 
 interface CanvasFile {
@@ -61,7 +64,7 @@ function findImpossible(groups: readonly Group[]): readonly Group[] {
     return (
       name !== name.toLowerCase() ||
       byUser.get(user)?.length !== 1 ||
-      new Set(group.map(({ file }) => file)).size < group.length ||
+      new Set(group.map(({ file, isLate }) => `${isLate} ${file}`)).size < group.length ||
       group.some(({ id, file }) => id !== undefined && byId.get(id)?.some((other) => other.file !== file))
     );
   });
@@ -87,16 +90,28 @@ function findCrowded(groups: readonly Group[]): readonly Group[] {
 const isMarkedByCanvas = ({ isLate, user, id }: CanvasFile): boolean =>
   isLate || user.startsWith('anon') || id === undefined;
 
+/** Whether the files are one program for this lab, with its modules and with programs for other labs. */
+async function hasOneCandidate(group: Group, wanted: string | undefined): Promise<boolean> {
+  const programs: (readonly string[])[] = [];
+  for (const { entry, file } of group)
+    if (await holdsProgram(rename(entry, file), wanted)) programs.push([originalNameOf(file)]);
+  return findOnlyCandidate(programs, wanted) !== undefined;
+}
+
 /**
  * Returns a group that may be a course and not a student. In a real export the users have different names, and most
  * files are those of users with one program.
  */
-function findDoubtful(groups: readonly Group[]): Group | undefined {
-  const crowded = findCrowded(groups);
+async function findDoubtful(groups: readonly Group[], wanted: string | undefined): Promise<Group | undefined> {
+  const unclear = new Set<Group>();
+  for (const group of groups)
+    if (ownFilesOf(group).length > 1 && !group.some(isMarkedByCanvas) && !(await hasOneCandidate(group, wanted)))
+      unclear.add(group);
+  const crowded = findCrowded(groups).filter((group) => unclear.has(group));
   if (crowded.flat().length >= groups.flat().length / 2 && !groups.flat().some(isMarkedByCanvas)) return crowded[0];
   const byName = Map.groupBy(groups, ([{ name, user }]) => (user.startsWith('anon') ? user : name));
   const sameName = byName.values().find(({ length }) => length > groups.length / 2);
-  return sameName?.find((group) => ownFilesOf(group).length > 1);
+  return sameName?.find((group) => unclear.has(group));
 }
 
 const describe = (group: Group): string =>
@@ -106,11 +121,12 @@ const describe = (group: Group): string =>
   );
 
 /** Takes the entries that it has used out of `rest`. Throws if the names are in doubt, unless `isCertain`. */
-export function takeCanvasSubmissions(
+export async function takeCanvasSubmissions(
   rest: Set<Entry>,
+  wanted: string | undefined,
   isCertain: boolean,
   warn: (message: string) => void,
-): readonly Submission[] {
+): Promise<readonly Submission[]> {
   const groups = groupByUser(
     groupByUser([...rest].flatMap((entry) => parseName(entry) ?? [])).flatMap(skipGroupNumber),
   );
@@ -119,7 +135,7 @@ export function takeCanvasSubmissions(
     const doubtful =
       impossible.length > 0
         ? groups.find((group) => group.length > 1 && !impossible.includes(group))
-        : findDoubtful(groups);
+        : await findDoubtful(groups, wanted);
     if (doubtful !== undefined)
       throw usageFailure(
         `These files may be from one student in an export of Canvas, or from several students: ${describe(doubtful)}\n` +
@@ -129,12 +145,32 @@ export function takeCanvasSubmissions(
     for (const group of findCrowded(groups).slice(0, 5)) warn(`Read as the files of one student: ${describe(group)}`);
   }
   for (const { entry } of groups.flat()) rest.delete(entry);
-  return groups.map(toSubmission);
+  return groups.map((group) => toSubmission(group, wanted));
 }
 
-function toSubmission(group: Group): Submission {
-  const [{ name, user }] = group;
+/**
+ * A second export that is unpacked over the first leaves two attempts. Of the versions of a file, the latest has the
+ * highest id. A late program also replaces one of another name that came in time.
+ */
+function findLatestAttempt(group: Group, wanted: string | undefined): readonly CanvasFile[] {
+  const isCode = ({ file }: CanvasFile): boolean => isSourceName(file) || isZipName(file);
+  const wantedName = basename(wanted ?? '');
+  // If the command names `lab-1.py`, then `lab-2.py` is another file and not a version.
+  const nameOf = ({ file }: CanvasFile): string => (file === wantedName ? file : originalNameOf(file));
+  const hasLateProgram = group.some((each) => each.isLate && isCode(each) && !isLibrary(each.file));
+  const files = group.filter(({ isLate }) => isLate || !hasLateProgram);
+  return files.filter(
+    (each) =>
+      !isCode(each) || !files.some((other) => nameOf(other) === nameOf(each) && Number(other.id) > Number(each.id)),
+  );
+}
+
+function toSubmission(all: Group, wanted: string | undefined): Submission {
+  const [{ name, user }] = all;
+  const group = findLatestAttempt(all, wanted);
   const remarks = group.some(({ isLate }) => isLate) ? ['Canvas marks the submission as late'] : [];
+  const earlier = all.filter((each) => !group.includes(each)).map(({ file }) => file);
+  if (earlier.length > 0) remarks.push(`the latest attempt was graded, without the earlier ${formatNames(earlier)}`);
   const entries = group.map(({ entry, file }) => {
     const original = originalNameOf(file);
     if (original === file || group.filter((other) => originalNameOf(other.file) === original).length > 1)

@@ -148,6 +148,13 @@ export function findWantedFile({ command, build }: Commands): string | undefined
   return wanted && posix.normalize(wanted);
 }
 
+/** Returns the words that may be folders, such as `lab2` in `python3 lab2/ring.py` or in `make -C lab2`. */
+export const listNamedFolders = ({ command, build }: Commands): readonly string[] =>
+  [build ?? [], command]
+    .flatMap(listWords)
+    .filter(isLocal)
+    .flatMap((word) => (isSourceName(word) ? posix.dirname(word).split('/') : word.split(/[/.]/)));
+
 /**
  * A browser names a second download `Node (1).java`. A compiler or an import needs the original name. Returns a remark
  * for each change.

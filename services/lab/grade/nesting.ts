@@ -10,6 +10,7 @@ import { copyLimits } from './copy.ts';
 import { type Entry, openZip, stemOf } from './entries.ts';
 import { isDocument, isLibrary, isOtherArchive, isPackageFolder, isZipName, simplifyName } from './file-names.ts';
 import { looksLikeProgram, maxSourceBytes } from './find-program.ts';
+import { findOnlyCandidate } from './labs.ts';
 
 /** The file that the command names, such as `ring.py`. */
 type Wanted = string | undefined;
@@ -31,7 +32,7 @@ const isHandout = (entry: Entry): boolean => listOwn(entry).some(({ name }) => n
 const isWanted = ({ kind, name }: Entry, wanted: Wanted): boolean =>
   kind === 'file' && wanted !== undefined && simplifyName(name) === simplifyName(wanted);
 
-async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Promise<boolean> {
+export async function holdsProgram(entry: Entry, wanted: Wanted, depth = 0): Promise<boolean> {
   const { kind, name } = entry;
   if (kind === 'folder') {
     if (depth >= maxDepth || entry.target !== undefined || isHandout(entry)) return false;
@@ -71,31 +72,67 @@ export interface InnerClass {
   readonly path: string;
   /** The entries in it that have a program. */
   readonly names: readonly string[];
+  /** How many files in it have the name that the command gives. */
+  readonly candidates: number;
 }
 
-async function findClassIn(entry: Entry, wanted: Wanted, depth = 0): Promise<InnerClass | undefined> {
-  const programs = await filterPrograms(await listInside(entry), wanted);
+async function listProgramPaths(entry: Entry, wanted: Wanted, depth = 0): Promise<readonly string[]> {
+  const paths = [entry.name];
+  for (const inner of depth < maxDepth ? await filterPrograms(listOwn(entry), wanted) : [])
+    for (const path of await listProgramPaths(inner, wanted, depth + 1)) paths.push(`${entry.name}/${path}`);
+  return paths;
+}
+
+/** A student may hand in a repository with all labs of the course. */
+async function withoutOtherLabs(
+  programs: readonly Entry[],
+  wanted: Wanted,
+  namedFolders: readonly string[],
+): Promise<readonly Entry[]> {
+  if (programs.length < 2) return programs;
+  const named = programs.find(({ kind, name }) => kind === 'folder' && namedFolders.includes(name));
+  if (named !== undefined) return [named];
+  const paths = await Array.fromAsync(programs, (each) => listProgramPaths(each, wanted));
+  const index = findOnlyCandidate(paths, wanted);
+  return index === undefined ? programs : programs.slice(index, index + 1);
+}
+
+async function findClassIn(
+  entry: Entry,
+  wanted: Wanted,
+  namedFolders: readonly string[],
+  depth = 0,
+): Promise<InnerClass | undefined> {
+  const programs = await withoutOtherLabs(await filterPrograms(await listInside(entry), wanted), wanted, namedFolders);
   const [first, second] = programs;
   if (first === undefined || depth >= maxDepth) return undefined;
   if (second === undefined) {
-    const inner = await findClassIn(first, wanted, depth + 1);
+    const inner = await findClassIn(first, wanted, namedFolders, depth + 1);
     return inner && { ...inner, path: posix.join(entry.name, inner.path) };
   }
   // A student's program may have old versions and tests beside it.
   if (programs.some((each) => isWanted(each, wanted))) return undefined;
-  return { path: entry.name, names: programs.map(({ name }) => name) };
+  const paths = await Array.fromAsync(programs, (each) => listProgramPaths(each, wanted));
+  const candidates = paths.flat().filter((path) => simplifyName(path) === simplifyName(wanted ?? '')).length;
+  return { path: entry.name, names: programs.map(({ name }) => name), candidates };
 }
 
 /** Returns the first inner class, if no entry looks like the submission of one student. */
-export async function findInnerClass(entries: readonly Entry[], wanted: Wanted): Promise<InnerClass | undefined> {
-  let first: InnerClass | undefined;
-  for (const entry of entries) {
-    if (!(await holdsProgram(entry, wanted))) continue;
-    const inner = await findClassIn(entry, wanted);
+export async function findInnerClass(
+  entries: readonly Entry[],
+  wanted: Wanted,
+  namedFolders: readonly string[],
+): Promise<InnerClass | undefined> {
+  const found: InnerClass[] = [];
+  for (const entry of await filterPrograms(entries, wanted)) {
+    const inner = await findClassIn(entry, wanted, namedFolders);
     if (inner === undefined) return undefined;
-    first ??= inner;
+    found.push(inner);
   }
-  return first;
+  // No student is in two classes. So names that recur beside a single candidate are those of labs.
+  const lists = found.map(({ names }) => names.join('/'));
+  const areLabs = new Set(lists).size < lists.length && found.every(({ candidates }) => candidates === 1);
+  return areLabs ? undefined : found[0];
 }
 
 /** `new` and `check` write these. */

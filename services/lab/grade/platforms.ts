@@ -37,10 +37,20 @@ export interface Author {
 const metadataName = 'submission_metadata.yml';
 const maxMetadataBytes = 100e6;
 const moodleName = /^(?<student>.+_assignsubmission)_(?<plugin>[a-z]+)_?(?<file>.*)$/s;
-const blackboardName = /^(?<student>.+_.+)_attempt_(?<date>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)$/s;
+/** Blackboard translates the word `attempt`. */
+const blackboardName = /^(?<student>.+?_.+?)_(?<word>[^_\d]+)_(?<date>\d{4}(?:-\d\d){5})(?:_(?<file>.+)|\.txt)$/s;
 
-export const hasPlatformName = ({ name }: Entry): boolean =>
-  name === metadataName || moodleName.test(name) || blackboardName.test(name);
+/**
+ * In a student's own name, such as `lab_6_amal_DATE_ring.py`, the word before the date may be the student. So a
+ * translation counts only in the text file that Blackboard writes for each attempt.
+ */
+function findAttemptWord({ name }: Entry): string | undefined {
+  const { word, file } = blackboardName.exec(name)?.groups ?? {};
+  return word === 'attempt' || file === undefined ? word : undefined;
+}
+
+export const hasPlatformName = (entry: Entry): boolean =>
+  entry.name === metadataName || moodleName.test(entry.name) || findAttemptWord(entry) !== undefined;
 
 /** `parent` is the real path of the folder's parent, or `undefined` in a zip file. */
 export function toSubmission({ name, target, list }: FolderEntry, parent: string | undefined): Submission {
@@ -76,9 +86,11 @@ export function takeMoodleSubmissions(rest: Set<Entry>, parent: string | undefin
 
 /** An export may have all attempts of a student. The last one counts. */
 export function takeBlackboardSubmissions(rest: Set<Entry>): readonly Submission[] {
+  const words = new Set([...rest].flatMap((entry) => findAttemptWord(entry) ?? []));
+  const [attempt] = words.size === 1 ? words : ['attempt'];
   const matches = [...rest].flatMap((entry) => {
-    const { student, date = '', file = 'attempt.txt' } = blackboardName.exec(entry.name)?.groups ?? {};
-    return student === undefined ? [] : [{ entry, student, date, file }];
+    const { student, word, date = '', file = 'attempt.txt' } = blackboardName.exec(entry.name)?.groups ?? {};
+    return student === undefined || word !== attempt ? [] : [{ entry, student, date, file }];
   });
   for (const { entry } of matches) rest.delete(entry);
   return [...Map.groupBy(matches, ({ student }) => student)].map(([name, group]) => {

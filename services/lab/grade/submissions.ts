@@ -11,7 +11,7 @@ import { Failure, reasonOf, usageFailure } from '../failure.ts';
 import { takeCanvasSubmissions } from './canvas.ts';
 import { type Entry, type FileEntry, findFreeName, listFolder, openZip, stemOf } from './entries.ts';
 import { formatNames, isDocument, isLibrary, isOtherArchive, isZipName } from './file-names.ts';
-import { findInnerClass, isOneSubmission } from './nesting.ts';
+import { findInnerClass, type InnerClass, isOneSubmission } from './nesting.ts';
 import {
   hasPlatformName,
   type Submission,
@@ -29,6 +29,8 @@ export interface ClassOptions {
   readonly ignored?: readonly string[];
   /** The file that the command names, such as `ring.py`. */
   readonly wanted?: string | undefined;
+  /** The folders that the command names. By default, those in `wanted`. */
+  readonly namedFolders?: readonly string[];
   readonly layout?: Layout | undefined;
 }
 
@@ -113,7 +115,7 @@ function skipOuterFolders(place: Place, isTopOfZip: boolean): Place {
 
 async function findSubmissions(
   place: Place,
-  { wanted, layout }: ClassOptions,
+  { wanted, namedFolders = wanted?.split('/').slice(0, -1) ?? [], layout }: ClassOptions,
   warn: (message: string) => void,
 ): Promise<Class> {
   const { name, folder } = place;
@@ -127,7 +129,7 @@ async function findSubmissions(
     ...(await takeGradescopeSubmissions(rest, folder, warn)),
     ...takeMoodleSubmissions(rest, folder),
     ...takeBlackboardSubmissions(rest),
-    ...(layout === 'entries' ? [] : takeCanvasSubmissions(rest, layout === 'canvas', warn)),
+    ...(layout === 'entries' ? [] : await takeCanvasSubmissions(rest, wanted, layout === 'canvas', warn)),
   ];
   const entries = [...rest];
   if (layout === undefined && exported.length === 0) {
@@ -138,7 +140,8 @@ async function findSubmissions(
         `${place.path} may be one student's submission, or a class: it has ${formatNames(entries.map((each) => each.name))}.\n` +
           'For one student, add --layout single. If each entry is a submission, add --layout entries.',
       );
-    await refuseInnerClass(place, entries, wanted);
+    const inner = await findInnerClass(entries, wanted, namedFolders);
+    if (inner !== undefined) refuseInnerClass(place, inner);
   }
   const hasFolders = place.entries.some((entry) => entry.kind === 'folder' && isVisible(entry));
   const own = entries.filter((entry) => entry.kind === 'folder' || !isLibrary(entry.name));
@@ -150,9 +153,7 @@ async function findSubmissions(
   };
 }
 
-async function refuseInnerClass(place: Place, entries: readonly Entry[], wanted: string | undefined): Promise<void> {
-  const inner = await findInnerClass(entries, wanted);
-  if (inner === undefined) return;
+function refuseInnerClass(place: Place, inner: InnerClass): never {
   const path = join(place.path, inner.path);
   const isPacked = place.folder === undefined || inner.path.split('/').slice(0, -1).some(isZipName);
   throw usageFailure(

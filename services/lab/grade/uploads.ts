@@ -4,10 +4,13 @@ import { locateReportFile, writeReportFile } from '../check/report-file.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { readStart } from '../input.ts';
 import { stemOf } from './entries.ts';
-import { type Mark, readGradebook } from './gradebook.ts';
+import { type GradebookOptions, type Mark, readGradebook } from './gradebook.ts';
 import type { Submission } from './platforms.ts';
 
 const maxGradebookBytes = 50e6;
+/** An upload of reports also counts as a change. */
+const moodleAdvice =
+  'Moodle skips each student whose record has changed since the download. So keep this order, and download the worksheet again before you grade again.';
 
 type Paths = Readonly<Record<'gradebook' | 'csv' | 'zip', string>>;
 
@@ -24,15 +27,14 @@ export function locateUploads(gradebook: string, submitted: string): UploadPaths
 }
 
 interface Uploads {
-  readonly problems: readonly string[];
-  /** Returns a message for the lecturer. */
-  write(marks: readonly Mark[]): string;
+  /** Returns sentences for the lecturer. Each of the `problems` is about a score that was not entered. */
+  write(marks: readonly Mark[]): Readonly<Record<'notices' | 'problems', readonly string[]>>;
 }
 
 /** Reads the gradebook before any program runs, so that a wrong file is refused at once. */
 export async function openUploads(
   { typed, real }: UploadPaths,
-  column: string | undefined,
+  options: GradebookOptions,
   submissions: readonly Submission[],
 ): Promise<Uploads> {
   let bytes: Buffer;
@@ -42,14 +44,18 @@ export async function openUploads(
   } catch (error) {
     throw usageFailure(`${typed.gradebook} cannot be read: ${reasonOf(error)}`);
   }
-  const { platform, maximum, problems, fill } = await readGradebook(bytes, typed.gradebook, column, submissions);
+  const { platform, title, maximum, fill } = await readGradebook(bytes, typed.gradebook, options, submissions);
   return {
-    problems,
     write(marks) {
-      const { csv, zip, filledRows } = fill(marks);
+      const { csv, zip, counts, problems, notices } = fill(marks);
       writeReportFile(real.csv, csv);
       writeReportFile(real.zip, zip);
-      return `Upload to ${platform}: ${typed.csv} has ${pluralise(filledRows, 'grade')} out of ${maximum}, and ${typed.zip} has the reports.`;
+      const summary = [
+        `Column "${title}" (${pluralise(maximum, 'point')}): ${pluralise(counts.entered, 'mark')} entered, ${counts.kept} kept, ${counts.empty} left empty.`,
+        `Upload to ${platform}: first ${typed.csv} with the marks, and then ${typed.zip} with the reports.`,
+        ...(platform === 'Moodle' ? [moodleAdvice] : []),
+      ];
+      return { notices: [...notices, ...summary], problems };
     },
   };
 }

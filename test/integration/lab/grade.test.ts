@@ -81,8 +81,9 @@ test('the scores and the reports go back to Moodle, and a submission without a r
   });
   const flags = ['--csv', 'scores.csv', '--reports', 'feedback', '--gradebook', 'class/grades.csv'];
   const { code, out, err } = await lockstep('grade', 'cristian', 'class', ...quick, ...flags, ...node);
-  expect([code, err]).toEqual([1, 'late has no row of its own in class/grades.csv. Enter its score by hand.\n']);
-  expect(out).toContain('class/grades-filled.csv has 1 grade out of 20');
+  expect([code, err]).toEqual([1, 'late has no row of its own in class/grades.csv. Enter its score in Moodle.\n']);
+  expect(out).toContain('Column "Grade" (20 points): 1 mark entered, 0 kept, 0 left empty.');
+  expect(out).toMatch(/first class.grades-filled.csv .* then class.grades-feedback.zip/);
   expect([read('class/grades.csv'), read('class/grades-filled.csv')]).toEqual([
     worksheet,
     worksheet.replace(',,', ',20,'),
@@ -91,6 +92,29 @@ test('the scores and the reports go back to Moodle, and a submission without a r
   expect(Object.values(reports).map((report) => strFromU8(report))).toEqual([
     read('feedback/Ana Gil_7_assignsubmission_file.txt'),
   ]);
+});
+
+test('--replace enters a new score, but none for a program that could not start', async () => {
+  const worksheet =
+    'Identifier,Full name,Grade,Maximum grade\nParticipant 1,Ana,95,100\nParticipant 2,Bea,60,100\nParticipant 3,Chen,,100\n';
+  const { lockstep, read } = createWorkspace({
+    'class/Ana_1_assignsubmission_file/lab.rar': '',
+    'class/Bea_2_assignsubmission_file/cristian.mjs': solution,
+    'class/Chen_3_assignsubmission_file/cristian.mjs': "import 'left-pad';",
+    'grades.csv': worksheet,
+  });
+  const { code, err } = await lockstep(
+    'grade',
+    'cristian',
+    'class',
+    ...quick,
+    '--gradebook',
+    'grades.csv',
+    '--replace',
+    ...node,
+  );
+  expect([code, read('grades-filled.csv')]).toEqual([1, worksheet.replace('60', '100')]);
+  expect(err).toMatch(/Bea_2.* 60 .*replaced with 100.*Ana_1.*keeps the grade 95.*Chen_3.*stays empty/s);
 });
 
 test('a program that cannot start says why, and its report has nothing of a secret run', async () => {

@@ -15,7 +15,7 @@ import { locateReportFile, locateReportFolder, writeReportFile } from '../../che
 import { formatTextReport } from '../../check/reports.ts';
 import { type CheckPlan, scoreOf } from '../../check/stages.ts';
 import { exitCodes, reasonOf, usageFailure } from '../../failure.ts';
-import { findWantedFile } from '../../grade/find-program.ts';
+import { findWantedFile, listNamedFolders } from '../../grade/find-program.ts';
 import { gradeSubmission } from '../../grade/grade-submission.ts';
 import type { Mark } from '../../grade/gradebook.ts';
 import { formatCsvHeader, formatCsvRow, type Grade, noteOf } from '../../grade/scores.ts';
@@ -32,6 +32,7 @@ interface Flags extends SharedFlags {
   readonly reports?: string;
   readonly gradebook?: string;
   readonly column?: string;
+  readonly replace?: boolean;
   readonly layout?: Layout;
 }
 
@@ -70,6 +71,7 @@ export function registerGrade(program: Command): void {
       'fill in a copy of this CSV file from Moodle or Canvas, and zip the reports for upload',
     )
     .option('--column <title>', 'the assignment in the gradebook, if it has several')
+    .option('--replace', 'replace the marks that the gradebook already has (default: keep them)')
     .addOption(
       new Option(
         '--layout <layout>',
@@ -92,7 +94,9 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   const csv = flags.csv === undefined ? undefined : locateReportFile(flags.csv, submitted);
   const reports = flags.reports === undefined ? undefined : locateReportFolder(flags.reports, submitted);
   if (flags.csv !== undefined) refuseToOverwrite(path, flags.csv);
-  if (flags.column !== undefined && flags.gradebook === undefined) throw usageFailure('--column needs --gradebook.');
+  for (const option of ['column', 'replace'] as const)
+    if (flags[option] !== undefined && flags.gradebook === undefined)
+      throw usageFailure(`--${option} needs --gradebook.`);
   const uploadPaths = flags.gradebook === undefined ? undefined : locateUploads(flags.gradebook, submitted);
   if (flags.gradebook !== undefined && flags.csv !== undefined) refuseToOverwrite(flags.gradebook, flags.csv);
   const firstSeed = chooseSeed(flags.seed ?? 'random');
@@ -141,13 +145,14 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
   const { submissions, looseFiles, notices, close } = await openSubmissions(path, {
     ignored: [csv ?? [], reports ?? [], Object.values(uploadPaths?.real ?? {})].flat(),
     wanted: findWantedFile(program),
+    namedFolders: listNamedFolders(program),
     layout: flags.layout,
   });
   // Standard output may have the scores, and then has nothing else.
   const tell = (text: string): void => (csv === undefined || json ? console.error : console.log)(printable(text));
   try {
     for (const notice of notices) tell(notice);
-    const uploads = uploadPaths && (await openUploads(uploadPaths, flags.column, submissions));
+    const uploads = uploadPaths && (await openUploads(uploadPaths, flags, submissions));
     addToTable(formatCsvHeader(plan.stages));
     for (const each of submissions) {
       const onProgress = (text: string): void => showProgress(printable(`${each.name}, ${text}`));
@@ -169,8 +174,12 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
           printable(`The check of ${submission} broke off, so its score is not valid: ${grade.stopReason}`),
         );
         process.exitCode = exitCodes.failed;
-      } else if (uploads !== undefined)
-        marks.push({ submission: each, share: maxScore > 0 ? score / maxScore : 0, report: formatReport(grade) });
+      } else if (uploads !== undefined) {
+        // The cause may be on the lecturer's side, such as a missing module.
+        const failsAtStart = score === 0 && results.some(({ startOutput }) => startOutput !== undefined);
+        const share = outcome === 'not-started' || failsAtStart ? undefined : score / (maxScore || 1);
+        marks.push({ submission: each, share, report: formatReport(grade) });
+      }
       addToTable(formatCsvRow(grade, firstSeed));
       if (reports !== undefined) writeReport(reports, grade);
       if (csv !== undefined && !json) console.log(printable(`${score}/${maxScore}  ${submission}  ${note}`.trimEnd()));
@@ -185,9 +194,10 @@ async function gradeAll(typed: string, path: string, words: readonly string[], f
       hasStartedAny ||= outcome !== 'not-started';
     }
     if (uploads !== undefined && hasStartedAny && !interrupted.aborted) {
-      tell(uploads.write(marks));
-      for (const problem of uploads.problems) console.error(printable(problem));
-      if (uploads.problems.length > 0) process.exitCode = exitCodes.failed;
+      const written = uploads.write(marks);
+      for (const notice of written.notices) tell(notice);
+      for (const problem of written.problems) console.error(printable(problem));
+      if (written.problems.length > 0) process.exitCode = exitCodes.failed;
     }
   } finally {
     close();

@@ -15,15 +15,15 @@ import { zip } from '../../../../programs/zip.ts';
 import { temporaryFolder } from '../../../../run-command.ts';
 
 /** `shares` has the names of the export's files, and the part of the points that each one's submission gets. */
-async function fill(shares, exported, column?) {
+async function fill(shares, exported, column?, replace = false) {
   const path = join(temporaryFolder(), 'export.zip');
   writeFileSync(path, zip(Object.fromEntries(Object.keys(shares).map((name) => [name, '']))));
   const { submissions, close } = await openSubmissions(path);
   close();
-  const { problems, fill } = await readGradebook(Buffer.from(exported), 'grades.csv', column, submissions);
+  const { title, fill } = await readGradebook(Buffer.from(exported), 'grades.csv', { column, replace }, submissions);
   const shareOf = ({ name }) => Object.entries(shares).find(([file]) => file.replace('LATE_', '').startsWith(name))[1];
   const marks = submissions.map((submission) => ({ submission, share: shareOf(submission), report: submission.name }));
-  return { problems, ...fill(marks) };
+  return { title, ...fill(marks) };
 }
 
 describe('Moodle', () => {
@@ -55,7 +55,7 @@ describe('Moodle', () => {
 `;
 
   test('gets the grades on its own scale, and a report for each participant', async () => {
-    const { csv, zip, problems } = await fill(shares, worksheet);
+    const { csv, zip, problems } = await fill(shares, worksheet, undefined, true);
     expect([importMoodleGrades(csv, english, 100), problems]).toEqual([{ 11: 100, 12: 0, 13: 66.67 }, []]);
     expect(csv).toContain('"Friday, 1 January 2027, 9:00 AM","Say ""why"",\nplease"\n');
     expect(importMoodleFeedback(zip)).toEqual([
@@ -82,18 +82,88 @@ describe('Moodle', () => {
     );
     expect(importMoodleGrades(csv, english, 10)).toEqual({ 1: 5, 2: 10, 3: 5 });
     expect(importMoodleFeedback(zip).map(([id, , text]) => `${id}: ${text.slice(0, 6)}`)).toEqual([
-      '2: Team 1',
-      '1: Team 2',
-      '3: Team 2',
+      '1: Team 1',
+      '2: Team 2',
     ]);
   });
 
   test('names a submission that has no row', async () => {
-    const { problems } = await fill({ ...shares, 'Eve Poe_15_assignsubmission_file/ring.py': 1 }, worksheet);
+    const { problems } = await fill(
+      { ...shares, 'Eve Poe_15_assignsubmission_file/ring.py': 1 },
+      worksheet.replace('55.00', ''),
+    );
     expect(problems).toEqual([expect.stringMatching(/^Eve Poe_15_.* has no row/)]);
   });
 
+  const from = (...authors) =>
+    Object.fromEntries(authors.map((author) => [`${author}_assignsubmission_file/ring.py`, 1]));
+  const withGroups = (...groups) =>
+    `Identifier,Full name,Status,Group,${lastTitles}\n${groups.map((group, i) => `Participant ${i + 1},Student ${i},-,${group},,10,Yes,-,\n`).join('')}`;
+
+  test.each(['55.00', 'absent'])('keeps the mark %s without a report, and replaces it on request', async (old) => {
+    const marked = worksheet.replace('55.00', old);
+    const kept = await fill(shares, marked);
+    expect(kept).toMatchObject({ title: 'Grade', counts: { entered: 2, kept: 1, empty: 1 } });
+    expect(kept.csv).toContain(`,${old},`);
+    expect(kept.problems.join()).toMatch(new RegExp(`^Ana Gil_12.* ${old} in line 2 .* is 0\\..*--replace`));
+    expect(importMoodleFeedback(kept.zip).map(([id]) => id)).toEqual(['11', '13']);
+    const { notices } = await fill(shares, marked, undefined, true);
+    expect(notices).toEqual([expect.stringMatching(`${old} .* replaced with 0`)]);
+  });
+
+  test('a program that could not start changes no cell, even with --replace', async () => {
+    const none = Object.fromEntries(Object.keys(shares).map((name) => [name, undefined]));
+    const { csv, problems } = await fill(none, worksheet, undefined, true);
+    expect([importMoodleGrades(csv, english, 100), problems.length]).toEqual([{ 12: 55 }, 3]);
+  });
+
   test.each([
+    [['Group 1-11_7'], ['Group 1-11', 'Group 11-1'], { 1: 10 }, /^$/],
+    [['Group 1-11_7', 'Group 11-1_8'], ['Group 1-11', 'Group 11-1'], { 1: 10, 2: 10 }, /^$/],
+    [['Ramp;D 1_7'], ['R&D_1', 'R&D_2'], { 1: 10 }, /^$/],
+    [['111_7', 'B_8'], ['1/11', '11/1', 'B'], { 3: 10 }, /"1\/11" and "11\/1"/],
+    [['A_7', 'A_9', 'B_8'], ['A', 'A', 'B'], { 3: 10 }, /^A_7.*A_9.* also fits line 2/],
+    [['Default group'], ['Default group', 'B'], { 1: 10 }, /^Default group.* gets no report/],
+  ])('the submissions %j of the groups %j give %j', async (authors, groups, marks, says) => {
+    const { csv, problems, notices } = await fill(from(...authors), withGroups(...groups));
+    expect(importMoodleGrades(csv, english, 10)).toEqual(marks);
+    expect([...problems, ...notices].join()).toMatch(says);
+  });
+
+  test('names two columns that have the groups', () =>
+    expect(fill(from('A_7'), withGroups('B', 'A').replace('-,B', 'A,B'))).rejects.toThrow('"Status" and "Group"'));
+
+  test.each([
+    [worksheet.replace('Participant 14', 'Participant 11'), /line 4 and in line 6/],
+    [worksheet.replace('11","Ana Gil', '11","Eve Poe'), /line 4, but the name there is "Eve Poe"/],
+  ])('enters nothing if the row is in doubt %#', async (exported, says) => {
+    const { csv, problems } = await fill(shares, exported);
+    expect([importMoodleGrades(csv, english, 100)[11], problems[0]]).toEqual([undefined, expect.stringMatching(says)]);
+  });
+
+  test('finds a name of two single characters', async () => {
+    const { csv } = await fill(from('李 明_101'), '识别码,全名,状态,成绩,最高成绩\n参与者101,李 明,已提交,,100.00\n');
+    expect(csv).toContain('已提交,100,100.00');
+  });
+
+  test('asks which of two columns is meant', async () => {
+    const exported =
+      'Identifier,Full name,Grade,Maximum grade,Viva,Viva out of\nParticipant 1,Ana,,100,4,5\nParticipant 2,Bea,,100,3,5\n';
+    await expect(fill(from('Ana_1'), exported)).rejects.toThrow(/"Grade" and "Viva".*--column "Grade"/);
+    expect((await fill(from('Ana_1'), exported, 'Grade')).csv).toBe(exported.replace(',,', ',100,'));
+  });
+
+  test.each(['', 'sep=;\n', 'Lab 6, marks;;;\n\n', 'Course 1\nLab 6;2027\n'])(
+    'reads a spreadsheet with totals, after %j',
+    async (top) => {
+      const exported = 'ID;Name;Bewertung;Bestwertung\nTeilnehmer/in13;Zoë O’Ng;;10\nSumme;;0;\n';
+      expect((await fill(shares, top + exported)).csv).toBe(exported.replace(';;', ';6,67;'));
+    },
+  );
+
+  test.each([
+    [worksheet.replace('"Dan Roe"', 'Roe, Dan'), 'line 6 has 10 cells'],
+    [worksheet.replace('100.00', '90'), 'line 2 has "90" as the maximum grade'],
     [worksheet.replaceAll('100.00', '"fail\npass"'), 'it has no maximum grade'],
     [worksheet.replaceAll('Participant 1', 'Participant 9'), 'none of its rows can take a score'],
     ['submission,score\namal,1\n', "neither Moodle's grading worksheet nor Canvas' gradebook"],
@@ -127,7 +197,7 @@ describe('Canvas', () => {
   const expected = { 71: { 31: '10', 32: '2.5', 33: '0', 34: 'EX' } };
 
   test('gets the grades of one assignment, and a report that the student can open', async () => {
-    const { csv, zip, problems } = await fill(shares, gradebook, 'lab 6, ring');
+    const { csv, zip, problems } = await fill(shares, gradebook, 'lab 6, ring', true);
     expect([importCanvasGrades(csv), problems]).toEqual([
       expected,
       [expect.stringMatching(/^roedan_34 has the grade EX/)],
@@ -138,6 +208,16 @@ describe('Canvas', () => {
       ['32', 'lab.zip', 'ngzoë_32'],
       ['33', 'ring.py', 'team_2_33'],
     ]);
+  });
+
+  test('names the only assignment, which may be another lab, and keeps its marks', async () => {
+    const exported = 'Student,ID,Section,Lab 5 (70)\nPoints Possible,,,5.00\nAna,31,A,4.00\n';
+    expect(await fill(shares, exported)).toMatchObject({ title: 'Lab 5 (70)', csv: exported });
+  });
+
+  test('counts the members of a group who get no mark', async () => {
+    const { counts } = await fill({ 'group1_31_900_ring.py': 1 }, gradebook, 'Lab 6, ring');
+    expect(counts).toEqual({ entered: 1, kept: 2, empty: 2 });
   });
 
   test('with semicolons, two columns of names and one assignment', async () => {

@@ -5,6 +5,7 @@ import { buffer as readBytes } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { openZip } from '../../../../../services/lab/grade/entries.ts';
+import { findWantedFile, listNamedFolders } from '../../../../../services/lab/grade/find-program.ts';
 import { openSubmissions } from '../../../../../services/lab/grade/submissions.ts';
 import { writeFiles } from '../../../../programs/messy-class.ts';
 import { zip } from '../../../../programs/zip.ts';
@@ -174,4 +175,62 @@ test.each([
   const { submissions, close } = await openSubmissions(write(files, isZip), { wanted, layout });
   close();
   expect(submissions.map(({ name }) => name)).toEqual(names);
+});
+
+/** Each file is a program, apart from `tools.py`. Its first line is its path. */
+function openClass(paths: string, command = 'python3 ring.py') {
+  const files = paths.split(' ').map((path) => [path, `${path}\n${path.endsWith('tools.py') ? '' : program(0)}`]);
+  return openSubmissions(write(Object.fromEntries(files), false), {
+    wanted: findWantedFile({ command }),
+    namedFolders: listNamedFolders({ command }),
+  });
+}
+
+const repositories = 'amal/lab1/cristian.py amal/lab2/ring.py bea/lab1/cristian.py bea/lab2/ring.py';
+const date = '2026-12-07-09-15-00';
+
+test.each([
+  [repositories, 'amal bea', 'python3 lab2/ring.py'],
+  [repositories, 'amal bea'],
+  ['amal/lab1/cristian.py amal/lab2/ring.py', 'amal', 'python3 lab2/ring.py'],
+  ['amal/lab1/cristian.py amal/lab2/ring.py', 'amal'],
+  ['amal/one/main.py amal/two/main.py', 'amal', 'cd two && python3 main.py'],
+  ['amal/uhren/main.py amal/wahl/ring.py bea/uhren/main.py bea/wahl/ring.py', 'amal bea'],
+  ['amal/ring_amal.py amal/bully_amal.py bea/ring_bea.py bea/bully_bea.py', 'amal bea'],
+  ['amal/ring_amal.py amal/sockets_amal.py', 'amal'],
+  ['gil_311_901_ring_ana.py gil_311_902_bully_ana.py ng_312_903_ring_bea.py ng_312_904_bully_bea.py', 'gil_311 ng_312'],
+  ['gilana_3101_9001_ring.py gilana_3101_9002_tools.py', 'gilana_3101'],
+  [
+    `L_s1_尝试_${date}.txt L_s1_尝试_${date}_ring.py L_s2_尝试_${date}.txt L_s2_尝试_${date}_ring.py L_s2_尝试_${date}_tools.py`,
+    'L_s1 L_s2',
+  ],
+  [`lab_6_amal_${date}_ring.py lab_6_bea_${date}_ring.py`, `lab_6_amal_${date}_ring lab_6_bea_${date}_ring`],
+])('%s has the submissions %s', async (paths, names, command = undefined) => {
+  const { submissions } = await openClass(paths, command);
+  expect(submissions.map(({ name }) => name).join(' ')).toBe(names);
+});
+
+test.each([
+  ['all/ring_amal.py all/bea.py'],
+  ['all/ring_amal.py all/bully_bea.py'],
+  ['all/amal/ring.py all/bea/main.py'],
+  ['all/s1/ring.py all/s2/main.py'],
+  ['all/amal/lab2/ring.py all/bea/lab2/ring.py', 'python3 lab2/ring.py'],
+  ['course/lab1/amal/cristian.py course/lab2/amal/ring.py course/lab2/bea/ring.py'],
+  ['a/team1/ring.py a/team2/ring.py b/team1/ring.py b/team2/ring.py'],
+  ['cs_101_2101_ring.py cs_101_2102_bea.py'],
+])('%s may be from several students', (paths, command = undefined) =>
+  expect(openClass(paths, command)).rejects.toThrow('--layout entries'),
+);
+
+test.each([
+  'gil_LATE_311_1000_ring-1.py',
+  'gil_311_1000_ring-1.py',
+  'gil_LATE_311_1000_ring.py',
+  'gil_LATE_311_1000_final.py',
+])('in Canvas, %s replaces the earlier attempt', async (latest) => {
+  const [{ list, remarks }] = (await openClass(`gil_311_999_ring.py ${latest} ng_312_998_ring.py`)).submissions;
+  const texts = await Array.fromAsync(list(), async (entry) => `${await readBytes(entry.read())}`);
+  expect(texts).toEqual([expect.stringContaining(latest)]);
+  expect(remarks.join()).toContain('earlier ring.py');
 });

@@ -1,0 +1,52 @@
+/** Tells one student's programs for several labs from the programs of several students, by their names. */
+import { posix } from 'node:path';
+import { assignmentNames } from '../../../shared/assignments/types.ts';
+import { stemOf } from './entries.ts';
+
+/** `Lab2/myRing.py` gives ` lab 2 my ring py `, in which a search finds only whole words. */
+const spellOut = (path: string): string =>
+  ` ${path
+    .replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ')
+    .toLowerCase()
+    .match(/\p{L}+|\d+/gu)
+    ?.join(' ')} `;
+
+const labWords = new Set(assignmentNames.flatMap((name) => name.split('-')));
+const numberedLab = / (?:lab|ex|exercise|experiment|task|week|part|assignment|hw)(?: \d{1,2})?(?= )/g;
+
+/**
+ * Each item of `programs` has the name of a file or folder, and then the paths of the programs in it. Returns the index
+ * of the only item that is named after `wanted`, if all others are for other labs. `ring_amal.py` and `bully_amal.py`
+ * are from one student, but `ring_amal.py` and `bea.py` may not be.
+ */
+export function findOnlyCandidate(
+  programs: readonly (readonly string[])[],
+  wanted: string | undefined,
+): number | undefined {
+  if (wanted === undefined) return undefined;
+  const lab = spellOut(stemOf(posix.basename(wanted)));
+  const isCandidate = (path: string): boolean => spellOut(path).includes(lab);
+  const [candidate, second] = programs.filter((paths) => paths.some(isCandidate));
+  if (candidate === undefined || second !== undefined) return undefined;
+  const ownWords = listOwnWords(candidate, lab);
+  const namesLabAndStudent = isCandidate(candidate[0] ?? '') && ownWords.length > 0;
+  const isOtherLab = (paths: readonly string[]): boolean => {
+    const words = listOwnWords(paths, lab);
+    const others = words.filter((word) => !ownWords.includes(word));
+    // One word that is not known may be the name of a lab, if the rest is the same name of a student.
+    return (
+      others.length === 0 ||
+      (namesLabAndStudent && others.length === 1 && words.length > ownWords.length && /\D/.test(others.join()))
+    );
+  };
+  return programs.every((paths) => paths === candidate || isOtherLab(paths)) ? programs.indexOf(candidate) : undefined;
+}
+
+/** The words in the name of the file or folder that do not name a lab, and so may name a student. */
+function listOwnWords([path = '']: readonly string[], lab: string): readonly string[] {
+  return spellOut(stemOf(path.split('/')[0] ?? ''))
+    .replace(lab, ' ')
+    .replaceAll(numberedLab, '')
+    .split(' ')
+    .filter((word) => word !== '' && !labWords.has(word));
+}

@@ -1,0 +1,27 @@
+/** What differs between the gradebooks of Moodle and Canvas. */
+import type { Author } from './platforms.ts';
+import type { Row } from './table.ts';
+
+export type Files = Readonly<Record<string, Uint8Array>>;
+
+/** A group has a row for each member. `doubt` says why no row is certain, as a clause about the submission. */
+export type Match = { readonly rows: readonly Row[] } | { readonly doubt: string };
+
+export interface Sheet {
+  readonly platform: 'Moodle' | 'Canvas';
+  readonly header: Row;
+  readonly students: readonly Row[];
+  /** The index of the marks. */
+  readonly column: number;
+  /** The indexes of the columns that the filled file has. */
+  readonly written: readonly number[];
+  /** The most points, as the file writes them. */
+  readonly maximum: string;
+  findRows(author: Author): Match;
+  /** The files for the upload of feedback, by their names. There is none if the platform cannot take a report. */
+  packReport(author: Author, report: Uint8Array): Files;
+}
+
+/** `rows` are those with the id of one student. */
+export const matchOneRow = (rows: readonly Row[] = []): Match =>
+  rows.length > 1 ? { doubt: `its id is in ${rows.map(({ line }) => `line ${line}`).join(' and in ')}` } : { rows };
