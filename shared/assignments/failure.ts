@@ -49,12 +49,13 @@ export function createFailure(trial: Trial, played: ProgramRun, violation: Viola
     actions: [],
     ...(position.received !== undefined && { received: position.received }),
   };
-  const initActions = steps.flatMap(({ input, actions }) => (input.type === 'init' ? actions : []));
+  const actionsOf = (isInit: boolean): readonly ProgramAction[] =>
+    steps.flatMap(({ input, actions }) => ((input.type === 'init') === isInit ? actions : []));
   return {
     trial,
     invariant,
     message: withQuotes(message),
-    hint: addWarnings(initActions, hint && withQuotes(hint)),
+    hint: addWarnings(actionsOf(true), hint && withQuotes(hint), actionsOf(false)),
     secret: { message: withoutQuotes(message), hint: hint && withoutQuotes(hint) },
     output: invariant === 'program.protocol' ? (error?.output ?? '') : '',
     at: at as TrueTime,
@@ -70,8 +71,8 @@ export function createFailure(trial: Trial, played: ProgramRun, violation: Viola
 }
 
 /**
- * In the step `init`, a library logs what looks like a mistake but need not be one, such as a method that nothing
- * calls.
+ * A library logs what looks like a mistake but need not be one, such as a method that nothing calls, or a value that
+ * JSON changes.
  */
 const warningPrefix = 'Lockstep warning: ';
 const [maxWarnings, maxWarningLength] = [3, 200];
@@ -80,18 +81,28 @@ const isWarning = (action: ProgramAction): action is Extract<ProgramAction, { ty
   action.type === 'log' && action.text.startsWith(warningPrefix);
 
 /**
- * Every node gives the same warnings, and the trace may leave out `init`. So they move from the trace to the start of
- * the hint.
+ * Every node gives the same warnings, and the trace may leave out their steps. So they move from the trace to the hint.
+ * Those of later steps are less often the cause, and come last.
  */
-export function addWarnings(initActions: readonly ProgramAction[], hint: string | undefined): string | undefined {
-  const warnings = new Set(
-    initActions.filter(isWarning).map(({ text }) => shorten(text.slice(warningPrefix.length), maxWarningLength)),
-  );
-  return [...[...warnings].slice(0, maxWarnings), ...(hint === undefined ? [] : [hint])].join(' ') || undefined;
+export function addWarnings(
+  initActions: readonly ProgramAction[],
+  hint: string | undefined,
+  laterActions: readonly ProgramAction[] = [],
+): string | undefined {
+  const listWarnings = (actions: readonly ProgramAction[]): readonly string[] => {
+    const texts = actions
+      .filter(isWarning)
+      .map(({ text }) => shorten(text.slice(warningPrefix.length), maxWarningLength));
+    return [...new Set(texts)].slice(0, maxWarnings);
+  };
+  const notes = listWarnings(laterActions).map((text) => `Note: ${text}`);
+  return [...listWarnings(initActions), ...(hint === undefined ? [] : [hint]), ...notes].join(' ') || undefined;
 }
 
-const withoutWarnings = (step: TimedExchange): TimedExchange =>
-  step.input.type === 'init' ? { ...step, actions: step.actions.filter((action) => !isWarning(action)) } : step;
+const withoutWarnings = (step: TimedExchange): TimedExchange => ({
+  ...step,
+  actions: step.actions.filter((action) => !isWarning(action)),
+});
 
 function inputsOf(steps: readonly TimedExchange[]): readonly ProcessInput[] {
   const processes: (ProcessInput & { readonly lines: string[] })[] = [];

@@ -171,7 +171,7 @@ function checkTimestamp(timestamp: unknown): void {
   if (!entries.every(Number.isFinite))
     reject(
       (show) =>
-        `reported ${timestamp === undefined ? 'nothing' : show(timestamp)}, but a timestamp is a number, a list of numbers, or a map from ids to numbers`,
+        `reported ${timestamp === undefined ? 'nothing' : show(timestamp)}, but a timestamp is a number, a list of numbers, or a map from ids to numbers, such as {"1":2,"2":0}. That is a dict in Python. In JavaScript it is a plain object, as from Object.fromEntries(map)`,
     );
   checkLength(timestamp, programLimits.messageLength, 'reported a timestamp');
 }

@@ -105,6 +105,43 @@ it.each([
     );
 });
 
+it.each([
+  ['if not hasattr(self, "ring"): self.ring = 7', 'this.ring ??= 7', {}, 7],
+  ['self.ring = getattr(self, "ring", 7)', 'if (!this.ring) this.ring = 7', {}, 7],
+  ['try: self.ring\n        except AttributeError: self.ring = 7', "if (!('ring' in this)) this.ring = 7", {}, 7],
+  ['if not hasattr(self, "ring"): self.ring = 7', 'this.ring ??= 7', { ring: [2, 1, 3] }, [2, 1, 3]],
+  [
+    'if not hasattr(self, "a"): self.ring = self.ring[1:]',
+    'if (!this.ring.includes(7)) this.ring = this.ring.slice(1)',
+    {},
+    [2, 3],
+  ],
+])('a program may assign its own ring: %s', (inPython, inJavaScript, fields, value) => {
+  const [inputs, expected] = [[{ ...init, ...fields }], [[{ type: 'store', value }]]];
+  expect(runJavaScript(`onInit() { ${inJavaScript}; this.store(this.ring); }`, inputs).actions).toEqual(expected);
+  if (hasPython)
+    expect(runPython(`def on_init(self):\n        ${inPython}\n        self.store(self.ring)`, inputs).actions).toEqual(
+      expected,
+    );
+});
+
+it.runIf(hasPython).each([
+  ['self.send(2, "a", v=[{1: 2}])', 'arrive as strings'],
+  ['self.send(2, "a", v={1: 0, "1": 2})', "both the keys 1 and '1'"],
+  ['self.store((1, 2))', 'arrives as a list'],
+  ['self.send(2, "a", v=2**53 + 1)', 'is rounded'],
+  ["this.send(2, 'a', { type: 'b' })", 'called type is replaced'],
+  ["this.send(2, 'a', { v: new Date(0) })", 'class Date'],
+  ['this.store(new (class Token {})())', 'class Token'],
+  ['this.store(Object.assign([], { [-1]: 1 }))', "loses its entry '-1'"],
+])('warns once that JSON changes %s', (call, warning) => {
+  const inputs = [init, elect, elect];
+  const { status, actions } = call.startsWith('self')
+    ? runPython(`def on_elect(self): ${call}`, inputs)
+    : runJavaScript(`onElect() { ${call}; }`, inputs);
+  expect([status, actions.flat().filter(({ text }) => text?.includes(warning)).length]).toEqual([0, 1]);
+});
+
 it('gives the recorded answers in JavaScript', () => {
   for (const steps of conversations) {
     const program = createProgram(Probe);

@@ -56,7 +56,10 @@ port.on('message', (request: Request) => {
   const child = byId.get(request.id);
   switch (request.type) {
     case 'start':
-      byId.set(request.id, request.isFork && forkPlan ? (idleServers.shift() ?? startChild(forkPlan)) : startChild(plan));
+      byId.set(
+        request.id,
+        request.isFork && forkPlan ? (idleServers.shift() ?? startChild(forkPlan)) : startChild(plan),
+      );
       return;
     case 'ask':
       return child === undefined

@@ -91,7 +91,7 @@ function violationOf(
   invariant: AssignmentInvariant,
   [a, b]: readonly [Event, Event],
   describe: (a: string, b: string) => string,
-  advice: string,
+  advice: Wording,
 ): Violation {
   const isOrdered = happenedBefore(a, b);
   const isSameNode = a.node === b.node;
@@ -107,7 +107,8 @@ function violationOf(
     invariant,
     message: (quote) =>
       describe(quote(formatTimestamp(a.timestamp), '(not shown)'), quote(formatTimestamp(b.timestamp), '(not shown)')),
-    hint: `A: ${describeStep(a)}. B: ${describeStep(b)}. ${reason}${advice}`,
+    hint: (quote) =>
+      `A: ${describeStep(a)}. B: ${describeStep(b)}. ${reason}${typeof advice === 'string' ? advice : advice(quote)}`,
     at: b.at,
     since: a.at,
     nodes: [...new Set([b.node, a.node])],
@@ -126,6 +127,8 @@ interface ClockKind {
   readonly isLess: (a: Timestamp, b: Timestamp) => boolean;
   /** What a node must do with the timestamp in a message. */
   readonly receiptRule: string;
+  /** For a node whose clock goes back when a message arrives. */
+  readonly maximumAdvice: string;
   /** Whether the timestamps of concurrent events must be unordered. */
   readonly showsConcurrency: boolean;
 }
@@ -151,6 +154,7 @@ const lamport: ClockKind = {
   isLess: (a, b) => (differencesOf(a, b).find((difference) => difference !== 0) ?? 0) > 0,
   receiptRule:
     'A message must carry the timestamp of its send. The receiver takes the maximum of that and its own time.',
+  maximumAdvice: 'When a message arrives, take the maximum, and do not just copy its timestamp.',
   showsConcurrency: false,
 };
 
@@ -161,17 +165,29 @@ const vector: ClockKind = {
   isLess: (a, b) => differencesOf(a, b).every((difference) => difference >= 0) && !isSame(a, b),
   receiptRule:
     'A message must carry the whole vector of its send. For every entry, the receiver takes the maximum of the two vectors.',
+  maximumAdvice:
+    'When a message arrives, take the maximum of each entry, one by one. Do not choose one of the two whole vectors.',
   showsConcurrency: true,
 };
 
-function adviseOnOrder({ receiptRule }: ClockKind, a: Event, b: Event): string {
+function adviseOnOrder(kind: ClockKind, a: Event, b: Event): Wording {
+  const { receiptRule } = kind;
   const isEqual = isSame(a.timestamp, b.timestamp);
   if (isEqual && b.input.type === 'message')
     return `${receiptRule} After that, it ticks. If you want receipts without a tick, do not report them.`;
   if (a.node !== b.node) return isEqual ? `Every event needs a tick. ${receiptRule}` : receiptRule;
-  return isEqual
-    ? 'Every event needs a tick of its own, also a send.'
-    : 'A clock never goes back. When a message arrives, take the maximum, and do not just copy its timestamp.';
+  const keep =
+    a.input.type === 'message' ? ' Keep the timestamp of a receipt in your variable: report does not do that.' : '';
+  if (isEqual) return `Every event needs a tick of its own, also a send.${keep}`;
+  // In a program that reports its receipts, no message has arrived between a receipt and the next event.
+  const advice = keep !== '' && b.input.type !== 'message' ? keep : ` ${kind.maximumAdvice}${keep}`;
+  const later = entriesOf(b.timestamp);
+  const [key] =
+    entriesOf(a.timestamp)
+      .entries()
+      .find(([each, value]) => (later.get(each) ?? 0) < value) ?? [];
+  const fall = kind === vector && key !== undefined ? `, but the entry of node ${key} fell` : '';
+  return (quote) => `A clock never goes back${quote(fall, '')}.${advice}`;
 }
 
 const concurrencyAdvice =
@@ -230,7 +246,7 @@ const checkRecall: Check = (observed) => {
         [local, recall],
         (first, second) =>
           `The local event A had the timestamp ${first}. When Lockstep asks for it again (B), the node reports ${second}.`,
-        'Keep a copy of the timestamp, with list(vector) in Python or [...vector] in JavaScript. If two variables name the same vector, each later tick changes both.',
+        'Keep a copy of the timestamp, with vector.copy() in Python or structuredClone(vector) in JavaScript. If two variables name the same vector, each later tick changes both.',
       );
   }
   return undefined;
