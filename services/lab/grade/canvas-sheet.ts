@@ -47,6 +47,10 @@ export function readCanvasSheet(
       `the assignment has no points: line ${points.line} has "${maximum}" for ${chosen}. Give it points in Canvas, and export the file again`,
     );
   const students = body.filter((row) => /^\d+$/.test(cellOf(row, idColumn)));
+  if (students.length === 0)
+    refuse(
+      `no row has a whole number in the column ID: line ${body.at(-1)?.line} has "${cellOf(body.at(-1), idColumn)}"`,
+    );
   const byId = Map.groupBy(students, (row) => cellOf(row, idColumn));
   return {
     platform: 'Canvas',
