@@ -1,8 +1,10 @@
 /**
  * Measures one `lockstep check` as a user runs it: its real time, and the peak memory of all its processes together.
  */
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { basename, join } from 'node:path';
 import { packageFolder } from '../../common/package.ts';
+import { commandFromWords, planSpawn } from '../../common/program/command.ts';
 import { exitCodes, Failure } from '../failure.ts';
 import { withTemporaryFolder } from '../temporary-folder.ts';
 import { explainExit, startChild } from './child.ts';
@@ -16,6 +18,14 @@ export interface CheckMeasurement {
    */
   readonly peakMegabytes: number | null;
   readonly stages: readonly { readonly name: string; readonly status: string; readonly seeds: number }[];
+}
+
+/** The version and the path of Python or Node, whose start takes much of the time. `null` for another command. */
+export function describeInterpreter(command: readonly string[]): string | null {
+  const { file, shell } = planSpawn(commandFromWords(command), process.cwd(), process.env);
+  if (shell || !/^(?:python[\d.]*|node)(?:\.exe)?$/.test(basename(file))) return null;
+  const { status, stdout } = spawnSync(file, ['--version'], { encoding: 'utf8', timeout: 10_000, windowsHide: true });
+  return status === 0 ? `${stdout.trim()} (${file})` : null;
 }
 
 export const measureCheck = (assignment: string, command: readonly string[]): Promise<CheckMeasurement> =>

@@ -6,7 +6,7 @@
 import { Argument, type Command } from 'commander';
 import { assignmentNames } from '../../../../shared/assignments/types.ts';
 import { formatTable } from '../../../../shared/table.ts';
-import { type CheckMeasurement, measureCheck } from '../../bench/check.ts';
+import { type CheckMeasurement, describeInterpreter, measureCheck } from '../../bench/check.ts';
 import type { BenchObserver } from '../../bench/subject.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { runBenchmark } from './bench-run.ts';
@@ -40,12 +40,13 @@ export function registerCheckBench(bench: Command): void {
 type Programs = Readonly<Record<'passing' | 'failing', CheckMeasurement | null>>;
 
 async function benchCheck(assignment: string, command: readonly string[], { failing, json }: Flags): Promise<void> {
+  const interpreter = describeInterpreter(command);
   await runBenchmark<Programs>({
     json,
     empty: { passing: null, failing: null },
     measure: (observer) => measurePrograms(assignment, command, failing, observer),
-    toJson: (programs) => ({ assignment, limits, ...programs }),
-    toLines: (programs) => formatReport(assignment, programs),
+    toJson: (programs) => ({ assignment, interpreter, limits, ...programs }),
+    toLines: (programs) => formatReport(assignment, interpreter, programs),
   });
 }
 
@@ -68,7 +69,11 @@ async function measurePrograms(
   return { passing, failing };
 }
 
-function formatReport(assignment: string, { passing, failing }: Programs): readonly string[] {
+function formatReport(
+  assignment: string,
+  interpreter: string | null,
+  { passing, failing }: Programs,
+): readonly string[] {
   const row = (name: string, { seconds, peakMegabytes }: CheckMeasurement, limit: string): readonly string[] => [
     name,
     `${seconds.toFixed(1)} s`,
@@ -81,6 +86,7 @@ function formatReport(assignment: string, { passing, failing }: Programs): reado
   return [
     `lockstep check ${assignment}${size ?? ''}`,
     `${formatMachine()}; memory is the sum over Lockstep and all programs`,
+    ...(interpreter === null ? [] : [`interpreter: ${interpreter}`]),
     '',
     ...formatTable([
       ['program', 'time', 'peak memory', 'limit on two cores'],
