@@ -221,7 +221,8 @@ test('bench check measures a passing and a failing program', async () => {
     'python3',
     'cristian.py',
   );
-  const { passing, failing } = JSON.parse(out);
+  const { interpreter, passing, failing } = JSON.parse(out);
+  expect(interpreter).toMatch(/^Python 3/);
   expect(passing.stages.map(({ status }) => status)).toEqual(assignments.cristian.stages.map(() => 'passed'));
   expect(failing.stages[0].status).toBe('failed');
   for (const { seconds, peakMegabytes } of [passing, failing])

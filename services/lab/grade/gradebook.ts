@@ -120,7 +120,7 @@ export async function readGradebook(
         );
       Object.assign(files, packed);
     }
-    if (canReplace) problems.push('To enter the new scores in place of these grades, add --replace.');
+    if (canReplace) problems.push(`To replace these grades in the column "${cellOf(header, column)}", add --replace.`);
     // The importers expect the titles in the first line.
     const rows = table.rows.slice(table.rows.indexOf(header));
     const cells = rows.map((row) =>
