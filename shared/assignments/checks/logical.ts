@@ -182,10 +182,7 @@ function adviseOnOrder(kind: ClockKind, a: Event, b: Event): Wording {
   // In a program that reports its receipts, no message has arrived between a receipt and the next event.
   const advice = keep !== '' && b.input.type !== 'message' ? keep : ` ${kind.maximumAdvice}${keep}`;
   const later = entriesOf(b.timestamp);
-  const [key] =
-    entriesOf(a.timestamp)
-      .entries()
-      .find(([each, value]) => (later.get(each) ?? 0) < value) ?? [];
+  const [key] = [...entriesOf(a.timestamp)].find(([each, value]) => (later.get(each) ?? 0) < value) ?? [];
   const fall = kind === vector && key !== undefined ? `, but the entry of node ${key} fell` : '';
   return (quote) => `A clock never goes back${quote(fall, '')}.${advice}`;
 }
