@@ -47,37 +47,55 @@ const { program, closing } = workerData as ThreadData;
 const isCancelled = (): boolean => Atomics.load(closing, 0) === 1;
 const launcher = createProgramLauncher(program.command, { cwd: program.cwd, isCancelled });
 
-const launch: Launch = (node) => {
-  const child = launcher.launch(node);
-  let size = 0;
-  return {
-    ask(line, timeoutMs) {
-      try {
-        const reply = child.ask(line, timeoutMs);
-        size += JSON.stringify(reply).length;
-        if (size > maxMegabytesPerProcess * 1e6)
-          throw new ProgramError(`the program printed more than ${maxMegabytesPerProcess} MB in one run`);
-        return reply;
-      } catch (error) {
-        if (isCancelled()) throw new Cancelled();
-        // Only the system's refusal counts here. A program that has read its input can imitate the error of a shell,
-        // with any text.
-        throw error instanceof ProgramError && isStartFailure(error.secretReason)
-          ? new CannotStart(error.secretReason)
-          : error;
-      }
-    },
-    end: () => child.end(),
+const withLimits =
+  (start: Launch): Launch =>
+  (node) => {
+    const child = start(node);
+    let size = 0;
+    return {
+      ask(line, timeoutMs) {
+        try {
+          const reply = child.ask(line, timeoutMs);
+          size += JSON.stringify(reply).length;
+          if (size > maxMegabytesPerProcess * 1e6)
+            throw new ProgramError(`the program printed more than ${maxMegabytesPerProcess} MB in one run`);
+          return reply;
+        } catch (error) {
+          if (isCancelled()) throw new Cancelled();
+          // Only the system's refusal counts here. A program that has read its input can imitate the error of a shell,
+          // with any text.
+          throw error instanceof ProgramError && isStartFailure(error.secretReason)
+            ? new CannotStart(error.secretReason)
+            : error;
+        }
+      },
+      end: () => child.end(),
+    };
   };
-};
+
+const launch = withLimits(launcher.launch);
+let fork = launcher.fork && withLimits(launcher.fork);
+
+/**
+ * Only a pass counts with forks. After a failure, this trial and all later ones get ordinary starts. The second run
+ * of the test of determinism always does: forks share their memory addresses, on which the order of a set can depend.
+ */
+async function play(trial: Trial): Promise<Failure | undefined> {
+  if (fork !== undefined) {
+    if ((await playWith(trial, fork)) === undefined) return undefined;
+    fork = undefined;
+  }
+  return playWith(trial, launch);
+}
 
 /** Only a lecturer's stage needs the reader of scenario files, which would nearly double the start time of a thread. */
-async function play(trial: Trial): Promise<Failure | undefined> {
+async function playWith(trial: Trial, start: Launch): Promise<Failure | undefined> {
   const { source } = trial.rules;
-  if (typeof source === 'string') return playTrial(trial, findBuiltInDraw(source), launch, program).failure;
+  const options = { ...program, launchAgain: launch };
+  if (typeof source === 'string') return playTrial(trial, findBuiltInDraw(source), start, options).failure;
   const { runTrial } = await import('../../../shared/assignments/run-trial.ts');
   if (isCancelled()) throw new Cancelled();
-  return runTrial(trial, launch, program).failure;
+  return runTrial(trial, start, options).failure;
 }
 
 parentPort?.on('message', async (task: Task | 'close') => {
