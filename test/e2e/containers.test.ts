@@ -131,7 +131,9 @@ describe('a container', () => {
   });
 
   test('is declared with the required security settings, after all variables are substituted', async () => {
-    expect(deviations(JSON.parse(await here.compose('config', '--format', 'json')))).toEqual([]);
+    expect(
+      deviations(JSON.parse(await here.composeWith({ NO_NEW_PRIVILEGES: 'true' }, 'config', '--format', 'json'))),
+    ).toEqual([]);
   });
 
   test('is run with those settings by the engine', async () => {

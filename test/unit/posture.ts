@@ -75,8 +75,10 @@ function checkContainer(service: Service, expect: Expect): void {
   expect(service.read_only === true, 'its file system can be written');
   expect(same(service.cap_drop, ['ALL']), 'it keeps capabilities');
   expect(
-    same(service.security_opt, [`no-new-privileges:\${NO_NEW_PRIVILEGES:-false}`]),
-    'security_opt is not exactly the switch NO_NEW_PRIVILEGES',
+    ['true', `\${NO_NEW_PRIVILEGES:-false}`].some((value) =>
+      same(service.security_opt, [`no-new-privileges:${value}`]),
+    ),
+    'security_opt is neither no-new-privileges:true nor its switch',
   );
   expect(service.user !== undefined && !/^(root|0)(:|$)/.test(String(service.user)), 'it runs as root');
   expect(ours || EXACT.test(service.image ?? ''), `${service.image} is not an exact tag`);

@@ -57,7 +57,9 @@ describe.each(released)('$uid of $commit', ({ uid, variables, panels }) => {
     ...dashboard.panels.filter(({ type }) => type === 'row'),
     ...panelsOf(dashboard),
   ];
-  const titles = new Map(Object.entries(panels).map(([id, title]) => [Number(id), renamed[title] ?? withoutCommand(title)]));
+  const titles = new Map(
+    Object.entries(panels).map(([id, title]) => [Number(id), renamed[title] ?? withoutCommand(title)]),
+  );
 
   test('keeps the id of each panel that stays, and gives no released id to another panel', () => {
     const kept = present.filter(({ id, title }) => titles.has(id) || [...titles.values()].includes(title));
