@@ -3,6 +3,7 @@ import type { ProgressVerdict } from '../checkers/clock/progress.ts';
 import type { Verdict, VerdictKind } from '../checkers/verdict.ts';
 
 export interface Lessons {
+  readonly timeline?: readonly { readonly verb: string }[];
   /** The lessons of the scenario: for each invariant, the verdict that it expects instead of `holds`. */
   readonly lessons?: Readonly<Record<string, VerdictKind>>;
   /**
@@ -68,6 +69,13 @@ export function lessonsFor(scenario: Lessons, verdicts: readonly Verdict[]): Rea
     if (rule === 'clock.convergence' || rule === 'switch.agreement')
       return expected === undefined && isViolated && verdict !== 'bug';
     if (verdict !== 'expected-violation') return false;
+    // `scramble` chooses its own steps, so a file cannot know whether one of them sets a clock back.
+    if (
+      expected === undefined &&
+      rule === 'clock.monotonic' &&
+      scenario.timeline?.some(({ verb }) => verb === 'scramble')
+    )
+      return true;
     if (isBeforeVersion3 && expected === undefined && rule === 'berkeley.average') return true;
     if (isVersion1 && expected === undefined && !invariantsOfVersion1.includes(rule)) return true;
     return isProgress(found) && isDelayAccepted(found, expected, verdicts);
