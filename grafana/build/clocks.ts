@@ -131,9 +131,9 @@ const errors = timeSeries({
   id: 7,
   title: 'Clock error (above zero: ahead of true time)',
   description:
-    "Each node's clock minus true time. Clocks that agree can all have the same error. On several hosts, an extra line shows the uncertainty of true time.",
+    "Each node's clock minus true time. The clocks agree when the lines meet. Under Berkeley they meet at their average, which need not be zero. On several hosts, an extra line shows the uncertainty of true time.",
   queries: [
-    { expr: `lockstep_clock_error_seconds{${node}}`, legend: '{{node}}' },
+    { expr: `lockstep_clock_error_seconds{role!="ledger",${node}}`, legend: '{{node}}' },
     { expr: 'lockstep_true_time_error_seconds > 0', legend: 'uncertainty of true time' },
   ],
   unit: 's',
@@ -203,15 +203,14 @@ export const clocks = dashboard({
     id: 35,
     title: 'Do the clocks agree?',
     tiles: [
-      { panel: trueOffsets, ...left, h: 7 },
+      { panel: errors, ...left, h: 7 },
       { panel: leadership, ...left, h: 6 },
       {
         panel: commandToTry(40, 'To set the clocks apart', 'docker compose run --rm lockstep scramble'),
         ...left,
         h: 2,
       },
-      { panel: spread, ...right },
-      { panel: furthestAhead, ...right },
+      { panel: spread, ...right, h: 6 },
       { panel: lastEvent(38), ...right },
       { panel: leader(1), ...right, w: 4 },
       { panel: bugs, ...right, x: 21, w: 3 },
@@ -227,7 +226,11 @@ export const clocks = dashboard({
     {
       id: 10,
       title: 'Offsets and corrections',
-      tiles: [...sideBySide(8, offsets, errors), ...sideBySide(8, spreadOverTime, rounds)],
+      tiles: [
+        { panel: trueOffsets, ...left, h: 8 },
+        { panel: furthestAhead, ...right, h: 8 },
+        ...sideBySide(8, offsets, spreadOverTime, rounds),
+      ],
     },
     { id: 29, title: 'Drift and error bounds', tiles: sideBySide(8, drift, containment) },
   ],

@@ -261,8 +261,8 @@ describe('a run', () => {
     const screen = await readAgreeingPanels(started + 62);
     expect(redPanels(screen)).toEqual([]);
     expect(statsWithoutState(screen.panels)).toEqual([
-      'Furthest ahead in the graph',
       'Last event',
+      'Furthest ahead in the graph',
       'Failure detection time',
     ]);
     await expectLastEvent(screen, 'cluster started', 0, started + 5);
