@@ -21,6 +21,8 @@ export interface BrokenAssumption {
   readonly until: TrueTime;
   readonly description: string;
   readonly proof: readonly HistoryEvent[];
+  /** The start of a real cluster, or its first election. It can explain a violation, but puts no invariant at risk. */
+  readonly isClusterStart?: boolean;
 }
 
 /** Describes which broken assumptions could explain a violation at time `at`. */
@@ -84,6 +86,7 @@ export class BrokenAssumptions {
     const merged = isSame
       ? {
           ...(isBetter ? broken : last),
+          ...(last.isClusterStart && { isClusterStart: broken.isClusterStart === true }),
           from: Math.min(last.from, broken.from) as TrueTime,
           until: Math.max(last.until, broken.until) as TrueTime,
         }
@@ -110,13 +113,14 @@ export class BrokenAssumptions {
     assumptions: readonly Assumption[],
     { since, at, of, about }: Cause,
     involved: readonly NodeId[] = [],
+    counts: (broken: BrokenAssumption) => boolean = () => true,
   ): BrokenAssumption | undefined {
     const concerns = (broken: BrokenAssumption): boolean =>
       broken.of.length === 0 ||
       ((of === undefined || broken.of.every((id) => of.includes(id))) &&
         (about === undefined || broken.of.some((id) => about.includes(id))));
     const matches = (b: BrokenAssumption): boolean =>
-      b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b);
+      b.from <= at && later(b.until, this.#aftermath) >= since && concerns(b) && counts(b);
     const closeness = ({ of: ids }: BrokenAssumption): number =>
       ids.filter((id) => involved.includes(id)).length + (ids.length > 0 && ids[0] === involved[0] ? 0.5 : 0);
     const found = assumptions.flatMap((assumption) =>

@@ -265,7 +265,7 @@ export class Findings {
     const cause =
       brokenAssumptions.findExplanation(commonAssumptions, instant) ??
       risk ??
-      brokenAssumptions.findExplanation(this.#assumptions, instant) ??
+      brokenAssumptions.findExplanation(this.#assumptions, instant, [], ({ isClusterStart }) => !isClusterStart) ??
       // Missing events may hide a violation, however long ago they were lost.
       brokenAssumptions.findFirst('complete-history');
     return findingOf(undefined, cause);

@@ -110,7 +110,7 @@ export class AssumptionTracker {
     assumption: Assumption,
     of: readonly NodeId[],
     description: string,
-    span: Partial<Pick<BrokenAssumption, 'from' | 'until'>> = {},
+    span: Partial<Pick<BrokenAssumption, 'from' | 'until' | 'isClusterStart'>> = {},
   ): void {
     const { trueUs: at } = event;
     this.calm.noteChange(at);

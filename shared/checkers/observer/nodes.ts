@@ -9,6 +9,7 @@ import type { AssumptionTracker } from './assumption-tracker.ts';
 export function observeNodes(tracker: AssumptionTracker): EventHandlers {
   const { cluster, faults, limits, brokenAssumptions } = tracker;
   const name = (id: NodeId): string => cluster.name(id);
+  const markStart = (isStart: boolean) => (isStart && faults.startupTime > 0 ? { isClusterStart: true } : {});
 
   /** A start or stop ends the broken assumptions that involved the node's previous incarnation. */
   function endIncarnation({ node, trueUs: at }: EventOf<'node.started' | 'node.stopped'>): void {
@@ -62,6 +63,7 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
       'stable-leader',
       [node],
       `${name(node)} ${leader === undefined ? 'stepped down' : `accepted ${name(leader)} as leader`}${cutNote}`,
+      markStart(leader !== undefined && cluster.ledTerms.size === (leader === node ? 0 : 1)),
     );
     for (const other of cluster.leaders) {
       const description = `${name(other)} and ${name(node)} were both leader${tracker.describeCut(event.trueUs, [other], [node])}`;
@@ -75,7 +77,13 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
       const { node } = event;
       endIncarnation(event);
       if (event.role !== 'member') return;
-      tracker.recordBroken(event, 'stable-membership', [node], `${event.name} started`);
+      tracker.recordBroken(
+        event,
+        'stable-membership',
+        [node],
+        `${event.name} started`,
+        markStart(cluster.ledTerms.size === 0),
+      );
       // To its peers, a node that starts late is like one that restarts.
       if (cluster.newest[node] !== undefined || cluster.live.some((id) => cluster.detectorStateOf(id).has(node)))
         handleRestart(event);

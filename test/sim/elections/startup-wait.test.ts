@@ -32,14 +32,17 @@ function startCluster(startsMs, settings = {}, mutate = undefined) {
   const cluster = new ElectionCluster({ size: 5, election, down: ids, observe, mutate: mutate ?? withWait });
   for (const [i, ms] of startsMs.entries())
     if (ms !== null) cluster.at(milliseconds(ms), () => cluster.process(i + 1).start());
-  const violated = new Set();
+  const [violated, atRisk] = [new Set(), new Set()];
   for (let ms = 0; ms < 60_000; ms += 500)
     cluster.at(milliseconds(ms), () => {
-      for (const { rule, isViolated } of checker.verdicts(cluster.sim.now())) if (isViolated) violated.add(rule);
+      for (const { rule, isViolated, verdict } of checker.verdicts(cluster.sim.now())) {
+        if (isViolated) violated.add(rule);
+        if (verdict === 'at-risk') atRisk.add(rule);
+      }
     });
   const eventsOf = (wanted) => cluster.history.filter(({ kind }) => kind === wanted);
   const wins = () => eventsOf('election.elected').filter(({ node, leader }) => node === leader);
-  return { cluster, reports, violated, eventsOf, wins };
+  return { cluster, atRisk, reports, violated, eventsOf, wins };
 }
 
 const variants = [...algorithms.map((algorithm) => ({ algorithm })), { mode: 'safe' }];
@@ -54,6 +57,16 @@ it.each(variants)('with %j, elects the highest member once, soon after the last 
     expect(wins()[0].trueUs).toBeLessThan(milliseconds(Math.max(...starts) + 2_000));
     expect([...eventsOf('heartbeat.suspected'), ...reports, ...violated]).toEqual([]);
   }
+});
+
+it('puts no invariant at risk by its start, but by a later restart', () => {
+  const { cluster, atRisk } = startCluster([0, 1_000, 2_000, 3_000, 4_000]);
+  cluster.run(seconds(10));
+  expect([...atRisk]).toEqual([]);
+  cluster.process(1).crash();
+  cluster.process(1).start();
+  cluster.run(seconds(1));
+  expect([...atRisk]).toContain('election.agreement');
 });
 
 it('counts the wait from the latest start', () => {
