@@ -31,7 +31,7 @@ interface Outcome {
   readonly span: Duration;
 }
 
-/** The invariants that can report each missed goal. Nothing excuses different algorithms once the faults are over. */
+/** The invariants that can report each missed goal. Nothing explains different algorithms once the faults are over. */
 const reportedBy: Readonly<Record<Goal, RegExp>> = {
   leader: /^election\./,
   algorithms: /^$/,
