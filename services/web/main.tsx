@@ -2,12 +2,14 @@
  * The entry point of the web UI. A WebSocket to the console, or a simulation in the browser, fills the store that the
  * views display.
  */
+
 import { render } from 'preact';
+import { onNavigation } from './state/navigation.ts';
 import './styles/all.css';
 import { App } from './components/app.tsx';
 import { openCompressedSocket } from './connection/compressed-socket.ts';
 import { connectLive } from './connection/live.ts';
-import { takeToken } from './connection/token.ts';
+import { storedToken, takeToken } from './connection/token.ts';
 import { store, syncWithUrl } from './state/model.ts';
 import { isSimulated } from './state/simulated.ts';
 import './simulation/workers.ts';
@@ -21,6 +23,11 @@ else {
     nowMs: () => performance.now(),
     random: Math.random,
     after: (ms, run) => void setTimeout(run, ms),
+  });
+  // A URL that differs only in its fragment does not load the page again, but a new token needs a new connection.
+  onNavigation(() => {
+    const previous = storedToken();
+    if (takeToken() !== previous) location.reload();
   });
   syncWithUrl();
   render(<App />, app);

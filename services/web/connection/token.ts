@@ -11,7 +11,7 @@ export function takeToken(): string | undefined {
     sessionStorage.setItem(key, given);
     params.delete('token');
     const rest = params.size === 0 ? '' : `#${params}`;
-    history.replaceState(null, '', location.pathname + location.search + rest);
+    history.replaceState(history.state, '', location.pathname + location.search + rest);
   }
   return storedToken();
 }

@@ -10,7 +10,7 @@ import { release } from '../../../shared/release.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { download } from '../input/download.ts';
 import { fitDiagram } from '../state/diagram-span.ts';
-import { store, view } from '../state/model.ts';
+import { openView, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import { FailureDiagram, PassedDiagram } from './diagram.tsx';
 import type { PassedRun } from './worker/messages.ts';
@@ -137,5 +137,5 @@ async function openRun({ shown, trial, name }: OpenProps): Promise<void> {
     store.playback.seek(toUs);
     fitDiagram({ fromUs, toUs }, [layers[workload]]);
   });
-  view.value = 'room';
+  openView('room');
 }

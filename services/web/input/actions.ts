@@ -10,7 +10,7 @@ import { shownBetween } from '../spacetime/scene.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { fitDiagram, releaseScale } from '../state/diagram-span.ts';
 import { shownFamilies } from '../state/display.ts';
-import { diagram, store, view } from '../state/model.ts';
+import { diagram, openView, store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 
 const { playback } = store;
@@ -55,7 +55,7 @@ export function zoomToLastElection(): void {
   playback.seek(isSimulated ? span.toUs : Math.min(span.toUs, liveUs));
   fitDiagram({ fromUs: span.fromUs, toUs: span.toUs }, ['election']);
   const strip = document.querySelector('.strip');
-  if (strip === null) view.value = 'room';
+  if (strip === null) openView('room');
   else strip.scrollIntoView({ block: 'nearest' });
 }
 

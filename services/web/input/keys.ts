@@ -26,7 +26,7 @@ const loadLessonPlayer = () => import('../lessons/player.ts');
 const shouldScroll = (): boolean =>
   lessonName.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
 const startWorstCase = (): void => {
-  lessonName.value = view.peek() === 'lock' ? 'crowd' : 'worst';
+  openView(view.peek(), view.peek() === 'lock' ? 'crowd' : 'worst');
 };
 
 /** A handler returns `false` to leave the key to the browser. */

@@ -3,7 +3,7 @@
  * back between the steps.
  */
 import { computed, effect, untracked } from '@preact/signals';
-import { lessonName, store } from '../state/model.ts';
+import { lessonName, openView, store, view } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
 import { lessons } from './index.ts';
 import { assignRoles, type Explanation, explainPart, type Lesson, type LessonCluster, obstacleOf } from './lesson.ts';
@@ -56,7 +56,7 @@ async function startLesson(lesson: Lesson): Promise<void> {
 }
 
 export function endLesson(): void {
-  lessonName.value = undefined;
+  openView(view.peek());
 }
 
 /**

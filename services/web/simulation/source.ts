@@ -14,6 +14,7 @@ import { simulatorApi } from '../connection/api.ts';
 import { recording, runProgress } from '../playback/run-progress.ts';
 import { requestRepaint } from '../state/animation.ts';
 import { runText, store, utcOffsetMinutes } from '../state/model.ts';
+import { onNavigation } from '../state/navigation.ts';
 import { parseUrlState } from '../state/url-state.ts';
 import { labErrors } from './errors.ts';
 import type { Experiment } from './experiment/experiment.ts';
@@ -285,8 +286,9 @@ export async function syncRunWithUrl(fallback: SharedRun): Promise<void> {
       unreadableRun = run;
     });
   };
-  // Use the event's URL, because the web UI may have rewritten `location` since the event.
-  addEventListener('hashchange', ({ newURL }) => void openFragment(openRun, new URL(newURL).hash));
+  onNavigation((fragment, isSameVisit) => {
+    if (!isSameVisit) void openFragment(openRun, fragment);
+  });
   await openFragment(loadRun, location.hash);
   effect(() => {
     let isStale = false;

@@ -1,9 +1,11 @@
 /** The web UI's store, and the state that it takes from the browser and the URL. */
-import { computed, effect, signal } from '@preact/signals';
+
+import { batch, computed, effect, signal } from '@preact/signals';
 import { createSimulationPlayback } from '../playback/playhead.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import type { Viewport } from '../playback/viewport.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
+import { onNavigation, pushFragment, replaceFragment } from './navigation.ts';
 import { isSimulated } from './simulated.ts';
 import { createStore } from './store.ts';
 import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
@@ -37,10 +39,15 @@ export const lessonName = signal<string | undefined>(undefined);
 /** The assignment in the Code view, as the URL names it. */
 export const assignment = signal<string | undefined>(undefined);
 
-/** Shows a view. That ends the lesson, if one is open. */
-export function openView(name: View): void {
-  view.value = name;
-  lessonName.value = undefined;
+/** Shows a view, or a lesson in front of it, as a new entry in the browser's history. */
+export function openView(name: View, lesson?: string): void {
+  if (name === view.peek() && lesson === lessonName.peek()) return;
+  replaceFragment(currentFragment());
+  batch(() => {
+    view.value = name;
+    lessonName.value = lesson;
+  });
+  pushFragment(currentFragment());
 }
 
 /** The span of true time that the space-time diagram shows. */
@@ -68,16 +75,22 @@ export function currentUrlState(run = runText.value): UrlState {
  */
 const urlDebounceMs = 300;
 
+let isRunOmitted = (): boolean => false;
+const currentFragment = (): string =>
+  formatUrlState({ ...currentUrlState(), ...(isRunOmitted() && { run: undefined }) });
+
 /**
  * Applies the URL now and whenever the user edits it, and keeps the URL up to date. While `omitsRun` is true, the URL
  * names no run.
  */
 export function syncWithUrl(omitsRun: () => boolean = () => false): void {
-  const applyFragment = (fragment: string): void => {
+  isRunOmitted = omitsRun;
+  const applyFragment = (fragment: string, isSameVisit = false): void => {
     const urlState = parseUrlState(fragment);
     view.value = urlState.view;
     lessonName.value = urlState.lesson;
     if (urlState.assignment !== undefined) assignment.value = urlState.assignment;
+    if (isSameVisit) return;
     if (urlState.node !== undefined) store.chosen.value = urlState.node;
     if (urlState.atUs !== undefined) store.playback.seek(urlState.atUs);
     // A URL with an instant but no speed was copied at normal speed.
@@ -85,17 +98,13 @@ export function syncWithUrl(omitsRun: () => boolean = () => false): void {
       store.playback.setSpeed(urlState.speed ?? 1, performance.now());
   };
   applyFragment(location.hash);
-  // Use the event's URL: on a busy machine, the web UI may already have overwritten `location`.
-  addEventListener('hashchange', ({ newURL }) => applyFragment(new URL(newURL).hash));
+  onNavigation(applyFragment);
 
   let writeTimer = 0;
   effect(() => {
-    const urlState = { ...currentUrlState(), ...(omitsRun() && { run: undefined }) };
+    const fragment = currentFragment();
     clearTimeout(writeTimer);
-    writeTimer = window.setTimeout(
-      () => history.replaceState(null, '', location.pathname + location.search + formatUrlState(urlState)),
-      urlDebounceMs,
-    );
+    writeTimer = window.setTimeout(() => replaceFragment(fragment), urlDebounceMs);
   });
 }
 

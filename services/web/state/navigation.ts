@@ -1,0 +1,25 @@
+/**
+ * The browser's history. Each view that the user opens gets an entry. A visit is the entries that follow from one URL
+ * that the user opened. Within a visit, Back and Forward change only the view, so that they undo no command.
+ */
+
+const visitOfEntry = (): number => history.state?.visit ?? Math.random();
+let visit = visitOfEntry();
+history.replaceState({ visit }, '');
+
+const urlOf = (fragment: string): string => location.pathname + location.search + fragment;
+export const pushFragment = (fragment: string): void => history.pushState({ visit }, '', urlOf(fragment));
+export const replaceFragment = (fragment: string): void => history.replaceState({ visit }, '', urlOf(fragment));
+
+type Listener = (fragment: string, isSameVisit: boolean) => void;
+const listeners: Listener[] = [];
+
+/** Calls `listener` after Back and Forward, and when the user follows a link or edits the URL's fragment. */
+export const onNavigation = (listener: Listener): void => void listeners.push(listener);
+
+addEventListener('popstate', () => {
+  const [previous, fragment] = [visit, location.hash];
+  visit = visitOfEntry();
+  replaceFragment(fragment);
+  for (const listener of listeners) listener(fragment, visit === previous);
+});
