@@ -53,7 +53,7 @@ it('ignores the command keys until the switch is on', async () => {
 
 it('k kills the leader, the crown moves, and the toast restarts the node', async () => {
   await page.keyboard.press('k');
-  await toast('master was killed').waitFor();
+  await toast('master crashed').waitFor();
   await page.locator('.node', { hasText: 'sols' }).locator('.crown').waitFor();
   expect((await lab.state()).leader).toBe('sols');
   await press('Restart');

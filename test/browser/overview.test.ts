@@ -57,6 +57,21 @@ it('sends a command once, however often its button is pressed before the effect 
   expect(sent.toSorted()).toEqual(['kill master', 'restart kmc', 'restart mit', 'restart tapmi', 'scramble']);
 });
 
+it('shows a restart as working until it is refused, or the node runs', async () => {
+  const { page } = await visit({ timeline: [{ at: 5e6, verb: 'kill', node: 'kmc' }] });
+  const restart = page.getByRole('button', { name: 'Restart kmc' });
+  const answer = Promise.withResolvers();
+  await page.route('**/api/commands', async (route) => route.fulfill({ json: await answer.promise }), { times: 1 });
+  await restart.click();
+  expect(await restart.getAttribute('aria-busy')).toBe('true');
+  answer.resolve({ ok: false, error: 'no container' });
+  await page.getByText('restart kmc: no container').waitFor();
+  expect(await restart.getAttribute('aria-busy')).toBe('false');
+  await restart.click();
+  await page.locator('button[aria-busy=true]').waitFor({ state: 'detached' });
+  expect(await restart.count()).toBe(0);
+});
+
 it('goes on with the run of a simulated first page when a button is pressed at its end', async () => {
   const { page } = await visit({}, 1, (url) => url.replace(/#.*/, '?simulated#view=home&at=120000000'));
   await page.getByText('The simulation waits for you.').waitFor();

@@ -41,7 +41,7 @@ it('explains a term on hover and on focus, until Esc', async () => {
 it('reports a kill beside the nodes, and zooms to its election', async () => {
   await page.getByRole('switch', { name: 'Operate' }).click();
   await page.getByRole('button', { name: /^Kill leader/ }).click();
-  const notice = await page.locator('.toasts li', { hasText: 'master was killed' }).boundingBox();
+  const notice = await page.locator('.toasts li', { hasText: 'master crashed' }).boundingBox();
   const [topology, diagram] = [await page.locator('.stage').boundingBox(), await page.locator('.strip').boundingBox()];
   expect(notice.x).toBeGreaterThan(topology.x + topology.width);
   expect(notice.y + notice.height).toBeLessThan(diagram.y);

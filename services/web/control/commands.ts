@@ -9,7 +9,7 @@ import type { NodeView, StateView } from '../../console/protocol/live-frames.ts'
 export interface OperatorCommand {
   readonly verb: string;
   readonly args: readonly (string | number)[];
-  /** The text shown after the command succeeds, such as `master was killed`. */
+  /** The text shown after the command succeeds, such as `master crashed`. */
   readonly summary: string;
   /**
    * Makes the console refuse the command if the current term is not the one that the operator saw. With `always`, the
@@ -48,7 +48,7 @@ export const resumeCommand = (node: string): OperatorCommand => ({
 export const killCommand = (node: string): OperatorCommand => ({
   verb: 'kill',
   args: [node],
-  summary: `${node} was killed`,
+  summary: `${node} crashed`,
   guarded: 'leader',
   undo: { label: 'Restart', command: restartCommand(node) },
 });

@@ -4,12 +4,14 @@
  * An operator is a user who may send commands. The console tells only operators which commands it can run, so other
  * users see none of these controls.
  */
+
 import { computed, signal } from '@preact/signals';
 import { type CommandResponse, simulatorApi } from '../connection/api.ts';
 import { storedToken } from '../connection/token.ts';
 import { store } from '../state/model.ts';
 import { type OperatorCommand, warningFor } from './commands.ts';
 import { showNotice } from './notices.ts';
+import { isWorking, markWorking } from './working.ts';
 
 /** How the console executes each command. `null` if the user may only watch. */
 export const operatorCapabilities = computed(() => store.hello.value?.can ?? null);
@@ -33,31 +35,23 @@ export type OperatorDialog =
   | { readonly kind: 'partition'; readonly initialSide?: readonly string[] }
   | { readonly kind: 'links' | 'clock' | 'algorithms' | 'nemesis' };
 
-/**
- * Sends the command, or asks for confirmation first if it is disruptive. Calls `onNotDone` if the command has to be
- * confirmed or is refused.
- */
-export function requestCommand(
-  command: OperatorCommand,
-  { reportsSuccess = true, onNotDone = (): unknown => undefined } = {},
-): void {
+/** Sends the command unless it is still working. If it is disruptive, this asks for confirmation first. */
+export function requestCommand(command: OperatorCommand, { reportsSuccess = true } = {}): void {
+  if (isWorking(command)) return;
   const state = store.shown.peek();
   const reason = state === undefined ? undefined : warningFor(command, state);
-  if (reason === undefined) void sendCommand(command, { reportsSuccess }).then((ok) => ok || onNotDone());
-  else {
-    pendingConfirmation.value = { command, reason };
-    onNotDone();
-  }
+  if (reason === undefined) void sendCommand(command, { reportsSuccess });
+  else pendingConfirmation.value = { command, reason };
 }
 
 /** Returns whether the command was executed. If not, a notice gives the reason. */
-export async function sendCommand(
-  { verb, args, summary, guarded, undo }: OperatorCommand,
-  { reportsSuccess = true } = {},
-): Promise<boolean> {
+export async function sendCommand(command: OperatorCommand, { reportsSuccess = true } = {}): Promise<boolean> {
+  const { verb, args, summary, guarded, undo } = command;
   const { leader = null, term = null } = store.shown.peek() ?? {};
   const when = guarded === 'always' || (guarded === 'leader' && args[0] === leader) ? { when: { term } } : {};
-  const { ok, error, fault } = await post({ id: newId(), verb, args, ...when });
+  const response = post({ id: newId(), verb, args, ...when });
+  void markWorking(command, response);
+  const { ok, error, fault } = await response;
   if (!ok)
     showNotice({
       ok,

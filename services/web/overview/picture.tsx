@@ -1,9 +1,10 @@
 /** What the three pictures of the Overview share: their frame, their button, and the instant that they show. */
+
 import type { ComponentChildren } from 'preact';
-import { useRef } from 'preact/hooks';
+import { SendButton } from '../components/widgets/send-button.tsx';
 import { simulatorApi } from '../connection/api.ts';
 import type { OperatorCommand } from '../control/commands.ts';
-import { operatorCapabilities, requestCommand } from '../control/operator.ts';
+import { operatorCapabilities } from '../control/operator.ts';
 import { runProgress } from '../playback/run-progress.ts';
 import { store } from '../state/model.ts';
 import { isSimulated } from '../state/simulated.ts';
@@ -68,41 +69,21 @@ interface ButtonProps {
   readonly children: ComponentChildren;
 }
 
-/** The effect of a command is displayed within this time. */
-const effectMs = 10_000;
-
-/**
- * A button that acts on the cluster. It keeps the keyboard focus when it goes off. The picture shows its result, so
- * only an error gets a notice. Until then, another click does not repeat the command.
- */
+/** A picture's button. The picture shows the result, so only an error gets a notice. */
 export function CommandButton({ commands, whyOff, label, children }: ButtonProps) {
   const isWatching =
     useRunState() === 'ended' || operatorCapabilities.value === null || store.connection.value.is === 'reconnecting';
-  const isOff = isWatching || commands.length === 0;
-  // When each command was sent, by its summary. A command has had its effect when the button no longer offers it.
-  const sentMs = useRef(new Map<string, number>()).current;
-  for (const key of sentMs.keys()) if (!commands.some(({ summary }) => summary === key)) sentMs.delete(key);
-  const onClick = ({ detail }: MouseEvent): void => {
-    if (isOff || detail > 1) return;
-    const nowMs = performance.now();
-    for (const command of commands) {
-      if (nowMs - (sentMs.get(command.summary) ?? -effectMs) < effectMs) continue;
-      sentMs.set(command.summary, nowMs);
-      requestCommand(command, { reportsSuccess: false, onNotDone: () => sentMs.delete(command.summary) });
-    }
-    if (!isAtEnd(store.playback.at(nowMs))) resumePlayback();
-  };
   return (
-    <button
-      type="button"
+    <SendButton
       class="command"
+      commands={isWatching ? [] : commands}
+      reportsSuccess={false}
       aria-label={label}
-      aria-disabled={isOff}
       aria-describedby={isWatching ? watchingNoteId : undefined}
-      title={isOff && !isWatching ? whyOff : undefined}
-      onClick={onClick}
+      title={commands.length === 0 && !isWatching ? whyOff : undefined}
+      onSent={() => isAtEnd(store.playback.at(performance.now())) || resumePlayback()}
     >
       {children}
-    </button>
+    </SendButton>
   );
 }

@@ -7,12 +7,12 @@ export const isPaused = (state: Pick<StateView, 'faults'> | undefined, name: str
   absenceOf(state, name) === 'paused';
 
 /**
- * For example `mit killed`, `cut off: sols, master` or `delay kmc/mit constant:50ms`. For a partition, the text names
+ * For example `mit down`, `cut off: sols, master` or `delay kmc/mit constant:50ms`. For a partition, the text names
  * the smallest side as cut off. If the sides are equally large, it names the side without the leader.
  */
 export function describeFault({ verb, args }: Pick<FaultView, 'verb' | 'args'>, leader: string | null = null): string {
   const [first = '', ...rest] = args.map(String);
-  if (verb === 'kill') return `${first} killed`;
+  if (verb === 'kill') return `${first} down`;
   if (verb === 'pause') return `${first} paused`;
   if (verb === 'freeze') return `clock of ${first} frozen`;
   if (verb !== 'partition') return [verb, first, ...rest].join(' ');

@@ -1,10 +1,12 @@
 /** Lists the active faults. Each is a button that shows the remaining time and undoes the fault. */
+
 import type { FaultView } from '../../../console/protocol/live-frames.ts';
 import type { OperatorCommand } from '../../control/commands.ts';
-import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
+import { operatorCapabilities } from '../../control/operator.ts';
 import { store } from '../../state/model.ts';
 import { describeFault } from '../../text/faults.ts';
 import { Menu } from '../widgets/menu.tsx';
+import { SendButton } from '../widgets/send-button.tsx';
 
 /** Returns the command that undoes a fault, or `undefined` if the console cannot run that command. */
 const undoCommandOf = ({ undo }: FaultView): OperatorCommand | undefined =>
@@ -12,13 +14,8 @@ const undoCommandOf = ({ undo }: FaultView): OperatorCommand | undefined =>
     ? undefined
     : { ...undo, summary: `${undo.verb} ${undo.args.join(' ')}: done` };
 
-/** Undoes every fault that can be undone. */
-export function undoAll(): void {
-  for (const fault of store.shown.peek()?.faults ?? []) {
-    const undoCommand = undoCommandOf(fault);
-    if (undoCommand !== undefined) requestCommand(undoCommand);
-  }
-}
+export const undoAllCommands = (): readonly OperatorCommand[] =>
+  (store.shown.peek()?.faults ?? []).flatMap((fault) => undoCommandOf(fault) ?? []);
 
 /** Shows the newest fault. The others are in a menu, so that the toolbar fits in one row. */
 export function ActiveFaultList() {
@@ -35,9 +32,9 @@ export function ActiveFaultList() {
         </Menu>
       )}
       {faults.length > 0 && (
-        <button type="button" onClick={undoAll} aria-keyshortcuts="b">
+        <SendButton commands={undoAllCommands()} aria-keyshortcuts="b">
           Undo all <kbd>b</kbd>
-        </button>
+        </SendButton>
       )}
     </fieldset>
   );
@@ -46,23 +43,21 @@ export function ActiveFaultList() {
 function FaultButton({ fault }: { readonly fault: FaultView }) {
   const undoCommand = undoCommandOf(fault);
   return (
-    <button
-      type="button"
+    <SendButton
       class="fault"
-      disabled={undoCommand === undefined}
-      onClick={() => undoCommand && requestCommand(undoCommand)}
+      commands={undoCommand === undefined ? [] : [undoCommand]}
       title={`${fault.verb} ${fault.args.join(' ')}: ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
     >
       <span class="what">{describeFault(fault, store.shown.value?.leader)}</span>{' '}
       <span class="left">{formatRemaining(fault)}</span>
       {undoCommand !== undefined && <span aria-hidden="true">×</span>}
-    </button>
+    </SendButton>
   );
 }
 
-/** Formats the remaining time as `8 s` or `9:42`. */
+/** Formats the remaining time as `(8 s left)` or `(9 min left)`. */
 function formatRemaining({ untilUs }: FaultView): string {
   if (untilUs === null) return '';
   const seconds = Math.max(0, Math.ceil((untilUs - store.shownUs()) / 1e6));
-  return seconds < 60 ? `${seconds}\u00a0s` : `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+  return `(${seconds < 120 ? `${seconds}\u00a0s` : `${Math.round(seconds / 60)}\u00a0min`} left)`;
 }

@@ -50,6 +50,10 @@ export function AlgorithmsDialog({ onClose }: { readonly onClose: () => void }) 
           </select>
         </Field>
       ))}
+      <p class="soft">
+        In safe mode, a leader needs a majority. The discipline turns readings into a correction: “offset” corrects only
+        the time, as in a textbook. The others also estimate the drift, and correct the clock’s rate.
+      </p>
       {programPart !== undefined && (
         <p class="soft">
           Your own program is the {programPart} algorithm. To change that, start the cluster again without the program.

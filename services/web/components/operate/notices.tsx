@@ -4,11 +4,12 @@
  */
 
 import { dismissNotice, type Notice, noticeLog, notices } from '../../control/notices.ts';
-import { operatorCapabilities, requestCommand } from '../../control/operator.ts';
+import { operatorCapabilities } from '../../control/operator.ts';
 import { utcOffsetMinutes } from '../../state/model.ts';
 import { placeOf } from '../../text/commands.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';
+import { SendButton } from '../widgets/send-button.tsx';
 
 /** Further notices appear only in the log. */
 const maxShown = 2;
@@ -40,14 +41,16 @@ const NoticeText = ({ text, shellCommand }: Notice) => (
 );
 
 function NoticeButton({ id, ok, undo }: Notice) {
-  if (ok && undo === undefined) return null;
-  const onClick = (): void => {
-    dismissNotice(id);
-    if (undo !== undefined) requestCommand(undo.command);
-  };
-  return (
-    <button type="button" onClick={onClick}>
-      {undo?.label ?? 'Dismiss'}
+  const dismiss = (): void => dismissNotice(id);
+  if (undo !== undefined)
+    return (
+      <SendButton commands={[undo.command]} onSent={dismiss}>
+        {undo.label}
+      </SendButton>
+    );
+  return ok ? null : (
+    <button type="button" onClick={dismiss}>
+      Dismiss
     </button>
   );
 }

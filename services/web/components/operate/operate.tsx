@@ -2,6 +2,7 @@
  * The operator's toolbar, shown in the detailed views while the Operate switch is on. It has commands for the leader,
  * the selected node, the links and the algorithms, followed by the active faults.
  */
+
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import {
@@ -9,6 +10,7 @@ import {
   enterCommand,
   faultDurations,
   killCommand,
+  type OperatorCommand,
   pauseCommand,
   restartCommand,
   resumeCommand,
@@ -23,11 +25,13 @@ import {
   requestCommand,
   sendCommand,
 } from '../../control/operator.ts';
+import { isAnyWorking } from '../../control/working.ts';
 import { store, view } from '../../state/model.ts';
 import { isPaused } from '../../text/faults.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { Menu } from '../widgets/menu.tsx';
-import { ActiveFaultList, undoAll } from './active-faults.tsx';
+import { SendButton } from '../widgets/send-button.tsx';
+import { ActiveFaultList, undoAllCommands } from './active-faults.tsx';
 import { AlgorithmsDialog } from './algorithms.tsx';
 import { ClockDialog } from './clock.tsx';
 import { listenToOperateKeys } from './keys.ts';
@@ -44,11 +48,11 @@ export function Operate() {
   useEffect(
     () =>
       listenToOperateKeys({
-        k: killLeader,
-        e: startElection,
+        k: () => requestAll(killLeaderCommands()),
+        e: () => requestAll(electionCommands()),
         n: () => requestCommand(enterCommand(selectedNode())),
         p: () => (openDialog.value = { kind: 'partition' }),
-        b: undoAll,
+        b: () => requestAll(undoAllCommands()),
       }),
     [],
   );
@@ -59,22 +63,32 @@ export function Operate() {
     <>
       {isOperating.value && view.value !== 'home' && (
         <section class="operate" aria-label="Operate">
-          <button type="button" class="kill-leader" onClick={killLeader} aria-keyshortcuts="k">
+          <SendButton class="kill-leader" commands={killLeaderCommands()} aria-keyshortcuts="k">
             Kill leader <kbd>k</kbd>
-          </button>
-          <button type="button" onClick={startElection} aria-keyshortcuts="e">
+          </SendButton>
+          <SendButton commands={electionCommands()} aria-keyshortcuts="e">
             Elect <kbd>e</kbd>
-          </button>
-          <button type="button" onClick={() => (openDialog.value = { kind: 'partition' })} aria-keyshortcuts="p">
+          </SendButton>
+          <button
+            type="button"
+            onClick={() => (openDialog.value = { kind: 'partition' })}
+            aria-keyshortcuts="p"
+            aria-busy={isAnyWorking(['partition'])}
+          >
             Partition <kbd>p</kbd>
           </button>
-          <button type="button" onClick={() => (openDialog.value = { kind: 'algorithms' })}>
+          <button
+            type="button"
+            onClick={() => (openDialog.value = { kind: 'algorithms' })}
+            aria-busy={isAnyWorking(['switch'])}
+          >
             Algorithms
           </button>
-          <Menu label="More faults">
-            <button type="button" onClick={() => requestCommand(scrambleCommand)} disabled={!store.shown.value?.leader}>
-              Scramble clocks
-            </button>
+          <Menu
+            label="More faults"
+            isBusy={isAnyWorking(['scramble', 'delay', 'lose', 'duplicate', 'nemesis', 'scenario'])}
+          >
+            <SendButton commands={store.shown.value?.leader ? [scrambleCommand] : []}>Scramble clocks</SendButton>
             <button type="button" onClick={() => (openDialog.value = { kind: 'links' })}>
               Links
             </button>
@@ -99,19 +113,23 @@ export function Operate() {
 
 const selectedNode = (): string => store.selected.peek() ?? '';
 
-function killLeader(): void {
-  const leader = store.shown.peek()?.leader;
-  if (leader) requestCommand(killCommand(leader));
+function requestAll(commands: readonly OperatorCommand[]): void {
+  for (const command of commands) requestCommand(command);
+}
+
+function killLeaderCommands(): readonly OperatorCommand[] {
+  const leader = store.shown.value?.leader;
+  return leader ? [killCommand(leader)] : [];
 }
 
 /**
  * The selected node starts the election if it is a running member. Otherwise the running member with the lowest id
  * does.
  */
-function startElection(): void {
-  const members = (store.shown.peek()?.nodes ?? []).filter(({ role, up }) => role === 'member' && up);
+function electionCommands(): readonly OperatorCommand[] {
+  const members = (store.shown.value?.nodes ?? []).filter(({ role, up }) => role === 'member' && up);
   const initiator = members.find(({ name }) => name === selectedNode()) ?? members[0];
-  if (initiator !== undefined) requestCommand(electCommand(initiator.name));
+  return initiator === undefined ? [] : [electCommand(initiator.name)];
 }
 
 /** The commands that apply to the selected node in its current state. */
@@ -128,12 +146,8 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
       <strong>{node}</strong>
       {shown.up ? (
         <>
-          <button type="button" onClick={() => requestCommand(killCommand(node))}>
-            Kill
-          </button>
-          <button type="button" onClick={() => requestCommand(pauseCommand(node, duration.value, resumable))}>
-            Pause node
-          </button>
+          <SendButton commands={[killCommand(node)]}>Kill</SendButton>
+          <SendButton commands={[pauseCommand(node, duration.value, resumable)]}>Pause node</SendButton>
           <select
             aria-label="Pause for"
             value={duration.value}
@@ -146,11 +160,11 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
             ))}
           </select>
           {shown.role === 'member' && (
-            <button type="button" onClick={() => requestCommand(enterCommand(node))} aria-keyshortcuts="n">
+            <SendButton commands={[enterCommand(node)]} aria-keyshortcuts="n">
               Enter <kbd>n</kbd>
-            </button>
+            </SendButton>
           )}
-          <button type="button" onClick={openClockDialog}>
+          <button type="button" onClick={openClockDialog} aria-busy={isAnyWorking(['step', 'drift', 'freeze'])}>
             Clock
           </button>
         </>
@@ -159,9 +173,9 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
           To restart, type <code>{hostCommand}</code>
         </span>
       ) : (
-        <button type="button" onClick={() => requestCommand(isNodePaused ? resumeCommand(node) : restartCommand(node))}>
+        <SendButton commands={[isNodePaused ? resumeCommand(node) : restartCommand(node)]}>
           {isNodePaused ? 'Resume node' : 'Restart'}
-        </button>
+        </SendButton>
       )}
     </fieldset>
   );

@@ -11,10 +11,12 @@ interface Props {
   readonly label: ComponentChildren;
   /** Whether the panel has the entry of the current page. */
   readonly isCurrent?: boolean;
+  /** Whether a command from the panel is working. */
+  readonly isBusy?: boolean;
   readonly children: ComponentChildren;
 }
 
-export function Menu({ label, isCurrent = false, children }: Props) {
+export function Menu({ label, isCurrent = false, isBusy, children }: Props) {
   const id = useId();
   const button = useRef<HTMLButtonElement>(null);
   const panel = useRef<HTMLDivElement>(null);
@@ -24,7 +26,14 @@ export function Menu({ label, isCurrent = false, children }: Props) {
   });
   return (
     <>
-      <button type="button" class="menu-button" ref={button} popovertarget={id} aria-current={isCurrent || undefined}>
+      <button
+        type="button"
+        class="menu-button"
+        ref={button}
+        popovertarget={id}
+        aria-current={isCurrent || undefined}
+        aria-busy={isBusy}
+      >
         {label}
       </button>
       <div
