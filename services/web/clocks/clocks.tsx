@@ -17,7 +17,7 @@ import { titleOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
-import { findCorrection, isLarge, isRefusal } from './corrections.ts';
+import { type Correction, findCorrection, isLarge, isRefusal } from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
 import './clocks.css';
 
@@ -60,6 +60,17 @@ export function Clocks() {
   );
 }
 
+/** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
+function describeContext(correction: Correction, state: StateView, apartUs: number): string {
+  if (isRefusal(correction)) return '';
+  if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
+  if (isLarge(correction))
+    return `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`;
+  return (state.spreadUs ?? 0) > maxInSyncUs
+    ? ''
+    : 'The clocks are in sync, so there is almost nothing to correct. Scramble the clocks to see a large correction.';
+}
+
 /** Several periods of every algorithm. */
 const recentUs = 15_000_000;
 
@@ -79,16 +90,18 @@ function LastCorrection({ state }: { readonly state: StateView }) {
     wantsDevices.value ?? (usesMarzullo || state.nodes.filter(({ role }) => role === 'member').length < 2);
   const [algorithm, other] = showsDevices ? [ofDevices, ofMembers] : [ofMembers, ofDevices];
   const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
+  const apartUs = store.highlights.convergences.at(atUs)?.fromUs ?? 0;
   const { correction } = useSteady(
     atUs,
     (isLast) => ({
-      choice: `${algorithm} ${preferred}`,
-      correction: findCorrection(store.events, state, algorithm, atUs, { preferred, isLast }),
+      choice: `${algorithm} ${preferred} ${apartUs} ${state.leader}`,
+      correction: findCorrection(store, state, algorithm, atUs, { preferred, isLast }),
     }),
     (next, shown) =>
       store.lanes.isCatchingUp ||
       next.choice !== shown.choice ||
       shown.correction === undefined ||
+      shown.correction.event.trueUs < apartUs ||
       isRefusal(shown.correction) ||
       (next.correction !== undefined && isRefusal(next.correction)) ||
       (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
@@ -97,20 +110,15 @@ function LastCorrection({ state }: { readonly state: StateView }) {
     state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
   );
   const { subject, outcome, picture, working, key } =
-    (correction && explainCorrection(correction, all)) ?? explainOffsets('', 'No clock has been corrected lately', all);
+    (correction && explainCorrection(correction, all)) ??
+    explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
   const title =
     correction === undefined ? outcome : `${subject}, ${formatAge(atUs - correction.event.trueUs)}: ${outcome}`;
   return (
     <Picture
       name="round"
       title={title}
-      sentence={
-        isLarge(correction)
-          ? `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`
-          : working.length > 0 && (state.spreadUs ?? 0) <= maxInSyncUs
-            ? 'The clocks are in sync, so the adjustments are small. Each offset is an estimate.'
-            : ''
-      }
+      sentence={correction && describeContext(correction, state, apartUs)}
       button={
         other !== algorithm && (
           <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>

@@ -1,13 +1,15 @@
 /** Finds the correction of clocks that the Clocks view explains. Times are in microseconds. */
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import type { Events } from '../history/events.ts';
+import type { Store } from '../state/store.ts';
 
 /** A Berkeley round, or one node's adjustment of its own clock. */
 export interface Correction {
   readonly event: ConsoleEvent;
   /** The clock readings on which it is based. */
   readonly samples: readonly ConsoleEvent[];
+  /** For Cristian's algorithm: the event that says what the last sample alone would have given. */
+  readonly compared?: ConsoleEvent | undefined;
   /** The largest amount by which it moves a clock. */
   readonly sizeUs: number;
 }
@@ -38,11 +40,14 @@ export const isLarge = (correction: Correction | undefined): boolean => (correct
 export const isRefusal = ({ event }: Correction): boolean =>
   Object.values(eventKinds).some(({ refusal }) => refusal === event.kind);
 
+/** Events of other nodes can lie between two events of one step. */
+const maxEventsBetween = 10;
+
 /** The corrections and refusals of the running nodes, oldest first. */
 function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): readonly Correction[] {
   const kinds = eventKinds[algorithm];
   const sampled = new Map<number, ConsoleEvent[]>();
-  return events.flatMap((event): readonly Correction[] => {
+  return events.flatMap((event, i): readonly Correction[] => {
     const own = sampled.get(event.node) ?? [];
     if (event.kind === `${algorithm}.sampled`) sampled.set(event.node, [...own, event]);
     if (kinds === undefined || (event.kind !== kinds.result && event.kind !== kinds.refusal)) return [];
@@ -56,7 +61,10 @@ function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): read
       algorithm === 'berkeley'
         ? [0, ...samples.map(({ offset }) => Number(offset))].map((us) => Number(event.average) - us)
         : [Number(event.by)];
-    return [{ event, samples, sizeUs: Math.max(...moves.map(Math.abs)) }];
+    const compared = events
+      .slice(i, i + maxEventsBetween)
+      .find(({ kind, node }) => kind === 'cristian.compared' && node === event.node);
+    return [{ event, samples, compared, sizeUs: Math.max(...moves.map(Math.abs)) }];
   });
 }
 
@@ -66,19 +74,22 @@ function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): read
  * for the last one in any case. Of several small corrections, that of `preferred` is taken.
  */
 export function findCorrection(
-  events: Events,
-  { nodes, spreadUs }: Pick<StateView, 'nodes' | 'spreadUs'>,
+  { events, highlights }: Pick<Store, 'events' | 'highlights'>,
+  { nodes }: Pick<StateView, 'nodes'>,
   algorithm: string,
   atUs: number,
   { preferred, isLast = false }: { readonly preferred?: number | undefined; readonly isLast?: boolean } = {},
 ): Correction | undefined {
-  const sinceUs = atUs - lookBackUs[(spreadUs ?? 0) > maxInSyncUs ? 'apart' : 'inSync'];
+  const { fromUs = 0, togetherUs = 0 } = highlights.convergences.at(atUs) ?? {};
+  const isApart = togetherUs === null || togetherUs > atUs;
+  const sinceUs = Math.min(atUs - lookBackUs.inSync, isApart ? Math.max(fromUs, atUs - lookBackUs.apart) : atUs);
   const all = correctionsIn(events.between(sinceUs, atUs), algorithm).filter(({ event }) =>
     nodes.some(({ id, up }) => id === event.node && up),
   );
   const last = all.at(-1);
   if (last === undefined || (isRefusal(last) && algorithm === 'berkeley')) return last;
-  const large = isLast ? [] : all.filter(isLarge);
+  // A large correction from before the clocks last moved apart answered another fault.
+  const large = isLast ? [] : all.filter((one) => isLarge(one) && one.event.trueUs >= fromUs);
   // The corrections that follow one fault come within a few periods.
   const latest = large.filter(({ event }) => event.trueUs > (large.at(-1)?.event.trueUs ?? 0) - 5_000_000);
   const largestUs = Math.max(...latest.map(({ sizeUs }) => sizeUs));

@@ -19,23 +19,30 @@ export interface Explanation {
 
 export type Clock = NodeView & { readonly hue: number };
 
+/** Clocks that are microseconds apart must look as if they agree. */
+const minRangeUs = 5_000;
+/** An unfinished adjustment below this is lost in the error of one exchange. */
+const minUnfinishedUs = 1_000;
+
+const maxRoundingUs = 20;
+
 const rowOf = ({ name, hue }: Clock, us: number, text: string): OffsetRow => ({ label: name, hue, us, text });
 const includes = (ids: unknown, id: unknown): boolean => Array.isArray(ids) && ids.includes(id);
 
 function explainRound(correction: Correction, master: Clock, clocks: readonly Clock[]): Explanation {
   const { event, samples } = correction;
-  const { round, number, operand, signed, average } = formatterFor(isLarge(correction) ? 1_000 : 1);
+  const { round, number, operand, signed, average, meanOf } = formatterFor(isLarge(correction) ? 1_000 : 10);
   const members = clocks.filter(({ role }) => role === 'member');
   const read = members.flatMap((clock) => {
     const offset = clock === master ? 0 : samples.find(({ of }) => of === clock.id)?.offset;
     return offset === undefined ? [] : [{ id: clock.id, clock, us: round(offset) }];
   });
-  const averageUs = round(event.average);
-  const counted = agreeingClocks(event, read, averageUs);
+  const counted = agreeingClocks(event, read, Number(event.average));
   const rule = averageNameOf(event.rule);
   const isLeftOut = (one: (typeof read)[number]): boolean =>
     rule === 'mean' ? !counted.includes(one) : !includes(event.averaged, one.clock.id);
   const terms = read.filter((one) => !isLeftOut(one)).map(({ us }) => us);
+  const averageUs = rule === 'mean' ? meanOf(terms, Number(event.average)) : round(event.average);
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
   const leftOut =
     terms.length < read.length ? ' A clock that disagrees with the others, or is not yet trusted, is left out.' : '';
@@ -48,6 +55,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
     picture: {
       kind: 'offsets',
       reference: `the clock of ${master.name}`,
+      minRangeUs,
       mean: { us: averageUs, text: `${rule} ${signed(averageUs)}` },
       rows: read.map((one) => ({
         ...rowOf(one.clock, one.us, `${signed(one.us)}${isLeftOut(one) ? ', left out' : ''}`),
@@ -62,12 +70,17 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. A clock that is ahead has a positive offset.${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. Offsets are estimates, and positive for a clock that is ahead.${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 
-function explainExchange(event: ConsoleEvent, sample: ConsoleEvent, client: Clock, server: Clock): Explanation {
-  const { round, number, ms, signed } = formatterFor(10);
+function explainExchange(
+  { event, compared }: Correction,
+  sample: ConsoleEvent,
+  client: Clock,
+  server: Clock,
+): Explanation {
+  const { round, number, operand, ms, signed } = formatterFor(10);
   const roundTripUs = 2 * round(Number(sample.roundTrip) / 2);
   // Readings count from a whole second, because those of a real cluster have too many digits.
   const originUs = Math.floor(Math.min(Number(sample.clockUs) - roundTripUs, Number(sample.server)) / 1e6) * 1e6;
@@ -75,10 +88,16 @@ function explainExchange(event: ConsoleEvent, sample: ConsoleEvent, client: Cloc
   const [t0, estimateUs] = [t1 - roundTripUs, t + roundTripUs / 2];
   const arrow = (from: Clock, to: Clock, sentUs: number, label: string) =>
     ({ from: from.id, to: to.id, sentUs, endUs: sentUs + 1, label, outcome: 'received' }) as const;
-  const isCombined = Number(event.samples) > 1;
+  const offsetUs = t1 - estimateUs;
+  // The client compares the server's clock with the time that its own is slewing to. It does not use a slow exchange.
+  const isUsed = Math.abs(Number(compared?.singleError) - roundTripUs / 2) < minUnfinishedUs;
+  const unfinishedUs = isUsed ? round(-offsetUs - Number(compared?.single)) : 0;
+  const isSlewing = Math.abs(unfinishedUs) >= minUnfinishedUs;
+  const aloneUs = -offsetUs - (isSlewing ? unfinishedUs : 0);
+  const isCombined = Number(event.samples) > 1 || Math.abs(Number(event.by) - aloneUs) > maxRoundingUs;
   return {
     subject: 'An exchange',
-    outcome: `${client.name} read the clock of ${server.name}, and adjusted its own by ${signed(Number(event.by))}`,
+    outcome: `${client.name} read the clock of ${server.name}, and estimated its own offset as ${signed(offsetUs)}`,
     picture: {
       kind: 'diagram',
       lanes: [server, client].map(({ id, name, hue }) => ({ id, label: name, hue })),
@@ -93,9 +112,15 @@ function explainExchange(event: ConsoleEvent, sample: ConsoleEvent, client: Cloc
     working: [
       `RTT = T1 − T0 = ${number(t1)} − ${number(t0)} = ${ms(roundTripUs)}`,
       `T + RTT / 2 = ${number(t)} + ${number(roundTripUs)} / 2 = ${ms(estimateUs)}`,
-      `offset = T1 − (T + RTT / 2) = ${signed(t1 - estimateUs)}`,
+      `offset = T1 − (T + RTT / 2) = ${number(t1)} − ${number(estimateUs)} = ${signed(offsetUs)}`,
+      isSlewing
+        ? `adjustment = −offset − unfinished slew = ${number(-offsetUs)} − ${operand(unfinishedUs)} = ${signed(aloneUs)}`
+        : `adjustment from this exchange = −offset = ${signed(aloneUs)}`,
+      ...(isCombined
+        ? [`Combined with its earlier exchanges, ${client.name} adjusted by ${signed(Number(event.by))}`]
+        : []),
     ],
-    key: `A clock that is ahead has a positive offset, and is moved back. ${isCombined ? `The adjustment combines ${event.samples} exchanges, of which this is the closest. ` : ''}Earlier adjustments that are not finished count too.`,
+    key: `A clock that is ahead has a positive offset. One exchange can be wrong by up to RTT / 2 = ${ms(roundTripUs / 2)}${isCombined ? ', so the combined adjustment can differ, even in its sign' : ''}.`,
   };
 }
 
@@ -138,7 +163,7 @@ export function explainOffsets(subject: string, outcome: string, clocks: readonl
   return {
     subject,
     outcome,
-    picture: { kind: 'offsets', reference: 'the leader’s clock', rows },
+    picture: { kind: 'offsets', reference: 'the leader’s clock', rows, minRangeUs },
     working: [],
     key: 'These are the true offsets now. A clock that is ahead has a positive offset.',
   };
@@ -156,10 +181,8 @@ export function explainCorrection(correction: Correction, clocks: readonly Clock
     );
   if (event.kind === 'berkeley.round-finished') return explainRound(correction, node, clocks);
   if (event.kind === 'marzullo.selected') return explainSelection(correction, node, clocks);
-  const distanceOf = ({ server: t, roundTrip, clockUs }: ConsoleEvent): number =>
-    Math.abs(Number(t) + Number(roundTrip) / 2 - Number(clockUs) - Number(event.by));
-  const [sample] = samples.toSorted((a, b) => distanceOf(a) - distanceOf(b));
-  if (sample !== undefined && server !== undefined) return explainExchange(event, sample, node, server);
+  const sample = samples.at(-1);
+  if (sample !== undefined && server !== undefined) return explainExchange(correction, sample, node, server);
   return explainOffsets(
     'An adjustment',
     `${node.name} moved its clock by ${formatterFor(10).signed(Number(event.by))}`,

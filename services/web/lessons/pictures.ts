@@ -28,6 +28,8 @@ export interface OffsetPicture {
   readonly kind: 'offsets';
   /** The name of the reference clock. */
   readonly reference: string;
+  /** The number line covers at least this range. */
+  readonly minRangeUs?: number;
   readonly rows: readonly OffsetRow[];
   readonly mean?: { readonly us: number; readonly text: string };
 }

@@ -6,6 +6,7 @@
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
 import { programFamilyOf } from '../../../shared/model/message-names.ts';
 import { formatAll, pluralise } from '../../../shared/plural.ts';
+import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 import { arrowsOf } from '../lessons/pictures.ts';
 import type { Store } from '../state/store.ts';
@@ -76,6 +77,10 @@ export const messagesOf = (
 ): readonly Message[] =>
   lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
 
+/** Messages reach the page later than events, above all when the view has just opened. */
+export const knowsMessagesOf = ({ messages }: Source, { requestUs, endUs }: Entry): boolean =>
+  messages.firstUs <= requestUs && endUs < messages.uptoUs;
+
 /** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
 function describeMessages(messages: readonly Message[]): string {
   const delivered = messages.filter(({ outcome }) => outcome === 'received');
@@ -88,7 +93,7 @@ function describeMessages(messages: readonly Message[]): string {
 }
 
 const eventTexts: Readonly<Record<string, string>> = {
-  'mutex.regenerated': 'creates a new token',
+  'mutex.regenerated': 'creates a token',
   'mutex.reclaimed': 'takes the lock back',
   'mutex.lapsed': 'lease expires',
   'mutex.skipped': 'stops waiting for a suspect',
@@ -161,14 +166,33 @@ export function entryDiagramOf(
   };
 }
 
-/** The title of the diagram. `messages` are those of the entry. */
-export function describeEntry(entry: Entry, name: string, messages: readonly Message[], nowUs: number): string {
+/** The title of the diagram. `messages` are those of the entry, if they are known. */
+export function describeEntry(
+  entry: Entry,
+  name: string,
+  messages: readonly Message[] | undefined,
+  nowUs: number,
+): string {
   const wait = formatShortDuration(Math.min(entry.enterUs, entry.endUs, nowUs) - entry.requestUs);
   if (!hasEntered(entry)) return `${name} asked for the lock ${wait} ago, and still waits`;
   const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
   if (!hasEnded(entry)) return `${entered}, and is still inside`;
-  if (entry.isCutShort) return `${entered}, and stopped while it was inside`;
+  if (entry.isCutShort) return `${entered}, and went down while it was inside`;
+  if (messages === undefined) return entered;
   // Some of a program's messages may serve other entries.
   const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
   return `${entered}. ${isOwn ? 'Its entry took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
+}
+
+/** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. `age` is a text such as `3 s ago`. */
+export function describeRecovery(
+  { kind, node, instead, from, why }: ConsoleEvent,
+  nameOf: (id: unknown) => string,
+  age: string,
+): string {
+  if (kind === 'mutex.reclaimed')
+    return `${nameOf(node)} took the lock back from ${nameOf(from)} ${age}, because ${why === 'lapsed' ? 'the lease had expired' : 'it suspected a crash'}.`;
+  return instead === null
+    ? `The lock began without a token, so ${nameOf(node)} created the first one ${age}.`
+    : `No node that answered had the token, so ${nameOf(node)} created a new one ${age}.`;
 }

@@ -15,7 +15,7 @@ import { useInstant } from '../state/use-playhead.ts';
 import { describeRule, findAlgorithm } from '../text/algorithms.ts';
 import { formatCount } from '../text/format.ts';
 import { usesTopology } from '../topology/structure.ts';
-import { describeEntry, entryDiagramOf, messagesOf } from './entry-diagram.ts';
+import { describeEntry, describeRecovery, entryDiagramOf, knowsMessagesOf, messagesOf } from './entry-diagram.ts';
 import { Queue } from './queue.tsx';
 import {
   type Entry,
@@ -80,14 +80,17 @@ function RunningLock({ state, algorithm }: LockProps) {
 function LockPictures({
   state,
   algorithm,
-  entries,
+  entries: allEntries,
   nowUs,
 }: LockProps & { readonly entries: readonly Entry[]; readonly nowUs: number }) {
   // Only a lock that serves requests by their timestamps has this invariant.
   const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
+  const switchUs = store.switches.lastUs('mutex', nowUs);
+  const entries = allEntries.filter(({ endUs }) => endUs > switchUs);
   // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
-  const changeUs = store.highlights.changes.at(nowUs)?.fromUs ?? 0;
-  const hasMessages = (entry: Entry): boolean => messagesOf(store, entry, { entries }, nowUs).length > 0;
+  const changeUs = Math.max(switchUs, store.highlights.changes.at(nowUs)?.fromUs ?? 0);
+  const hasMessages = (entry: Entry): boolean =>
+    entry.requestUs > switchUs && messagesOf(store, entry, { entries }, nowUs).length > 0;
   const scene = useSteady(
     nowUs,
     (isExact) =>
@@ -107,7 +110,11 @@ function LockPictures({
       <Picture
         name="queue"
         title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
-        sentence={describeRule(algorithm)}
+        sentence={
+          nowUs - switchUs < maxNewsAgeUs
+            ? `Now the cluster runs ${describeRule(algorithm)} Let all ask at once to see it.`
+            : describeRule(algorithm)
+        }
         button={
           <CommandButton
             commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}
@@ -119,8 +126,15 @@ function LockPictures({
       >
         <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
       </Picture>
-      {scene.subject === undefined ? (
-        <Picture name="entry" title="No node has asked for the lock lately">
+      {scene.subject === undefined || scene.subject.requestUs < switchUs ? (
+        <Picture
+          name="entry"
+          title={
+            scene.subject === undefined && nowUs - switchUs > maxNewsAgeUs
+              ? 'No node has asked for the lock lately'
+              : 'Waiting for a whole entry with the new lock'
+          }
+        >
           <p class="waiting">When a node asks, its messages are drawn here.</p>
         </Picture>
       ) : (
@@ -135,17 +149,16 @@ function LockPictures({
   );
 }
 
-const maxRecoveryAgeUs = 60_000_000;
+/** A switch and a recovery are mentioned for this long. */
+const maxNewsAgeUs = 60_000_000;
 
-/** How the lock recovered from a crash is rarely part of the entry that is drawn. */
-function describeRecovery(nowUs: number): string | undefined {
+/** Where the token came from, or how the lock recovered from a crash, is rarely part of the entry that is drawn. */
+function describeLastRecovery(nowUs: number): string | undefined {
   const algorithm = store.shown.value?.mutex?.algorithm;
   const hasToken = Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');
   const kind = hasToken ? 'mutex.regenerated' : hasCoordinator(algorithm) ? 'mutex.reclaimed' : undefined;
-  const last = store.log.value.find(({ topic }) => kind !== undefined && topic.endsWith(kind));
-  return last && nowUs - last.atUs < maxRecoveryAgeUs
-    ? `After a fault, ${formatAge(nowUs - last.atUs)}: ${last.text}.`
-    : undefined;
+  const last = store.events.between(nowUs - maxNewsAgeUs, nowUs).findLast((event) => event.kind === kind);
+  return last && describeRecovery(last, nameOf, formatAge(nowUs - last.trueUs));
 }
 
 interface EntryProps {
@@ -162,14 +175,15 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
   const current = entryDiagramOf(store, scene, subject, lanes, nowUs);
   // A new object would draw the diagram again, and reset its scrolling.
   const diagram = useMemo(() => current, [JSON.stringify(current)]);
-  const title = describeEntry(subject, nameOf(subject.node), messagesOf(store, subject, scene, nowUs), nowUs);
+  const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
+  const title = describeEntry(subject, nameOf(subject.node), messages, nowUs);
   return (
     <Picture
       name="entry"
       title={title}
       sentence={
         [
-          describeRecovery(nowUs),
+          describeLastRecovery(nowUs),
           coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.',
         ]
           .filter(Boolean)
@@ -177,7 +191,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
       }
     >
       <div class="drawing" style={{ '--lanes': lanes.length }}>
-        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} />
+        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} showsEnd={false} />
       </div>
       <p class="key">
         Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it

@@ -8,7 +8,7 @@ import { niceStep } from '../charts/scale.ts';
 import { type Size, useSize } from '../components/widgets/use-size.ts';
 import { scrambleCommand } from '../control/commands.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
-import { describeRule } from '../text/algorithms.ts';
+import { describeRule, titleOf } from '../text/algorithms.ts';
 import { formatRoughDuration, formatShortDuration, formatShortOffset } from '../text/format.ts';
 import { type ClockCurves, clockCurvesOf, recentSamples, spreadOut } from './clock-curves.ts';
 import { describeChange } from './leader-layout.ts';
@@ -21,6 +21,14 @@ function describePast({ cause, nodes, fromUs }: ConvergenceView, peakUs: number,
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
   if (cause === 'jump' && nodes.length > 1) return `They were scrambled ${age}, to ${apart}.`;
   return `They were ${apart} when ${cause === 'jump' ? 'the clock of ' : ''}${formatAll(nodes.map(nameOf))} ${cause === 'jump' ? 'jumped' : 'came back'} ${age}.`;
+}
+
+/** The chart can show the work of an algorithm that no longer runs. */
+function describeAlgorithm(name: string | undefined, convergence: ConvergenceView | undefined, atUs: number): string {
+  const drawn = store.switches.setupAt(Math.min(atUs, convergence?.togetherUs ?? atUs))?.clock;
+  if (name === undefined || name === 'program' || drawn === name) return describeRule(name);
+  const past = drawn === undefined ? '' : `That was with ${titleOf(drawn)}. `;
+  return `${past}Now the cluster runs ${describeRule(name)} Scramble the clocks to see it.`;
 }
 
 export function ClockPicture() {
@@ -44,7 +52,7 @@ export function ClockPicture() {
   const isScrambled = convergence?.cause === 'jump' && convergence.nodes.length > 1 && spreadUs > maxInSyncUs;
   const rule = store.hello.value?.hasIdleClocks
     ? 'This run does not synchronise them.'
-    : describeRule(state?.setup?.clock);
+    : describeAlgorithm(state?.setup?.clock, convergence, atUs);
   return (
     <Picture
       name="clocks"

@@ -5,6 +5,7 @@
  * Frames arrive ten times a second, which is too fast to read. The charts' curves use every frame. The displayed
  * numbers are those at the playhead (the displayed instant), and are updated up to four times a second in live mode.
  */
+
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { ConsoleEvent, HelloFrame, ServerFrame, StateView } from '../../console/protocol/live-frames.ts';
 import { Curves } from '../history/curves.ts';
@@ -16,6 +17,7 @@ import { Messages } from '../history/messages.ts';
 import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
 import { stateAt } from '../history/state-at.ts';
 import { shareStructure } from '../history/structural-sharing.ts';
+import { Switches } from '../history/switches.ts';
 import { createPlayback, type Playback } from '../playback/playback.ts';
 import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
 import { setCatalogue } from '../text/algorithms.ts';
@@ -57,6 +59,7 @@ export interface Store {
   readonly lanes: Lanes;
   readonly events: Events;
   readonly highlights: HighlightHistory;
+  readonly switches: Switches;
   /**
    * The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is
    * not the leader.
@@ -94,6 +97,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
   const lanes = new Lanes();
   const events = new Events();
   const highlights = new HighlightHistory();
+  const switches = new Switches();
   const wantsMessages = signal(false);
   const isVisible = signal(true);
   let logHistory = new LogHistory();
@@ -142,6 +146,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       snapshots.clear();
       lanes.clear();
       highlights.clear();
+      switches.clear();
       events.all.clear();
       logHistory = new LogHistory();
       curves.clearBacklog();
@@ -160,6 +165,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
       state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
     )?.name;
     snapshots.push({ atUs, state });
+    switches.add(state.setup, atUs);
     lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
     // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
     // either, because it delivers hundreds of snapshots at a time.
@@ -232,6 +238,7 @@ export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playba
     lanes,
     events,
     highlights,
+    switches,
     shownUs: () => displayed?.atUs ?? 0,
     chosen,
     selected,

@@ -2,7 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import { findCorrection } from '../../../services/web/clocks/corrections.ts';
 import { explainCorrection } from '../../../services/web/clocks/explain.ts';
-import { describeEntry, entryDiagramOf, messagesOf } from '../../../services/web/lock/entry-diagram.ts';
+import {
+  describeEntry,
+  describeRecovery,
+  entryDiagramOf,
+  knowsMessagesOf,
+  messagesOf,
+} from '../../../services/web/lock/entry-diagram.ts';
 import { entriesUpTo, presentScene, recentScene } from '../../../services/web/lock/scene.ts';
 import { describeScene, lockProblemOf } from '../../../services/web/lock/sentences.ts';
 import { describeFaults, partStatusOf } from '../../../services/web/part-view/part-status.ts';
@@ -30,7 +36,7 @@ function runUntil(untilS, edits = [], instead = {}) {
 describe('the Clocks view', () => {
   function explainAt({ store }, algorithm, atS, options = {}) {
     const { state } = store.snapshots.at(atS * 1e6);
-    const correction = findCorrection(store.events, state, algorithm, atS * 1e6, options);
+    const correction = findCorrection(store, state, algorithm, atS * 1e6, options);
     const explanation = explainCorrection(
       correction,
       state.nodes.map((node) => ({ ...node, hue: 1 })),
@@ -66,14 +72,35 @@ describe('the Clocks view', () => {
         const equations = equationsOf(explainAt(run, clock, atS, { isLast }));
         expect(equations.length).toBeGreaterThan(1);
         for (const [left, right] of equations)
-          expect(Math.abs(left - right)).toBeLessThanOrEqual(Number.isInteger(right) ? 1 : 0.0011);
+          expect(Math.abs(left - right)).toBeLessThanOrEqual(Number.isInteger(right) ? 0.5 : 0.00501);
       }
   });
 
   it('gives a client that is ahead a positive offset and a negative adjustment', () => {
     const { outcome, working } = explainAt(runUntil(13, ['9s step kmc 500ms'], { clock: 'cristian' }), 'cristian', 13);
-    expect(plain(outcome)).toMatch(/^kmc read the clock of master, and adjusted its own by −(49\d|50\d)/);
-    expect(working.at(-1)).toMatch(/^offset = .* = \+(49\d|50\d)/);
+    expect(plain(outcome)).toMatch(/^kmc read the clock of master, and estimated its own offset as \+(49\d|50\d)/);
+    expect(plain(outcome)).toContain(working[2].split(' = ').at(-1));
+    for (const line of working.slice(3)) expect(line).toMatch(/adjust.* −(49\d|50\d)/);
+  });
+
+  it('comes within half a round trip of the combined adjustment, also while a clock slews', () => {
+    const run = runUntil(20, ['9s step kmc 500ms', '13s step kmc -800ms'], { clock: 'cristian' });
+    const workings = [8, 12, 15, 17, 20].map(
+      (atS) => explainAt(run, 'cristian', atS, { isLast: true, preferred: 1 }).working,
+    );
+    expect(workings.join()).toContain('unfinished slew');
+    for (const working of workings) {
+      const [roundTrip, , , alone, combined] = working.map((line) => evaluate(line.split(' ').at(-2)));
+      expect(Math.abs(alone - combined), working.join('\n')).toBeLessThan(roundTrip / 2);
+    }
+  });
+
+  it('does not return to the correction of an earlier jump', () => {
+    const { store } = runUntil(28, ['9s step laptop 500ms', '24s step kmc 200ms'], { clock: 'cristian' });
+    for (let atUs = 24.2e6; atUs < 28e6; atUs += 0.2e6)
+      expect(findCorrection(store, store.snapshots.at(atUs).state, 'cristian', atUs).event.trueUs).toBeGreaterThan(
+        20e6,
+      );
   });
 });
 
@@ -128,6 +155,24 @@ describe('the Lock view', () => {
       for (const [i, { fromX }] of inside.entries()) expect(fromX).toBeGreaterThanOrEqual(inside[i - 1]?.toX ?? 0);
     },
   );
+
+  it('counts no messages before they have reached the page', () => {
+    const run = runUntil(10, allAsk);
+    const { subject } = lockOf(run).scene;
+    expect(knowsMessagesOf(run.store, subject)).toBe(true);
+    run.store.messages.clear();
+    expect(knowsMessagesOf(run.store, subject)).toBe(false);
+    expect(describeEntry(subject, 'X', undefined, run.nowUs)).not.toContain('message');
+  });
+
+  it('knows which part a switch changed, and blames no fault for the first token', () => {
+    const { store, nameOf, nowUs } = runUntil(8, ['5s switch mutex=token-ring']);
+    expect(store.switches.lastUs('mutex', nowUs)).toBeGreaterThanOrEqual(5e6);
+    expect(store.switches.lastUs('clock', nowUs)).toBe(-Infinity);
+    expect(store.switches.setupAt(0).mutex).toBe('central-lease');
+    const created = store.events.between(5e6, nowUs).find(({ kind }) => kind === 'mutex.regenerated');
+    expect(describeRecovery(created, nameOf, 'just now')).toContain('master created the first one');
+  });
 
   it('says that Ricart-Agrawala is stalled after a crash, and sorts the queue by timestamp', () => {
     const run = runUntil(10, ['6s kill master', ...allAsk.slice(0, 4)], { mutex: 'ricart-agrawala' });

@@ -20,8 +20,12 @@ export function LessonPicture({ picture, label }: { readonly picture: Picture; r
   );
 }
 
-function Offsets({ reference, rows, mean }: OffsetPicture) {
-  const values = [0, ...rows.flatMap(({ us, boundUs = 0 }) => [us - boundUs, us + boundUs])];
+function Offsets({ reference, rows, mean, minRangeUs = 0 }: OffsetPicture) {
+  const values = [
+    -minRangeUs / 2,
+    minRangeUs / 2,
+    ...rows.flatMap(({ us, boundUs = 0 }) => [us - boundUs, us + boundUs]),
+  ];
   const [min, max] = [Math.min(...values), Math.max(...values)];
   const percentOf = (us: number): number => (max === min ? 50 : 18 + (64 * (us - min)) / (max - min));
   const at = (us: number) => ({ left: `${percentOf(us)}%` });

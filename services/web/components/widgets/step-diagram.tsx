@@ -72,13 +72,14 @@ interface Props {
   /** Hides what comes later. The rest keeps its place. */
   readonly untilUs?: number | undefined;
   readonly fontSize?: number;
+  readonly showsEnd?: boolean;
 }
 
 /** Draws every node's events in their order. */
-export function StepDiagram({ diagram, label, untilUs, fontSize = 14 }: Props) {
+export function StepDiagram({ diagram, label, untilUs, fontSize = 14, showsEnd = true }: Props) {
   const layOut = useMemo(
     () => (width: number) => layOutInOrder(diagram, width, fontSize, untilUs),
     [diagram, untilUs, fontSize],
   );
-  return <StepDrawing lanes={diagram.lanes} layOut={layOut} label={label} fontSize={fontSize} />;
+  return <StepDrawing lanes={diagram.lanes} layOut={layOut} label={label} fontSize={fontSize} showsEnd={showsEnd} />;
 }
