@@ -197,22 +197,33 @@ function describeRound(context: Context, round: Round): readonly Step[] {
 const offsetIn = ({ clocks }: Round, { id }: LessonNode): number => clocks.find((clock) => clock.id === id)?.us ?? 0;
 const hasMoved = ({ meanUs }: Round): boolean => Math.abs(meanUs) > maxSpreadUs;
 
+/** A live cluster can be set to use another average. */
+function outlierRuleOf({ finished }: Round): string {
+  if (finished.rule === 'mean') return 'With the plain mean, every clock counts, even a faulty one.';
+  if (finished.rule !== 'gamma') return `The ${averageNameOf(finished.rule)} ignores the highest and the lowest clock.`;
+  return 'If a majority of the clocks agree, the master takes the mean of only those. A clock that is far from them is left out.';
+}
+
 /** Explains what a round does with one faulty clock. */
 const outlierStep = (round: Round, { name }: LessonNode): Step => ({
-  ...(hasMoved(round)
-    ? {
-        rule: 'With the plain mean, one faulty clock moves all the others.',
-        text: `This master counts the clock of ${name} like any other.`,
-      }
-    : {
-        rule: 'The master leaves a clock out of the mean if a majority of the clocks agree without it.',
-        text: `With ${name}, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}. One faulty clock must not move the correct ones.`,
-      }),
+  text: hasMoved(round)
+    ? `This master counts the clock of ${name} like any other, so one faulty clock moves all the others.`
+    : `The other clocks agree, so ${name} is left out. With it, the mean would be ${formatOffset(sumOf(round.clocks) / round.clocks.length)}.`,
   picture: meanPicture(round),
   working: [workingOf(round)],
 });
 
 const jumpMs = 500;
+/** What a clock loses in one second of slewing. A test compares it with the run. */
+const slewMs = 50;
+
+const roundAfterJump = (context: Context): Round | undefined =>
+  roundsOf(context).find((one) => offsetIn(one, context.lowest) > maxSpreadUs);
+const jumpUsOf = (context: Context): number =>
+  findEvent(context, 'clock.fault', context.lowest)?.trueUs ?? context.sinceUs;
+/** The seconds from the jump to the end of a round, with one decimal. */
+const delaySOf = (context: Context, { finished }: Round): number =>
+  Math.round((finished.trueUs - jumpUsOf(context)) / 1e5) / 10;
 
 /** Shows the true offset of the clock that jumped, at some times. The first is that of the jump. */
 function returnPicture(context: Context, timesUs: readonly number[]): OffsetPicture {
@@ -243,6 +254,7 @@ export const jumpLesson: Lesson = {
     roundPart(6, (context, round) => [
       ...describeRound(context, round),
       {
+        rule: outlierRuleOf(round),
         text: `Suppose that the clock of ${context.lowest.name} now jumps ahead by ${jumpMs} ms. How far do the other clocks move towards it?`,
         options: ['not at all', 'part of the way'],
       },
@@ -252,12 +264,13 @@ export const jumpLesson: Lesson = {
       commands: ({ lowest }) => [stepCommand(lowest.name, jumpMs)],
       stepCount: 2,
       explain(context) {
-        const round = roundsOf(context).find((one) => offsetIn(one, context.lowest) > maxSpreadUs);
+        const round = roundAfterJump(context);
         if (round === undefined) return undefined;
         const steps = [
           { ...outlierStep(round, context.lowest), answer: hasMoved(round) ? 'part of the way' : 'not at all' },
           {
-            text: `${context.lowest.name} still gets its adjustment. How far apart are the clocks five seconds after the jump?`,
+            rule: `A clock must not go backwards. A clock that is ahead slews: it loses ${slewMs} ms in each second until it is correct.`,
+            text: `${context.lowest.name} gets its adjustment ${delaySOf(context, round)} s after the jump of ${jumpMs} ms. How far apart are the clocks five seconds after the jump?`,
             options: ['at most 20 ms', '20 to 400 ms', 'more than 400 ms'],
           },
         ];
@@ -269,20 +282,23 @@ export const jumpLesson: Lesson = {
       stepCount: 1,
       explain(context) {
         const { lowest } = context;
-        // The first snapshot that is sure to show the jump.
-        const jumpUs = (findEvent(context, 'clock.fault', lowest)?.trueUs ?? Number.POSITIVE_INFINITY) + 100_000;
+        const [jumpUs, round] = [jumpUsOf(context), roundAfterJump(context)];
         const spreadUs = findState(context, (_, atUs) => atUs >= jumpUs + 5e6)?.state.spreadUs;
         const inSync = findState(
           context,
           (state, atUs) => atUs >= jumpUs + 9e6 && Number(state.spreadUs) <= maxSpreadUs / 20,
         );
-        if (spreadUs == null || inSync === undefined) return undefined;
+        if (spreadUs == null || inSync === undefined || round === undefined) return undefined;
+        const delayS = delaySOf(context, round);
         // On a live cluster, the node may have restarted just before the lesson.
         const hasStepped = findEvent(context, 'berkeley.adjusted', lowest, (e) => e.how === 'step') !== undefined;
         const step = {
-          rule: 'A clock must not go backwards. A clock that is ahead runs slower until it is correct: it slews.',
-          text: `After five seconds, the clocks are ${formatWait(spreadUs)} apart. ${hasStepped ? `${lowest.name} has only just started, so it was allowed to set its clock back.` : `In the end, ${lowest.name} is in sync again.`}`,
-          picture: returnPicture(context, [...[0, 3, 5, 7].map((s) => jumpUs + s * 1e6), inSync.atUs]),
+          text: `After about five seconds, the clocks are ${formatWait(spreadUs)} apart. ${hasStepped ? `${lowest.name} has only just started, so it was allowed to set its clock back.` : `In the end, ${lowest.name} is in sync again.`}`,
+          picture: returnPicture(context, [...[0.1, 3, 5, 7].map((s) => jumpUs + s * 1e6), inSync.atUs]),
+          working:
+            hasStepped || hasMoved(round) || delayS > 5
+              ? []
+              : [`${jumpMs} − ${slewMs} × (5 − ${delayS}) = ${formatWait(1_000 * (jumpMs - slewMs * (5 - delayS)))}`],
           answer: spreadUs <= maxSpreadUs ? 'at most 20 ms' : spreadUs <= 400_000 ? '20 to 400 ms' : 'more than 400 ms',
         };
         return { atUs: inSync.atUs, steps: [step] };
@@ -306,6 +322,7 @@ export const frozenClockLesson: Lesson = {
         working: [workingOf(round)],
       },
       {
+        rule: outlierRuleOf(round),
         text: `Suppose that the clock of ${lowest.name} stops, but the node keeps answering. What do the other clocks do?`,
         options: ['they slow down', 'they keep their pace'],
       },

@@ -174,7 +174,7 @@ export const leaderCrashLesson: Lesson = {
   parts: [
     immediately(2, (roles) => [leaderStep(roles), successorQuestion(roles, 'crashes')]),
     {
-      preview: ({ leader }) => `${leader.label} is killed.`,
+      preview: ({ leader }) => `${leader.label} crashes.`,
       commands: ({ leader }) => [killCommand(leader.name)],
       stepCount: 6,
       explain(context) {
@@ -204,7 +204,7 @@ export const bullyLesson: Lesson = {
   parts: [
     immediately(1, (roles) => [leaderStep(roles)]),
     {
-      preview: ({ leader }) => `${leader.label} is killed, and p5 starts an election.`,
+      preview: ({ leader }) => `${leader.label} crashes, and p5 starts an election.`,
       commands: ({ leader }) => [killCommand(leader.name), electCommand('p5')],
       stepCount: 7,
       explain(context) {

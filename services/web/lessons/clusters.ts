@@ -74,7 +74,7 @@ nodes: { p1: {}, p2: {}, p3: {}, p4: {}, p5: {}, p6: {} }
 election: {}
 mutex: { algorithm: token-ring, think: off, idlePause: 800ms }
 delay: 10ms
-span: 8s`,
+span: 16s`,
   },
   edits: [],
 };

@@ -185,8 +185,8 @@ export const discussions: Readonly<Record<string, Discussion>> = {
         'One if every node wants to enter. Otherwise there is no upper limit, because the token also travels while no node wants it.',
       ],
       [
-        'What happens if the node with the token crashes?',
-        'The token is lost, and no node can enter. In Lockstep, the leader asks all nodes, and creates a new token if none has it. `npx lockstep run holder-killed-token-ring` shows this.',
+        'What happens if the node with the token is only cut off by a partition?',
+        'The leader on the other side cannot tell that from a crash, and creates a second token. Two nodes can then be inside at once.',
       ],
     ],
   },

@@ -6,7 +6,7 @@ import type { Bar } from '../../../shared/diagram/types.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
 import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
-import { findAlgorithm, purposeOf } from '../text/algorithms.ts';
+import { describeRule, findAlgorithm, purposeOf } from '../text/algorithms.ts';
 import { formatRoughDuration, formatTermNumber } from '../text/format.ts';
 import { electionCluster } from './clusters.ts';
 import {
@@ -106,7 +106,7 @@ const announcementsOf = (context: Context, { trueUs }: ConsoleEvent): readonly M
 
 const termStep = (context: Context): Step => ({
   rule: 'Each leader has a term. A new leader takes a higher term number than any that it has heard of.',
-  text: `All ${context.members.length} nodes follow ${context.leader.label}. Each line is one node, and time runs from left to right.`,
+  text: `All ${context.members.length} nodes follow ${context.leader.label}. ${findAlgorithm(context.setup.election)?.anyLeads ? 'Any node can win an election, so you can only guess the winner.' : 'Of the nodes in an election, the highest id wins.'} Each line is one node, and time runs from left to right.`,
   picture: diagramOf(context.members, { bars: leadersUntil(context, 0) }),
 });
 
@@ -171,7 +171,13 @@ export const leaderPauseLesson: Lesson = {
   summary: 'Timeouts, terms, and a leader that comes back.',
   assignment: 'election',
   parts: [
-    immediately(2, (context) => [termStep(context), successorQuestion(context, 'is paused for five seconds')]),
+    immediately(2, (context) => [
+      termStep(context),
+      {
+        ...successorQuestion(context, 'is paused for five seconds, which is longer than the timeout'),
+        rule: 'A node suspects the leader if its heartbeats stop, and starts an election. A timeout cannot tell a pause from a crash.',
+      },
+    ]),
     {
       preview: ({ leader }) => `${leader.label} is paused for five seconds.`,
       commands: ({ leader }) => [pauseCommand(leader.name, '5s', true)],
@@ -184,7 +190,6 @@ export const leaderPauseLesson: Lesson = {
         const announcements = announcementsOf(context, win).filter(({ to }) => to !== leader.id);
         const steps = [
           {
-            rule: 'A node suspects the leader if its heartbeats stop. A timeout cannot tell a pause from a crash.',
             text: `${leader.label} is alive, but sends nothing. ${suspicion.text}`,
             picture: diagramOf(members, paused, suspicion.layer),
           },
@@ -261,7 +266,8 @@ export const worstCaseLesson: Lesson = {
   parts: [
     immediately(1, (context) => [
       {
-        text: `Suppose that ${describeStart(context)}: the worst case of ${context.setup.election} with ${context.members.length} nodes. How many messages are delivered?`,
+        rule: describeRule(context.setup.election),
+        text: `Suppose that ${describeStart(context)}: the worst case of ${context.setup.election} with ${context.members.length} nodes. ${context.setup.election === 'bully' ? 'Each node that gets ELECTION answers OK, and starts one election of its own.' : `With n nodes, it needs at most ${findAlgorithm(context.setup.election)?.worst?.form} messages.`} How many messages are delivered?`,
         options: messageRanges.map(([, label]) => label),
         picture: diagramOf(context.members, { bars: [barOf('leads', context.leader.id, 'leader', 0)] }),
       },
@@ -374,7 +380,13 @@ export const splitBrainLesson: Lesson = {
   assignment: 'bully',
   needs: ({ setup }) => (setup?.mode === 'safe' ? 'classic mode' : undefined),
   parts: [
-    immediately(2, (context) => [termStep(context), partitionQuestion(context)]),
+    immediately(2, (context) => [
+      termStep(context),
+      {
+        ...partitionQuestion(context),
+        rule: 'A node suspects the leader if its heartbeats stop, and starts an election among the nodes that it can reach. A timeout cannot tell a partition from a crash.',
+      },
+    ]),
     partitionPart(2, (context, win, answer) => {
       const { leader, node, setup } = context;
       const suspicion = suspicionOf(context);
@@ -385,7 +397,6 @@ export const splitBrainLesson: Lesson = {
       return (
         suspicion && [
           {
-            rule: 'A node suspects the leader if its heartbeats stop. A timeout cannot tell a partition from a crash.',
             text: `No message crosses the partition. ${leader.label} is still running. ${suspicion.text}`,
             picture: sidesDiagram(context, { ...suspicion.layer, bars: leadersUntil(context, 0) }),
           },
@@ -436,7 +447,7 @@ export const majorityLesson: Lesson = {
   title: 'Elections with a majority',
   summary: 'The same cut, if a leader needs votes.',
   minutes: 5,
-  assignment: 'election',
+  assignment: 'majority-election',
   needs: ({ setup }) => (findAlgorithm(setup?.election)?.safe ? undefined : 'an election algorithm with a safe mode'),
   parts: [
     immediately(1, (context) => [termStep(context)]),
@@ -463,7 +474,16 @@ export const majorityLesson: Lesson = {
           }),
           working: countVotes(context, win),
         };
-        return { atUs: ready.atUs, steps: [step, partitionQuestion(context)] };
+        return {
+          atUs: ready.atUs,
+          steps: [
+            step,
+            {
+              ...partitionQuestion(context),
+              rule: 'The votes are a lease: they expire. A leader steps down unless a majority keeps renewing them.',
+            },
+          ],
+        };
       },
     },
     partitionPart(2, (context, win, answer) => {
@@ -477,7 +497,6 @@ export const majorityLesson: Lesson = {
       };
       return [
         {
-          rule: 'The votes are a lease: they expire. A leader steps down unless a majority keeps renewing them.',
           text: `No message crosses the partition. ${leader.label} can get votes only from its own side, so it steps down.`,
           picture: sidesDiagram(context, stepsDown),
           working: [`${minorityOf(context).length} < ${majority} votes`],

@@ -4,7 +4,7 @@
  * answers come from the history.
  */
 
-import type { AssignmentName } from '../../../shared/assignments/types.ts';
+import type { AssignmentName, exampleNames } from '../../../shared/assignments/types.ts';
 import type { Purpose } from '../../../shared/model/descriptor.ts';
 import { formatAll } from '../../../shared/plural.ts';
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
@@ -53,7 +53,7 @@ export interface Step {
   readonly picture?: Picture;
   /** The comparison or calculation that the rule makes. */
   readonly working?: readonly string[];
-  /** Makes the step a question. */
+  /** Makes the step a question. Its answer must follow from its own rule and text, and from the steps before it. */
   readonly options?: readonly string[];
   /** The correct option of the last question, if this step reveals it. */
   readonly answer?: string;
@@ -87,7 +87,7 @@ export interface Lesson {
   readonly minutes: number;
   readonly topic: 'clock' | 'election' | 'lock';
   /** The assignment in which the student writes the lesson's algorithm. */
-  readonly assignment: AssignmentName;
+  readonly assignment: AssignmentName | (typeof exampleNames)[number];
   /** The cluster that is simulated in a browser tab, and the true time at which the lesson starts there. */
   readonly experiment: Experiment;
   readonly startUs: number;

@@ -237,19 +237,19 @@ export const leaseLesson: Lesson = {
             picture: diagramOf(lanes, acquires(entered), firstWrite),
           },
           {
-            text: 'Suppose that kmc is paused for five seconds. Then it resumes and writes to the ledger again. What happens to that write?',
-            options: ['it is accepted', 'it is rejected'],
-          },
-          {
             rule: 'If a lease is not renewed in time, the coordinator grants the lock to the next node.',
             text: `kmc is paused, so it cannot renew. mit gets the lock with token ${newToken}, while kmc still believes that it holds it.`,
             picture: diagramOf(lanes, pause(), firstWrite, expiry),
           },
           {
-            rule: 'The ledger accepts a WRITE if its fencing token is at least the highest so far.',
+            rule: 'The ledger accepts a WRITE only if its fencing token is at least the highest so far.',
             text: 'The write of mit is accepted.',
             picture: diagramOf(lanes, pause(), firstWrite, expiry, nextWrite),
             working: [`token ${newToken} ≥ highest ${oldToken}`],
+          },
+          {
+            text: 'Suppose that kmc resumes after five seconds, and writes to the ledger again. What happens to that write?',
+            options: ['it is accepted', 'it is rejected'],
           },
           {
             rule: 'The ledger rejects a WRITE with a lower fencing token.',

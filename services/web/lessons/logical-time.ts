@@ -83,7 +83,7 @@ function describeRun(context: Context, events: readonly StampedEvent[]): readonl
       working: [chain.map(name).join(' → ')],
     },
     {
-      text: `${nodeOf(first.send)} sends a message when its clock shows ${physical(first.send)}. Can the clock of ${nodeOf(first.receipt)} show an earlier time when the message arrives?`,
+      text: `The nodes’ clocks are not in sync. ${nodeOf(first.send)} sends a message when its clock shows ${physical(first.send)}. Can the clock of ${nodeOf(first.receipt)} show an earlier time when the message arrives?`,
       options: ['yes', 'no'],
       picture: draw(firstPair, physical, [first.send]),
     },

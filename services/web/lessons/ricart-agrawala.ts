@@ -105,12 +105,12 @@ function describeConflict(context: Context, first: Entry, next: Entry): readonly
   const working = [`${stampOf(first)} < ${stampOf(next)}`];
   return [
     {
+      rule: 'A node that also wants to enter sends REPLY at once if the other request is earlier: it has the smaller timestamp or, on a tie, the smaller id.',
       text: `${labelsOf(lanes)} both want to enter. The other nodes reply at once, and are not drawn. Which of the two enters first?`,
       options: lanes.map(({ label }) => label),
       picture: diagramOf(lanes, asks),
     },
     {
-      rule: 'A node that also wants to enter sends REPLY at once if the other request is earlier: it has the smaller timestamp or, on a tie, the smaller id.',
       text:
         arrivalOf(winning) < next.requestedUs
           ? `The request ${stampOf(first)} arrives before ${loser.label} makes its own, so it replies.`
@@ -156,7 +156,7 @@ export const permissionLesson: Lesson = {
           }),
         },
         {
-          text: `There are ${n} nodes. How many messages does one entry of ${lowest.label} take?`,
+          text: `There are ${n} nodes. Asking a node takes one message, and so does its permission. Leaving takes no other message. How many messages does one entry of ${lowest.label} take?`,
           options: [...new Set([3, n - 1, 2 * (n - 1), n * (n - 1)])].sort((a, b) => a - b).map(String),
         },
       ];
@@ -196,7 +196,7 @@ export const permissionLesson: Lesson = {
       },
     },
     {
-      preview: ({ lowest, second }) => `${lowest.label} is killed, and ${second.label} requests the lock.`,
+      preview: ({ lowest, second }) => `${lowest.label} crashes, and ${second.label} requests the lock.`,
       commands: ({ lowest, second }) => [killCommand(lowest.name), enterCommand(second.name)],
       stepCount: 1,
       explain(context) {

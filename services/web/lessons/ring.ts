@@ -40,7 +40,7 @@ export const ringLesson: Lesson = {
       return [
         {
           rule: 'In the Ring algorithm, the nodes form a ring. Each node sends only to the next one, its successor.',
-          text: `The nodes p1 to p${members.length} have the ids 1 to ${members.length}. ${leader.label} is the leader.`,
+          text: `The nodes p1 to p${members.length} have the ids 1 to ${members.length}. The running node with the highest id must lead: here ${leader.label}.`,
           picture: ringOf(roles, [], leader, links),
         },
         {
@@ -51,7 +51,7 @@ export const ringLesson: Lesson = {
       ];
     }),
     {
-      preview: () => 'Three nodes are killed, and p5 starts an election.',
+      preview: () => 'Three nodes crash, and p5 starts an election.',
       commands: () => [...crashed.map(killCommand), electCommand('p5')],
       stepCount: 7,
       explain(context) {
@@ -96,11 +96,11 @@ export const ringLesson: Lesson = {
             answer: winner.label,
           },
           {
-            text: 'The other nodes do not know the winner yet. How many messages are delivered in all?',
+            rule: 'The node that started sends COORDINATOR, with the winner’s id, once round the ring.',
+            text: 'How many messages are delivered in the whole election?',
             options: ['5', '9', '10', '16'],
           },
           {
-            rule: 'The node that started sends COORDINATOR, with the winner’s id, once round the ring.',
             text: `Each node notes that ${winner.label} is the leader, and passes the message on. It stops when it is back at ${node(last.to).label}.`,
             picture: ringOf(
               context,

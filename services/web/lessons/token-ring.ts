@@ -1,12 +1,12 @@
 /** The lesson on the token ring: two nodes want to enter, and the later one is nearer to the token. */
-import { enterCommand } from '../control/commands.ts';
+import { enterCommand, killCommand } from '../control/commands.ts';
 import type { Message } from '../history/messages.ts';
 import { tokenRingCluster } from './clusters.ts';
-import { type Context, isDelivered, type Lesson, messagesOf, type Roles } from './lesson.ts';
+import { type Context, findEvent, isDelivered, type Lesson, messagesOf, type Roles } from './lesson.ts';
 import { lockLesson } from './locks.ts';
 import { arrivalOf, arrowsOf, type RingPicture } from './pictures.ts';
 
-const [early, late] = ['p5', 'p3'] as const;
+const [early, late, victim] = ['p5', 'p3', 'p1'] as const;
 
 const passesIn = (context: Context): readonly Message[] => messagesOf(context, 'token-ring').filter(isDelivered);
 
@@ -21,7 +21,8 @@ export const tokenRingLesson: Lesson = {
   name: 'token',
   title: 'Token ring: waiting for the token',
   summary: 'One message goes round, and its holder may enter.',
-  minutes: 2,
+  minutes: 3,
+  assignment: 'token-ring',
   experiment: tokenRingCluster,
   startUs: 500_000,
   needs: () => 'a token ring with a slow token',
@@ -36,7 +37,7 @@ export const tokenRingLesson: Lesson = {
         const steps = [
           {
             rule: 'Only the node that has the token may enter the critical section.',
-            text: `The nodes form a ring, and there is one token. There is no coordinator. ${from} has the token now.`,
+            text: `The nodes form a ring, and there is one token. No node grants the lock. ${from} has the token now.`,
             picture: ringOf(context, [], { [from]: 'token' }),
           },
           {
@@ -88,6 +89,42 @@ export const tokenRingLesson: Lesson = {
           },
         ];
         return { atUs: second.trueUs, steps };
+      },
+    },
+    {
+      preview: () => `The token travels on to ${victim}.`,
+      stepCount: 1,
+      explain(context) {
+        const pass = passesIn(context).find(({ to }) => to === context.node(victim).id);
+        const step = {
+          text: `Suppose that ${victim} crashes while it has the token, and that ${late} wants to enter again. Can it enter by the rules so far?`,
+          options: ['yes', 'no'],
+          picture: ringOf(context, [], { [victim]: 'token', [late]: 'waits' }),
+        };
+        return pass && { atUs: arrivalOf(pass), steps: [step] };
+      },
+    },
+    {
+      preview: () => `${victim} crashes.`,
+      commands: () => [killCommand(victim), enterCommand(late)],
+      stepCount: 2,
+      explain(context) {
+        const [created, entered] = ['mutex.regenerated', 'mutex.entered'].map((kind) => findEvent(context, kind));
+        if (created === undefined || entered === undefined) return undefined;
+        const passes = passesIn(context).filter((pass) => arrivalOf(pass) <= entered.trueUs);
+        const steps = [
+          {
+            text: `The token is lost with ${victim}, so no node can enter. ${late} cannot tell a lost token from a slow one.`,
+            picture: ringOf(context, [], { [victim]: 'down', [late]: 'waits' }),
+            answer: entered.trueUs < created.trueUs ? 'yes' : 'no',
+          },
+          {
+            rule: 'After a crash, an elected leader asks all nodes for the token. If none has it, the leader creates a new one.',
+            text: `Only the leader, ${context.node(created.node).name}, may do this, because two tokens would let two nodes enter. The new token skips ${victim}, and ${late} enters.`,
+            picture: ringOf(context, arrowsOf(passes), { [victim]: 'down', [late]: 'inside' }),
+          },
+        ];
+        return { atUs: entered.trueUs, steps };
       },
     },
   ],

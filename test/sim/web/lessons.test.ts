@@ -25,7 +25,7 @@ const answers = {
   split: ['two'],
   majority: ['one'],
   crowd: ['at least the sum of all stays'],
-  token: ['p3'],
+  token: ['p3', 'no'],
   permission: ['8', 'sols (id 4)'],
   lease: ['it is rejected'],
 };
@@ -37,6 +37,10 @@ it.each(lessons)('$title: gives the expected answers, which its sheet has only i
   expect(handout.match(/class="options"/g)).toHaveLength(answers[lesson.name].length);
   expect(handout).not.toContain('Answer');
   expect([...key.matchAll(/Answer: <strong>(.*?)</g)].map(([, answer]) => answer)).toEqual(answers[lesson.name]);
+});
+
+it('leads to the assignment of its own algorithm', () => {
+  expect(['token', 'majority'].map((name) => lessonOf(name).assignment)).toEqual(['token-ring', 'majority-election']);
 });
 
 it('has questions to discuss for each lesson, and for no other', () => {
@@ -163,7 +167,32 @@ describe('the steps show what the nodes really sent and computed', () => {
     const sent = received('berkeley.adjust').slice(0, 4);
     const adjustments = sent.map(({ message: { by } }) => `ADJUST by ${by < 0 ? '−' : '+'}${Math.abs(by) / 1_000} ms`);
     expect(labels.filter((label) => label.startsWith('ADJUST')).sort()).toEqual(adjustments.sort());
-    expect(working.at(-1)).toBe('mean = (0 + 0 + 0 + 0) / 4 = 0 / 4 = 0 ms');
+    expect(working.at(-2)).toBe('mean = (0 + 0 + 0 + 0) / 4 = 0 / 4 = 0 ms');
+  });
+
+  it('jump: the slew rate gives the measured distance', async () => {
+    const { steps, working } = await run('jump');
+    const [computed, measured] = [working.at(-1), steps.at(-1).text].map((text) => Number(/(\d+)\sms/.exec(text)[1]));
+    // Snapshots are 0.1 s apart, in which a clock slews by 5 ms.
+    expect(Math.abs(computed - measured)).toBeLessThanOrEqual(5);
+  });
+
+  it.each([
+    ['jump', 0, 'is left out'],
+    ['jump', 1, '50 ms in each second'],
+    ['frozen', 0, 'is left out'],
+    ['pause', 0, 'cannot tell a pause from a crash'],
+    ['ring', 0, 'highest id'],
+    ['ring', 1, 'once round the ring'],
+    ['worst', 0, 'COORDINATOR'],
+    ['split', 0, 'nodes that it can reach'],
+    ['majority', 0, 'steps down unless'],
+    ['permission', 1, 'smaller timestamp'],
+    ['lease', 0, 'at least the highest'],
+  ])('%s: the reader of question %i has been told “%s”', async (name, index, fact) => {
+    const { steps } = await run(name);
+    const seen = steps.slice(0, steps.indexOf(steps.filter(({ options }) => options)[index]) + 1);
+    expect(seen.flatMap(({ rule, text }) => [rule, text]).join()).toContain(fact);
   });
 
   it('logical-time: the clock readings and the calculations', async () => {
