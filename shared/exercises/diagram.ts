@@ -6,9 +6,9 @@ import { namesWidthOf } from '../diagram/draw.ts';
 import { drawFigure, type LegendEntry, type Tick } from '../diagram/figure.ts';
 import { layOutInOrder } from '../diagram/in-order.ts';
 import { textWidth } from '../diagram/labels.ts';
+import { type Span, timeAxisOf } from '../diagram/time-axis.ts';
 import type { Layout, StepDiagram } from '../diagram/types.ts';
 import { messageName } from './format.ts';
-import { type Span, timeAxisOf } from './time-axis.ts';
 import type { Diagram } from './types.ts';
 
 const [pageWidth, fontSize] = [696, 12];

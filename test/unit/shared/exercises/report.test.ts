@@ -2,11 +2,11 @@
 import { expect, it } from 'vitest';
 import { textWidth } from '../../../../shared/diagram/labels.ts';
 import { lightPalette } from '../../../../shared/diagram/palette.ts';
+import { timeAxisOf } from '../../../../shared/diagram/time-axis.ts';
 import { drawDiagram, drawSteps } from '../../../../shared/exercises/diagram.ts';
 import { pageColumns } from '../../../../shared/exercises/format.ts';
 import { exerciseNames, exercises } from '../../../../shared/exercises/index.ts';
 import { writeReport } from '../../../../shared/exercises/report.ts';
-import { timeAxisOf } from '../../../../shared/exercises/time-axis.ts';
 import { lockNames } from '../../../../shared/locks/index.ts';
 import { solve } from './solve.ts';
 

@@ -1,5 +1,5 @@
 /**
- * The time axis of a report's diagram. A timeout is much longer than a message's delay, so periods in which no message
+ * A time axis for a diagram. A timeout is much longer than a message's delay, so periods in which no message
  * travels are shortened.
  */
 
