@@ -51,17 +51,37 @@ function changeOf(event: HistoryEvent): Change {
 }
 
 /**
+ * A node reports a pause when it resumes, as the gap since its last heartbeat. It may have run for a part of that gap,
+ * so the pause is the longest time in it without an event. `index` is that of the report.
+ */
+function pauseBefore(
+  history: readonly HistoryEvent[],
+  index: number,
+  node: number,
+  atUs: number,
+  gapUs: number,
+): Activity {
+  let pause: Activity = { kind: 'paused', node, fromUs: atUs, untilUs: atUs };
+  for (let i = index - 1, untilUs = atUs; untilUs > atUs - gapUs; i -= 1) {
+    const event = history[i];
+    if (event !== undefined && event.node !== node) continue;
+    const fromUs = Math.max(atUs - gapUs, event?.trueUs ?? -Infinity);
+    if (untilUs - fromUs > pause.untilUs - pause.fromUs) pause = { ...pause, fromUs, untilUs };
+    untilUs = fromUs;
+  }
+  return pause;
+}
+
+/**
  * `history` must be ordered by true time, and have a start and a stop for each incarnation. Each of `nodes` is down
  * until its first start.
  */
 export function activitiesIn(history: readonly HistoryEvent[], nodes: readonly number[]): readonly Activity[] {
   const activities = nodes.map((node): Activity => ({ kind: 'down', node, fromUs: -Infinity, untilUs: Infinity }));
   const latest = new Map(activities.map((activity) => [`${activity.node} down`, activity]));
-  for (const event of history) {
+  for (const [i, event] of history.entries()) {
     const { node, trueUs } = event;
-    // A node can report a pause only when it resumes, so the interval ends at the event.
-    if (event.kind === 'heartbeat.stalled')
-      activities.push({ kind: 'paused', node, fromUs: trueUs - event.gap, untilUs: trueUs });
+    if (event.kind === 'heartbeat.stalled') activities.push(pauseBefore(history, i, node, trueUs, event.gap));
     const { ends = [], starts } = changeOf(event);
     for (const kind of ends) {
       const activity = latest.get(`${node} ${kind}`);

@@ -5,6 +5,7 @@
 
 import { drawFigure, type LegendEntry, type Tick } from '../diagram/figure.ts';
 import type { Palette } from '../diagram/shapes.ts';
+import { type TimeAxis, timeAxisOf } from '../diagram/time-axis.ts';
 import type { ArrowStyle, Layout } from '../diagram/types.ts';
 import type { HistoryEvent } from '../history.ts';
 import { displayNameOf, fullNameOf } from '../model/message-names.ts';
@@ -33,8 +34,13 @@ const maxLabelLength = 32;
 /** With more messages than this, the arrows overlap too much to be read. */
 const maxLegibleArrows = 2_500;
 
+/** Up to this many messages have space for their names. */
+const maxNamedArrows = 60;
+/** A narrower arrow cannot be told from its answer. */
+const minArrowWidth = 4;
+
 const activityTitles: Readonly<Record<ActivityKind, string>> = {
-  down: 'not running',
+  down: 'down',
   paused: 'paused',
   elects: 'in an election',
   polls: 'Berkeley round',
@@ -55,14 +61,13 @@ interface Arrow {
 
 export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult {
   const { fromUs, untilUs, keepsMessage = () => true } = excerpt;
-  const { colour, hues, ticks = secondTicks(excerpt) } = style;
+  const { colour, hues } = style;
   const lanes = inDisplayOrder(excerpt.nodes).map(({ id, name, role }, i) => ({
     id,
     label: shorten(name),
     hue: hues?.get(id) ?? (role === 'ledger' ? 0 : (i % 12) + 1),
   }));
   const ids = lanes.map(({ id }) => id);
-  const xOf = (atUs: number): number => ((atUs - fromUs) / Math.max(1, untilUs - fromUs)) * plotWidth;
   const history = addStarts(nodeEvents(excerpt.events), excerpt.nodes);
   const activities = activitiesIn(history, ids)
     .filter((activity) => activity.untilUs > fromUs && activity.fromUs <= untilUs && ids.includes(activity.node))
@@ -71,6 +76,10 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
     .flatMap(arrowOf)
     .filter(({ kind, sentUs, endUs }) => endUs >= fromUs && sentUs <= untilUs && keepsMessage(kind))
     .filter(({ from, to }) => ids.includes(from) && ids.includes(to));
+  const hasNames = arrows.length <= maxNamedArrows;
+  const shortened = hasNames && style.ticks === undefined ? shortenedAxisOf(excerpt, arrows) : undefined;
+  const xOf = shortened?.xOf ?? ((atUs: number) => ((atUs - fromUs) / Math.max(1, untilUs - fromUs)) * plotWidth);
+  const ticks = style.ticks ?? (shortened === undefined ? secondTicks(excerpt) : ticksAfterGaps(excerpt, shortened));
 
   const families = messageFamilies.filter((family) => arrows.some(({ kind }) => familyOfMessage(kind) === family));
   // The clocks send messages all the time, which would hide those of an election or a lock.
@@ -82,14 +91,19 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   const layout: Layout = {
     lanes,
     width: plotWidth,
-    marks: [],
+    marks: history
+      .filter(
+        ({ kind, node, trueUs }) =>
+          hasNames && kind === 'ledger.refused' && ids.includes(node) && trueUs >= fromUs && trueUs <= untilUs,
+      )
+      .map(({ node, trueUs }) => ({ node, x: xOf(trueUs), kind: 'step', text: 'write rejected' })),
     arrows: arrows.map(({ kind, outcome, from, to, sentUs, endUs }) => ({
       ...(outcome === 'received' ? styleOf(familyOfMessage(kind)) : { outcome: 'lost' }),
       from,
       to,
       fromX: xOf(sentUs),
       toX: xOf(endUs),
-      label: '',
+      label: hasNames ? shorten(displayNameOf(kind).replace(/^.*\./, '').toUpperCase()) : '',
       title: `${displayNameOf(kind)}, ${outcome}`,
     })),
     bars: activities.map(({ kind, node, ...span }) => ({
@@ -105,9 +119,21 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   if (arrows.some(({ outcome }) => outcome !== 'received'))
     legend.push({ text: 'not delivered', sample: { outcome: 'lost' } });
   for (const kind of new Set(activities.map(({ kind }) => kind)))
-    legend.push({ text: activityTitles[kind], sample: kind });
+    legend.push({
+      text: kind === 'paused' ? 'paused (drawn from its last event)' : activityTitles[kind],
+      sample: kind,
+    });
+  const gaps = shortened?.gaps.map((gap) => ({ fromX: xOf(gap.fromUs), toX: xOf(gap.untilUs) })) ?? [];
+  if (gaps.length > 0) legend.push({ text: 'shaded: time is shortened' });
 
-  const text = drawFigure(layout, { colour, height: laneHeight * lanes.length, fontSize: 11, legend, ticks });
+  const text = drawFigure(layout, {
+    colour,
+    height: laneHeight * lanes.length,
+    fontSize: 11,
+    legend,
+    ticks,
+    shortened: gaps,
+  });
   if (arrows.length <= maxLegibleArrows) return { text };
   return {
     text,
@@ -131,6 +157,25 @@ function arrowOf(event: HistoryEvent): readonly Arrow[] {
   if (event.kind !== 'message.dropped' && event.kind !== 'message.unanswered') return [];
   const outcome = event.kind === 'message.dropped' ? event.why : 'unanswered';
   return [{ kind: fullNameOf(event.message), outcome, from: node, to: event.to, sentUs: endUs, endUs }];
+}
+
+/** Returns an axis that shortens the periods without messages, if every arrow would otherwise be a vertical line. */
+function shortenedAxisOf({ fromUs, untilUs }: Excerpt, arrows: readonly Arrow[]): TimeAxis | undefined {
+  const longestUs = Math.max(0, ...arrows.map(({ sentUs, endUs }) => endUs - sentUs));
+  if (longestUs === 0 || (longestUs / (untilUs - fromUs)) * plotWidth >= minArrowWidth) return undefined;
+  const spans = arrows.map(({ sentUs, endUs }) => ({
+    fromUs: Math.max(fromUs, sentUs),
+    untilUs: Math.min(untilUs, endUs),
+  }));
+  return timeAxisOf([...spans, { fromUs, untilUs: fromUs }, { fromUs: untilUs, untilUs }], plotWidth);
+}
+
+function ticksAfterGaps({ events, fromUs }: Excerpt, { xOf, gaps }: TimeAxis): readonly Tick[] {
+  const ticks: Tick[] = [];
+  for (const atUs of [fromUs, ...gaps.map(({ untilUs }) => untilUs)])
+    if (xOf(atUs) - (ticks.at(-1)?.x ?? -plotWidth) > minTickDistance * 0.6)
+      ticks.push({ x: xOf(atUs), text: formatDuration(atUs - (events[0]?.trueUs ?? fromUs), 's', 3) });
+  return ticks;
 }
 
 /** Ticks at multiples of 1, 2 or 5 times a power of ten. */

@@ -118,6 +118,8 @@ export function registerExport(program: Command): void {
           : exportFile(path, format, flags, writeLine));
         if (flags.messages !== undefined) refuseUnusedWords(flags.messages);
         await (output === undefined ? printLines(text.lines()) : save(output, text));
+        // A script may take any text on standard error as a warning.
+        if (flags.to !== undefined && process.stderr.isTTY) console.error(`Wrote ${flags.to}.`);
         if (warning !== undefined) console.error(`${warning} Use --from and --until.`);
       } finally {
         text.close();

@@ -107,16 +107,16 @@ describe('SVG', () => {
     const [, restart] = ofKind(returns, 'node.started').filter(({ node }) => node === stop.node);
     const [fromX, toX] = [xIn(returns, stop), xIn(returns, restart)];
     const { text } = exportFormats.svg.write(returns);
-    expect(barsIn(text, 'not running')).toEqual([[fromX, toX - fromX]]);
+    expect(barsIn(text, 'down')).toEqual([[fromX, toX - fromX]]);
     expect(text).toContain(`H${fromX.toFixed(1)}M${toX.toFixed(1)} `);
   });
 
-  it('shows a node as not running until its first start', () => {
+  it('shows a node as down until its first start', () => {
     const joining = excerptOf('berkeley-joining');
     const late = ofKind(joining, 'node.started').filter(({ trueUs }) => trueUs > joining.fromUs);
     expect(late).not.toEqual([]);
     expect(
-      barsIn(exportFormats.svg.write(joining).text, 'not running')
+      barsIn(exportFormats.svg.write(joining).text, 'down')
         .map(([x, length]) => x + length)
         .sort(),
     ).toEqual(late.map((start) => xIn(joining, start)).sort());
