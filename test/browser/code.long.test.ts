@@ -97,7 +97,7 @@ describe('with JavaScript', () => {
   });
 
   it('has no serious accessibility problem', async () => {
-    for (const pane of ['Instructions', 'Result'])
+    for (const pane of ['Instructions (TASK.md)', 'Result'])
       for (const colorScheme of ['dark', 'light'] as const) {
         await button(pane).click();
         await page.emulateMedia({ colorScheme });
@@ -140,13 +140,13 @@ describe('with JavaScript', () => {
     expect(await code.download('bully.mjs')).toBe('// ?k ]1 q');
     await code.editor.press('Escape');
     await page.keyboard.press('Tab');
-    expect(await page.evaluate('document.activeElement.textContent')).toBe('Instructions');
+    expect(await page.evaluate('document.activeElement.textContent')).toBe('Instructions (TASK.md)');
   });
 
   it('lets the keyboard leave the editor if Escape also ends a selection', async () => {
     await code.write('// mine');
     for (const key of ['ControlOrMeta+a', 'Escape', 'Tab']) await page.keyboard.press(key);
-    expect(await page.evaluate('document.activeElement.textContent')).toBe('Instructions');
+    expect(await page.evaluate('document.activeElement.textContent')).toBe('Instructions (TASK.md)');
   });
 
   it('asks before a reset, which can be undone', async () => {

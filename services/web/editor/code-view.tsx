@@ -203,7 +203,7 @@ function Workspace({ opened, language }: { readonly opened: Opened; readonly lan
       <section class="panel" aria-label="Instructions and result">
         <div class="code-actions">
           <button type="button" aria-pressed={!showsResult.value} onClick={() => (showsResult.value = false)}>
-            Instructions
+            Instructions (TASK.md)
           </button>
           <button type="button" aria-pressed={showsResult.value} onClick={() => (showsResult.value = true)}>
             Result
