@@ -9,6 +9,7 @@ const foundations = [
   'shared/random.ts',
   'shared/protocol.ts',
   'shared/names.ts',
+  'shared/node-state.ts',
   'shared/plural.ts',
   'shared/printable.ts',
   'shared/model/',
@@ -96,6 +97,7 @@ export const architecture: Architecture = {
     description: 'The library: pure TypeScript that runs in a container, in the simulator and in a browser.',
   },
   'shared/names.ts': { description: 'Matches names as people type them.', imports: [] },
+  'shared/node-state.ts': { description: 'The state of a node.', imports: [] },
   'shared/plural.ts': { description: 'Counts and lists in sentences.', imports: [] },
   'shared/printable.ts': { description: 'Escapes text that could control a terminal.', imports: [] },
   'shared/maths.ts': {

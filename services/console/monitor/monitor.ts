@@ -15,6 +15,7 @@ import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent, Note } from '../../../shared/history.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { RunningAlgorithms } from '../../../shared/metrics/kinds.ts';
+import { isSilent, type NodeState, nextNodeState } from '../../../shared/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { heartbeatTimeoutOf, mutexConfigOf } from '../../../shared/tuning.ts';
@@ -28,6 +29,7 @@ import { LiveChecker } from './live-checker.ts';
 import { MessageRows } from './message-rows.ts';
 import {
   createNodeRecord,
+  isUp,
   type NodeRecord,
   recordEvent,
   recordHello,
@@ -36,7 +38,7 @@ import {
 } from './node-record.ts';
 import { RecentCurves } from './recent-curves.ts';
 import { sectionStateAt } from './sections.ts';
-import { type Snapshot, takeSnapshot } from './snapshot.ts';
+import { nextSnapshotTime, type Snapshot, takeSnapshot } from './snapshot.ts';
 import { Suspicions } from './suspicions.ts';
 import { SwitchLog } from './switch-log.ts';
 import type { NodeFrame } from './types.ts';
@@ -58,6 +60,8 @@ interface Options {
 
 /** A node reports ten times a second. Its report is overdue if it is this far behind that of another node. */
 const overdueUs = 300_000;
+/** A node that has not reported this long after its start was due is down. The members wait as long for each other. */
+const startWithinUs = 15_000_000;
 
 export class Monitor {
   readonly history: HistoryStore;
@@ -72,8 +76,9 @@ export class Monitor {
   /** The configured order of a ring election. */
   readonly ring: ElectionConfig['ring'];
   readonly #checker: LiveChecker;
-  /** The nodes that were up and are now silent. */
-  readonly #silent = new Set<NodeRecord>();
+  /** The nodes that have run since the console started. */
+  readonly #seen = new Set<NodeRecord>();
+  #nowUs = 0;
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
   readonly #switches = new SwitchLog();
@@ -103,7 +108,7 @@ export class Monitor {
     this.lock = mutex ?? mutexConfigOf({});
     this.#running = { clock: 'berkeley', election, mutex: mutex?.algorithm };
     this.#checker = new LiveChecker({ clocks, election, mutex: mutex ?? null, faults }, this.nodes, isOrdered);
-    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, 0, runtime, this.#checker.verdicts());
+    this.#snapshot = takeSnapshot(this.nodes, 0 as TrueTime, runtime, this.#checker.verdicts());
   }
 
   /** The newest snapshot. */
@@ -137,6 +142,8 @@ export class Monitor {
     switch (frame.type) {
       case 'hello': {
         const previousIncarnation = node.incarnation;
+        if (previousIncarnation !== frame.incarnation && (node.state === 'running' || isSilent(node.state)))
+          this.#setState(node, 'down', this.#snapshot.atUs);
         recordHello(node, frame.bootId, frame.incarnation as Incarnation);
         for (const event of frame.summary ?? []) recordSegment(node, event);
         this.#checker.addHello(node, frame);
@@ -178,6 +185,7 @@ export class Monitor {
         break;
       case 'failed':
         this.handleDisconnect(node, true, Number.POSITIVE_INFINITY);
+        node.expectedUntilUs = 0;
         node.failure = { summary: frame.summary, output: frame.output };
         break;
     }
@@ -215,7 +223,8 @@ export class Monitor {
       kind,
     };
     this.history.append(note);
-    if (kind !== 'command.result') this.#checker.recordSilence(node.id, kind === 'node.silent', atUs);
+    if (kind === 'command.result' && fields.ok === true && node.state !== 'running')
+      node.expectedUntilUs = fields.verb === 'restart' ? this.#nowUs + startWithinUs : 0;
   }
 
   /** Adds entries to the timeline of a simulated cluster. */
@@ -230,15 +239,10 @@ export class Monitor {
 
   /** Takes the next snapshot and checks the history up to its time. */
   tick(nowUs: number): Snapshot {
-    const snapshot = takeSnapshot(this.nodes, this.#snapshot.atUs, nowUs, this.runtime, []);
-    // A crashed node cannot report its own crash, so it counts as silent from the time of its last watermark.
-    for (const node of this.nodes) {
-      const isUp = snapshot.up.has(node.id);
-      if (this.#snapshot.up.has(node.id) && !isUp) {
-        this.#silent.add(node);
-        this.recordNote(node, 'node.silent', {}, node.watermark ?? snapshot.atUs);
-      } else if (isUp && this.#silent.delete(node)) this.recordNote(node, 'node.heard', {}, snapshot.atUs);
-    }
+    const atUs = nextSnapshotTime(this.nodes, this.#snapshot.atUs, nowUs);
+    this.#nowUs = nowUs;
+    for (const node of this.nodes) this.#updateState(node, atUs);
+    const snapshot = takeSnapshot(this.nodes, atUs, this.runtime, []);
     this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up, nowUs);
     this.suspicions.classifyDue(snapshot.atUs);
     if (snapshot.state.setup !== this.#snapshot.state.setup)
@@ -268,6 +272,34 @@ export class Monitor {
     this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
     this.#updateOverdue();
     return this.#snapshot;
+  }
+
+  #updateState(node: NodeRecord, atUs: TrueTime): void {
+    node.expectedUntilUs ??= this.runtime === 'browser' ? 0 : this.#nowUs + startWithinUs;
+    const state = nextNodeState(node.state, {
+      isReporting: isUp(node, atUs, this.#nowUs),
+      isConnected: node.connected,
+      isGone: node.gone,
+      isPausedByCommand: this.activeFaults.isPaused(node.name),
+      isExpected: this.#nowUs < node.expectedUntilUs && !this.activeFaults.isKilled(node.name),
+    });
+    if (state !== node.state) this.#setState(node, state, atUs);
+  }
+
+  /** Also records the change in the history, so that `replay` need not guess it. */
+  #setState(node: NodeRecord, state: NodeState, atUs: number): void {
+    const { state: before, watermark = atUs } = node;
+    // A node cannot report its own crash or pause, so they count from its last report.
+    const sinceUs = before === 'running' ? Math.min(watermark, atUs) : atUs;
+    node.state = state;
+    if (state === 'running') {
+      if (this.#seen.has(node)) this.recordNote(node, 'node.heard', {}, sinceUs);
+      this.#seen.add(node);
+      node.expectedUntilUs = 0;
+    } else if (before === 'down' || before === 'starting') return;
+    else this.recordNote(node, 'node.silent', isSilent(state) ? { state } : {}, sinceUs);
+    node.stateSinceUs = sinceUs;
+    this.#checker.recordSilence(node.id, state !== 'running', sinceUs);
   }
 
   #updateOverdue(): void {

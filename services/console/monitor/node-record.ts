@@ -8,6 +8,7 @@
 
 import type { HistoryEvent } from '../../../shared/history.ts';
 import { countedNameOf } from '../../../shared/model/message-names.ts';
+import type { NodeState } from '../../../shared/node-state.ts';
 import type { ClockSegment } from '../../../shared/oracle.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
@@ -27,6 +28,11 @@ export interface NodeRecord {
   readonly id: NodeId;
   readonly name: string;
   readonly role: Role;
+  /** The state in the newest snapshot, and since when. */
+  state: NodeState;
+  stateSinceUs: number;
+  /** Until this time on the console's clock, the node is expected to start. The first tick sets it. */
+  expectedUntilUs: number | undefined;
   connected: boolean;
   /**
    * Whether the node's address is unreachable. A closed connection does not prove this: the node or the console may
@@ -80,6 +86,9 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   id,
   name,
   role,
+  state: 'starting',
+  stateSinceUs: 0,
+  expectedUntilUs: undefined,
   connected: false,
   gone: true,
   absentUntilUs: undefined,
@@ -105,7 +114,7 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
 
 const retentionUs = 5_000_000;
 /**
- * A node whose watermark lags by more than this counts as down, even if it is connected, because a paused process keeps
+ * A node whose watermark lags by more than this is not up, even if it is connected, because a paused process keeps
  * its connections open. Without this limit, one stuck or slow watermark would delay the snapshot of all nodes.
  */
 const maxWatermarkLagUs = 1_500_000;

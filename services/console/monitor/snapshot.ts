@@ -66,7 +66,7 @@ export interface Snapshot {
 /**
  * Returns the time of the next snapshot: not before the last one, and not after the watermark of any node that is up.
  */
-function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
+export function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
   const watermarks = nodes.flatMap((node) =>
     isUp(node, last, nowUs) && node.watermark !== undefined ? [node.watermark] : [],
   );
@@ -75,13 +75,11 @@ function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: n
 
 export function takeSnapshot(
   nodes: readonly NodeRecord[],
-  last: TrueTime,
-  nowUs: number,
+  atUs: TrueTime,
   runtime: RuntimeName,
   verdicts: readonly VerdictView[],
 ): Snapshot {
-  const atUs = nextSnapshotTime(nodes, last, nowUs);
-  const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
+  const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
   const setup = newestSetup(nodes, up);
   const views = withCatchingUp(
     nodes.map((node) => toNodeView(node, nodes, up, atUs)),
@@ -125,13 +123,14 @@ const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): re
   );
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
-  const { id, name, role, failure } = node;
+  const { id, name, role, state, failure } = node;
   const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
   if (segment === undefined)
     return {
       id,
       name,
       role,
+      state,
       up: up.has(id),
       leader: null,
       term: null,
@@ -158,6 +157,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     id,
     name,
     role,
+    state,
     up: true,
     leader: leader?.name ?? null,
     term: segment.term,

@@ -15,6 +15,7 @@ import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { EventHeader } from '../../../shared/history.ts';
 import type { Catalogue } from '../../../shared/node/catalogue.ts';
 import type { Choice } from '../../../shared/node.ts';
+import type { NodeState } from '../../../shared/node-state.ts';
 import type { LockStructure } from '../../../shared/view.ts';
 import type { Highlights } from './highlights.ts';
 import type { Orchestrator } from './shell-commands.ts';
@@ -54,6 +55,8 @@ export interface NodeView {
   readonly id: number;
   readonly name: string;
   readonly role: Role;
+  readonly state: NodeState;
+  /** Whether the state is `running`. */
   readonly up: boolean;
   /** The name of the leader that this node follows. */
   readonly leader: string | null;

@@ -16,7 +16,9 @@ const tones = {
   'free-running': 'warn',
   disrupted: 'bad',
   unknown: 'plain',
+  starting: 'plain',
   paused: 'bad',
+  unreachable: 'bad',
   down: 'gone',
 } as const;
 

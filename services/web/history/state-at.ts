@@ -6,6 +6,7 @@
  * bars (the time spans of each node's activities), which are exact. So this file corrects the last snapshot: it takes
  * the running nodes, the leaders and the active faults from the bars at that instant.
  */
+import { type NodeState, notedState } from '../../../shared/node-state.ts';
 import { compareTerms, formatTerm, parseTerm, type Term } from '../../../shared/protocol.ts';
 import type { ClockView, ConsoleEvent, FaultView, NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type BarSource, drawnBarAt } from './drawn-bars.ts';
@@ -60,15 +61,33 @@ function withNewLeader(node: NodeView, elected: readonly ConsoleEvent[], { nodes
   };
 }
 
-function nodeAt(source: BarSource, node: NodeView, atUs: number): NodeView {
+function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
   if (drawnBarAt(source, node.id, 'up', atUs) === undefined)
     return node.up || node.leader !== null
-      ? { ...node, up: false, leader: null, term: null, clock: unknownClock, mutex: null }
+      ? {
+          ...node,
+          state: node.up ? stateAfterStop(source, node, atUs) : node.state,
+          up: false,
+          leader: null,
+          term: null,
+          clock: unknownClock,
+          mutex: null,
+        }
       : node;
-  const running = node.up ? node : { ...node, up: true };
+  const running = node.up ? node : { ...node, state: 'running' as const, up: true };
   const leads = drawnBarAt(source, node.id, 'leads', atUs);
   if ((leads !== undefined) === (node.leader === node.name)) return running;
   return { ...running, leader: leads === undefined ? null : node.name, term: leads?.term ?? null };
+}
+
+/** A snapshot shows a stop or a silence within this time. */
+const noticedWithinUs = 3_000_000;
+
+function stateAfterStop({ events }: StateSource, { id }: NodeView, atUs: number): NodeState {
+  const note = events
+    .between(atUs - noticedWithinUs, atUs)
+    .findLast(({ node, kind }) => node === id && kind === 'node.silent');
+  return (note && notedState(note)) ?? 'down';
 }
 
 /** The list of faults arrives only once a second, so a snapshot can lack a fault that has begun. */

@@ -2,11 +2,14 @@
  * The one word that the web UI has for each state of a node, its clock and its lock. docs/reference/glossary.md
  * defines each of them.
  */
-import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
+import { shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';
 
 /** The keys of a clock's and a lock's states are their values in JSON. */
 export const stateWords = {
+  starting: 'starting',
+  running: 'running',
+  unreachable: 'unreachable',
   down: 'down',
   paused: 'paused',
   electing: 'in an election',
@@ -19,5 +22,5 @@ export const stateWords = {
 export const clockStateOf = (
   node: NodeView,
   state: StateView | undefined,
-): NodeView['clock']['status'] | 'paused' | 'down' =>
-  node.up ? shownStatusOf(node, state) : absenceOf(state, node.name);
+): NodeView['clock']['status'] | Exclude<NodeView['state'], 'running'> =>
+  node.state === 'running' ? shownStatusOf(node, state) : node.state;

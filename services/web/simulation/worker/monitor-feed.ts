@@ -156,7 +156,7 @@ export class MonitorFeed {
       verdicts: this.#qualify(snapshotState.verdicts),
       messages: Object.fromEntries(counts),
     };
-    const summary = JSON.stringify([state.nodes.map(({ up }) => up), state.faults.length]);
+    const summary = JSON.stringify([state.nodes.map(({ state }) => state), state.faults.length]);
     const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || isLast;
     this.#lastSummary = summary;
     const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);

@@ -1,0 +1,34 @@
+/** The state of a node. Every view, the terminal and `replay` use these words. */
+
+/** The process may still exist, but reports nothing. It is `paused` if a command of Lockstep's is known to be the cause. */
+export const silentStates = ['paused', 'unreachable'] as const;
+export type SilentState = (typeof silentStates)[number];
+export type NodeState = 'starting' | 'running' | SilentState | 'down';
+
+export const isSilent = (state: unknown): state is SilentState => (silentStates as readonly unknown[]).includes(state);
+
+/** What the console knows about a node at one instant. */
+export interface NodeSigns {
+  readonly isReporting: boolean;
+  readonly isConnected: boolean;
+  /** Its address or its port says that the process does not exist. */
+  readonly isGone: boolean;
+  readonly isPausedByCommand: boolean;
+  /** The cluster has just started, or a command has just restarted the node. */
+  readonly isExpected: boolean;
+}
+
+export function nextNodeState(state: NodeState, signs: NodeSigns): NodeState {
+  if (signs.isReporting) return 'running';
+  if (state === 'starting' || state === 'down') return signs.isExpected ? 'starting' : 'down';
+  // A crash closes the connection at once. That of a silent node is closed by the console, which proves nothing.
+  if (!signs.isConnected && (signs.isGone || state === 'running')) return 'down';
+  return signs.isPausedByCommand || state === 'paused' ? 'paused' : 'unreachable';
+}
+
+/** The state that a note of the console reports, or `undefined` for any other entry of a history. */
+export function notedState(entry: { readonly kind: string; readonly state?: unknown }): NodeState | undefined {
+  if (entry.kind === 'node.heard') return 'running';
+  if (entry.kind === 'node.silent') return isSilent(entry.state) ? entry.state : 'down';
+  return undefined;
+}
