@@ -10,7 +10,6 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { describeClockReason } from '../../../shared/offset.ts';
-import { absenceOf } from '../../../shared/report/sync-status.ts';
 import type { CurvePoints } from '../../console/protocol/curves.ts';
 import type { NodeView } from '../../console/protocol/live-frames.ts';
 import { isLeading } from '../analysis/activity.ts';
@@ -140,7 +139,7 @@ export function ClockTracking() {
 
 function describeBound(node: NodeView): string {
   const { offsetUs, trueOffsetUs, boundUs, steadyUs, status, why } = node.clock;
-  if (!node.up) return `The node is ${stateWords[absenceOf(store.shown.value, node.name)]} and has no error bound.`;
+  if (!node.up) return `The node is ${stateWords[node.state]} and has no error bound.`;
   if (boundUs === null || offsetUs === null)
     return why === null || status === 'synchronized'
       ? 'The node has no error bound now.'

@@ -17,6 +17,7 @@ function showsEffect({ verb, args }: OperatorCommand, before: StateView, now: St
   const [earlier, node] = [before, now].map(({ nodes }) => nodes.find(({ name }) => name === args[0]));
   switch (verb) {
     case 'kill':
+      return node?.state === 'down';
     case 'pause':
       return !node?.up;
     case 'restart':

@@ -7,8 +7,9 @@
  */
 
 import { isNote } from '../../../shared/history.ts';
+import { type NodeState, notedState } from '../../../shared/node-state.ts';
 import { formatTerm, type Term } from '../../../shared/protocol.ts';
-import type { ConsoleEvent, FaultView, StateView } from '../../console/protocol/live-frames.ts';
+import type { ConsoleEvent, FaultView, NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { describeFault } from '../text/faults.ts';
 import { formatShortToken, formatTermNumber } from '../text/format.ts';
 import { lastUpTo, retentionUs } from './series.ts';
@@ -25,6 +26,8 @@ export interface Bar {
   label: string;
   /** For a `leads` bar: the full term, with its node and incarnation. */
   readonly term?: string | null | undefined;
+  /** For an `up` bar that has ended: the node's state after it. */
+  stateAfter?: NodeState;
 }
 
 /** Snapshots also show these activities, so they confirm that such a bar continues. */
@@ -91,6 +94,14 @@ export class Lanes {
     return bar !== undefined && atUs < this.#clipToKnown(bar).toUs ? bar : undefined;
   }
 
+  /** The state of a displayed node at an instant of the last seconds. */
+  stateAt({ id, state }: NodeView, atUs: number): NodeState {
+    if (this.at(id, 'up', atUs) !== undefined) return 'running';
+    if (state !== 'running') return state;
+    const last = this.bars(id, 'up').findLast(({ toUs }) => toUs <= atUs);
+    return last === undefined ? 'starting' : (last.stateAfter ?? 'down');
+  }
+
   /** While the backlog is still arriving, an open bar is known to last only until the newest event. */
   #clipToKnown(bar: Bar): Bar {
     const isOpen = bar.toUs === Number.POSITIVE_INFINITY && !kindsInSnapshots.has(bar.kind);
@@ -133,8 +144,8 @@ export class Lanes {
           fromUs: Math.min(atUs, fault.sinceUs),
           toUs: Number.POSITIVE_INFINITY,
         });
-    for (const { id, name, up, leader, term: nodeTerm, incarnation } of nodes) {
-      if (!up) this.#endAll(id, atUs);
+    for (const { id, name, up, state, leader, term: nodeTerm, incarnation } of nodes) {
+      if (!up) this.#endAll(id, atUs, state);
       else {
         const startUs = (incarnation ?? 0) - wallUs;
         this.#markUp(id, incarnation, this.bars(id, 'up').length === 0 && startUs > 0 ? Math.min(atUs, startUs) : atUs);
@@ -164,8 +175,10 @@ export class Lanes {
         this.#markStarted(node, event.incarnation, trueUs);
         break;
       case 'node.silent':
+        this.#endAll(node, trueUs, notedState(event));
+        break;
       case 'node.stopped':
-        this.#endAll(node, trueUs);
+        this.#endAll(node, trueUs, 'down');
         break;
       case 'heartbeat.stalled': {
         // The node measures the gap from its last heartbeat check, which can be earlier than the time at which it fell
@@ -279,8 +292,10 @@ export class Lanes {
     this.#close(node, 'round', atUs);
   }
 
-  /** Ends all bars of a node that is down. */
-  #endAll(node: number, atUs: number): void {
+  /** Ends all bars of a node that does not run. */
+  #endAll(node: number, atUs: number, state?: NodeState): void {
+    const up = this.bars(node, 'up').at(-1);
+    if (up !== undefined && up.fromUs <= atUs && state !== undefined && state !== 'starting') up.stateAfter = state;
     for (const kind of barKinds) {
       const last = this.bars(node, kind).at(-1);
       // A snapshot shows only after a delay that a node is down. The event gives the earlier time at which the node

@@ -15,7 +15,7 @@ import { messageNameOf, purposeOf, senderOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
 import { type Entry, hasEnded, hasEntered, type Scene } from './scene.ts';
 
-type Source = Pick<Store, 'messages' | 'lanes' | 'events'>;
+type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'shown'>;
 
 /** A node's step and the messages that it sends are recorded within this time. */
 const sameStepUs = 1_000;
@@ -142,7 +142,8 @@ export function entryDiagramOf(
   });
   const absences = lanes.flatMap(({ id }): readonly Bar[] => {
     if (source.lanes.at(id, 'up', toUs) !== undefined) return [];
-    const text = entries.some(({ node, endUs }) => node === id && endUs > toUs) ? 'paused' : 'down';
+    const node = source.shown.peek()?.nodes.find((one) => one.id === id);
+    const text = node === undefined ? '' : source.lanes.stateAt(node, toUs);
     const stoppedUs = source.lanes.bars(id, 'up').findLast((bar) => bar.toUs <= toUs)?.toUs ?? 0;
     return [{ node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text }];
   });

@@ -1,6 +1,5 @@
 /** The picture of the members at the lock: inside, in the queue, or not asking. */
 import { formatAll } from '../../../shared/plural.ts';
-import { absenceOf } from '../../../shared/report/sync-status.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import { Padlock } from '../components/widgets/icons.tsx';
 import { clocks, store } from '../state/model.ts';
@@ -32,9 +31,11 @@ export function Queue({
   const members = clocks.value.filter(({ role }) => role === 'member');
   const isUp = (id: number): boolean => store.lanes.at(id, 'up', atUs) !== undefined;
 
-  function absence(id: number, name: string): string | false {
+  function absence(id: number): string | false {
+    const node = state.nodes.find((one) => one.id === id);
+    if (node === undefined || isUp(id)) return false;
     const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
-    return !isUp(id) && (last?.isCutShort && last.enterUs <= atUs ? 'stopped while inside' : absenceOf(state, name));
+    return last?.isCutShort && last.enterUs <= atUs ? 'went down while inside' : store.lanes.stateAt(node, atUs);
   }
 
   function member(id: number, notes: readonly (string | false | undefined)[], place?: number) {
@@ -43,7 +44,7 @@ export function Queue({
       <li key={id} class={`hue-${hue} ${isUp(id) ? '' : 'gone'}`}>
         <b>{id}</b>
         <strong>{place === undefined ? name : `${formatPlace(place)}: ${name}`}</strong>
-        {[coordinators.includes(id) && 'coordinator', ...notes, absence(id, name)].map(
+        {[coordinators.includes(id) && 'coordinator', ...notes, absence(id)].map(
           (note) => note && <span key={note}>{note}</span>,
         )}
       </li>

@@ -2,7 +2,6 @@
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Bar } from '../history/lanes.ts';
 import type { Store } from '../state/store.ts';
-import { isPaused } from '../text/faults.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -62,8 +61,9 @@ export function entriesUpTo(
   nowUs: number,
 ): readonly Entry[] {
   const known = (us: number): number => (us > nowUs ? never : us);
-  const entries = state.nodes.flatMap(({ id, name, up, mutex }) => {
-    const isPausedNow = !up && isPaused(state, name);
+  const entries = state.nodes.flatMap(({ id, state: nodeState, mutex }) => {
+    // An unreachable node may be paused too, and has not left.
+    const isPausedNow = nodeState === 'paused' || nodeState === 'unreachable';
     const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
       acrossPauses(
         lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),

@@ -114,14 +114,12 @@ export function labelsOf(scene: Scene, focus: TimeSpan, area: LabelArea): readon
 }
 
 /** Returns the changes that a bar's ends stand for, each with its x. */
-function changesOf(
-  { bar, row, from, to, isPaused }: Span,
-  { spans }: Scene,
-): readonly (readonly [text: string, x: number])[] {
+function changesOf({ bar, row, from, to }: Span, { spans }: Scene): readonly (readonly [text: string, x: number])[] {
   if (bar.kind === 'up')
     return [
       ...(bar.label === 'started' ? [['starts', from] as const] : []),
-      ...(isPaused ? [] : [['down', to] as const]),
+      // A pause has a bar with its own label.
+      ...(bar.stateAfter === 'paused' ? [] : [[bar.stateAfter ?? 'down', to] as const]),
     ];
   const continues = (kind: BarKind): boolean =>
     spans.some((other) => other.row === row && other.bar.kind === kind && other.from <= to && to < other.to);

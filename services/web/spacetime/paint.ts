@@ -113,7 +113,7 @@ function paintFault(ctx: CanvasRenderingContext2D, { from, to, isPartition }: Fa
   ctx.globalAlpha = 1;
 }
 
-function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps, isPaused }: Span): void {
+function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps }: Span): void {
   const { y } = row;
   const hue = `hue-${row.hue}`;
   const width = Math.max(1.5, to - from);
@@ -125,7 +125,7 @@ function paintSpan(ctx: CanvasRenderingContext2D, { bar, row, from, to, overlaps
     case 'up':
       box(y - 1, 2, hue);
       if (bar.label === 'started') paintStart(ctx, from, y, row.hue);
-      if (!isPaused) drawCross(ctx, to, y, 5);
+      if ((bar.stateAfter ?? 'down') === 'down') drawCross(ctx, to, y, 5);
       return;
     case 'stalled':
       box(y - 1.5, 3, 'ground');

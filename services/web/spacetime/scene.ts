@@ -9,7 +9,6 @@ import type { Message, Messages } from '../history/messages.ts';
 import type { SnapshotHistory } from '../history/snapshots.ts';
 import { instantAt, type Viewport, xOf } from '../playback/viewport.ts';
 import { type Family, families, familyOf } from '../styles/message-style.ts';
-import { isPaused } from '../text/faults.ts';
 
 export interface Row {
   readonly id: number;
@@ -43,8 +42,6 @@ export interface Span {
   readonly to: number;
   /** True if another node was in the critical section at the same time. */
   readonly overlaps: boolean;
-  /** True for an `up` bar that ends because an operator has paused the node. */
-  readonly isPaused: boolean;
 }
 export interface SecondMark {
   readonly x: number;
@@ -106,7 +103,7 @@ export function sceneOf(view: Viewport, rows: readonly Row[], source: Source, si
     (kind) => barFamilies[kind] === undefined || source.families.includes(barFamilies[kind]),
   );
   const spans = rows.flatMap((row) =>
-    kinds.flatMap((kind) => spansOf(view, row, source.lanes, drawnBars(source, row.id, kind, view.fromUs, toUs))),
+    kinds.flatMap((kind) => spansOf(view, row, drawnBars(source, row.id, kind, view.fromUs, toUs))),
   );
   const arrows = arrowsOf(view, rows, source);
   // The diagram is painted in tiles. The first and last tiles are only partly filled with messages. So count in an
@@ -160,24 +157,14 @@ export function arrowsOf(view: Viewport, rows: readonly Row[], source: MessageSo
   return arrows;
 }
 
-const spansOf = (view: Viewport, row: Row, lanes: Lanes, bars: readonly Bar[]): readonly Span[] =>
+const spansOf = (view: Viewport, row: Row, bars: readonly Bar[]): readonly Span[] =>
   bars.map((bar) => ({
     bar,
     row,
     from: xOf(view, bar.fromUs),
     to: Math.min(xOf(view, bar.toUs), view.width + 100),
     overlaps: false,
-    isPaused: bar.kind === 'up' && isPausedAt(lanes, row.name, bar.toUs),
   }));
-
-/** A node's last report can be this much earlier than its pause. */
-const pauseAfterReportUs = 500_000;
-
-const isPausedAt = ({ faults }: Lanes, name: string, atUs: number): boolean =>
-  [...faults.values()].some(
-    ({ fault, fromUs, toUs }) =>
-      isPaused({ faults: [fault] }, name) && fromUs - pauseAfterReportUs <= atUs && atUs < toUs,
-  );
 
 function markOverlaps(spans: readonly Span[]): readonly Span[] {
   const held = spans.filter(({ bar }) => bar.kind === 'held').sort((a, b) => a.bar.fromUs - b.bar.fromUs);

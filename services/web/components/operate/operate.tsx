@@ -27,7 +27,6 @@ import {
 } from '../../control/operator.ts';
 import { isAnyWorking } from '../../control/working.ts';
 import { store, view } from '../../state/model.ts';
-import { isPaused } from '../../text/faults.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { Menu } from '../widgets/menu.tsx';
 import { SendButton } from '../widgets/send-button.tsx';
@@ -137,7 +136,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
   const duration = useSignal<string>('5s');
   const state = store.shown.value;
   const shown = state?.nodes.find(({ name }) => name === node);
-  const isNodePaused = isPaused(state, node);
+  const isNodePaused = shown?.state === 'paused';
   const resumable = operatorCapabilities.value?.resume !== 'line';
   if (state === undefined || shown === undefined) return null;
   const hostCommand = findHostRestart(state, shown, store.hello.value, operatorCapabilities.value?.restart);

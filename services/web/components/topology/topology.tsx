@@ -6,7 +6,6 @@
  */
 import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { absenceOf } from '../../../../shared/report/sync-status.ts';
 import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
 import { isLeading, type NodeActivity, shownActivityOf } from '../../analysis/activity.ts';
 import { showsClocks } from '../../state/display.ts';
@@ -123,8 +122,8 @@ function StatusLabel({ id, activity }: { readonly id: number; readonly activity:
 }
 
 function formatStatus(activity: NodeActivity['is'], node: NodeView, state: StateView | undefined): string {
-  const { name, role, leader } = node;
-  if (activity === 'down') return stateWords[absenceOf(state, name)];
+  const { role, leader } = node;
+  if (activity === 'down') return stateWords[node.state];
   if (activity !== 'idle')
     return { electing: stateWords.electing, inside: stateWords.held, wanting: stateWords.wanted, leading: 'leader' }[
       activity

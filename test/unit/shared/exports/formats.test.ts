@@ -96,6 +96,22 @@ describe('SVG', () => {
     expect(bars[0][1]).toBeCloseTo(xOf(exit) - xOf(entries[0]), 0);
   });
 
+  it('begins a pause after the last message that the node sent', () => {
+    const [[x]] = barsIn(exportFormats.svg.write(paused).text, 'paused');
+    const [stall] = ofKind(paused, 'heartbeat.stalled');
+    const sent = ofKind(paused, 'message.sent').findLast(
+      ({ node, trueUs }) => node === stall.node && trueUs < stall.trueUs,
+    );
+    expect(x).toBeGreaterThanOrEqual(xIn(paused, sent));
+    expect(x).toBeLessThanOrEqual(xIn(paused, { trueUs: paused.fromUs + 3.2e6 }));
+  });
+
+  it('names a few messages, and shortens the time between them', () => {
+    const { text } = exportFormats.svg.write({ ...paused, keepsMessage: (name) => /^(central|ledger)/.test(name) });
+    for (const label of ['REQUEST', 'GRANT', 'WRITE', 'write rejected', 'shaded: time is shortened'])
+      expect(text).toContain(`>${label}</text>`);
+  });
+
   it('shows a leader that was elected before the span', () => {
     const { text } = exportFormats.svg.write({ ...paused, fromUs: paused.untilUs - 1e6 });
     expect(barsIn(text, 'leader')).toEqual([[0, plotWidth]]);
