@@ -91,12 +91,7 @@ export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult 
   const layout: Layout = {
     lanes,
     width: plotWidth,
-    marks: history
-      .filter(
-        ({ kind, node, trueUs }) =>
-          hasNames && kind === 'ledger.refused' && ids.includes(node) && trueUs >= fromUs && trueUs <= untilUs,
-      )
-      .map(({ node, trueUs }) => ({ node, x: xOf(trueUs), kind: 'step', text: 'write rejected' })),
+    marks: [],
     arrows: arrows.map(({ kind, outcome, from, to, sentUs, endUs }) => ({
       ...(outcome === 'received' ? styleOf(familyOfMessage(kind)) : { outcome: 'lost' }),
       from,

@@ -74,7 +74,7 @@ it('p partitions the nodes, and b undoes all faults', async () => {
       ({ verb, args }) => verb === 'partition' && args[0] === 'mit,tapmi,mobile,laptop,ledger/kmc,sols,master',
     ),
   );
-  await page.locator('.in-force', { hasText: 'cut off: kmc, sols, master' }).waitFor();
+  await page.locator('.in-force').getByTitle('cut off: kmc, sols, master').waitFor();
   await page.keyboard.press('2');
   await press('Pause node');
   await until(({ faults }) => faults.some(({ verb, args }) => verb === 'pause' && args[0] === 'mit'));

@@ -17,7 +17,7 @@ import { titleOf } from '../text/algorithms.ts';
 import { formatShortDuration } from '../text/format.ts';
 import { ClockTable } from './clock-table.tsx';
 import { ClockTracking } from './clock-tracking.tsx';
-import { type Correction, findCorrection, isLarge, isRefusal } from './corrections.ts';
+import { type Correction, findCorrection, isLarge, isRefusal, lastApartUs } from './corrections.ts';
 import { explainCorrection, explainOffsets } from './explain.ts';
 import './clocks.css';
 
@@ -66,9 +66,11 @@ function describeContext(correction: Correction, state: StateView, apartUs: numb
   if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
   if (isLarge(correction))
     return `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`;
-  return (state.spreadUs ?? 0) > maxInSyncUs
-    ? ''
-    : 'The clocks are in sync, so there is almost nothing to correct. Scramble the clocks to see a large correction.';
+  const then = store.snapshots.at(correction.event.trueUs)?.state ?? state;
+  if (isSlewing(then))
+    return 'A clock was still slewing. A node counts its unfinished slew as done, so little was left to correct.';
+  if ([then, state].some(({ spreadUs }) => (spreadUs ?? 0) > maxInSyncUs)) return '';
+  return 'The clocks are in sync, so there is almost nothing to correct. Scramble the clocks to see a large correction.';
 }
 
 /** Several periods of every algorithm. */
@@ -90,7 +92,7 @@ function LastCorrection({ state }: { readonly state: StateView }) {
     wantsDevices.value ?? (usesMarzullo || state.nodes.filter(({ role }) => role === 'member').length < 2);
   const [algorithm, other] = showsDevices ? [ofDevices, ofMembers] : [ofMembers, ofDevices];
   const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
-  const apartUs = store.highlights.convergences.at(atUs)?.fromUs ?? 0;
+  const apartUs = lastApartUs(store, atUs);
   const { correction } = useSteady(
     atUs,
     (isLast) => ({

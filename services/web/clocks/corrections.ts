@@ -68,6 +68,17 @@ function correctionsIn(events: readonly ConsoleEvent[], algorithm: string): read
   });
 }
 
+/** A snapshot shows a jump within this time, but a correction can come sooner. */
+const maxSnapshotLagUs = 500_000;
+
+/** When the clocks last moved apart. */
+export function lastApartUs({ events, highlights }: Pick<Store, 'events' | 'highlights'>, atUs: number): number {
+  const shownUs = highlights.convergences.at(atUs)?.fromUs ?? 0;
+  return (
+    events.between(shownUs - maxSnapshotLagUs, shownUs).find(({ kind }) => kind === 'clock.fault')?.trueUs ?? shownUs
+  );
+}
+
 /**
  * Returns the last correction, unless a recent one was large. A node counts an adjustment that it has not finished as
  * done, so the corrections after a large one are tiny, and would not explain why the clocks still move. `isLast` asks
@@ -80,7 +91,8 @@ export function findCorrection(
   atUs: number,
   { preferred, isLast = false }: { readonly preferred?: number | undefined; readonly isLast?: boolean } = {},
 ): Correction | undefined {
-  const { fromUs = 0, togetherUs = 0 } = highlights.convergences.at(atUs) ?? {};
+  const fromUs = lastApartUs({ events, highlights }, atUs);
+  const { togetherUs = 0 } = highlights.convergences.at(atUs) ?? {};
   const isApart = togetherUs === null || togetherUs > atUs;
   const sinceUs = Math.min(atUs - lookBackUs.inSync, isApart ? Math.max(fromUs, atUs - lookBackUs.apart) : atUs);
   const all = correctionsIn(events.between(sinceUs, atUs), algorithm).filter(({ event }) =>

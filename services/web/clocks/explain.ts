@@ -70,7 +70,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. Offsets are estimates, and positive for a clock that is ahead.${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. An offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 

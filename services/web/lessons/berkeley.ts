@@ -221,28 +221,29 @@ const roundAfterJump = (context: Context): Round | undefined =>
   roundsOf(context).find((one) => offsetIn(one, context.lowest) > maxSpreadUs);
 const jumpUsOf = (context: Context): number =>
   findEvent(context, 'clock.fault', context.lowest)?.trueUs ?? context.sinceUs;
-/** The seconds from the jump to the end of a round, with one decimal. */
+/** The seconds from the jump to the end of a round, with two decimals. */
 const delaySOf = (context: Context, { finished }: Round): number =>
-  Math.round((finished.trueUs - jumpUsOf(context)) / 1e5) / 10;
+  Math.round((finished.trueUs - jumpUsOf(context)) / 1e4) / 100;
 
-/** Shows the true offset of the clock that jumped, at some times. The first is that of the jump. */
-function returnPicture(context: Context, timesUs: readonly number[]): OffsetPicture {
-  const { lowest, leader } = context;
-  const jumpUs = timesUs[0] ?? 0;
-  const rows = timesUs.map((timeUs): OffsetRow => {
-    const { atUs = timeUs, state } = findState(context, (_, us) => us >= timeUs) ?? {};
-    const nodes = state?.nodes;
-    const errorOf = ({ id }: LessonNode): number => nodes?.find((node) => node.id === id)?.clock.errorUs ?? 0;
-    const us = Math.round((errorOf(lowest) - errorOf(leader)) / 1_000) * 1_000;
-    return {
-      label: `${lowest.name} after ${Math.round((atUs - jumpUs) / 1e6)} s`,
-      hue: lowest.hue,
-      us,
-      text: formatOffset(us),
-    };
+/** The true offset of the clock that jumped, interpolated between two snapshots, and rounded to milliseconds. */
+function trueOffsetAt({ lowest, leader, states }: Context, timeUs: number): number {
+  const next = states.findIndex(({ atUs }) => atUs >= timeUs);
+  const [a, b] = states.slice(Math.max(0, next - 1), next + 1).map(({ atUs, state: { nodes } }) => {
+    const errorOf = ({ id }: LessonNode): number => nodes.find((node) => node.id === id)?.clock.errorUs ?? 0;
+    return { atUs, us: errorOf(lowest) - errorOf(leader) };
   });
-  return offsetsOf(rows);
+  const us = a && b ? a.us + ((b.us - a.us) * (timeUs - a.atUs)) / (b.atUs - a.atUs) : (a?.us ?? 0);
+  return Math.round(us / 1_000) * 1_000;
 }
+
+/** Shows the true offset of the clock that jumped, at some times. */
+const returnPicture = (context: Context, timesUs: readonly number[]): OffsetPicture =>
+  offsetsOf(
+    timesUs.map((timeUs) => ({
+      ...rowOf({ ...context.lowest, us: trueOffsetAt(context, timeUs), isLeftOut: false }),
+      label: `${context.lowest.name} after ${Math.round((timeUs - jumpUsOf(context)) / 1e6)} s`,
+    })),
+  );
 
 export const jumpLesson: Lesson = {
   ...berkeleyLesson,
@@ -283,18 +284,18 @@ export const jumpLesson: Lesson = {
       explain(context) {
         const { lowest } = context;
         const [jumpUs, round] = [jumpUsOf(context), roundAfterJump(context)];
-        const spreadUs = findState(context, (_, atUs) => atUs >= jumpUs + 5e6)?.state.spreadUs;
+        const spreadUs = Math.abs(trueOffsetAt(context, jumpUs + 5e6));
         const inSync = findState(
           context,
           (state, atUs) => atUs >= jumpUs + 9e6 && Number(state.spreadUs) <= maxSpreadUs / 20,
         );
-        if (spreadUs == null || inSync === undefined || round === undefined) return undefined;
+        if (inSync === undefined || round === undefined) return undefined;
         const delayS = delaySOf(context, round);
         // On a live cluster, the node may have restarted just before the lesson.
         const hasStepped = findEvent(context, 'berkeley.adjusted', lowest, (e) => e.how === 'step') !== undefined;
         const step = {
-          text: `After about five seconds, the clocks are ${formatWait(spreadUs)} apart. ${hasStepped ? `${lowest.name} has only just started, so it was allowed to set its clock back.` : `In the end, ${lowest.name} is in sync again.`}`,
-          picture: returnPicture(context, [...[0.1, 3, 5, 7].map((s) => jumpUs + s * 1e6), inSync.atUs]),
+          text: `After five seconds, the clocks are ${formatWait(spreadUs)} apart. ${hasStepped ? `${lowest.name} has only just started, so it was allowed to set its clock back.` : `In the end, ${lowest.name} is in sync again.`}`,
+          picture: returnPicture(context, [...[0.2, 3, 5, 7].map((s) => jumpUs + s * 1e6), inSync.atUs]),
           working:
             hasStepped || hasMoved(round) || delayS > 5
               ? []

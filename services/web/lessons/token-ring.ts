@@ -121,7 +121,11 @@ export const tokenRingLesson: Lesson = {
           {
             rule: 'After a crash, an elected leader asks all nodes for the token. If none has it, the leader creates a new one.',
             text: `Only the leader, ${context.node(created.node).name}, may do this, because two tokens would let two nodes enter. The new token skips ${victim}, and ${late} enters.`,
-            picture: ringOf(context, arrowsOf(passes), { [victim]: 'down', [late]: 'inside' }),
+            picture: ringOf(
+              context,
+              arrowsOf(passes, (pass) => (pass === passes.at(-1) ? 'TOKEN' : '')),
+              { [victim]: 'down', [late]: 'inside' },
+            ),
           },
         ];
         return { atUs: entered.trueUs, steps };

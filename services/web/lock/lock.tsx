@@ -112,7 +112,7 @@ function LockPictures({
         title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
         sentence={
           nowUs - switchUs < maxNewsAgeUs
-            ? `Now the cluster runs ${describeRule(algorithm)} Let all ask at once to see it.`
+            ? `Now the cluster runs ${describeRule(algorithm)} Press “Let all ask at once” to see it.`
             : describeRule(algorithm)
         }
         button={
@@ -195,7 +195,7 @@ function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
       </div>
       <p class="key">
         Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
-        serves another node. A dashed arrow did not arrive.
+        serves another node. A dashed arrow did not arrive, and is not counted.
       </p>
     </Picture>
   );

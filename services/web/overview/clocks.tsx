@@ -14,9 +14,18 @@ import { type ClockCurves, clockCurvesOf, recentSamples, spreadOut } from './clo
 import { describeChange } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
-function describePast({ cause, nodes, fromUs }: ConvergenceView, peakUs: number, atUs: number): string {
-  if (peakUs <= maxInSyncUs) return '';
-  const [apart, age] = [`${formatShortDuration(peakUs)} apart`, formatAge(atUs - fromUs)];
+/** The difference of the chart's rounded labels, if only rounding separates it from the largest spread. */
+function labelledPeakOf({ samples, peakUs }: ClockCurves): number {
+  const firsts = (samples[0]?.errorsUs ?? []).map(
+    (_, i) => samples.find(({ errorsUs }) => errorsUs[i] != null)?.errorsUs[i] ?? null,
+  );
+  const spreadUs = spreadOf(firsts.map((us) => us && Math.round(us / 1_000) * 1_000));
+  return Math.abs(spreadUs - peakUs) <= 2_000 ? spreadUs : peakUs;
+}
+
+function describePast({ cause, nodes, fromUs }: ConvergenceView, curves: ClockCurves, atUs: number): string {
+  if (curves.peakUs <= maxInSyncUs) return '';
+  const [apart, age] = [`${formatShortDuration(labelledPeakOf(curves))} apart`, formatAge(atUs - fromUs)];
   if (cause === 'start') return `They started ${apart}.`;
   if (cause === 'console') return `They were ${apart} when the console started ${age}.`;
   if (cause === 'jump' && nodes.length > 1) return `They were scrambled ${age}, to ${apart}.`;
@@ -57,7 +66,7 @@ export function ClockPicture() {
     <Picture
       name="clocks"
       title={title}
-      sentence={`${convergence && curves ? describePast(convergence, curves.peakUs, atUs) : ''} ${rule}`}
+      sentence={`${convergence && curves ? describePast(convergence, curves, atUs) : ''} ${rule}`}
       button={
         <CommandButton
           commands={state?.leader && !isScrambled ? [scrambleCommand] : []}

@@ -173,8 +173,7 @@ describe('the steps show what the nodes really sent and computed', () => {
   it('jump: the slew rate gives the measured distance', async () => {
     const { steps, working } = await run('jump');
     const [computed, measured] = [working.at(-1), steps.at(-1).text].map((text) => Number(/(\d+)\sms/.exec(text)[1]));
-    // Snapshots are 0.1 s apart, in which a clock slews by 5 ms.
-    expect(Math.abs(computed - measured)).toBeLessThanOrEqual(5);
+    expect(computed).toBe(measured);
   });
 
   it.each([

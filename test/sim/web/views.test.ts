@@ -95,6 +95,14 @@ describe('the Clocks view', () => {
     }
   });
 
+  it('finds a correction that comes before the snapshot that shows its jump', () => {
+    const { trueUs } = runUntil(12, [], { clock: 'cristian' })
+      .store.events.between(9e6, 12e6)
+      .find(({ kind, node }) => kind === 'cristian.read' && node === 1);
+    const run = runUntil(15, [`${trueUs - 20_000}us step kmc 500ms`], { clock: 'cristian' });
+    expect(findCorrection(run.store, run.state, 'cristian', run.nowUs).sizeUs).toBeGreaterThan(490_000);
+  });
+
   it('does not return to the correction of an earlier jump', () => {
     const { store } = runUntil(28, ['9s step laptop 500ms', '24s step kmc 200ms'], { clock: 'cristian' });
     for (let atUs = 24.2e6; atUs < 28e6; atUs += 0.2e6)

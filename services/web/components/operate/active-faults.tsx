@@ -42,13 +42,14 @@ export function ActiveFaultList() {
 
 function FaultButton({ fault }: { readonly fault: FaultView }) {
   const undoCommand = undoCommandOf(fault);
+  const text = describeFault(fault, store.shown.value?.leader);
   return (
     <SendButton
       class="fault"
       commands={undoCommand === undefined ? [] : [undoCommand]}
-      title={`${fault.verb} ${fault.args.join(' ')}: ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
+      title={`${text}; ${undoCommand === undefined ? 'expires automatically' : 'click to undo'}`}
     >
-      <span class="what">{describeFault(fault, store.shown.value?.leader)}</span>{' '}
+      <span class="what">{fault.verb === 'partition' ? fault.verb : text}</span>{' '}
       <span class="left">{formatRemaining(fault)}</span>
       {undoCommand !== undefined && <span aria-hidden="true">×</span>}
     </SendButton>

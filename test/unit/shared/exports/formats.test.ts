@@ -108,7 +108,7 @@ describe('SVG', () => {
 
   it('names a few messages, and shortens the time between them', () => {
     const { text } = exportFormats.svg.write({ ...paused, keepsMessage: (name) => /^(central|ledger)/.test(name) });
-    for (const label of ['REQUEST', 'GRANT', 'WRITE', 'write rejected', 'shaded: time is shortened'])
+    for (const label of ['REQUEST', 'GRANT', 'WRITE', 'REFUSED', 'shaded: time is shortened'])
       expect(text).toContain(`>${label}</text>`);
   });
 
