@@ -1,5 +1,6 @@
 /**
- * Decides the verdict of an invariant from its violations. The most severe violation decides, not the first.
+ * Decides the verdict of an invariant from its violations. The most severe violation decides. Of the expected
+ * ones, that of the latest occasion is reported, because the user asks about what they did last.
  *
  * - A violation is expected if it is explained: an assumption of the invariant was broken for the nodes involved,
  *   recently or with lasting damage.
@@ -86,11 +87,14 @@ export class Findings {
 
   /** Records a violation that happens now, and returns its verdict so far. */
   record(violation: Violation): VerdictKind {
+    const isNewOccasion = violation.at - this.#lastAt > recurrenceGap;
     if (violation.at > this.#lastAt) [this.#previousAt, this.#lastAt] = [this.#lastAt, violation.at];
     if (this.#count === 0) this.#premises.brokenAssumptions.listen((broken) => this.#reconsider(broken));
     this.#count += 1;
     const finding = this.#judge(violation);
     this.#latest = finding;
+    if (isNewOccasion && finding.verdict === 'expected-violation')
+      this.#findings = this.#findings.filter(({ verdict }) => verdict !== finding.verdict);
     const room = finding.verdict === 'expected-violation' ? 1 : maxRetainedViolations;
     if (this.#findings.filter(({ verdict }) => verdict === finding.verdict).length < room)
       this.#findings = [...this.#findings, finding];
@@ -122,7 +126,8 @@ export class Findings {
   verdict(at: TrueTime, summary: string, ongoing?: readonly Violation[], risk?: BrokenAssumption): Verdict {
     const current =
       ongoing === undefined ? this.#findRecurring(at) : mostSevere(ongoing.map((one) => this.#recall(one)));
-    const worst = mostSevere([...this.#findings, ...(current ? [current] : [])]);
+    const newest = ongoing !== undefined && current?.verdict === 'expected-violation' ? [current] : [];
+    const worst = mostSevere([...newest, ...this.#findings, ...(current ? [current] : [])]);
     if (current?.verdict === 'bug' && current.violation?.at === at && at > this.#lastAt && this.#premises.isWatched?.())
       this.record(current.violation);
     return this.#verdictOf(worst ?? this.#judgeRisk(at, risk), summary, {

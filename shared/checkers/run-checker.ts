@@ -5,6 +5,7 @@
 import { detectorDefaults } from '../detector/heartbeat.ts';
 import { type ElectionConfig, fixedLeaderConfig } from '../elections/config.ts';
 import type { HistoryEvent } from '../history.ts';
+import { notedState } from '../node-state.ts';
 import { type Duration, none, type TrueTime } from '../time.ts';
 import { forever } from './broken-assumptions.ts';
 import { type ClockAssumptions, ClockChecker } from './clock.ts';
@@ -15,6 +16,7 @@ import { ElectionChecker } from './election.ts';
 import type { FaultPlan, PlannedEntry } from './faults.ts';
 import { MutexChecker, type MutexCheckerConfig } from './mutex.ts';
 import type { Observer } from './observer.ts';
+import { Silences } from './silences.ts';
 import { switchAgreement } from './switch.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -27,6 +29,8 @@ export interface CheckedCluster {
   readonly faults?: FaultPlan | undefined;
   /** With this, the messages of each election are counted: see `lastElection`. */
   readonly counting?: Setting | undefined;
+  /** Whether a console has collected the events, and has noted which nodes did not report. */
+  readonly isFromConsole?: boolean;
 }
 
 export class RunChecker {
@@ -35,10 +39,11 @@ export class RunChecker {
   readonly mutex: MutexChecker | undefined;
   /** One for each family that is checked. */
   readonly observers: readonly Observer[];
+  readonly silences: Silences | undefined;
   readonly #switches: ReturnType<typeof switchAgreement> | undefined;
   readonly #dispatcher: Dispatcher;
 
-  constructor({ clocks, election, mutex, faults, counting }: CheckedCluster) {
+  constructor({ clocks, election, mutex, faults, counting, isFromConsole }: CheckedCluster) {
     const detector = election?.detector ?? detectorDefaults;
     const dispatcher = new Dispatcher(faults, detector);
     this.#dispatcher = dispatcher;
@@ -46,6 +51,7 @@ export class RunChecker {
     this.elections = election && new ElectionChecker(election, counting, dispatcher);
     this.mutex = mutex === undefined ? undefined : new MutexChecker(mutex ?? undefined, detector.every, dispatcher);
     this.observers = [this.clocks, this.elections, this.mutex].flatMap((checker) => checker?.observer ?? []);
+    this.silences = isFromConsole ? new Silences(this.observers, (node) => this.clocks?.bound.forget(node)) : undefined;
     const observer = (this.elections ?? this.clocks)?.observer;
     const hasHeartbeats = detector.every < fixedLeaderConfig.detector.every;
     this.#switches = observer && switchAgreement(observer, hasHeartbeats ? detector.every : none);
@@ -61,7 +67,12 @@ export class RunChecker {
   }
 
   observe(event: HistoryEvent): void {
-    this.#dispatcher.observe(event);
+    const state = this.silences && notedState(event);
+    if (state !== undefined) this.silences?.setState(event.node, state, event.trueUs);
+    else {
+      this.silences?.observe(event);
+      this.#dispatcher.observe(event);
+    }
   }
 
   /** Adds entries to the timeline of the fault plan. */

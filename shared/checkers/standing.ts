@@ -1,8 +1,9 @@
 /**
- * Sorts verdicts by what is true now. A verdict's kind covers the whole run, so on its own it cannot tell a cluster
+ * Says whether anything is wrong, now or earlier, and how serious it is.
+ * A verdict's kind covers the whole run, so on its own it cannot tell a cluster
  * that is broken from one that has recovered. Every summary of verdicts starts here.
  */
-import { bySeverity, type Verdict } from './verdict.ts';
+import { bySeverity, type Judgement, type Verdict, type VerdictKind } from './verdict.ts';
 
 /** The console of an earlier release sends only the kind. */
 type Judged = Pick<Verdict, 'verdict'> & Partial<Pick<Verdict, 'isViolated' | 'ongoing'>>;
@@ -40,9 +41,36 @@ export function splitByStanding<V extends Judged>(verdicts: readonly V[]): Stand
   };
 }
 
-/** The violations that are over and that no fault explains. A milder one of the same invariant may be going on. */
-export function pastProblemsOf<V extends Judged>({ wrongNow, wrongEarlier }: Standings<V>) {
-  const over = [...wrongEarlier, ...wrongNow.filter(({ verdict, ongoing }) => ongoing?.verdict !== verdict)];
-  const having = (kind: V['verdict']): readonly V[] => over.filter(({ verdict }) => verdict === kind);
-  return { bugs: having('bug'), unexplained: having('inconclusive') };
+/** How serious something is, the most serious first. Only a bug is `bad`. */
+const severities = ['bad', 'warn', 'plain', 'good'] as const;
+export type Severity = (typeof severities)[number];
+export const worstOf = (all: readonly Severity[]): Severity => severities.find((one) => all.includes(one)) ?? 'good';
+
+/** A violation, or an invariant that cannot be decided. Its finding, its cause and its time belong together. */
+export interface Problem extends Judgement {
+  readonly when: 'now' | 'earlier' | 'undecided';
+  readonly severity: Severity;
+  readonly of: Verdict;
+}
+
+function severityOf(when: Problem['when'], verdict: VerdictKind): Severity {
+  if (verdict === 'bug') return 'bad';
+  if (when === 'undecided') return 'plain';
+  return when === 'earlier' && verdict === 'expected-violation' ? 'good' : 'warn';
+}
+
+/** Bugs come first, and then the present. An invariant is listed twice if it had a worse violation than it has now. */
+export function problemsOf(verdicts: readonly Verdict[]): readonly Problem[] {
+  const { wrongNow, wrongEarlier, undecided } = splitByStanding(verdicts);
+  const toProblem = (when: Problem['when'], of: Verdict): Problem => {
+    // The console of an older release sends only the sentence.
+    const { verdict, finding = of.detail, cause, atUs } = (when === 'now' && of.ongoing) || of;
+    return { when, severity: severityOf(when, verdict), of, verdict, finding, cause, atUs };
+  };
+  const wasWorse = wrongNow.filter(({ verdict, ongoing }) => verdict !== ongoing?.verdict);
+  return [
+    ...wrongNow.map((one) => toProblem('now', one)).sort(bySeverity),
+    ...[...wasWorse, ...wrongEarlier].map((one) => toProblem('earlier', one)).sort(bySeverity),
+    ...undecided.map((one) => toProblem('undecided', one)),
+  ].sort((a, b) => Number(b.verdict === 'bug') - Number(a.verdict === 'bug'));
 }

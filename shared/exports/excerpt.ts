@@ -5,7 +5,7 @@
 import { type EventOf, type HistoryEvent, isMessageEvent, isNote } from '../history.ts';
 import { fullNameOf } from '../model/message-names.ts';
 import type { NodeId } from '../protocol.ts';
-import { addStops, silentNodes } from '../replay/inferred-events.ts';
+import { addStops } from '../replay/inferred-events.ts';
 import type { Names } from '../report/transcript.ts';
 
 export interface ExportedNode {
@@ -65,10 +65,7 @@ export const eventsInSpan = (excerpt: Excerpt): readonly HistoryEvent[] =>
 
 /** Replaces the console's notes with the crashes that they imply. */
 export const nodeEvents = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
-  addStops(
-    events.filter(({ kind }) => !isNote(kind)),
-    silentNodes(events),
-  );
+  addStops(events).filter(({ kind }) => !isNote(kind));
 
 export const namesIn = ({ nodes }: Pick<Excerpt, 'nodes'>): Names =>
   new Map(nodes.map(({ id, name }) => [id as NodeId, name]));

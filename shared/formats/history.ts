@@ -5,10 +5,11 @@
  * event, not a line of their own. Every line is therefore an event, as programs written for versions 1 and 2 expect.
  */
 import type { HistoryEvent } from '../history.ts';
+import { isSilent } from '../node-state.ts';
 import type { RunInfo, RunRecord } from './run-record.ts';
 import { historyFormat } from './version.ts';
 
-/** Only version 3 has a run record. */
+/** Versions 1 and 2 have no run record. Version 4 has the header of version 3, and is read as that. */
 export type HistoryHeader<Run extends RunInfo = RunRecord> =
   | { readonly version: 3; readonly run: Run }
   | { readonly version: 1 | 2; readonly run?: undefined };
@@ -30,13 +31,20 @@ export type EventPosition = Pick<HistoryEvent, 'trueUs' | 'seq'>;
 
 export const inTimeOrder = (events: readonly HistoryEvent[]): readonly HistoryEvent[] => events.toSorted(compareEvents);
 
-export const writeHistory = (header: HistoryHeader, events: readonly object[]): string =>
-  events.map((event, i) => (i === 0 ? writeFirstLine(header, events.length, event) : writeLine(event))).join('');
+/** Version 4 adds only the `state` of a silent node. Any other history is written as version 3, which older releases open. */
+export function writeHistory({ version, run }: HistoryHeader, events: readonly object[]): string {
+  const hasSilence = events.some((event) => 'state' in event && isSilent(event.state));
+  const header = { version: run !== undefined && hasSilence ? historyFormat.version : version, run };
+  return events.map((event, i) => (i === 0 ? writeFirstLine(header, events.length, event) : writeLine(event))).join('');
+}
 
 export const writeLine = (event: object): string => `${JSON.stringify(event)}\n`;
 
-export const writeFirstLine = ({ version, run }: HistoryHeader, eventCount: number, event: object): string =>
-  writeLine({ format: historyFormat.id, version, ...(run && { eventCount, run }), ...event });
+export const writeFirstLine = (
+  { version, run }: { readonly version: number; readonly run?: RunRecord | undefined },
+  eventCount: number,
+  event: object,
+): string => writeLine({ format: historyFormat.id, version, ...(run && { eventCount, run }), ...event });
 
 /** The part of a run from the first of `events` to `untilUs`. It must have every node's events up to `untilUs`. */
 export interface HistorySpan {

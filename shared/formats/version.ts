@@ -5,11 +5,11 @@ export interface Format {
   readonly id: string;
   /** The name of such a file in error messages. */
   readonly noun: string;
-  /** The version that this build writes. It reads every version from 1 up to this one. */
+  /** The newest version that this build writes. It reads every version from 1 up to this one. */
   readonly version: number;
 }
 
-export const historyFormat = { id: 'lockstep-history', noun: 'history', version: 3 } as const satisfies Format;
+export const historyFormat = { id: 'lockstep-history', noun: 'history', version: 4 } as const satisfies Format;
 export const savedRunFormat = { id: 'lockstep-run', noun: 'run', version: 2 } as const satisfies Format;
 export const assignmentUrlFormat = {
   id: 'lockstep-assignment-url',

@@ -3,7 +3,8 @@
  * stop, and a history that begins in the middle of a run has no starts. All histories here are ordered by true time.
  */
 import type { Switch } from '../formats/run-record.ts';
-import type { EventBody, HistoryEvent } from '../history.ts';
+import { type EventBody, type HistoryEvent, isNote } from '../history.ts';
+import { isSilent, notedState } from '../node-state.ts';
 import { type NodeId, parseTerm } from '../protocol.ts';
 import type { TrueTime } from '../time.ts';
 
@@ -21,57 +22,83 @@ function withStampsOf(
   return { seq, node, incarnation, trueUs, clockUs, lamport, vector, hybrid, ...payload };
 }
 
-/** The nodes from which the console had stopped receiving frames by the end of the history. */
-export function silentNodes(history: readonly HistoryEvent[]): ReadonlySet<number> {
-  const silent = new Set<number>();
-  for (const { node, kind } of history as readonly { readonly node: number; readonly kind: string }[]) {
-    if (kind === 'node.silent') silent.add(node);
-    if (kind === 'node.heard' || kind === 'node.started') silent.delete(node);
-  }
-  return silent;
-}
-
-/** Adds a crash after the last event of an incarnation if the node started again later, or if the node is in `down`. */
-export function addStops(history: readonly HistoryEvent[], down: ReadonlySet<number>): readonly HistoryEvent[] {
+/** Adds the crashes that a history implies, and keeps its notes. `down` are nodes that are known to be down at its end. */
+export function addStops(history: readonly HistoryEvent[], down?: ReadonlySet<number>): readonly HistoryEvent[] {
   const incarnations = new Incarnations();
   for (const event of history) incarnations.observe(event);
   return history.flatMap(incarnations.createStopInserter(down));
 }
 
-/** Finds the last event of each incarnation, in a first pass over a history. */
+interface Incarnation {
+  last: HistoryEvent;
+  /** The position of its last event, or of a later note on its state. */
+  end: number;
+  isDown: boolean;
+}
+
+/**
+ * Finds the end of each incarnation, in a first pass over a history. It has crashed if the console's last note says that it
+ * is down, or if the node started again. A node that is paused or unreachable has not crashed.
+ */
 export class Incarnations {
-  /** For each node, its latest incarnation, and the position in the history of each incarnation's last event. */
-  readonly #byNode = new Map<NodeId, { newest: number; readonly lastPositions: Map<number, number> }>();
+  readonly #byNode = new Map<NodeId, { newest: number; readonly all: Map<number, Incarnation> }>();
   #count = 0;
 
-  observe({ node, incarnation }: HistoryEvent): void {
-    let known = this.#byNode.get(node);
-    if (known === undefined) {
-      known = { newest: incarnation, lastPositions: new Map() };
+  observe(event: HistoryEvent): void {
+    const { node, incarnation, kind } = event;
+    const position = this.#count++;
+    const known = this.#byNode.get(node) ?? { newest: incarnation, all: new Map<number, Incarnation>() };
+    const current = known.all.get(incarnation);
+    const state = notedState(event);
+    if (!isNote(kind)) {
       this.#byNode.set(node, known);
+      known.newest = incarnation;
+      known.all.set(incarnation, { last: event, end: position, isDown: current?.isDown ?? false });
+    } else if (state !== undefined && current !== undefined && incarnation === known.newest) {
+      current.isDown = state === 'down';
+      current.end = position;
     }
-    known.newest = incarnation;
-    known.lastPositions.set(incarnation, this.#count++);
   }
 
-  /**
-   * Returns a function for a second pass. It takes the same events in the same order, and returns each with the crash
-   * that `addStops` adds.
-   */
-  createStopInserter(down: ReadonlySet<number>): (event: HistoryEvent) => readonly HistoryEvent[] {
-    const ends = new Set<number>();
-    for (const [node, { newest, lastPositions }] of this.#byNode)
-      for (const [incarnation, last] of lastPositions) if (incarnation !== newest || down.has(node)) ends.add(last);
+  /** Returns a function for a second pass. It takes the same entries in order, and returns each with its crash, if any. */
+  createStopInserter(down?: ReadonlySet<number>): (event: HistoryEvent) => readonly HistoryEvent[] {
+    const lastEvents = new Map<number, HistoryEvent>();
+    for (const { newest, all } of this.#byNode.values())
+      for (const [incarnation, { last, end, isDown }] of all)
+        if ((incarnation !== newest || isDown || down?.has(last.node)) && last.kind !== 'node.stopped')
+          lastEvents.set(end, last);
     let position = 0;
-    return (event) =>
-      ends.has(position++) && event.kind !== 'node.stopped'
-        ? [event, withStampsOf(event, { kind: 'node.stopped', how: 'crashed' })]
-        : [event];
+    return (event) => {
+      const last = lastEvents.get(position++);
+      if (last === undefined) return [event];
+      const { seq, trueUs } = event;
+      return [event, withStampsOf({ ...last, seq, trueUs }, { kind: 'node.stopped', how: 'crashed' })];
+    };
   }
 }
 
+/** Returns a filter for the entries that the checkers get: the nodes' events, and the notes that begin or end a silence. */
+export function createCheckedFilter(): (entry: HistoryEvent) => boolean {
+  const silent = new Set<NodeId>();
+  return (entry) => {
+    const state = notedState(entry);
+    if (isSilent(state)) silent.add(entry.node);
+    if (entry.kind === 'node.stopped') silent.delete(entry.node);
+    return !isNote(entry.kind) || isSilent(state) || (state === 'running' && silent.delete(entry.node));
+  };
+}
+
+/** The history as the checkers get it. */
+export const checkedEntries = (history: readonly HistoryEvent[]): readonly HistoryEvent[] =>
+  addStops(history).filter(createCheckedFilter());
+
 export const firstEvents = (history: readonly HistoryEvent[]): ReadonlyMap<number, HistoryEvent> =>
-  new Map(history.toReversed().map((event) => [event.node, event]));
+  new Map(
+    history
+      .filter(({ kind }) => !isNote(kind))
+      .reverse()
+      .map((event) => [event.node, event]),
+  );
 
 /**
  * Whether the history has the start of every member, and of every other node that it mentions. `seq` 0 marks an

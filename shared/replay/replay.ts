@@ -23,7 +23,7 @@ import { parseLinkLine, parseTimelineLine } from '../scenario/timeline.ts';
 import { type Duration, elapsed, none, ppm, type TrueTime } from '../time.ts';
 import { electionConfigOf } from '../tuning.ts';
 import { guessScenario, unnamedScenario } from './guess.ts';
-import { addStops, beginsAtStart, inferStarts, silentNodes } from './inferred-events.ts';
+import { beginsAtStart, checkedEntries, inferStarts } from './inferred-events.ts';
 
 export interface Replay extends ReplayPlan {
   readonly run: Run;
@@ -59,8 +59,7 @@ const missingStartCaveat = 'the history does not include the start of every node
 export function replayOf(file: HistoryFile, given?: Scenario): Replay {
   const sorted = inTimeOrder(file.events);
   const plan = planReplay(file, sorted, given);
-  const recorded = sorted.filter(({ kind }) => !isNote(kind));
-  return { ...plan, run: { ...plan.run, history: [...plan.starts, ...addStops(recorded, silentNodes(sorted))] } };
+  return { ...plan, run: { ...plan.run, history: [...plan.starts, ...checkedEntries(sorted)] } };
 }
 
 /** `sorted` is the history in time order, or its outline (`HistorySurvey`). */

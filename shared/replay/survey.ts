@@ -2,7 +2,7 @@
  * The first pass over a history that is too long to hold in memory. The checkers cannot start without it: the nodes,
  * the algorithms, the missing starts and the missing stops all depend on later events.
  */
-import { type HistoryEvent, isNote } from '../history.ts';
+import type { HistoryEvent } from '../history.ts';
 import type { NodeId } from '../protocol.ts';
 import { Incarnations } from './inferred-events.ts';
 
@@ -14,7 +14,6 @@ interface Occurrences {
 }
 
 export class HistorySurvey {
-  /** Has seen every event except the console's notes. */
   readonly incarnations = new Incarnations();
   /** By node, kind and variant. */
   readonly #occurrences = new Map<NodeId, Map<string, Map<unknown, Occurrences>>>();
@@ -23,7 +22,7 @@ export class HistorySurvey {
   /** Events must arrive in time order. */
   observe(event: HistoryEvent): void {
     const position = this.#count++;
-    if (!isNote(event.kind)) this.incarnations.observe(event);
+    this.incarnations.observe(event);
     const byVariant = innerMap(innerMap(this.#occurrences, event.node), event.kind);
     const variant = variantOf(event);
     const known = byVariant.get(variant);

@@ -86,6 +86,7 @@ const webProtocol = [
   'services/console/protocol/caveats.ts',
   'services/console/protocol/curves.ts',
   'services/console/protocol/highlights.ts',
+  'services/console/protocol/leaders.ts',
   'services/console/protocol/message-outcomes.ts',
   'services/console/protocol/shell-commands.ts',
 ];

@@ -3,11 +3,13 @@
  * simulator's true history.
  */
 import { afterEach, expect, it } from 'vitest';
+import { recordProcessFault } from '../../services/console/control/process-control.ts';
 import { homeScenario } from '../../services/web/simulation/experiment/home.ts';
 import { RunChecker } from '../../shared/checkers/run-checker.ts';
 import { lockNames } from '../../shared/locks/index.ts';
 import { switchable } from '../../shared/node/switch-arguments.ts';
 import { stream } from '../../shared/random.ts';
+import { compareAnswers } from './answers.ts';
 import { amount, swarm } from './swarm.ts';
 import { WatchedCluster } from './watched-cluster.ts';
 
@@ -145,4 +147,41 @@ it('a node that is found running still runs the old lock when the others switch'
 
 it('the console agrees with the true history', { timeout: 0 }, () => {
   swarm(Number(process.env.SEEDS ?? amount(20, 200)), play, 'of-the-day');
+});
+
+const ownerFaults = {
+  ...nodeFaults,
+  'pause by command'(cluster, id, lasts) {
+    recordProcessFault(cluster.monitor, 'pause', cluster.boxes.get(id).node.name, cluster.sim.now() + lasts * 1e6);
+    nodeFaults.pause(cluster, id, lasts);
+  },
+  jump: (cluster, id, lasts) => cluster.step(id, Math.round(lasts * 1e5)),
+  switch(cluster, _id, _lasts, pick) {
+    const choices = [{ election: pick(switchable.election) }, { clock: 'cristian' }, { mutex: pick(lockNames) }];
+    cluster.request({ verb: 'switch', choice: pick(choices) });
+  },
+};
+
+function playAndCompare(seed) {
+  const random = stream(seed, 'answers');
+  const pick = (list) => list[Math.floor(random() * list.length)];
+  const cluster = new WatchedCluster(seed);
+  const ids = cluster.nodes.map(({ id }) => id);
+  const story = [];
+  for (const id of ids) cluster.after(0.3 * random(), () => cluster.start(id));
+  cluster.after(0.3 * random(), () => cluster.startConsole());
+  cluster.run(3);
+  for (let left = 1 + Math.floor(4 * random()); left > 0; left -= 1) {
+    const [[name, inject], id] = [pick(Object.entries(ownerFaults)), pick([...ids, 5, 5, 5, 5])];
+    const lasts = pick([1, 4, 12]) * random();
+    story.push(`${cluster.sim.now() / 1e6} s: ${name}, node ${id}, ${lasts.toFixed(3)} s`);
+    cluster.after(0, () => inject(cluster, id, lasts, pick));
+    cluster.run(pick([1, 4, 9]) * random());
+    if (left === 1 || random() < 0.3)
+      compareAnswers(cluster.monitor, `at ${cluster.sim.now() / 1e6} s, after:\n${story.join('\n')}\n`);
+  }
+}
+
+it('the views, status and the replay of a saved history give the same answers', { timeout: 0 }, () => {
+  swarm(Number(process.env.SEEDS ?? amount(20, 200)), playAndCompare);
 });

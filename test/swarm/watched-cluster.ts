@@ -12,10 +12,12 @@ import { Watchers } from '../../services/node/control/watchers.ts';
 import { generationOf, setupOf } from '../../services/node/metrics/state-response.ts';
 import { homeScenario } from '../../services/web/simulation/experiment/home.ts';
 import { RunChecker } from '../../shared/checkers/run-checker.ts';
+import { scenarioConfigOf } from '../../shared/formats/run-record.ts';
 import { node as protocolOf } from '../../shared/node.ts';
 import { stream } from '../../shared/random.ts';
+import { release } from '../../shared/release.ts';
 import { baseLinkRulesOf, checkedClusterOf, configOf } from '../../shared/scenario/scenario.ts';
-import { deliverRequest } from '../../shared/sim/inject.ts';
+import { deliverRequest, injectFault } from '../../shared/sim/inject.ts';
 import { Simulator } from '../../shared/sim/simulator.ts';
 import { inVirtualTime, Program, VirtualSocket } from './virtual-network.ts';
 
@@ -170,6 +172,11 @@ export class WatchedCluster {
     this.partition = undefined;
   }
 
+  step(id, by) {
+    const { up, paused } = this.sim.process(id);
+    if (up && !paused) injectFault(this.sim, { verb: 'clock', node: id, fault: { fault: 'step', by } });
+  }
+
   request(clusterRequest) {
     deliverRequest(this.sim, clusterRequest, undefined);
   }
@@ -193,7 +200,8 @@ export class WatchedCluster {
   startConsole() {
     this.console?.kill();
     const { clocks, election, mutex, faults } = this.checked;
-    const monitor = new Monitor(this.nodes, 'docker', clocks, election, mutex ?? undefined, { faults });
+    const origin = { release, config: scenarioConfigOf(this.scenario) };
+    const monitor = new Monitor(this.nodes, 'docker', clocks, election, mutex ?? undefined, { faults, origin });
     const program = new Program(this.sim);
     const nowUs = () => this.sim.now();
     let decode;

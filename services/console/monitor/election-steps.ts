@@ -5,6 +5,7 @@
 import type { LatestElection } from '../../../shared/checkers/election/tracker.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { fullNameOf } from '../../../shared/model/message-names.ts';
+import { isSilent, type NodeState } from '../../../shared/node-state.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../protocol/highlights.ts';
 import type { NodeRecord } from './node-record.ts';
 
@@ -29,7 +30,10 @@ export class ElectionRecorder {
   constructor(nodes: readonly Pick<NodeRecord, 'id' | 'role'>[]) {
     const members = nodes.filter(({ role }) => role === 'member');
     this.#absences = new Map(
-      members.map(({ id }) => [id, [{ node: id, fromUs: null, toUs: null, isCrash: false, isBeforeStart: true }]]),
+      members.map(({ id }) => [
+        id,
+        [{ node: id, fromUs: null, toUs: null, state: 'starting', isCrash: false, isBeforeStart: true }],
+      ]),
     );
   }
 
@@ -48,7 +52,7 @@ export class ElectionRecorder {
     }
     // Incarnation 0 stands for a member that the console has never seen.
     else if (event.incarnation === 0) return;
-    else if (event.kind === 'node.stopped') this.#beginAbsence(node, trueUs, true);
+    else if (event.kind === 'node.stopped') this.#beginAbsence(node, trueUs, 'down');
     else if (event.kind === 'node.started') {
       // An inferred start does not say that the member was down before, only that the console did not see it.
       if (event.seq === 0) this.#absences.get(node)?.pop();
@@ -56,16 +60,18 @@ export class ElectionRecorder {
     }
   }
 
-  recordSilence(node: number, isSilent: boolean, atUs: number): void {
-    if (isSilent) this.#beginAbsence(node, atUs, false);
-    else if (this.#absences.get(node)?.at(-1)?.isCrash === false) this.#endAbsence(node, atUs);
+  /** A crash and a start come with the events. */
+  recordState(node: number, state: NodeState, atUs: number): void {
+    if (isSilent(state)) this.#beginAbsence(node, atUs, state);
+    else if (state === 'running' && isSilent(this.#absences.get(node)?.at(-1)?.state)) this.#endAbsence(node, atUs);
   }
 
   /** Returns the same object until the election changes. */
   describe(election: LatestElection | undefined): ElectionSteps | null {
     if (election === undefined) return null;
-    const { config, began: fromUs, events, sent, isOver, isPartial } = election;
-    const source = [fromUs, events.length, sent, isOver, isPartial].join();
+    const { config, began: fromUs, lasted, events, sent, delivered, late, isOver, isPartial } = election;
+    const winners = election.winners.map(({ node }) => node);
+    const source = [fromUs, lasted, events.length, sent, delivered, late.length, winners, isOver, isPartial].join();
     if (source === this.#source) return this.#view;
     this.#source = source;
     // A sender may give up on a dead peer long after the election was decided.
@@ -85,6 +91,10 @@ export class ElectionRecorder {
       }),
       messages: messagesIn(events),
       messageCount: sent,
+      delivered,
+      late: late.slice(0, maxSent).map(({ node, trueUs }) => ({ node, atUs: trueUs })),
+      winners,
+      durationUs: lasted,
       isOver,
       isPartial,
     };
@@ -97,13 +107,14 @@ export class ElectionRecorder {
     return { node: start.node, atUs: start.trueUs, why: start.why, ...suspicion };
   }
 
-  /** The silence of a crashed member and its crash are reported separately, in either order. */
-  #beginAbsence(node: number, fromUs: number, isCrash: boolean): void {
+  /** A member that crashes while it is silent has one absence. */
+  #beginAbsence(node: number, fromUs: number, state: Absence['state']): void {
+    const isCrash = state === 'down';
     const absences = this.#absences.get(node) ?? [];
     const last = absences.at(-1);
     if (last !== undefined && (last.toUs === null || last.toUs > fromUs)) {
-      if (isCrash) Object.assign(last, { isCrash, toUs: null });
-    } else if (absences.push({ node, fromUs, toUs: null, isCrash }) > maxAbsences) absences.shift();
+      if (isCrash) Object.assign(last, { state, isCrash, toUs: null });
+    } else if (absences.push({ node, fromUs, toUs: null, state, isCrash }) > maxAbsences) absences.shift();
   }
 
   #endAbsence(node: number, atUs: number): void {

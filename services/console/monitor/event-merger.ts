@@ -9,7 +9,6 @@
  * reach back to the start of the cluster, the checks begin at the first instant from which no event is missing.
  */
 
-import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
 import { type HistoryEvent, isNote } from '../../../shared/history.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
@@ -23,8 +22,6 @@ const startTimeoutUs = 5_000_000;
 const silenceTimeoutUs = 2_000_000;
 /** A node opens its port within this time after its first event. */
 const listenWithinUs = 300_000;
-/** A node holds a deferrable event back for less than this. */
-const maxDeferralUs = 200_000;
 
 export interface MergerListener extends StreamListener {
   onEvent(event: HistoryEvent): void;
@@ -37,15 +34,12 @@ export class EventMerger {
   at = 0 as TrueTime;
   readonly #listener: MergerListener;
   readonly #streams: ReadonlyMap<NodeId, NodeStream>;
-  /** For each node that is not running according to the delivered events: since when. */
-  readonly #downSince: Map<NodeId, TrueTime>;
   #firstSnapshotAt: TrueTime | undefined;
   #hasBegun = false;
 
   constructor(nodes: readonly NodeRecord[], listener: MergerListener) {
     this.#listener = listener;
     this.#streams = new Map(nodes.map((node) => [node.id, new NodeStream(node, listener)]));
-    this.#downSince = new Map(nodes.map(({ id }) => [id, 0 as TrueTime]));
   }
 
   addHello({ id }: NodeRecord, hello: HelloFrame): void {
@@ -90,23 +84,7 @@ export class EventMerger {
     const merged = histories
       .flatMap((history) => history.map((event, turn) => ({ event, turn })))
       .sort((a, b) => a.event.trueUs - b.event.trueUs || a.turn - b.turn);
-    for (const { event } of merged) {
-      if (event.kind === 'node.started') this.#downSince.delete(event.node);
-      if (event.kind === 'node.stopped') this.#downSince.set(event.node, event.trueUs);
-      this.#checkSender(event);
-      this.#listener.onEvent(event);
-    }
-  }
-
-  /** A message from a node that counts as down or silent shows that the console is missing that node's events. */
-  #checkSender(event: HistoryEvent): void {
-    const sign = event.kind === 'message.received' ? signOfLifeIn(event) : undefined;
-    const sender = sign && this.#streams.get(sign.node);
-    if (sign === undefined || sender === undefined || sender.node.role === 'device') return;
-    const knownUs = this.#downSince.get(sign.node) ?? sender.reportedUs;
-    if (sign.atUs <= knownUs + (isDeferrable(event, undefined) ? maxDeferralUs : 0)) return;
-    const why = `${sender.node.name} sent messages that it did not report to the console`;
-    this.#listener.onMissed(sender.node, 'awake-observer', why, knownUs, event.trueUs);
+    for (const { event } of merged) this.#listener.onEvent(event);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Finds the last change of the cluster: a node that went down or came up, or a partition that began or ended. */
+import { isSilent } from '../../../shared/node-state.ts';
 import type { ChangeView } from '../protocol/highlights.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 import type { NodeRecord } from './node-record.ts';
@@ -33,14 +34,16 @@ export class ChangeRecorder {
   }
 
   addSnapshot(nodes: readonly NodeRecord[], before: Snapshot, { atUs, up, state }: Snapshot): void {
-    for (const { id, incarnation, connected, watermark } of nodes) {
+    for (const { id, incarnation, state: nodeState, stateSinceUs } of nodes) {
+      const stateBefore = before.state.nodes.find((node) => node.id === id)?.state;
       const isKnown = this.#incarnations.has(id);
       const isSame = this.#incarnations.get(id) === incarnation;
       if (up.has(id) && !isKnown) {
         if (this.hasJustStarted(id, atUs)) this.#add('started', atUs, id);
       } else if (up.has(id) && !(isSame && before.up.has(id))) this.#add(isSame ? 'resumed' : 'restarted', atUs, id);
-      else if (!up.has(id) && before.up.has(id))
-        this.#add(connected ? 'silent' : this.#left.delete(id) ? 'stopped' : 'crashed', watermark ?? atUs, id);
+      else if (isSilent(nodeState) && stateBefore === 'running') this.#add('silent', stateSinceUs, id);
+      else if (nodeState === 'down' && (stateBefore === 'running' || isSilent(stateBefore)))
+        this.#add(this.#left.delete(id) ? 'stopped' : 'crashed', stateSinceUs, id);
       if (up.has(id)) this.#incarnations.set(id, incarnation);
     }
     const [partition, partitionBefore] = [state, before.state].map(

@@ -6,7 +6,7 @@ import { type Limits, totalDelivered } from '../../../shared/checkers/election/c
 import type { FinishedElection } from '../../../shared/checkers/election/tracker.ts';
 import { formatTerm, type NodeId } from '../../../shared/protocol.ts';
 import type { ElectionView, LimitsView, VerdictView } from '../protocol/live-frames.ts';
-import { type NodeRecord, sumMessageCounts } from './node-record.ts';
+import type { NodeRecord } from './node-record.ts';
 
 export function toElectionView(
   election: FinishedElection,
@@ -32,15 +32,14 @@ export function toElectionView(
     mode: election.mode,
     initiators: election.initiators.map(nameOf),
     crashed: election.crashed.map(nameOf),
+    winners: election.winners.map(({ node }) => nameOf(node)),
     leader: election.term === null ? null : nameOf(election.term.node),
     term: election.term === null ? null : formatTerm(election.term),
     beganUs: election.began,
     durationUs: election.lasted,
     messages: Object.fromEntries(messages),
-    delivered: Object.values(sumMessageCounts([election.messages])).reduce(
-      (n, { delivered: arrived }) => n + arrived,
-      0,
-    ),
+    delivered: election.delivered,
+    late: election.late.length,
     expected: toLimitsView(isProgram ? anyCount : totalDelivered(election.expected)),
     verdict,
   };

@@ -14,6 +14,7 @@ import { type CheckedCluster, RunChecker } from '../../../shared/checkers/run-ch
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import type { HistoryEvent } from '../../../shared/history.ts';
 import type { Assumption } from '../../../shared/model/assumptions.ts';
+import { isSilent, type NodeState, type SilentState } from '../../../shared/node-state.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
 import type { ElectionSteps } from '../protocol/highlights.ts';
@@ -39,6 +40,8 @@ export class LiveChecker {
   /** When the console's last stall ended; `undefined` once it has caught up. */
   #stallEndedAt: TrueTime | undefined;
   #severalHosts = false;
+  /** Each node's last silence. The checks reach it later than the snapshots do. */
+  readonly #silences = new Map<NodeId, SilentState>();
   /** For an ordered source: the time up to which it has delivered every event. */
   #orderedUpTo: TrueTime | undefined;
 
@@ -54,7 +57,11 @@ export class LiveChecker {
     this.#elections = new ElectionRecorder(nodes);
     this.#orderedUpTo = isOrdered ? (0 as TrueTime) : undefined;
     const members = nodes.filter(({ role }) => role === 'member').map(({ id }) => id);
-    this.#checker = new RunChecker({ ...cluster, counting: { equalDelays: false, members } });
+    this.#checker = new RunChecker({
+      ...cluster,
+      isFromConsole: !isOrdered || !cluster.faults?.isComplete,
+      counting: { equalDelays: false, members },
+    });
     this.#clocks = this.#checker.clocks as ClockChecker;
     for (const observer of this.#checker.observers) observer.isWatched = true;
     for (const { id, name } of nodes) this.#checker.cluster.setName(id, name);
@@ -68,15 +75,8 @@ export class LiveChecker {
         this.#clocks.bound.forget(id);
         this.#reportBrokenAssumption(assumption, [id], why, from, until);
       },
-      // A crash ends a critical section, but a pause does not. So a silent node counts as paused. When it is back, its
-      // own events show whether it really was.
-      onSilent: ({ id, name, role }, since) => {
-        this.#clocks.bound.forget(id);
-        if (role !== 'device') this.#reportBrokenAssumption('no-long-pause', [id], `${name} is silent`, since, forever);
-      },
-      onSilenceEnded: ({ id }, at) => {
-        for (const { brokenAssumptions } of this.#checker.observers) brokenAssumptions.end('no-long-pause', [id], at);
-      },
+      onSilent: ({ id }, since) => this.#checker.silences?.setState(id, this.#silences.get(id) ?? 'unreachable', since),
+      onSilenceEnded: ({ id }, at) => this.#checker.silences?.setState(id, 'running', at),
     });
   }
 
@@ -112,9 +112,14 @@ export class LiveChecker {
     else this.#observe(event);
   }
 
-  /** Records that a node has stopped reporting, or reports again. */
-  recordSilence(node: NodeId, isSilent: boolean, atUs: number): void {
-    this.#elections.recordSilence(node, isSilent, atUs);
+  recordState(node: NodeId, state: NodeState, sinceUs: number): void {
+    this.#elections.recordState(node, state, sinceUs);
+    if (isSilent(state)) this.#silences.set(node, state);
+  }
+
+  /** The time up to which the events have been checked. */
+  get at(): TrueTime {
+    return this.#orderedUpTo ?? this.#merger.at;
   }
 
   /** The console stalled for `gapUs`. Missing events from that time say nothing about the cluster. */
@@ -147,18 +152,18 @@ export class LiveChecker {
 
   /** An invariant with nothing to check yet has no verdict. */
   verdicts(): readonly Verdict[] {
-    return this.#checker.verdicts(this.#orderedUpTo ?? this.#merger.at);
+    return this.#checker.verdicts(this.at);
   }
 
   /** Returns the last finished election, or `null` if there is none. */
   lastElection(nodes: readonly NodeRecord[]): ElectionView | null {
-    const election = this.#checker.lastElection(this.#orderedUpTo ?? this.#merger.at);
+    const election = this.#checker.lastElection(this.at);
     return election === undefined ? null : toElectionView(election, nodes, election.verdict);
   }
 
   /** Returns the steps of the newest election. It is the same object until they change. */
   electionSteps(): ElectionSteps | null {
-    return this.#elections.describe(this.#checker.elections?.latest(this.#orderedUpTo ?? this.#merger.at));
+    return this.#elections.describe(this.#checker.elections?.latest(this.at));
   }
 
   #observe(event: HistoryEvent): void {

@@ -15,7 +15,7 @@ import type { RunInfo } from '../../../shared/formats/run-record.ts';
 import type { HistoryEvent, Note } from '../../../shared/history.ts';
 import type { MutexConfig } from '../../../shared/locks/config.ts';
 import type { RunningAlgorithms } from '../../../shared/metrics/kinds.ts';
-import { isSilent, type NodeState, nextNodeState } from '../../../shared/node-state.ts';
+import { isSilent, type NodeState, nextNodeState, notedState } from '../../../shared/node-state.ts';
 import type { Incarnation, NodeId } from '../../../shared/protocol.ts';
 import type { TrueTime } from '../../../shared/time.ts';
 import { heartbeatTimeoutOf, mutexConfigOf } from '../../../shared/tuning.ts';
@@ -79,6 +79,8 @@ export class Monitor {
   /** The nodes that have run since the console started. */
   readonly #seen = new Set<NodeRecord>();
   #nowUs = 0;
+  /** The newest start of an election that any node has reported. */
+  #electionStartUs = 0;
   readonly #violations = new Map<string, number>();
   readonly #origin: Options['origin'];
   readonly #switches = new SwitchLog();
@@ -120,6 +122,11 @@ export class Monitor {
   get highlights(): Highlights {
     const [convergence, election, change] = [this.#convergence.view, this.#election, this.#changes.view];
     return { convergence, election, change, timeoutUs: this.#timeoutUs, overdue: this.#overdue };
+  }
+
+  /** The instant that the verdicts and the last election describe. It is behind the snapshot while a node is awaited. */
+  get checkedUntilUs(): TrueTime {
+    return this.#checker.at;
   }
 
   get running(): RunningAlgorithms {
@@ -227,6 +234,13 @@ export class Monitor {
       node.expectedUntilUs = fields.verb === 'restart' ? this.#nowUs + startWithinUs : 0;
   }
 
+  /** Takes a recording's note that a node's silence begins or ends. */
+  replayNote(node: NodeRecord, note: HistoryEvent): void {
+    this.#checker.addEvent(note);
+    this.#setState(node, notedState(note) ?? node.state, note.trueUs);
+    node.watermark = undefined;
+  }
+
   /** Adds entries to the timeline of a simulated cluster. */
   schedule(entries: readonly PlannedEntry[]): void {
     this.#checker.schedule(entries);
@@ -253,7 +267,11 @@ export class Monitor {
       if (isViolated && (verdict !== before?.verdict || !before.isViolated))
         this.#violations.set(`${rule} ${verdict}`, this.violations(rule, verdict) + 1);
     }
-    const elections = { last: this.#checker.lastElection(this.nodes) };
+    this.#election = this.#checker.electionSteps();
+    const next =
+      this.#electionStartUs > this.checkedUntilUs ? 'unchecked' : this.#election?.isOver === false ? 'running' : null;
+    const elections = { last: this.#checker.lastElection(this.nodes), next } as const;
+    const checkDelayUs = verdicts.length === 0 ? 0 : Math.max(0, Math.floor((atUs - this.checkedUntilUs) / 1e6) * 1e6);
     const before = this.#snapshot;
     this.#snapshot = {
       ...snapshot,
@@ -261,6 +279,7 @@ export class Monitor {
         ...snapshot.state,
         verdicts,
         elections,
+        checkDelayUs,
         faults: this.activeFaults.at(nowUs),
         ...this.#mutexState(snapshot),
       },
@@ -268,7 +287,6 @@ export class Monitor {
     this.recentCurves.addSnapshot(this.#snapshot);
     this.messages.tick(this.#snapshot.atUs);
     this.#convergence.addSnapshot(this.#snapshot, this.#changes);
-    this.#election = this.#checker.electionSteps();
     this.#changes.addSnapshot(this.nodes, before, this.#snapshot);
     this.#updateOverdue();
     return this.#snapshot;
@@ -276,12 +294,15 @@ export class Monitor {
 
   #updateState(node: NodeRecord, atUs: TrueTime): void {
     node.expectedUntilUs ??= this.runtime === 'browser' ? 0 : this.#nowUs + startWithinUs;
+    // A node starts again when its `kill` fault ends.
+    const isKilled = this.activeFaults.isKilled(node.name);
+    if (isKilled) node.expectedUntilUs = this.#nowUs + startWithinUs;
     const state = nextNodeState(node.state, {
       isReporting: isUp(node, atUs, this.#nowUs),
       isConnected: node.connected,
       isGone: node.gone,
       isPausedByCommand: this.activeFaults.isPaused(node.name),
-      isExpected: this.#nowUs < node.expectedUntilUs && !this.activeFaults.isKilled(node.name),
+      isExpected: this.#nowUs < node.expectedUntilUs && !isKilled,
     });
     if (state !== node.state) this.#setState(node, state, atUs);
   }
@@ -299,7 +320,7 @@ export class Monitor {
     } else if (before === 'down' || before === 'starting') return;
     else this.recordNote(node, 'node.silent', isSilent(state) ? { state } : {}, sinceUs);
     node.stateSinceUs = sinceUs;
-    this.#checker.recordSilence(node.id, state !== 'running', sinceUs);
+    this.#checker.recordState(node.id, state, sinceUs);
   }
 
   #updateOverdue(): void {
@@ -313,6 +334,7 @@ export class Monitor {
 
   #trackEvent(node: NodeRecord, event: HistoryEvent): void {
     this.suspicions.recordSignOfLife(node.id, event.trueUs);
+    if (event.kind === 'election.started') this.#electionStartUs = Math.max(this.#electionStartUs, event.trueUs);
     if (event.kind === 'node.switched') this.#switches.observe(event);
     if (event.kind === 'heartbeat.suspected') this.suspicions.recordSuspicion(event.peer, event.trueUs);
   }

@@ -2,7 +2,7 @@
  * Turns what the console has received from one node into a history that could have happened: each incarnation has a
  * start, then its events in order, then a stop. Only this file infers events, and it follows two rules.
  *
- * 1. An incarnation ends after its last report, if the node is gone or another incarnation follows. A killed node
+ * 1. An incarnation ends when the node's state becomes `down` (`shared/node-state.ts`). A killed node
  *    cannot report that itself. A node that is only silent has not ended.
  * 2. Events that cannot be delivered in order, because some are lost or came too late, are skipped. The incarnation
  *    then ends and starts again, with a summary of its state.
@@ -83,6 +83,11 @@ export class NodeStream {
     return this.#gapEndsUs;
   }
 
+  /** When the incarnation ended, if the node is down. */
+  get #endUs(): number {
+    return Math.max(this.reportedUs, this.node.stateSinceUs);
+  }
+
   addHello(hello: HelloFrame): void {
     this.#hello = hello;
   }
@@ -91,7 +96,7 @@ export class NodeStream {
     const { incarnation, seq, trueUs } = event;
     const before = this.#received?.incarnation === incarnation ? this.#received : undefined;
     if (before === undefined && this.#received !== undefined) {
-      this.#queue.push(this.#infer(this.#received.incarnation, Math.min(this.reportedUs, trueUs), crash));
+      this.#queue.push(this.#infer(this.#received.incarnation, Math.min(this.#endUs, trueUs), crash));
       this.#gapEndsUs = 0 as TrueTime;
     }
     const missing = seq - (before?.seq ?? 0) - 1;
@@ -123,7 +128,10 @@ export class NodeStream {
   take(from: TrueTime, to: TrueTime): readonly HistoryEvent[] {
     const count = this.#queue.findIndex(({ trueUs }) => trueUs > to);
     const due = this.#queue.splice(0, count === -1 ? this.#queue.length : count);
-    const isDead = this.node.gone && !this.node.connected && this.#queue.length === 0 && this.reportedUs <= to;
+    const { state, connected, gone } = this.node;
+    // A node that has only lost its connection gets the time for which delivery waits.
+    const isDue = gone ? this.#endUs <= to : this.#endUs < to;
+    const isDead = (state === 'down' || state === 'starting') && !connected && this.#queue.length === 0 && isDue;
     const isReporting = this.reportedUs >= to;
     this.#setSilent(this.#told.isRunning && !isReporting && !isDead, from);
     this.#skipLateEvents(due, from);
@@ -142,7 +150,7 @@ export class NodeStream {
       this.#handleEvent(item, at, isSkipped);
     }
     if (isDead && this.#told.isRunning) {
-      this.#presumedDeadUs = Math.max(at, this.reportedUs) as TrueTime;
+      this.#presumedDeadUs = Math.max(at, this.#endUs) as TrueTime;
       this.#end(this.#presumedDeadUs, 'skipping');
     } else if (!isDead && isReporting && this.#skipsUntilUs <= to) this.#catchUp(at, to, true);
     return this.#output;

@@ -9,9 +9,10 @@
  * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
  */
 import { clockAt } from '../../../shared/oracle.ts';
-import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
+import type { NodeId } from '../../../shared/protocol.ts';
 import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
+import { newestLeaderOf } from '../protocol/leaders.ts';
 import type {
   BuildView,
   ClockView,
@@ -85,11 +86,7 @@ export function takeSnapshot(
     nodes.map((node) => toNodeView(node, nodes, up, atUs)),
     setup,
   );
-  const highestTerm = viewWithHighestTerm(views);
-  // A node that is down or has stepped down is not the leader, even if its followers still believe so.
-  const followed = views.some(({ name, leader }) => leader === name && name === highestTerm?.leader)
-    ? highestTerm
-    : undefined;
+  const followed = newestLeaderOf({ nodes: views });
   const state: StateView = {
     world: runtime,
     leader: followed?.leader ?? null,
@@ -102,7 +99,8 @@ export function takeSnapshot(
     setup,
     verdicts,
     messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
-    elections: { last: null },
+    elections: { last: null, next: null },
+    checkDelayUs: 0,
     mutex: null,
     ledger: null,
     faults: [],
@@ -187,15 +185,6 @@ const unknownClock: ClockView = {
   slewing: false,
   clockUs: null,
 };
-
-/** Returns the view of a running node that follows the leader of the highest term. */
-function viewWithHighestTerm(views: readonly NodeView[]): NodeView | undefined {
-  const following = views.flatMap((v) => {
-    const term = v.term === null ? undefined : parseTerm(v.term);
-    return v.leader === null || term === undefined ? [] : [{ v, term }];
-  });
-  return following.sort((a, b) => compareTerms(b.term, a.term))[0]?.v;
-}
 
 /**
  * Returns the newest setup (choice of algorithms) among the running nodes. A node that missed a change of algorithms

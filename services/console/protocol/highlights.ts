@@ -3,6 +3,7 @@
  * cluster. The console retains them for as long as they are the last, so the Overview can show them to a viewer who
  * comes late. Times are in microseconds of true time.
  */
+import type { NodeState } from '../../../shared/node-state.ts';
 import type { MessageRowOutcome } from './message-outcomes.ts';
 
 /** The largest difference between the known values, or 0. */
@@ -63,18 +64,25 @@ export interface ElectionSteps {
   readonly starts: readonly ElectionStart[];
   /** Each time that a member accepted a leader, which is itself if it won. */
   readonly results: readonly { readonly node: number; readonly leader: number; readonly atUs: number }[];
-  /** The periods in which members were down. `null` is a time long before, or after, the election. */
+  /** The periods in which members did not run. `null` is a time long before, or after, the election. */
   readonly absences: readonly {
     readonly node: number;
     readonly fromUs: number | null;
     readonly toUs: number | null;
+    readonly state: Exclude<NodeState, 'running'>;
     readonly isCrash: boolean;
-    /** Set for the period before the member's first start. Any other period without a crash is a pause. */
+    /** Set for the period before the member's first start. */
     readonly isBeforeStart?: true;
   }[];
   /** In order of sending. Of a very long election, these are only the first of `messageCount`. */
   readonly messages: readonly ElectionMessage[];
   readonly messageCount: number;
+  /** These three are the same as in the state's last election. */
+  readonly delivered: number;
+  readonly winners: readonly number[];
+  readonly durationUs: number;
+  /** The arrivals of messages of an earlier election. */
+  readonly late: readonly { readonly node: number; readonly atUs: number }[];
   /** Whether its nodes have been silent for longer than any of the algorithm's timeouts. */
   readonly isOver: boolean;
   /** Whether the console may have missed some of its steps. */
@@ -83,7 +91,7 @@ export interface ElectionSteps {
 
 export interface ChangeView {
   readonly fromUs: number;
-  /** A `silent` node keeps its connections but reports nothing, as a paused process does. */
+  /** A `silent` node is paused or unreachable. */
   readonly kind: 'crashed' | 'stopped' | 'silent' | 'started' | 'restarted' | 'resumed' | 'partitioned' | 'healed';
   readonly nodes: readonly number[];
 }
@@ -95,7 +103,7 @@ export interface Highlights {
   /** The failure detector's shortest time-out; `null` if the cluster holds no elections. */
   readonly timeoutUs: number | null;
   /**
-   * The members whose reports are overdue, with the time of their last one. The state shows them as down only a second
+   * The members whose reports are overdue, with the time of their last one. The state shows that only a second
    * later.
    */
   readonly overdue: readonly { readonly node: number; readonly sinceUs: number }[];

@@ -2,10 +2,23 @@
  * Finds every node that believes that it leads. A state's `leader` names only the one with the newest term, so it does
  * not show a split brain.
  */
+import { formatAll } from '../../../shared/plural.ts';
+import { compareTerms, parseTerm } from '../../../shared/protocol.ts';
 import type { NodeView, StateView } from './live-frames.ts';
 
 export const leadersOf = ({ nodes }: Pick<StateView, 'nodes'>): readonly NodeView[] =>
   nodes.filter(({ name, up, leader }) => up && leader === name);
+
+/** The cluster's leader. A node that is down or has stepped down is none, even if its followers still believe so. */
+export const newestLeaderOf = (state: Pick<StateView, 'nodes'>): NodeView | undefined =>
+  leadersOf(state).reduce<NodeView | undefined>(withHigherTerm, undefined);
+
+function withHigherTerm(a: NodeView | undefined, b: NodeView): NodeView {
+  const [termA, termB] = [parseTerm(a?.term ?? ''), parseTerm(b.term ?? '')];
+  return a !== undefined && termA !== undefined && (termB === undefined || compareTerms(termA, termB) > 0) ? a : b;
+}
+
+export const describeWinners = (names: readonly string[]): string => `${formatAll(names) || 'no node'} won`;
 
 /**
  * Describes a split brain, such as `2 leaders: mit (term 2), master (term 1)`. Returns `undefined` if at most one node

@@ -133,6 +133,8 @@ export interface ElectionView {
    */
   readonly initiators: readonly string[];
   readonly crashed: readonly string[];
+  /** A partition can give several winners. `leader` is the one with the newest term. */
+  readonly winners: readonly string[];
   readonly leader: string | null;
   readonly term: string | null;
   /** In true time. */
@@ -148,6 +150,8 @@ export interface ElectionView {
   /** The total over all message kinds. */
   readonly delivered: number;
   readonly expected: LimitsView;
+  /** The messages of an earlier election that arrived during this one. No other count includes them. */
+  readonly late: number;
   readonly verdict: VerdictView;
 }
 
@@ -205,7 +209,7 @@ export interface BuildView {
 /** The body of `GET /api/state`. */
 export interface StateView {
   readonly world: RuntimeName;
-  /** The leader of the highest term among the running nodes; `null` if that leader is down. */
+  /** Of the running nodes that believe that they lead, the one with the highest term. */
   readonly leader: string | null;
   readonly term: string | null;
   readonly truth: string;
@@ -221,8 +225,14 @@ export interface StateView {
   readonly verdicts: readonly VerdictView[];
   /** Totals since the nodes started. */
   readonly messages: Readonly<Record<string, MessageCount>>;
-  /** `last` is `null` until the console has observed a complete election. */
-  readonly elections: { readonly last: ElectionView | null };
+  /** How much older the verdicts and the last election are than the rest of the state, rounded down to whole seconds. */
+  readonly checkDelayUs: number;
+  readonly elections: {
+    /** `null` until the console has observed a complete election. */
+    readonly last: ElectionView | null;
+    /** A newer election, which is not over yet, or whose start the checks have not reached. */
+    readonly next: 'running' | 'unchecked' | null;
+  };
   /** The lock algorithm and the nodes in the critical section; `null` if the cluster runs no lock. */
   readonly mutex: { readonly algorithm: string; readonly holders: readonly string[]; readonly entries: number } | null;
   /** `null` if the cluster has no ledger. */
@@ -316,7 +326,7 @@ export interface PastCurves {
   readonly boundUs: readonly (number | null)[];
 }
 
-/** Sent on connecting, and whenever a node goes down or comes up. */
+/** Sent on connecting, and whenever a node's state changes. */
 export interface StateFrame {
   readonly v: 1;
   readonly seq: number;

@@ -277,13 +277,10 @@ export function serveLive({
   const waitsForNext = ({ acceptsCompressed, hz }: Viewer): boolean =>
     acceptsCompressed && hz === turnsPerSecond && turn % 2 === 1;
 
-  /** Slow viewers skip ticks. They never skip a `state` frame, which is sent when a node goes down or comes up. */
+  /** Slow viewers skip ticks. They never skip a `state` frame, which is sent when a node's state changes. */
   function sendSnapshot(): void {
     const { atUs, state } = monitor.snapshot;
-    const now = state.nodes
-      .filter((n) => n.up)
-      .map((n) => n.id)
-      .join();
+    const now = state.nodes.map((node) => node.state).join();
     const type = now === up ? 'tick' : 'state';
     up = now;
     const due = [...viewers].filter((viewer) => (type === 'state' ? viewer.admitted : isDue(viewer)));

@@ -48,7 +48,24 @@ export async function fetchState(
   const state = parseJson(answer.body);
   if (answer.status !== 200 || !isState(state))
     throw new Failure(`the server at ${consoleUrl} is not a Lockstep console`);
-  return state;
+  return withNewerKeys(state);
+}
+
+/** Adds the keys that the console of an earlier release does not send. */
+function withNewerKeys(state: StateView): StateView {
+  const isPaused = (name: string): boolean =>
+    state.faults?.some(({ verb, args }) => verb === 'pause' && args[0] === name);
+  const nodes = state.nodes.map((node) => ({
+    ...node,
+    state: node.state ?? (node.up ? 'running' : isPaused(node.name) ? 'paused' : 'down'),
+  }));
+  const last = state.elections?.last;
+  if (last == null || last.winners !== undefined) return { ...state, nodes };
+  return {
+    ...state,
+    nodes,
+    elections: { last: { ...last, winners: last.leader === null ? [] : [last.leader] }, next: null },
+  };
 }
 
 /** Fetches, page by page, the events that the console retains after sequence number `after`. */

@@ -1,6 +1,5 @@
 /** Checks a history file in bounded memory, with the same result as `checkReplay`. */
 import { type HistoryEvent, isNote } from '../../../shared/history.ts';
-import { silentNodes } from '../../../shared/replay/inferred-events.ts';
 import { planReplay, qualifyVerdicts, type ReplayPlan } from '../../../shared/replay/replay.ts';
 import type { CheckResult, RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, longest, none } from '../../../shared/time.ts';
@@ -26,7 +25,7 @@ export const planStream = ({ header, survey }: HistoryStream, given: Scenario | 
 
 interface ReplayOptions {
   readonly withTranscript?: boolean;
-  /** Receives the same events as the checkers. */
+  /** Receives the nodes' events, with the inferred ones. */
   readonly observe?: (event: HistoryEvent) => void;
 }
 
@@ -38,44 +37,35 @@ export async function checkStream(
 ): Promise<StreamedReplay> {
   const outline = history.survey.outline();
   const report = new RunReport(plan.run, { withTranscript });
-  const withStop = history.survey.incarnations.createStopInserter(silentNodes(outline));
-  /** The notes of the current instant. The transcript shows them after its other events. */
-  const notes: HistoryEvent[] = [];
+  const withStop = history.survey.incarnations.createStopInserter();
   let [eventCount, now] = [0, outline[0]?.trueUs ?? plan.run.from];
   let interruptedAfter: Duration | undefined;
 
   function check(events: readonly HistoryEvent[]): void {
     for (const event of events) {
       report.observe(event);
-      observe?.(event);
+      if (!isNote(event.kind)) observe?.(event);
     }
-  }
-  function showNotes(): void {
-    for (let note = notes.shift(); note !== undefined; note = notes.shift()) report.observe(note);
   }
 
   let starts = plan.starts;
   for (const event of history.events()) {
-    if (event.trueUs > now) {
-      showNotes();
-      if (task.shouldPause()) {
-        task.show(`Checking ${history.source.name}`, progressOf(history.remaining, eventCount / history.eventCount));
-        await task.pause();
-        if (task.signal.aborted) {
-          interruptedAfter = longest(none, elapsed(plan.run.from, now));
-          break;
-        }
+    if (event.trueUs > now && task.shouldPause()) {
+      task.show(`Checking ${history.source.name}`, progressOf(history.remaining, eventCount / history.eventCount));
+      await task.pause();
+      if (task.signal.aborted) {
+        interruptedAfter = longest(none, elapsed(plan.run.from, now));
+        break;
       }
     }
     now = event.trueUs;
     eventCount += 1;
-    if (isNote(event.kind)) notes.push(event);
+    if (isNote(event.kind)) check(withStop(event));
     else {
       check(starts.length === 0 ? withStop(event) : [...starts, ...withStop(event)]);
       starts = [];
     }
   }
-  showNotes();
   const run = interruptedAfter === undefined ? plan.run : cutRun(plan.run, interruptedAfter);
   const result = report.result(run, plan.hasExpectations && interruptedAfter === undefined, (verdicts) =>
     qualifyVerdicts(verdicts, plan),

@@ -3,7 +3,8 @@
  * the full report, whose transcript waits in a spool until the run has ended.
  */
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
-import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import type { HistoryEvent } from '../../../shared/history.ts';
+import { createCheckedFilter } from '../../../shared/replay/inferred-events.ts';
 import { isElectionActivity, resultWithoutExpectations } from '../../../shared/replay/replay.ts';
 import { type ReportOptions, reportLines } from '../../../shared/report/report.ts';
 import { createLineFormatter } from '../../../shared/report/transcript.ts';
@@ -25,6 +26,7 @@ export class RunReport {
   readonly #story: Story;
   readonly #from: TrueTime;
   readonly #refusedSwitches: DeclinedSwitch[] = [];
+  readonly #isChecked = createCheckedFilter();
   #hasExpectations = true;
   #lastUs: TrueTime | undefined;
   #lastElectionActivity: HistoryEvent | undefined;
@@ -38,11 +40,10 @@ export class RunReport {
       : undefined;
   }
 
-  /** The console's notes appear in the transcript, but the checkers do not receive them. */
   observe(event: HistoryEvent): void {
     this.#lastUs = event.trueUs;
     this.#transcript?.spool.write(`${this.#transcript.format(event)}\n`);
-    if (isNote(event.kind)) return;
+    if (!this.#isChecked(event)) return;
     if (isElectionActivity(event)) this.#lastElectionActivity = event;
     this.#checker.observe(event);
     this.#story.observe(event);

@@ -1,6 +1,6 @@
 /** Describes the notable changes between two states of the cluster, one line each. */
 
-import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
+import { shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import { formatDuration } from '../../../shared/time.ts';
 import { describeSplitBrain } from '../../console/protocol/leaders.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
@@ -32,7 +32,7 @@ function nodeChanges(before: StateView | undefined, after: StateView): readonly 
     const { name, role, up } = node;
     const previous = before?.nodes.find((other) => other.name === name);
     if (previous === undefined) return [];
-    if (previous.up !== up) return [`${name} is ${up ? 'up' : absenceOf(after, name)}`];
+    if (previous.state !== node.state) return [`${name} is ${node.state}`];
     const status = shownStatusOf(node, after);
     return up && role !== 'ledger' && shownStatusOf(previous, before) !== status
       ? [`${name} is ${syncStatusWords[status]}`]

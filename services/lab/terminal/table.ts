@@ -2,12 +2,12 @@
 
 import { toOffset } from '../../../shared/offset.ts';
 import { formatAll, pluralise } from '../../../shared/plural.ts';
-import { absenceOf, shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
+import { shownStatusOf, syncStatusWords } from '../../../shared/report/sync-status.ts';
 import { formatTable } from '../../../shared/table.ts';
 import type { Duration } from '../../../shared/time.ts';
 import { formatBound, formatOffset, formatWholeSpan } from '../../../shared/time.ts';
-import { caveatsOf } from '../../console/protocol/caveats.ts';
-import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
+import { caveatsOf, describeCheckDelay } from '../../console/protocol/caveats.ts';
+import { describeSplitBrain, describeWinners, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView, VerdictView } from '../../console/protocol/live-frames.ts';
 import { type Layout, type Paint, type Style, wrapLine } from './text.ts';
 import { formatProblems, listOutlooks, styleOfVerdict, summariseHeld } from './verdicts.ts';
@@ -31,7 +31,7 @@ const columns: readonly Column[] = [
       node.failure !== undefined
         ? 'program failed'
         : !node.up
-          ? absenceOf(state, node.name)
+          ? node.state
           : node.role === 'ledger'
             ? 'ledger'
             : syncStatusWords[shownStatusOf(node, state)],
@@ -60,7 +60,10 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const head = formatHead(state, width, paint);
   const recent = indent([...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap));
   const held = indent(
-    [...listOutlooks(state.verdicts), `${summariseHeld(state.verdicts)} ${hint}`.trim()]
+    [
+      ...listOutlooks(state.verdicts),
+      [summariseHeld(state.verdicts), describeCheckDelay(state), hint].filter(Boolean).join(' '),
+    ]
       .filter((line) => line !== '')
       .flatMap(wrap),
   );
@@ -147,24 +150,25 @@ const verdictLine = ({ rule: invariant, verdict, detail }: VerdictView, paint: P
 const formatFault = ({ verb, args }: StateView['faults'][number]): string => [verb, ...args].join(' ');
 
 /** The newest active faults and the last election, oldest first. */
-function describeRecent({ nodes, faults, elections: { last } }: StateView): readonly string[] {
+function describeRecent({ nodes, faults, elections: { last, next } }: StateView): readonly string[] {
   // A state has no time of its own, but a clock minus its error is true time.
   const [nowUs] = nodes.flatMap(({ clock: { clockUs, errorUs } }) =>
     clockUs === null || errorUs === null ? [] : [clockUs - errorUs],
   );
   const shown = faults.slice(faults.length > maxFaults ? 1 - maxFaults : 0);
   const events = shown.map((fault) => ({ atUs: fault.sinceUs, text: formatFault(fault) }));
-  if (last !== null) {
-    const result = last.leader === null ? 'no node won' : `${last.leader} won`;
+  if (last !== null && !next) {
+    const result = describeWinners(last.winners);
     const starters = last.initiators.length > 3 ? `${last.initiators.length} nodes` : formatAll(last.initiators);
     const text = `${result} the election${starters && ` that ${starters} started`}`;
-    events.push({ atUs: last.beganUs, text: `${text} (${pluralise(last.delivered, 'message')})` });
+    events.push({ atUs: last.beganUs, text: `${text} (${pluralise(last.delivered, 'message')} delivered)` });
   }
   return [
     ...(shown.length < faults.length ? [`${faults.length - shown.length} older faults are still active`] : []),
     ...events
       .toSorted((a, b) => a.atUs - b.atUs)
       .map(({ atUs, text }) => (nowUs === undefined ? text : `${formatWholeSpan(nowUs - atUs)} ago: ${text}`)),
+    ...(next ? ['an election has just been started, and is not counted yet'] : []),
   ];
 }
 

@@ -1,7 +1,7 @@
 /** The verdicts in a few lines: what does not hold now, what was violated earlier, and one line for all the others. */
 
-import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import { type Judgement, type Verdict, type VerdictKind, verdictOf } from '../../../shared/checkers/verdict.ts';
+import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
+import { type Verdict, type VerdictKind, verdictOf } from '../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../shared/plural.ts';
 import { printable } from '../../../shared/printable.ts';
 import { type Layout, type Style, wrapLine } from './text.ts';
@@ -14,27 +14,18 @@ export const styleOfVerdict: Readonly<Record<VerdictKind, Style>> = {
   bug: 'red',
 };
 
-interface Problem extends Judgement {
+interface ListedProblem extends Problem {
   readonly heading: string;
   readonly rule: string;
 }
 
-/** Bugs come first, even those that are over. */
-function problemsOf(verdicts: readonly Verdict[], now: string): readonly Problem[] {
-  const { wrongNow, wrongEarlier, undecided } = splitByStanding(verdicts);
-  const toProblem = (when: string, { rule, under, detail }: Verdict, judgement: Judgement): Problem => ({
-    ...judgement,
-    rule: under === undefined ? rule : `${rule} under ${under}`,
-    heading: `${when} (${judgement.verdict}):`,
-    // The console of an older release sends only the sentence.
-    finding: judgement.finding ?? detail,
+function listProblems(verdicts: readonly Verdict[], now: string): readonly ListedProblem[] {
+  const headings = { now: `Does not hold ${now}`, earlier: 'Violated earlier', undecided: 'Not decided' };
+  return problemsOf(verdicts).map((problem) => {
+    const { when, verdict, of } = problem;
+    const rule = of.under === undefined || when === 'now' ? of.rule : `${of.rule} under ${of.under}`;
+    return { ...problem, rule, heading: `${headings[when]} (${verdict}):` };
   });
-  const wasWorse = ({ verdict, ongoing }: Verdict): boolean => verdict !== ongoing?.verdict;
-  return [
-    ...wrongNow.map((found) => toProblem(`Does not hold ${now}`, found, found.ongoing ?? found)),
-    ...[...wrongNow.filter(wasWorse), ...wrongEarlier].map((found) => toProblem('Violated earlier', found, found)),
-    ...undecided.map((found) => toProblem('Not decided', found, found)),
-  ].toSorted((a, b) => Number(b.verdict === 'bug') - Number(a.verdict === 'bug'));
 }
 
 /**
@@ -42,7 +33,7 @@ function problemsOf(verdicts: readonly Verdict[], now: string): readonly Problem
  * causes, and then the last invariants are only named. `now` is the word for the present, such as `at the end`.
  */
 export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now = 'now'): readonly string[] {
-  const problems = problemsOf(verdicts, now);
+  const problems = listProblems(verdicts, now);
   let lines = formatGroups(problems, problems.length, 'assumption', layout);
   if (lines.length > layout.rows) lines = formatGroups(problems, problems.length, 'cause', layout);
   for (let explained = problems.length; lines.length > layout.rows && explained >= 0; explained -= 1)
@@ -53,7 +44,7 @@ export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now
 /** The last part of a verdict that is shown. */
 type Depth = 'finding' | 'cause' | 'assumption';
 
-function describeProblem({ rule, verdict, finding, cause }: Problem, depth: Depth): string {
+function describeProblem({ rule, verdict, finding, cause }: ListedProblem, depth: Depth): string {
   if (depth === 'finding') return finding;
   if (depth === 'cause' && verdict === 'expected-violation' && cause !== undefined)
     return `${finding}. Cause: ${cause.description}.`;
@@ -61,13 +52,13 @@ function describeProblem({ rule, verdict, finding, cause }: Problem, depth: Dept
 }
 
 function formatGroups(
-  problems: readonly Problem[],
+  problems: readonly ListedProblem[],
   explained: number,
   depth: Depth,
   { columns, paint }: Layout,
 ): readonly string[] {
   const wrap = (text: string): readonly string[] => wrapLine(printable(text), columns);
-  const explain = (problem: Problem): readonly string[] =>
+  const explain = (problem: ListedProblem): readonly string[] =>
     wrap(`  ${problem.rule}: ${describeProblem(problem, depth)}`);
   return [...Map.groupBy(problems, ({ heading }) => heading)].flatMap(([heading, group]) => {
     const highlight = (line: string): string => paint(styleOfVerdict[group[0]?.verdict ?? 'bug'], line);

@@ -4,69 +4,54 @@
  * follows in a second sentence.
  */
 
-import { pastProblemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
-import { formatAll } from '../../../shared/plural.ts';
+import { type Problem, problemsOf, type Severity, worstOf } from '../../../shared/checkers/standing.ts';
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
-import type { StateView, VerdictView } from '../../console/protocol/live-frames.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { LogEntry } from '../history/log.ts';
-import type { Tone } from '../text/event-sentences.ts';
-import { describeFault, isPaused } from '../text/faults.ts';
-import { formatRoughDuration, formatTimeSpan } from '../text/format.ts';
-import { isLeading } from './activity.ts';
+import { describeFault } from '../text/faults.ts';
+import { formatTimeSpan } from '../text/format.ts';
+import { describeUnexplained } from '../text/problems.ts';
+import {
+  describeAbsent,
+  findDeadlock,
+  findLeaderProblem,
+  findLongWait,
+  findOverlap,
+  type WaitingSince,
+} from './conditions.ts';
 import { convergenceOf } from './spread.ts';
-import { deadlockedNodes } from './waits.ts';
 
 export interface StatusLine {
   readonly text: string;
-  readonly tone: Tone;
+  readonly tone: Severity;
 }
 
-/**
- * In microseconds. A wait for the lock is reported if it is longer than this. For comparison, a critical section lasts
- * at most 0.2 s.
- */
-const longWaitUs = 10_000_000;
-
-/** Describes the cluster at `atUs`. `sinceUs` returns the time at which a node began to wait for the lock. */
-export function statusLineOf(
-  state: StateView,
-  sinceUs: (id: number) => number | undefined,
-  atUs: number,
-  showsClocks = true,
-): StatusLine {
-  const standings = splitByStanding(state.verdicts);
-  const { bugs, unexplained } = pastProblemsOf(standings);
-  const [past] = [...bugs, ...unexplained];
-  const present = describePresent(state, standings.wrongNow, problemOf(state, sinceUs, atUs), showsClocks);
-  if (past === undefined) return present;
-  const isBug = past.verdict === 'bug';
+export function statusLineOf(state: StateView, sinceUs: WaitingSince, atUs: number, showsClocks = true): StatusLine {
+  const problems = problemsOf(state.verdicts);
+  const wrong = problems.find(({ when }) => when === 'now');
+  const { text, tone } = describePresent(state, wrong, describeCondition(state, sinceUs, atUs), showsClocks);
   return {
-    text: `${present.text} Earlier, ${past.rule} was violated${isBug ? '' : ', possibly'} by a bug: ${past.finding}.`,
-    tone: isBug || present.tone === 'bad' ? 'bad' : 'warn',
+    text: `${text} ${describeUnexplained(problems)}`.trimEnd(),
+    tone: worstOf([tone, ...problems.map(({ severity }) => severity)]),
   };
 }
 
 function describePresent(
   state: StateView,
-  wrongNow: readonly VerdictView[],
-  problem: string | undefined,
+  wrong: Problem | undefined,
+  condition: string | undefined,
   showsClocks: boolean,
 ): StatusLine {
-  const bug = wrongNow.find(({ ongoing }) => ongoing?.verdict === 'bug');
-  if (bug !== undefined)
-    return { text: `The invariant ${bug.rule} is violated: ${bug.ongoing?.finding}.`, tone: 'bad' };
-  // The verdicts may not show that several nodes hold the lock: they arrive only once a second, and they do not say
-  // `bug` if a fault explains the violation. So look for several holders here. `problem` is shown too, because it is
-  // often the cause.
-  const holders = state.nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
-  if (holders.length > 1)
-    return { text: `${formatAll(holders)} hold the lock at the same time. ${problem ?? ''}`.trimEnd(), tone: 'bad' };
-  if (problem !== undefined) return { text: problem, tone: 'warn' };
+  if (wrong?.verdict === 'bug')
+    return { text: `The invariant ${wrong.of.rule} is violated: ${wrong.finding}.`, tone: wrong.severity };
+  const overlap = findOverlap(state);
+  // The other condition is often the cause of the overlap.
+  if (overlap !== undefined) return { text: `${overlap}. ${condition ?? ''}`.trimEnd(), tone: 'warn' };
+  if (condition !== undefined) return { text: condition, tone: 'warn' };
   const { leader, spreadUs } = state;
-  const [wrong] = wrongNow;
   // The finding is left out: it may be a second older than the rest of the state, and could contradict it.
   if (wrong !== undefined)
-    return { text: `${leader} is the leader, but ${wrong.rule} does not hold now.`, tone: 'warn' };
+    return { text: `${leader} is the leader, but ${wrong.of.rule} does not hold now.`, tone: wrong.severity };
   if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
   if (convergenceOf(state) !== 'calm')
     return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
@@ -81,37 +66,20 @@ function describePresent(
  * The most serious condition that violates no invariant by itself. If the result is `undefined`, there is exactly one
  * leader.
  */
-function problemOf(state: StateView, sinceUs: (id: number) => number | undefined, atUs: number): string | undefined {
-  const { nodes, leader, faults } = state;
-  const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
-  const clause = (names: readonly string[], singular: string, plural: string): readonly string[] =>
-    names.length === 0 ? [] : [`${formatAll(names)} ${names.length === 1 ? singular : plural}`];
-  const paused = down.filter((name) => isPaused(state, name));
-  const crashed = down.filter((name) => !paused.includes(name));
-  const unavailable = [...clause(crashed, 'is down', 'are down'), ...clause(paused, 'is paused', 'are paused')].join(
-    ', ',
-  );
+function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {
+  const { leader, faults } = state;
+  const unavailable = describeAbsent(state).join(', ');
   if (leader === null) return unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`;
-  const others = [...new Set(nodes.flatMap((n) => (isLeading(n) && n.name !== leader ? [n.name] : [])))];
-  if (others.length > 0) return `${formatAll([leader, ...others])} each believe that they are the leader.`;
+  const leaders = findLeaderProblem(state);
+  if (leaders !== undefined) return `${leaders}.`;
   if (unavailable !== '') return `${unavailable}. ${leader} is the leader.`;
   // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still
   // up.
   const fault = faults.findLast(({ verb }) => verb !== 'kill' && verb !== 'pause');
   if (fault !== undefined)
     return `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`;
-  const blocked = nodes.find(
-    ({ mutex }) => mutex?.state === 'wanted' && mutex.waitingFor.some((name) => down.includes(name)),
-  );
-  if (blocked !== undefined)
-    return `${blocked.name} cannot get the lock: it is waiting for ${formatAll(blocked.mutex?.waitingFor ?? [])}.`;
-  const deadlocked = [...deadlockedNodes(nodes, sinceUs, atUs)];
-  if (deadlocked.length > 0)
-    return `Deadlock: ${formatAll(deadlocked)} are waiting for each other, so none gets the lock.`;
-  const starving = nodes.find(({ id }) => atUs - (sinceUs(id) ?? atUs) > longWaitUs);
-  if (starving !== undefined)
-    return `${starving.name} has waited for the lock for more than ${formatRoughDuration(longWaitUs)}.`;
-  return undefined;
+  const wait = findDeadlock(state, sinceUs, atUs) ?? findLongWait(state, sinceUs, atUs);
+  return wait && `${wait}.`;
 }
 
 /**

@@ -1,7 +1,8 @@
 /** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
-import { formatAll } from '../../../shared/plural.ts';
+import { formatAll, pluralise } from '../../../shared/plural.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import { leadersOf } from '../analysis/activity.ts';
+import { findLeaderProblem } from '../analysis/conditions.ts';
 import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
 import { Term } from '../components/widgets/term.tsx';
 import { killCommand } from '../control/commands.ts';
@@ -19,12 +20,6 @@ import './elections.css';
 
 const maxElections = 10;
 
-function problemOf(state: StateView): string | undefined {
-  const leaders = leadersOf(state).map(({ name }) => name);
-  if (leaders.length === 1) return undefined;
-  return leaders.length === 0 ? 'there is no leader' : `${formatAll(leaders)} lead at the same time`;
-}
-
 export function Elections() {
   const state = store.shown.value;
   if (state === undefined) return null;
@@ -38,7 +33,7 @@ export function Elections() {
   return (
     <PartView
       part="election"
-      problem={problemOf(state)}
+      problem={findLeaderProblem(state)}
       summary="messages to scale, earlier elections and events"
       details={details}
     >
@@ -63,24 +58,27 @@ export function Elections() {
 /** The last election's messages, beside the formula's. */
 function Counts({ state }: { readonly state: StateView }) {
   const atUs = useCoarseInstant();
-  const { last } = state.elections;
-  // An election is counted only after a silence, so the diagram can show a newer one.
-  const isOutdated =
-    last !== null && (store.highlights.elections.at(atUs)?.fromUs ?? 0) > last.beganUs + last.durationUs;
-  if (last === null || isOutdated)
+  const { last, next } = state.elections;
+  // The totals arrive only once a second, so the diagram can show a newer election.
+  if (last === null || next !== null || (store.highlights.elections.at(atUs)?.fromUs ?? 0) > last.beganUs)
     return (
       <Picture name="counts" title="No count of messages yet" sentence="They are counted when an election is over.">
         {null}
       </Picture>
     );
   const hasTheory = last.algorithm !== 'program';
-  const { cause } = last.verdict;
+  const { cause, isViolated } = last.verdict;
+  const sentences = [
+    `Started by ${formatAll(last.initiators)}.`,
+    last.late > 0 && `Not counted: ${pluralise(last.late, 'late message')} of an earlier election.`,
+    isViolated && cause && `The formula does not apply, because ${withMessageNames(cause.description)}.`,
+  ];
   const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message was' : 'messages were'} delivered`;
   return (
     <Picture
       name="counts"
       title={hasTheory ? `${delivered}; theory says ${formatLimits(last.expected)}` : delivered}
-      sentence={`Started by ${formatAll(last.initiators)}.${cause === undefined ? '' : ` The formula does not apply, because ${withMessageNames(cause.description)}.`}`}
+      sentence={sentences.filter(Boolean).join(' ')}
     >
       <div class="drawing messages">
         <table>

@@ -7,7 +7,8 @@
  * the running nodes, the leaders and the active faults from the bars at that instant.
  */
 import { type NodeState, notedState } from '../../../shared/node-state.ts';
-import { compareTerms, formatTerm, parseTerm, type Term } from '../../../shared/protocol.ts';
+import { formatTerm, type Term } from '../../../shared/protocol.ts';
+import { newestLeaderOf } from '../../console/protocol/leaders.ts';
 import type { ClockView, ConsoleEvent, FaultView, NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { type BarSource, drawnBarAt } from './drawn-bars.ts';
 import type { Events } from './events.ts';
@@ -34,20 +35,12 @@ export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedS
   if (source.lanes.isCatchingUp) return state;
   const elected = source.events.between(snapshotUs + 1, atUs).filter(({ kind }) => kind === 'election.elected');
   const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
-  // Many nodes can believe that they lead. The cluster's leader is the one with the highest term.
-  const highest = nodes
-    .filter(({ name, leader }) => leader === name)
-    .reduce<NodeView | undefined>(withHigherTerm, undefined);
+  const highest = newestLeaderOf({ nodes });
   const [leader, term] = [highest?.name ?? null, highest?.term ?? null];
   const faults = faultsAt(source, state.faults, atUs);
   const hasSameNodes = nodes.every((node, i) => node === state.nodes[i]);
   if (hasSameNodes && leader === state.leader && faults === state.faults) return state;
   return { ...state, nodes, leader, term, faults };
-}
-
-function withHigherTerm(a: NodeView | undefined, b: NodeView): NodeView {
-  const [termA, termB] = [parseTerm(a?.term ?? ''), parseTerm(b.term ?? '')];
-  return a !== undefined && termA !== undefined && (termB === undefined || compareTerms(termA, termB) > 0) ? a : b;
 }
 
 /** Applies the last election result that the node accepted after the snapshot. */

@@ -2,7 +2,7 @@
 import { formatAll } from '../../../shared/plural.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import { leadersOf } from '../analysis/activity.ts';
-import { deadlockedNodes } from '../analysis/waits.ts';
+import { describeAbsent, findDeadlock, findLongWait } from '../analysis/conditions.ts';
 import { findAlgorithm } from '../text/algorithms.ts';
 import { formatRoughDuration } from '../text/format.ts';
 import { type Entry, hasEnded, hasEntered, isStalled, presentScene, type Scene } from './scene.ts';
@@ -29,9 +29,6 @@ export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: Nam
   return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
 }
 
-/** Critical sections last a fraction of a second, so a wait this long is not a queue. */
-const longWaitUs = 10_000_000;
-
 /** What is wrong with the lock at `nowUs`, as a clause. */
 export function lockProblemOf(
   state: StateView,
@@ -50,8 +47,8 @@ export function lockProblemOf(
   if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
     return 'both sides of the partition enter, and two nodes have been inside at once';
   if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
-  const paused = inside.filter(({ node }) => state.nodes.some(({ id, up }) => id === node && !up));
-  if (paused.length > 0) return `${namesOf(paused, nameOf)} is paused inside the critical section`;
+  const [absent] = describeAbsent({ nodes: state.nodes.filter(({ id }) => inside.some(({ node }) => node === id)) });
+  if (absent !== undefined) return `${absent} inside the critical section`;
   const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
   if (inside.length === 0 && isStalled(entries, nowUs)) {
     const needed = state.nodes.filter(
@@ -59,9 +56,8 @@ export function lockProblemOf(
     );
     if (needed.length > 0)
       return `nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
-    // Across a faulty link, nodes wait for each other only because their messages are lost.
-    const deadlocked = state.faults.length > 0 ? [] : [...deadlockedNodes(state.nodes, sinceUs, nowUs)];
-    if (deadlocked.length > 0) return `${formatAll(deadlocked)} wait for each other, which is a deadlock`;
+    const deadlock = findDeadlock(state, sinceUs, nowUs);
+    if (deadlock !== undefined) return deadlock;
     const lastUs = Math.max(
       waiting[0]?.requestUs ?? 0,
       ...entries
@@ -71,7 +67,5 @@ export function lockProblemOf(
     );
     return `nodes wait, but nobody has entered for ${formatRoughDuration(nowUs - lastUs)}`;
   }
-  const starving = waiting.filter(({ requestUs }) => requestUs < nowUs - longWaitUs);
-  if (starving.length === 0) return undefined;
-  return `${namesOf(starving, nameOf)} ${starving.length === 1 ? 'has' : 'have'} waited for more than ${formatRoughDuration(longWaitUs)}`;
+  return findLongWait(state, sinceUs, nowUs);
 }

@@ -6,8 +6,10 @@
 import type { Step } from '../../../shared/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
 import { reasonKindOf } from '../../../shared/model/election-reasons.ts';
+import { isSilent } from '../../../shared/node-state.ts';
 import { formatAll } from '../../../shared/plural.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../console/protocol/highlights.ts';
+import { describeWinners } from '../../console/protocol/leaders.ts';
 import { findAlgorithm, messageNameOf, purposeOf } from '../text/algorithms.ts';
 import { formatCount, formatShortDuration } from '../text/format.ts';
 
@@ -38,14 +40,13 @@ export const electionUpTo = (election: ElectionSteps, atUs: number): ElectionSte
         ...election,
         starts: election.starts.filter((start) => start.atUs <= atUs),
         results: election.results.filter((result) => result.atUs <= atUs),
+        late: election.late.filter((arrival) => arrival.atUs <= atUs),
         messages: election.messages.filter(({ sentUs }) => sentUs <= atUs),
       };
 
-/** The nodes that believe at the end that they have won. A partition can give two. */
-export const winnersOf = ({ results }: ElectionSteps): ElectionSteps['results'] =>
-  results.filter(
-    (result, i) => result.node === result.leader && results.findLastIndex(({ node }) => node === result.node) === i,
-  );
+/** When each winner won. A leader that only confirmed its term has no such instant. */
+export const winsOf = ({ winners, results }: ElectionSteps): ElectionSteps['results'] =>
+  winners.flatMap((winner) => results.findLast(({ node, leader }) => node === winner && leader === winner) ?? []);
 
 /** Whether a message arrived at the node, or turned out to be undeliverable, in its step at `atUs`. */
 const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atUs: number): boolean =>
@@ -66,20 +67,15 @@ export function isStartUp({ absences, starts: [first] }: ElectionSteps): boolean
   );
 }
 
-/** `sols won in 120 ms; 15 messages delivered, 5 lost`. Formulas count the delivered ones. */
+/** `sols won in 120 ms; 20 messages sent, 15 delivered`. Formulas count the delivered ones. */
 export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string {
-  const { fromUs, toUs, starts, messages, messageCount } = election;
-  const winners = winnersOf(election).map(({ node }) => nameOf(node));
+  const { fromUs, durationUs, winners, starts, messageCount, delivered } = election;
   const waitedUs = Math.max(0, ...starts.map(({ suspicion }) => fromUs - (suspicion?.atUs ?? fromUs)));
   // An election's duration leaves out the wait before its start, which the diagram shows.
-  const duration = toUs - fromUs > waitedUs ? ` in ${formatShortDuration(toUs - fromUs)}` : '';
-  const count = (n: number): string => `${formatCount(n)} ${n === 1 ? 'message' : 'messages'}`;
-  const delivered = messages.filter(({ outcome }) => outcome === 'received').length;
-  const cost =
-    messages.length < messageCount
-      ? `${count(messageCount)} sent`
-      : `${count(delivered)} delivered${delivered < messageCount ? `, ${messageCount - delivered} lost` : ''}`;
-  return `${winners.length === 0 ? 'nobody won' : `${formatAll(winners)} won${duration}`}; ${cost}`;
+  const duration = winners.length > 0 && durationUs > waitedUs ? ` in ${formatShortDuration(durationUs)}` : '';
+  const count = `${formatCount(messageCount)} ${messageCount === 1 ? 'message' : 'messages'}`;
+  const cost = delivered === messageCount ? `${count} delivered` : `${count} sent, ${formatCount(delivered)} delivered`;
+  return `${describeWinners(winners.map(nameOf))}${duration}; ${cost}`;
 }
 
 function causeOf({ why, suspicion }: ElectionStart): string {
@@ -104,9 +100,10 @@ function waitsOf({ messages, results, starts, algorithm }: ElectionSteps, causes
     const sent = messages.filter(({ from, sentUs }) => from === node && sentUs < atUs - sameStepUs);
     // The timer was most likely set with the node's last request. The purposes of a program's messages are unknown.
     const request =
-      sent.findLast(({ kind }) => purposeOf(kind) === 'request') ??
-      sent.findLast(({ outcome }) => outcome !== 'received') ??
-      sent.at(-1);
+      algorithm === 'program'
+        ? (sent.findLast(({ outcome }) => outcome !== 'received') ?? sent.at(-1))
+        : sent.findLast(({ kind }) => purposeOf(kind) === 'request');
+    if (request === undefined && sent.length > 0) return [];
     const start = starts.findLast((one) => one.node === node && one.atUs <= atUs);
     const sinceUs = request?.sentUs ?? start?.suspicion?.atUs ?? start?.atUs ?? atUs;
     if (atUs - sinceUs < minWaitUs) return [];
@@ -126,8 +123,10 @@ export function electionDiagramOf(
   shown = election.messages,
 ): StepDiagram {
   const { messages, starts, absences } = election;
+  const late = election.late.map((arrival): Mark => ({ ...arrival, kind: 'step', text: 'late message' }));
   const causes = starts
     .filter(({ node, atUs }) => !reactsToMessage(messages, node, atUs))
+    .filter(({ node, atUs }) => !late.some((mark) => mark.node === node && mark.atUs === atUs))
     .map(
       (start): Mark => ({
         node: start.node,
@@ -136,11 +135,11 @@ export function electionDiagramOf(
         text: causeOf(start),
       }),
     );
-  const presence = absences.flatMap(({ node, fromUs, toUs, isCrash, isBeforeStart }): readonly Mark[] => [
-    ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: isCrash ? 'crash' : 'silent' } as const]),
+  const presence = absences.flatMap(({ node, fromUs, toUs, state }): readonly Mark[] => [
+    ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: state } as const]),
     ...(toUs === null
       ? []
-      : [{ node, atUs: toUs, kind: 'step', text: isBeforeStart || isCrash ? 'starts' : 'resumes' } as const]),
+      : [{ node, atUs: toUs, kind: 'step', text: isSilent(state) ? 'resumes' : 'starts' } as const]),
   ]);
   const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
   const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
@@ -157,11 +156,11 @@ export function electionDiagramOf(
     };
   });
   const bars: readonly Bar[] = [
-    ...absences.map(({ node, fromUs, toUs }): Bar => {
-      const text = toUs === null ? 'down' : '';
+    ...absences.map(({ node, fromUs, toUs, state }): Bar => {
+      const text = toUs === null && fromUs === null ? (state === 'starting' ? 'down' : state) : '';
       return { node, kind: 'down', fromUs: fromUs ?? Number.NEGATIVE_INFINITY, untilUs: toUs ?? undefined, text };
     }),
-    ...winnersOf(election).map(
+    ...winsOf(election).map(
       ({ node, atUs }): Bar => ({ node, kind: 'leads', fromUs: atUs, text: `${nameOf(node)} wins` }),
     ),
   ];
@@ -171,7 +170,7 @@ export function electionDiagramOf(
       from === node && Math.abs(sentUs - Number(next?.sentUs)) < sameStepUs;
     return next !== undefined && !shown.some(isOfThatStep);
   };
-  const marks = [...causes, ...waitsOf(election, causes)].filter((mark) => !isOmitted(mark));
+  const marks = [...causes, ...late, ...waitsOf(election, [...causes, ...late])].filter((mark) => !isOmitted(mark));
   return { lanes, arrows, marks: [...presence, ...marks], bars };
 }
 
@@ -190,7 +189,7 @@ export function selectMessages(
   nameOf: NameOf,
   fits: (messages: readonly ElectionMessage[]) => boolean,
 ): Selection {
-  const { messages, messageCount, algorithm } = election;
+  const { messages, messageCount, algorithm, winners } = election;
   const initiators = new Set(messages.flatMap(({ list }) => list?.[0] ?? []));
   const initiator = (messages.find(({ kind }) => purposeOf(kind) === 'announcement') ?? messages[0])?.list?.[0];
   if (initiator !== undefined && initiators.size > 1)
@@ -198,7 +197,6 @@ export function selectMessages(
       messages: messages.filter(({ list }) => list?.[0] === initiator),
       note: `${initiators.size} nodes sent a list each. Only that of ${nameOf(initiator)} is drawn.`,
     };
-  const winners = winnersOf(election).map(({ node }) => node);
   const entry = findAlgorithm(algorithm);
   // A forwarded message makes no sense without its other hops, and a user's program may forward too.
   const canSelect = entry !== undefined && entry.topology !== 'ring' && winners.length > 0;
@@ -212,8 +210,10 @@ export function selectMessages(
 
 /** The predicates for one node and for several, by the text of their mark. */
 const markPhrases: Readonly<Record<string, readonly [one: string, several: string]>> = {
-  crash: ['crashes', 'crash'],
-  silent: ['stops answering', 'stop answering'],
+  down: ['goes down', 'go down'],
+  paused: ['is paused', 'are paused'],
+  unreachable: ['becomes unreachable', 'become unreachable'],
+  'late message': ['gets a message of an earlier election', 'get a message of an earlier election'],
   starts: ['is switched on', 'are switched on'],
   resumes: ['answers again', 'answer again'],
   'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
@@ -224,7 +224,15 @@ const markPhrases: Readonly<Record<string, readonly [one: string, several: strin
 };
 
 /** The marks whose text is too short for a new reader. */
-const explainedMarks = ['no heartbeat', 'no connection', 'no leader', 'lower leader', 'begins', 'silent', 'starts'];
+const explainedMarks = [
+  'no heartbeat',
+  'no connection',
+  'no leader',
+  'lower leader',
+  'begins',
+  'late message',
+  'starts',
+];
 
 /** Explains the marks that a diagram has, such as `“no leader”: the node knows no leader.` */
 export const keyOf = ({ marks }: StepDiagram): string =>

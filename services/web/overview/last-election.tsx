@@ -9,7 +9,7 @@ import { Ring } from '../components/widgets/ring.tsx';
 import { StepDrawing } from '../components/widgets/step-diagram.tsx';
 import { useSize } from '../components/widgets/use-size.ts';
 import { clocks, nameOf, store } from '../state/model.ts';
-import { describeRule, findAlgorithm } from '../text/algorithms.ts';
+import { describeRule, findAlgorithm, titleOf } from '../text/algorithms.ts';
 import {
   describeOutcome,
   describeStep,
@@ -18,7 +18,7 @@ import {
   isStartUp,
   keyOf,
   selectMessages,
-  winnersOf,
+  winsOf,
 } from './election-diagram.ts';
 import { formatAge, Picture, useCoarseInstant } from './picture.tsx';
 
@@ -33,13 +33,21 @@ export function LastElection() {
   const atUs = useCoarseInstant();
   const election = store.highlights.elections.at(atUs);
   const showsStartUp = useSignal(false);
+  const state = store.shown.value;
+  const isChecked = election !== undefined && election.fromUs !== state?.elections.last?.beganUs;
+  if (state?.elections.next === 'unchecked' && !isChecked)
+    return (
+      <Picture name="election" title="A new election has begun">
+        <p class="waiting">It is drawn here in a moment.</p>
+      </Picture>
+    );
   if (election !== undefined && isStartUp(election) && !showsStartUp.value) {
-    const [winner] = winnersOf(electionUpTo(election, atUs)).toReversed();
+    const [winner] = winsOf(electionUpTo(election, atUs)).toReversed();
     return (
       <Picture
         name="election"
         title={winner ? `The last election, at the start: ${nameOf(winner.node)} won` : 'An election is running'}
-        sentence={describeRule(election.algorithm, election.mode)}
+        sentence={describeAlgorithm(election)}
         button={
           <button type="button" onClick={() => (showsStartUp.value = true)}>
             Draw this one
@@ -67,9 +75,17 @@ export function LastElection() {
   );
 }
 
-function titleOf(election: ElectionSteps, atUs: number): string {
+/** The rule of the election that is drawn, or how to see the algorithm that has replaced it. */
+function describeAlgorithm({ algorithm, mode }: ElectionSteps): string {
+  const { election: now = algorithm, mode: modeNow = mode } = store.shown.value?.setup ?? {};
+  if (now === algorithm && modeNow === mode) return describeRule(algorithm, mode);
+  const name = (one: string, itsMode: string): string => `${titleOf(one)}${itsMode === 'safe' ? ' in safe mode' : ''}`;
+  return `This election used ${name(algorithm, mode)}. Now: ${name(now, modeNow)}. Kill the leader to see it.`;
+}
+
+function headingOf(election: ElectionSteps, atUs: number): string {
   const { toUs, isOver, isPartial } = election;
-  if (atUs < toUs || (winnersOf(election).length === 0 && !isOver)) return 'An election is running';
+  if (atUs < toUs || (winsOf(election).length === 0 && !isOver)) return 'An election is running';
   const outcome = isPartial ? 'only a part of it was recorded' : describeOutcome(election, nameOf);
   return `The last election, ${formatAge(atUs - toUs)}: ${outcome}`;
 }
@@ -111,11 +127,11 @@ function Election({ election, atUs }: { readonly election: ElectionSteps; readon
   return (
     <Picture
       name="election"
-      title={titleOf(election, atUs)}
+      title={headingOf(election, atUs)}
       sentence={
         <span role="status">
           {step === undefined ? (
-            `${describeRule(election.algorithm, election.mode)} ${note}`
+            `${describeAlgorithm(election)} ${note}`
           ) : (
             <strong>{`Step ${count} of ${steps.length}: ${describeStep(step, nameOf)}`}</strong>
           )}

@@ -6,9 +6,8 @@ import { useSize } from '../components/widgets/use-size.ts';
 import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../control/commands.ts';
 import { findHostRestart } from '../control/host-restart.ts';
 import { operatorCapabilities } from '../control/operator.ts';
-import { clocks, nameOf, store } from '../state/model.ts';
+import { clocks, store } from '../state/model.ts';
 import { usePlayhead } from '../state/use-playhead.ts';
-import { isPaused } from '../text/faults.ts';
 import { describeChange, describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
 import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
 import { timeLeft } from './timeouts.ts';
@@ -16,8 +15,8 @@ import { timeLeft } from './timeouts.ts';
 /** If more members are down, they share one button. The names of many members leave space for only one. */
 const maxRestartButtons = { few: 2, many: 1 };
 
-const revive = (state: StateView, { name }: NodeView): OperatorCommand =>
-  isPaused(state, name) ? resumeCommand(name) : restartCommand(name);
+const revive = ({ name, state }: NodeView): OperatorCommand =>
+  state === 'paused' ? resumeCommand(name) : restartCommand(name);
 
 export function LeaderPicture() {
   const atUs = useCoarseInstant();
@@ -29,7 +28,7 @@ export function LeaderPicture() {
     <Picture
       name="leader"
       title={describeLeaders(leaders)}
-      sentence={change && `${describeChange(change, nameOf)} ${formatAge(atUs - change.fromUs)}.`}
+      sentence={change && `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.`}
       button={
         <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
           Kill the leader
@@ -73,7 +72,9 @@ function Members({
     findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart),
   );
   const [hostCommand] = hostCommands.filter((command) => command !== undefined);
-  const down = places.filter(({ node }, i) => !node.up && hostCommands[i] === undefined).map(({ node }) => node);
+  const down = places
+    .filter(({ node }, i) => !node.up && node.state !== 'starting' && hostCommands[i] === undefined)
+    .map(({ node }) => node);
   const size = places.length > 7 ? 'many' : 'few';
   const hasOwnButtons = isOneRow && down.length <= maxRestartButtons[size];
   return (
@@ -96,13 +97,7 @@ function Members({
       <ul aria-label="Members" class={size}>
         {places.map(({ node, x, y, radius }, i) => {
           const left = timeouts[i] ?? -1;
-          const role = !node.up
-            ? isPaused(state, node.name)
-              ? 'paused'
-              : 'down'
-            : isLeading(node)
-              ? 'leader'
-              : 'follower';
+          const role = !node.up ? node.state : isLeading(node) ? 'leader' : 'follower';
           const hue = clocks.value.find(({ id }) => id === node.id)?.hue ?? 0;
           return (
             <li
@@ -126,7 +121,7 @@ function Members({
                 </span>
                 {down.includes(node) && hasOwnButtons && (
                   <CommandButton
-                    commands={[revive(state, node)]}
+                    commands={[revive(node)]}
                     label={`${role === 'paused' ? 'Resume' : 'Restart'} ${node.name}`}
                   >
                     {role === 'paused' ? 'Resume' : 'Restart'}
@@ -140,12 +135,12 @@ function Members({
       {timeouts.some((left) => left >= 0) && <p class="timeouts-note">No heartbeat: the time-outs run down.</p>}
       {hostCommand !== undefined && (down.length === 0 || hasOwnButtons) && (
         <p class="restart-all">
-          To restart, type <code>{hostCommand}</code>
+          To bring it back, type <code>{hostCommand}</code>
         </p>
       )}
       {down.length > 0 && !hasOwnButtons && (
         <p class="restart-all">
-          <CommandButton commands={down.map((node) => revive(state, node))}>Restart all</CommandButton>
+          <CommandButton commands={down.map(revive)}>Restart all</CommandButton>
         </p>
       )}
     </>

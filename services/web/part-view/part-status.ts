@@ -1,13 +1,13 @@
 /** Says whether anything is wrong now with one part of the cluster: its clocks, its elections or its lock. */
 
-import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import { formatAll } from '../../../shared/plural.ts';
-import { absenceOf } from '../../../shared/report/sync-status.ts';
-import type { StateView, VerdictView } from '../../console/protocol/live-frames.ts';
+import { type Problem, problemsOf, type Severity, worstOf } from '../../../shared/checkers/standing.ts';
+import type { StateView } from '../../console/protocol/live-frames.ts';
+import { describeAbsent } from '../analysis/conditions.ts';
 import type { Part } from '../history/log.ts';
 import { sidesOf } from '../overview/leader-layout.ts';
 import { withMessageNames } from '../text/algorithms.ts';
 import { describeFault } from '../text/faults.ts';
+import { describeUnexplained } from '../text/problems.ts';
 
 const parts: Readonly<Record<Part, { readonly name: string; readonly rules: RegExp }>> = {
   clock: { name: 'the clocks', rules: /^(?:clock|berkeley)\./ },
@@ -16,11 +16,11 @@ const parts: Readonly<Record<Part, { readonly name: string; readonly rules: RegE
 };
 
 export interface PartStatus {
-  readonly isWrong: boolean;
+  readonly tone: Severity;
   readonly text: string;
   /** The part's invariants that are violated now. `earlier` are those that were, with the latest first. */
-  readonly violated: readonly VerdictView[];
-  readonly earlier: readonly VerdictView[];
+  readonly violated: readonly Problem[];
+  readonly earlier: readonly Problem[];
 }
 
 /**
@@ -29,35 +29,26 @@ export interface PartStatus {
  */
 export function partStatusOf({ verdicts }: Pick<StateView, 'verdicts'>, part: Part, problem?: string): PartStatus {
   const { name, rules } = parts[part];
-  const { wrongNow, wrongEarlier, bugs } = splitByStanding(verdicts.filter(({ rule }) => rules.test(rule)));
-  const wrong = problem ?? wrongNow[0]?.ongoing?.finding;
-  const [bug] = bugs;
-  const text =
-    wrong !== undefined
-      ? `Wrong now: ${wrong}.`
-      : bug !== undefined
-        ? `A bug has shown itself: ${bug.finding}.`
-        : `Nothing is wrong with ${name} now.`;
+  const problems = problemsOf(verdicts.filter(({ rule }) => rules.test(rule)));
+  const violated = problems.filter(({ when }) => when === 'now');
+  const wrong = problem ?? violated[0]?.finding;
+  const present = wrong === undefined ? `Nothing is wrong with ${name} now.` : `Wrong now: ${wrong}.`;
   return {
-    isWrong: wrong !== undefined || bug !== undefined,
-    text: withMessageNames(text),
-    violated: wrongNow,
-    earlier: wrongEarlier.toSorted((a, b) => (b.lastUs ?? 0) - (a.lastUs ?? 0)),
+    tone: worstOf([problem === undefined ? 'good' : 'warn', ...problems.map(({ severity }) => severity)]),
+    text: withMessageNames(`${present} ${describeUnexplained(problems)}`.trimEnd()),
+    violated,
+    earlier: problems.filter(({ when }) => when === 'earlier').sort((a, b) => (b.atUs ?? 0) - (a.atUs ?? 0)),
   };
 }
 
 /** The nodes that do not run and the active faults, as sentences. */
 export function describeFaults(state: Pick<StateView, 'nodes' | 'faults'>): string {
-  const absent = Map.groupBy(
-    state.nodes.filter(({ up }) => !up).map(({ name }) => name),
-    (name) => absenceOf(state, name),
-  );
   const sides = sidesOf(state).map((side) => side.map(({ name }) => name).join(', '));
   const others = state.faults.filter(
     ({ verb }) => verb !== 'kill' && verb !== 'pause' && (verb !== 'partition' || sides.length < 2),
   );
   return [
-    ...[...absent].map(([word, names]) => `${formatAll(names)} ${names.length === 1 ? 'is' : 'are'} ${word}.`),
+    ...describeAbsent(state).map((clause) => `${clause}.`),
     ...(sides.length < 2 ? [] : [`The network is split: ${sides.join(' | ')}.`]),
     ...(others.length === 0 ? [] : [`Active faults: ${others.map((fault) => describeFault(fault)).join('; ')}.`]),
   ].join(' ');

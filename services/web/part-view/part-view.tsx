@@ -58,9 +58,9 @@ export function PartView({ part, problem, summary, details, children }: Props) {
 function describeVerdicts({ violated, earlier }: PartStatus, atUs: number): string | undefined {
   const [first, ...others] = violated.length > 0 ? violated : earlier;
   if (first === undefined) return undefined;
-  const rules = others.length === 0 ? first.rule : `${first.rule} and ${others.length} more`;
+  const rules = others.length === 0 ? first.of.rule : `${first.of.rule} and ${others.length} more`;
   if (violated.length > 0) return `Violated now: ${rules}`;
-  return `Violated ${first.lastUs === undefined ? 'earlier' : formatAge(atUs - first.lastUs)}: ${rules}`;
+  return `Violated ${first.atUs === undefined ? 'earlier' : formatAge(atUs - first.atUs)}: ${rules}`;
 }
 
 function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
@@ -68,7 +68,7 @@ function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {
   const state = store.shown.value;
   if (state === undefined) return null;
   const status = partStatusOf(state, part, problem);
-  const tone = status.isWrong ? 'bad' : 'good';
+  const { tone } = status;
   const Icon = statusIcons[tone];
   const verdicts = describeVerdicts(status, atUs);
   return (

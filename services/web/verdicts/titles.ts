@@ -1,8 +1,4 @@
-/** The titles of the Verdicts view: one for the whole view, and one for each violation. */
-
-import type { Standings } from '../../../shared/checkers/standing.ts';
-import { pluralise } from '../../../shared/plural.ts';
-import type { Tone } from '../text/event-sentences.ts';
+/** The titles of the violations in the Verdicts view. */
 
 /** What a violation of each invariant looks like. The titles have no tense, so they fit the present and the past. */
 export const violationTitles: Readonly<Record<string, string>> = {
@@ -37,23 +33,3 @@ export const violationTitles: Readonly<Record<string, string>> = {
 };
 
 export const violationTitleOf = (rule: string): string => violationTitles[rule] ?? 'A violation';
-
-/** The answer to "Is anything wrong?". A bug is named even if it is over. Only a recorded violation is called
- * one: an invariant such as agreement does not hold during each election, and is not violated by that. */
-export function headlineOf(standings: Standings<unknown>): { readonly text: string; readonly tone: Tone } {
-  const { wrongNow, wrongEarlier, undecided, atRisk, held, bugs } = standings;
-  const subjectOf = ({ length }: readonly unknown[], singular: string, plural: string): string =>
-    `${pluralise(length, 'invariant')} ${length === 1 ? singular : plural}`;
-  const bug =
-    bugs.length === 0 ? '' : `. ${bugs.length === 1 ? 'One violation is a bug' : `${bugs.length} violations are bugs`}`;
-  if (wrongNow.length > 0) return { text: `${subjectOf(wrongNow, 'does', 'do')} not hold now${bug}`, tone: 'bad' };
-  if (wrongEarlier.length > 0)
-    return {
-      text: `No invariant is violated now. ${subjectOf(wrongEarlier, 'was', 'were')} violated earlier${bug}`,
-      tone: bug !== '' ? 'bad' : atRisk.length > 0 ? 'warn' : 'good',
-    };
-  if (undecided.length > 0)
-    return { text: `No violation was seen, but ${subjectOf(undecided, 'is', 'are')} undecided`, tone: 'plain' };
-  if (atRisk.length + held.length === 0) return { text: 'No invariant has been checked yet', tone: 'plain' };
-  return { text: 'No invariant is violated', tone: 'good' };
-}

@@ -1,5 +1,6 @@
 /** One invariant in the Verdicts view. Its statement, its assumption and its evidence open on a click. */
 import type { ComponentChildren } from 'preact';
+import type { Problem } from '../../../shared/checkers/standing.ts';
 import type { Evidence, Judgement, Verdict } from '../../../shared/checkers/verdict.ts';
 import { assumptions } from '../../../shared/model/assumptions.ts';
 import { verdictStyles } from '../components/widgets/verdict-styles.ts';
@@ -24,39 +25,35 @@ export function showInstant(atUs: number, node?: number): void {
 }
 
 /** An invariant that is violated now, or was violated earlier. */
-export function Violation({ verdict }: { readonly verdict: Verdict }) {
-  const { rule, ongoing, lastUs, under, summary } = verdict;
-  const judgement = ongoing ?? verdict;
-  const { shape: Icon, text } = verdictStyles[verdict.verdict];
+export function Violation({ problem }: { readonly problem: Problem }) {
+  const { verdict, finding, atUs, severity, when, of } = problem;
+  const { rule, under, summary } = of;
+  const { shape: Icon, text } = verdictStyles[verdict];
+  const isPast = when === 'earlier';
   return (
     <Item
-      verdict={verdict}
-      judgement={judgement}
-      className={`violation ${ongoing !== undefined || verdict.verdict === 'bug' ? 'is-urgent' : ''}`}
+      verdict={of}
+      judgement={problem}
+      className={`violation ${severity === 'good' ? '' : 'is-urgent'}`}
       summary={
         <>
           <span class="line-1">
             <Icon />
             <strong>{violationTitleOf(rule)}</strong> <code>{rule}</code>{' '}
             <span class="when">
-              {verdict.verdict === 'expected-violation' ? 'expected after a fault' : text}
-              {under !== undefined && `, under ${titleOf(under)}`}
-              {ongoing === undefined && lastUs !== undefined && `, last seen ${ageOf(lastUs)}`}
+              {verdict === 'expected-violation' ? 'expected after a fault' : text}
+              {isPast && under !== undefined && `, under ${titleOf(under)}`}
+              {isPast && atUs !== undefined && `, ${ageOf(atUs)}`}
             </span>
           </span>{' '}
           <span>
-            {ongoing === undefined && 'At that time: '}
-            {toSentence(judgement.finding)}
+            {isPast && 'At that time: '}
+            {toSentence(finding)}
           </span>{' '}
-          <Cause {...judgement} isPast={ongoing === undefined} />
+          <Cause {...problem} isPast={isPast} />
         </>
       }
     >
-      {judgement.verdict !== verdict.verdict && (
-        <p>
-          Earlier: {toSentence(verdict.finding)} <Cause {...verdict} isPast />
-        </p>
-      )}
       <p>{statementOf(rule)}</p>
       {summary && <p>In all, {toSentence(summary)}</p>}
     </Item>
@@ -116,8 +113,8 @@ interface ItemProps {
 }
 
 function Item({
-  verdict: { rule, verdict, evidence = [] },
-  judgement: { cause },
+  verdict: { rule, evidence = [] },
+  judgement: { verdict, cause },
   className,
   summary,
   children,

@@ -1,24 +1,26 @@
 /** The Verdicts view: what is wrong now, what went wrong earlier and what holds, beside the faults that led to it. */
 
-import { splitByStanding } from '../../../shared/checkers/standing.ts';
+import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
 import { pluralise } from '../../../shared/plural.ts';
+import { describeCheckDelay } from '../../console/protocol/caveats.ts';
 import { currentStatusSentence } from '../components/panels/status-panel.tsx';
 import { statusIcons } from '../components/widgets/icons.tsx';
 import { useCoarseInstant } from '../overview/picture.tsx';
+import { verdictLineOf } from '../overview/summary-lines.ts';
 import { nameOf, store } from '../state/model.ts';
 import type { Tone } from '../text/event-sentences.ts';
 import { incidentsOf } from './incidents.ts';
-import { headlineOf } from './titles.ts';
 import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
 import './verdicts.css';
 
 export function Verdicts() {
-  const standings = splitByStanding(store.shown.value?.verdicts ?? []);
-  const { wrongNow, wrongEarlier, undecided, atRisk, held } = standings;
-  const { text, tone } = headlineOf(standings);
+  const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
+  const { undecided, atRisk, held } = splitByStanding(verdicts);
+  const problems = problemsOf(verdicts);
+  const { text, tone } = verdictLineOf({ verdicts });
   const Icon = statusIcons[tone];
-  const other = held.length < (store.shown.value?.verdicts.length ?? 0) ? 'other ' : '';
+  const other = held.length < verdicts.length ? 'other ' : '';
   return (
     <div class="verdicts-view">
       <section class="panel" aria-labelledby="verdicts-title">
@@ -26,10 +28,11 @@ export function Verdicts() {
           <Icon /> {text}
         </h2>
         <p class="soft">
-          An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break.
+          An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break.{' '}
+          {describeCheckDelay({ checkDelayUs })}
         </p>
-        <Violations title="Wrong now" verdicts={wrongNow} />
-        <Violations title="Wrong earlier" verdicts={wrongEarlier} />
+        <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
+        <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
         <Invariants
           tone="plain"
           verdicts={undecided}
@@ -43,6 +46,7 @@ export function Verdicts() {
         <Invariants
           tone="good"
           verdicts={held}
+          isOpen={problems.length === 0}
           text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>
@@ -51,12 +55,12 @@ export function Verdicts() {
   );
 }
 
-const Violations = ({ title, verdicts }: { readonly title: string; readonly verdicts: readonly Verdict[] }) =>
-  verdicts.length === 0 ? null : (
+const Violations = ({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) =>
+  problems.length === 0 ? null : (
     <section aria-label={title}>
       <h3>{title}</h3>
-      {verdicts.map((verdict) => (
-        <Violation key={verdict.rule} verdict={verdict} />
+      {problems.map((problem) => (
+        <Violation key={problem.of.rule} problem={problem} />
       ))}
     </section>
   );
@@ -65,13 +69,14 @@ interface InvariantsProps {
   readonly tone: Tone;
   readonly text: string;
   readonly verdicts: readonly Verdict[];
+  readonly isOpen?: boolean;
 }
 
 /** One line that opens a list of invariants. */
-function Invariants({ tone, text, verdicts }: InvariantsProps) {
+function Invariants({ tone, text, verdicts, isOpen = false }: InvariantsProps) {
   const Icon = statusIcons[tone];
   return verdicts.length === 0 ? null : (
-    <details class={`invariants ${tone}`}>
+    <details class={`invariants ${tone}`} open={isOpen}>
       <summary>
         <span class="line-1">
           <Icon />

@@ -5,7 +5,7 @@
 
 import type { HistoryEvent } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
-import { pluralise } from '../../plural.ts';
+import { formatTimes, pluralise } from '../../plural.ts';
 import { compareTerms } from '../../protocol.ts';
 import { type Duration, elapsed, formatSpan, longest, none, type TrueTime } from '../../time.ts';
 import type { Violation } from '../findings.ts';
@@ -19,13 +19,17 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
   const leaderships = new Map([...cluster.follows].filter(([node, { leader }]) => node === leader));
   /** The longest time for which two nodes led at once. */
   let maxOverlap = none;
+  /** The number of periods with several leaders that were violations, and whether it includes the present period. */
+  let [occasions, isCounted] = [0, false];
 
   /** Among several leaders, the two oldest have overlapped the longest. */
   function overlapAt(at: TrueTime): { readonly longest: Duration; readonly violations: readonly Violation[] } {
     const [first, second] = [...leaderships.values()].toSorted((a, b) => a.trueUs - b.trueUs);
     if (first === undefined || second === undefined) return { longest: maxOverlap, violations: [] };
     const overlap = elapsed(second.trueUs, at);
-    const description = `${cluster.formatLeader(first)} and ${cluster.formatLeader(second)} both led for more than ${formatSpan(settle())}`;
+    const times = occasions + (isCounted ? 0 : 1);
+    const often = times > 1 ? `; there were several leaders ${formatTimes(times)} in all` : '';
+    const description = `${cluster.formatLeader(first)} and ${cluster.formatLeader(second)} both led for ${formatSpan(overlap)}${often}`;
     const when = { at, since: second.trueUs };
     // A fault between the two leaders is the better cause. On a ring, any other fault can be the cause too.
     const violation: Violation = {
@@ -45,7 +49,9 @@ export function oneLeader(observer: Observer, safety: readonly Assumption[], set
     const overlap = overlapAt((trueUs - 1) as TrueTime);
     maxOverlap = overlapAt(trueUs).longest;
     for (const violation of overlap.violations) findings.record(violation);
+    if (overlap.violations.length > 0 && !isCounted) [occasions, isCounted] = [occasions + 1, true];
     leaderships.delete(node);
+    if (leaderships.size < 2) isCounted = false;
   }
 
   return {

@@ -13,7 +13,6 @@ import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from 
 import type { EventOf, HistoryEvent, MessageCount } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
 import { lowerLeaderReason } from '../../model/election-reasons.ts';
-import { countedNameOf, fullNameOf } from '../../model/message-names.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
@@ -29,32 +28,39 @@ import {
   expectedCountsOf,
   explainMissingMajority,
 } from './counts.ts';
+import { ElectionMessages, type MessageEvent, zeroCounts } from './messages.ts';
 
-export interface FinishedElection {
+/** What every view says about an election. */
+export interface ElectionOutcome {
+  readonly began: TrueTime;
+  /** The time until the last node accepted a leader, or until the last message if none did. */
+  readonly lasted: Duration;
+  /** The terms of the nodes that lead at its end, newest last. If none does, the term of the node that won last. */
+  readonly winners: readonly Term[];
+  readonly sent: number;
+  readonly delivered: number;
+  readonly late: readonly EventOf<'message.received'>[];
+}
+
+export interface FinishedElection extends ElectionOutcome {
   readonly algorithm: Algorithm;
   readonly mode: Mode;
   readonly members: readonly NodeId[];
   readonly crashed: readonly NodeId[];
   /** The nodes that started the election, automatically or on command. Other nodes only joined it. */
   readonly initiators: readonly NodeId[];
-  /** The newest term that any participant had accepted at the end, or `null` if the elected node is not leading. */
+  /** The last of `winners`. */
   readonly term: Term | null;
-  readonly began: TrueTime;
-  /** The time until the last node accepted a leader, or until the last message if none did. */
-  readonly lasted: Duration;
   readonly messages: Readonly<Record<string, MessageCount>>;
   readonly expected: ExpectedCounts;
   readonly verdict: Verdict;
 }
 
 /** The newest election, which may still be running. */
-export interface LatestElection {
+export interface LatestElection extends ElectionOutcome {
   readonly config: ElectionConfig;
-  readonly began: TrueTime;
   /** Its starts, results and messages, in order. Of a very long election, these are only the first. */
   readonly events: readonly HistoryEvent[];
-  /** The number of messages that were sent. */
-  readonly sent: number;
   readonly isOver: boolean;
   /** Whether the observer may have missed some of its events. */
   readonly isPartial: boolean;
@@ -97,11 +103,13 @@ interface RunningElection {
   readonly present: Set<NodeId>;
   /** The nodes that have accepted no leader since they last started the election. */
   readonly candidates: Set<NodeId>;
-  readonly messages: Map<string, MessageCount>;
+  /** The nodes that have accepted a leader. */
+  readonly accepted: Set<NodeId>;
+  lastWin: Term | undefined;
+  readonly messages: ElectionMessages;
   /** Messages sent to running nodes minus those that have arrived. Negative if links duplicated some. */
   outstanding: number;
   readonly events: HistoryEvent[];
-  sent: number;
   isPartial: boolean;
 }
 
@@ -119,6 +127,8 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   let running: RunningElection | undefined;
   let finished: FinishedElection | undefined;
   let newestElection: RunningElection | undefined;
+  /** The messages of the latest step outside an election. A node may answer a message before it records its start. */
+  let beforeStart: readonly MessageEvent[] = [];
 
   /** The last election that has finished by `at`. */
   const last = (at: TrueTime): FinishedElection | undefined =>
@@ -126,8 +136,9 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
 
   function latest(at: TrueTime): LatestElection | undefined {
     if (newestElection === undefined) return undefined;
-    const { config, began, events, sent, isPartial } = newestElection;
-    return { config, began, events, sent, isPartial, isOver: running === undefined || isOver(running, at) };
+    const { config, events, isPartial } = newestElection;
+    const outcome = (running === undefined && finished) || outcomeOf(newestElection);
+    return { ...outcome, config, events, isPartial, isOver: running === undefined || isOver(running, at) };
   }
 
   function noteMissedEvents({ assumption, from, until }: BrokenAssumption): void {
@@ -160,9 +171,9 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   function advanceTo(event: HistoryEvent, at: TrueTime): void {
     if (running === undefined) return;
     const isFinished = isOver(running, at) || isFollowedBy(running, event);
-    if (isFinished) finished = summarise(running);
-    // An election during which the algorithm was switched is discarded: neither algorithm's formula applies.
-    if (isFinished || running.config !== configOf()) running = undefined;
+    if (!isFinished && running.config === configOf()) return;
+    finished = summarise(running);
+    running = undefined;
   }
 
   /** Whether the future winner may still be waiting for its detector to suspect the higher nodes. */
@@ -190,13 +201,16 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       starts: [],
       present: new Set(),
       candidates: new Set(),
-      messages: new Map(),
+      accepted: new Set(),
+      lastWin: undefined,
+      messages: new ElectionMessages(),
       outstanding: 0,
       events: [],
-      sent: 0,
       isPartial: at < missedUntil + configOf().answerWithin,
     };
     newestElection = running;
+    for (const earlier of beforeStart) if (earlier.trueUs === at && earlier.node === node) recordMessage(earlier);
+    beforeStart = [];
     retain(event);
     running.last = at;
     running.present.add(node);
@@ -211,39 +225,57 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     if (!cluster.members.has(node)) return;
     if (event.seq !== 0) retain(event);
     running?.candidates.delete(node);
+    running?.accepted.add(node);
+    if (running !== undefined && event.leader === node) running.lastWin = term;
     const isNew = term.number !== newest?.number || term.node !== newest.node;
     if (newest === null || compareTerms(term, newest) > 0) newest = term;
     if (running !== undefined)
       Object.assign(running, { hasNewTerm: running.hasNewTerm || isNew, followed: at, last: at });
   }
 
-  const count =
-    (outcome: keyof MessageCount) =>
-    (event: EventOf<'message.sent' | 'message.received' | 'message.dropped' | 'message.unanswered'>): void => {
-      const { node, trueUs } = event;
-      const { kind } = event.message;
-      if (running === undefined || !isElectionKind(kind)) return;
-      if (!running.down.includes('to' in event ? event.to : node))
-        running.outstanding += outcome === 'attempted' ? 1 : -1;
-      running.last = trueUs;
-      retain(event);
-      if (outcome === 'attempted') {
-        running.present.add(node);
-        running.sent += 1;
-      }
-      if (outcome === 'delivered' && isJoinKind(kind)) invitedAt.set(node, trueUs);
-      const name = countedNameOf(fullNameOf(event.message), running.messages.keys());
-      const before = running.messages.get(name) ?? zeroCounts;
-      running.messages.set(name, { ...before, [outcome]: before[outcome] + 1 });
+  function recordMessage(event: MessageEvent): void {
+    const { node, trueUs } = event;
+    const { kind } = event.message;
+    if (!isElectionKind(kind)) return;
+    if (running === undefined) {
+      beforeStart = [...beforeStart.filter((other) => other.trueUs === trueUs && other.node === node), event];
+      return;
+    }
+    running.last = trueUs;
+    for (const counted of running.messages.add(event)) {
+      retain(counted);
+      if (!running.down.includes('to' in counted ? counted.to : counted.node))
+        running.outstanding += counted.kind === 'message.sent' ? 1 : -1;
+      if (counted.kind === 'message.sent') running.present.add(node);
+      if (counted.kind === 'message.received' && isJoinKind(kind)) invitedAt.set(counted.node, counted.trueUs);
+    }
+  }
+
+  function outcomeOf(election: RunningElection): ElectionOutcome {
+    const { began, followed = election.last, present, accepted, candidates, lastWin, messages } = election;
+    // A leader that only confirms its term records no result, but it has sent messages.
+    const decided = [...accepted, ...cluster.leaders.filter((id) => present.has(id))];
+    const followedNow = new Set(decided.map((id) => cluster.follows.get(id)?.leader));
+    const leading = cluster.leaders.filter((id) => followedNow.has(id) && (accepted.size === 0 || !candidates.has(id)));
+    const terms = leading.flatMap((id) => cluster.follows.get(id)?.term ?? []).toSorted(compareTerms);
+    return {
+      began,
+      lasted: elapsed(began, followed),
+      winners: terms.length === 0 && lastWin !== undefined ? [lastWin] : terms,
+      sent: messages.totals.attempted,
+      delivered: messages.totals.delivered,
+      late: [...messages.late],
     };
+  }
 
   /** Returns the reason why the formulas do not apply, or nothing if they apply. */
   function findExemption(election: RunningElection, during: Period): BrokenAssumption | undefined {
     const { config, down, skipped, isChallenged, starts, present, messages, outstanding } = election;
     const { algorithm, mode } = config;
     const descriptor = electionDescriptorOf(algorithm, mode);
-    const purposes = [...messages.keys()].map((kind) => descriptor.purposes[kind]);
-    if (purposes.includes(undefined)) return exemption('one-election', 'the nodes ran different election algorithms');
+    const purposes = [...messages.byKind.keys()].map((kind) => descriptor.purposes[kind]);
+    if (purposes.includes(undefined) || config !== configOf())
+      return exemption('one-election', 'the nodes ran different election algorithms');
     if (election.isPartial) return exemption('awake-observer', 'some events of the election may be missing');
     // False suspicions matter here: a ring skips a suspected node, and a voter does not renew a suspected leader's
     // lease.
@@ -252,6 +284,7 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       during,
     );
     if (broken !== undefined) return broken;
+    if (messages.late.length > 0) return exemption('one-election', 'messages of an earlier election arrived late');
     const unknown = down.find((id) => present.has(id)) ?? (descriptor.forwards && skipped);
     if (unknown !== undefined)
       return exemption('accurate-detector', `${cluster.name(unknown)} was up, but was believed to be down`);
@@ -275,18 +308,17 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
   }
 
   function summarise(election: RunningElection): FinishedElection {
-    const { config, began, followed = election.last, starts, present } = election;
+    const { config, began, starts, present } = election;
     const { algorithm, mode } = config;
-    const { ids: members, live, leaders } = cluster;
+    const { ids: members, live } = cluster;
     const crashed = members.filter((id) => election.down.includes(id) && !present.has(id));
     const initiating = starts.some(({ hasJoined }) => !hasJoined)
       ? starts.filter(({ hasJoined }) => !hasJoined)
       : starts;
     const initiators = members.filter((id) => initiating.some(({ node }) => node === id));
-    const kinds = algorithm === 'program' ? [...election.messages.keys()] : electionKinds(algorithm, mode);
-    const messages = Object.fromEntries(kinds.map((kind) => [kind, election.messages.get(kind) ?? zeroCounts]));
-    const followedBy = [...present].flatMap((id) => cluster.follows.get(id) ?? []);
-    const terms = followedBy.flatMap(({ leader, term }) => (leaders.includes(leader) ? [term] : []));
+    const { byKind } = election.messages;
+    const kinds = [...(algorithm === 'program' ? [] : electionKinds(algorithm, mode)), ...byKind.keys()];
+    const messages = Object.fromEntries(kinds.map((kind) => [kind, byKind.get(kind) ?? zeroCounts]));
     const expected = expectedCountsOf({
       algorithm,
       mode,
@@ -307,32 +339,19 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
       { ...counts, expected: algorithm === 'program' ? undefined : expected },
       during,
     );
-    const term = terms.toSorted(compareTerms).at(-1) ?? null;
-    return {
-      algorithm,
-      mode,
-      members,
-      crashed,
-      initiators,
-      term,
-      began,
-      lasted: elapsed(began, followed),
-      messages,
-      expected,
-      verdict,
-    };
+    const outcome = outcomeOf(election);
+    const term = outcome.winners.at(-1) ?? null;
+    return { ...outcome, algorithm, mode, members, crashed, initiators, term, messages, expected, verdict };
   }
 
   const on: EventHandlers = {
     each: (event, _node, at) => advanceTo(event, at),
     'election.started': recordStart,
     'election.elected': recordElected,
-    'message.sent': count('attempted'),
-    'message.received': count('delivered'),
-    'message.dropped': count('dropped'),
-    'message.unanswered': count('unanswered'),
+    'message.sent': recordMessage,
+    'message.received': recordMessage,
+    'message.dropped': recordMessage,
+    'message.unanswered': recordMessage,
   };
   return { on, last, latest };
 }
-
-const zeroCounts: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };

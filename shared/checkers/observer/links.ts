@@ -6,7 +6,7 @@ import type { Assumption } from '../../model/assumptions.ts';
 import { displayNameOf, fullNameOf } from '../../model/message-names.ts';
 import type { NodeId } from '../../protocol.ts';
 import { linkKey } from '../../protocol.ts';
-import { formatSpan, none } from '../../time.ts';
+import { formatDuration, formatSpan, none } from '../../time.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { deadLinkLosses, duplicateWindow } from '../limits.ts';
@@ -79,11 +79,13 @@ export function observeLinks(tracker: AssumptionTracker): readonly EventHandlers
     },
     'message.received': (event) => {
       const { delayUs } = event;
-      const took = (): string => `took ${formatSpan(delayUs)}`;
+      // Rounding must not make the delay look equal to its limit.
+      const took = (limit: number): string =>
+        `took ${formatSpan(delayUs) === formatSpan(limit) ? formatDuration(delayUs, 'ms', 3) : formatSpan(delayUs)}`;
       if (delayUs > maxDelay && isAwaited(event.message.kind))
-        recordBroken(event, 'bounded-delay', `${took()}, more than the allowed ${formatSpan(maxDelay)}`);
+        recordBroken(event, 'bounded-delay', `${took(maxDelay)}, more than the allowed ${formatSpan(maxDelay)}`);
       if (delayUs < minDelay && delayUs + (timeUncertainty?.(event.from, event.node) ?? 0) < minDelay)
-        recordBroken(event, 'least-delay', `${took()}, less than the assumed ${formatSpan(minDelay)}`);
+        recordBroken(event, 'least-delay', `${took(minDelay)}, less than the assumed ${formatSpan(minDelay)}`);
     },
   };
   if (isFairLoss === undefined) return [onAnyLink];

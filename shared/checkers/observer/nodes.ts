@@ -97,16 +97,15 @@ export function observeNodes(tracker: AssumptionTracker): EventHandlers {
     },
     'heartbeat.stalled': (event) => {
       const from = (event.trueUs - event.gap) as TrueTime;
+      const planned = faults.findDisturbance({ since: from, at: event.trueUs }, [event.node], () => false);
       // The pause is the detector's own conclusion too.
-      if (faults.isComplete && !faults.findDisturbance({ since: from, at: event.trueUs }, [event.node], () => false))
-        return;
-      tracker.recordBroken(
-        event,
-        'no-long-pause',
-        [event.node],
-        `${name(event.node)} was paused for ${formatSpan(event.gap)}`,
-        { from },
-      );
+      if (faults.isComplete && planned === undefined) return;
+      // The gap begins at the node's last step, which can be a heartbeat interval before the pause.
+      const isKnown = planned?.assumption === 'no-long-pause' && planned.proof.length === 0 && planned.from >= from;
+      const description = isKnown
+        ? `${planned.description} for ${formatSpan(event.trueUs - planned.from)}`
+        : `${name(event.node)} was paused or too busy for up to ${formatSpan(event.gap)}`;
+      tracker.recordBroken(event, 'no-long-pause', [event.node], description, { from });
     },
     'heartbeat.suspected': (event) => {
       if (cluster.up.has(event.peer)) handleFalseSuspicion(event);

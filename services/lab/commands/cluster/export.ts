@@ -5,7 +5,6 @@ import {
   type ExportedNode,
   eventsInSpan,
   isExported,
-  nodeEvents,
   type StartExportFold,
 } from '../../../../shared/exports/excerpt.ts';
 import {
@@ -18,6 +17,7 @@ import { MessageFilter } from '../../../../shared/exports/message-filter.ts';
 import { type HistoryHeader, headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
 import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
 import { nodesIn } from '../../../../shared/replay/guess.ts';
+import { checkedEntries } from '../../../../shared/replay/inferred-events.ts';
 import type { Duration } from '../../../../shared/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
@@ -253,7 +253,7 @@ async function loadFromConsole(flags: ClusterFlags): Promise<Source & { jsonl():
   const jsonl = (): string =>
     writeHistorySpan({
       header: headerOf(run),
-      events: commonSpan(nodeEvents(events), nodes, run?.switches),
+      events: commonSpan(checkedEntries(events), nodes, run?.switches),
       untilUs,
     }).trimEnd();
   return { events, nodes, endUs: completeUntilUs, jsonl };

@@ -8,6 +8,7 @@ import { scenarioConfigOf } from '../../../../shared/formats/run-record.ts';
 import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../shared/history.ts';
 import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { switchable } from '../../../../shared/node/switch-arguments.ts';
+import { notedState } from '../../../../shared/node-state.ts';
 import { release } from '../../../../shared/release.ts';
 import { checkedClusterOf, type RunStart, type Scenario } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, later, milliseconds, type TrueTime } from '../../../../shared/time.ts';
@@ -92,7 +93,8 @@ export class MonitorFeed {
     if (node === undefined) return;
     const { incarnation, trueUs } = event;
     if (isNote(event.kind)) {
-      monitor.recordNote(node, event.kind as Note, { ...event }, trueUs);
+      if (notedState(event) === undefined) monitor.recordNote(node, event.kind as Note, { ...event }, trueUs);
+      else monitor.replayNote(node, event);
       return;
     }
     if (event.kind === 'node.started') {

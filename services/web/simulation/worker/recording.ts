@@ -9,6 +9,7 @@ import type { HistoryEvent, MessageCount } from '../../../../shared/history.ts';
 import { countedNameOf, fullNameOf } from '../../../../shared/model/message-names.ts';
 import { catalogue } from '../../../../shared/node/catalogue.ts';
 import { settingsOf } from '../../../../shared/node/setup.ts';
+import { notedState } from '../../../../shared/node-state.ts';
 import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../shared/replay/replay.ts';
 import { type CheckResult, configOf, type Run } from '../../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../../../shared/time.ts';
@@ -52,8 +53,6 @@ export class Recording implements RunSource {
     const { clock, mutex, ...settings } = configOf(scenario, 'member');
     const discipline = file.version === 1 ? 'offset' : settings[settingsOf(clock)].discipline;
     this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
-    // The console adds its own events to a history. Of these, only command results are replayed. The monitor detects
-    // silent nodes by itself.
     const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
     this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
     this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
@@ -102,7 +101,7 @@ export class Recording implements RunSource {
   }
 
   tick(): readonly ServerFrame[] {
-    this.#now = nextTickTime(this.#now);
+    this.#now = Math.min(nextTickTime(this.#now), this.#endUs) as TrueTime;
     const history = this.#events;
     for (
       ;
@@ -113,8 +112,9 @@ export class Recording implements RunSource {
       if (needsSnapshot(event)) this.#now = event.trueUs;
       this.#feed.deliver(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
       this.#count(event);
-      if (event.kind === 'node.started') this.#running.add(event.node);
-      if (event.kind === 'node.stopped') this.#running.delete(event.node);
+      const state = notedState(event);
+      if (event.kind === 'node.started' || state === 'running') this.#running.add(event.node);
+      else if (event.kind === 'node.stopped' || state !== undefined) this.#running.delete(event.node);
     }
     for (const node of this.#feed.monitor.nodes)
       if (this.#running.has(node.id)) this.#feed.reportWatermark(node, this.#now);

@@ -1,0 +1,51 @@
+/**
+ * Decides which messages belong to an election, and counts them. A message belongs to the election during which it was
+ * sent. One that was sent earlier, for example to a paused node, is late, and is counted apart.
+ */
+import type { EventOf, MessageCount } from '../../history.ts';
+import { countedNameOf, fullNameOf } from '../../model/message-names.ts';
+import type { NodeId } from '../../protocol.ts';
+
+const outcomes = {
+  'message.sent': 'attempted',
+  'message.received': 'delivered',
+  'message.dropped': 'dropped',
+  'message.unanswered': 'unanswered',
+} as const;
+export type MessageEvent = EventOf<keyof typeof outcomes>;
+
+export const zeroCounts: MessageCount = { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+
+export class ElectionMessages {
+  readonly byKind = new Map<string, MessageCount>();
+  readonly totals = { ...zeroCounts };
+  readonly late: EventOf<'message.received'>[] = [];
+  /** The Lamport times of each node's sends. */
+  readonly #sends = new Map<NodeId, Set<number>>();
+
+  /** Returns the events that now count for this election. */
+  add(event: MessageEvent): readonly MessageEvent[] {
+    const name = countedNameOf(fullNameOf(event.message), this.byKind.keys());
+    const before = this.byKind.get(name) ?? zeroCounts;
+    if (!this.#belongs(event, before)) {
+      if (event.kind === 'message.received') this.late.push(event);
+      return [];
+    }
+    const outcome = outcomes[event.kind];
+    this.byKind.set(name, { ...before, [outcome]: before[outcome] + 1 });
+    this.totals[outcome] += 1;
+    if (event.kind !== 'message.sent') return [event];
+    const { node, to, lamport } = event;
+    this.#sends.set(node, (this.#sends.get(node) ?? new Set<number>()).add(lamport));
+    // Between hosts whose clocks differ, a receipt can be recorded before its send.
+    const early = this.late.findIndex((one) => one.from === node && one.node === to && one.sentLamport === lamport);
+    return early < 0 ? [event] : [event, ...this.late.splice(early, 1).flatMap((receipt) => this.add(receipt))];
+  }
+
+  #belongs(event: MessageEvent, { attempted, dropped, unanswered }: MessageCount): boolean {
+    if (event.kind === 'message.sent') return true;
+    if (event.kind === 'message.received') return this.#sends.get(event.from)?.has(event.sentLamport) ?? false;
+    // A loss does not name its send.
+    return this.#sends.has(event.node) && dropped + unanswered < attempted;
+  }
+}
