@@ -1,10 +1,4 @@
-/** Short descriptions of active faults. */
-import { absenceOf } from '../../../shared/report/sync-status.ts';
-import type { FaultView, StateView } from '../../console/protocol/live-frames.ts';
-
-/** Whether an operator has paused the node. To its peers, that looks like a crash. */
-export const isPaused = (state: Pick<StateView, 'faults'> | undefined, name: string): boolean =>
-  absenceOf(state, name) === 'paused';
+import type { FaultView } from '../../console/protocol/live-frames.ts';
 
 /**
  * For example `mit down`, `cut off: sols, master` or `delay kmc/mit constant:50ms`. For a partition, the text names
