@@ -1,6 +1,6 @@
 /**
  * Decides the verdict of an invariant from its violations. The most severe violation decides. Of the expected
- * ones, that of the latest occasion is reported, because the user asks about what they did last.
+ * ones, the first that followed the latest fault is reported, because the user asks about what they did last.
  *
  * - A violation is expected if it is explained: an assumption of the invariant was broken for the nodes involved,
  *   recently or with lasting damage.
@@ -87,12 +87,13 @@ export class Findings {
 
   /** Records a violation that happens now, and returns its verdict so far. */
   record(violation: Violation): VerdictKind {
-    const isNewOccasion = violation.at - this.#lastAt > recurrenceGap;
+    const before = this.#lastAt;
     if (violation.at > this.#lastAt) [this.#previousAt, this.#lastAt] = [this.#lastAt, violation.at];
     if (this.#count === 0) this.#premises.brokenAssumptions.listen((broken) => this.#reconsider(broken));
     this.#count += 1;
     const finding = this.#judge(violation);
     this.#latest = finding;
+    const isNewOccasion = violation.at - before > recurrenceGap && (finding.cause?.from ?? before) > before;
     if (isNewOccasion && finding.verdict === 'expected-violation')
       this.#findings = this.#findings.filter(({ verdict }) => verdict !== finding.verdict);
     const room = finding.verdict === 'expected-violation' ? 1 : maxRetainedViolations;

@@ -598,6 +598,7 @@ export const architecture: Architecture = {
     imports: [],
     mayImportAnyType: true,
   },
+  'services/console/protocol/leaders.ts': { description: 'Who leads.', imports: foundations, mayImportAnyType: true },
   'services/console/protocol/message-outcomes.ts': {
     description: 'The encoding of messages and their outcomes.',
     imports: [],

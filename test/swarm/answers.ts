@@ -76,10 +76,7 @@ export function compareAnswers(monitor, context) {
   const { checkedUntilUs = atUs } = monitor;
   // The checks wait just before a crash until it is certain.
   const isAwaited = ({ kind, node, trueUs }) =>
-    kind === 'node.silent' &&
-    monitor.nodes.some(
-      ({ id, gone, watermark }) => id === node && !gone && watermark === trueUs && checkedUntilUs < trueUs + 1e5,
-    );
+    kind === 'node.silent' && trueUs === checkedUntilUs && monitor.nodes.some(({ id, gone }) => id === node && !gone);
   const checked = checkedUntilUs === atUs ? saved : replay(monitor, checkedUntilUs, isAwaited);
   expect(electionIn(checked.state), context).toEqual(electionIn(state));
   expect(verdictsIn(checked.verdicts), context).toEqual(verdictsIn(state.verdicts));

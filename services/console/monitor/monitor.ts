@@ -237,8 +237,8 @@ export class Monitor {
   /** Takes a recording's note that a node's silence begins or ends. */
   replayNote(node: NodeRecord, note: HistoryEvent): void {
     this.#checker.addEvent(note);
-    this.#setState(node, notedState(note) ?? node.state, note.trueUs);
     node.watermark = undefined;
+    this.#setState(node, notedState(note) ?? node.state, note.trueUs);
   }
 
   /** Adds entries to the timeline of a simulated cluster. */
@@ -255,7 +255,8 @@ export class Monitor {
   tick(nowUs: number): Snapshot {
     const atUs = nextSnapshotTime(this.nodes, this.#snapshot.atUs, nowUs);
     this.#nowUs = nowUs;
-    for (const node of this.nodes) this.#updateState(node, atUs);
+    const isAdvancing = this.nodes.some((node) => isUp(node, atUs, nowUs));
+    for (const node of this.nodes) this.#updateState(node, atUs, isAdvancing);
     const snapshot = takeSnapshot(this.nodes, atUs, this.runtime, []);
     this.#checker.checkUpTo(this.nodes, snapshot.atUs, snapshot.up, nowUs);
     this.suspicions.classifyDue(snapshot.atUs);
@@ -292,13 +293,15 @@ export class Monitor {
     return this.#snapshot;
   }
 
-  #updateState(node: NodeRecord, atUs: TrueTime): void {
+  /** The state is that at `atUs`. While a paused node holds the snapshots back, a later crash or start waits too. */
+  #updateState(node: NodeRecord, atUs: TrueTime, isAdvancing: boolean): void {
+    if (isAdvancing && node.state === 'running' && !node.connected && (node.watermark ?? 0) > atUs) return;
     node.expectedUntilUs ??= this.runtime === 'browser' ? 0 : this.#nowUs + startWithinUs;
     // A node starts again when its `kill` fault ends.
     const isKilled = this.activeFaults.isKilled(node.name);
     if (isKilled) node.expectedUntilUs = this.#nowUs + startWithinUs;
     const state = nextNodeState(node.state, {
-      isReporting: isUp(node, atUs, this.#nowUs),
+      isReporting: isUp(node, atUs, this.#nowUs) && node.startedUs <= atUs,
       isConnected: node.connected,
       isGone: node.gone,
       isPausedByCommand: this.activeFaults.isPaused(node.name),
@@ -309,9 +312,9 @@ export class Monitor {
 
   /** Also records the change in the history, so that `replay` need not guess it. */
   #setState(node: NodeRecord, state: NodeState, atUs: number): void {
-    const { state: before, watermark = atUs } = node;
+    const { state: before, watermark = atUs, lastEventUs } = node;
     // A node cannot report its own crash or pause, so they count from its last report.
-    const sinceUs = before === 'running' ? Math.min(watermark, atUs) : atUs;
+    const sinceUs = before === 'running' ? Math.min(Math.max(watermark, lastEventUs), atUs) : atUs;
     node.state = state;
     if (state === 'running') {
       if (this.#seen.has(node)) this.recordNote(node, 'node.heard', {}, sinceUs);

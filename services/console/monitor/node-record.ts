@@ -56,6 +56,9 @@ export interface NodeRecord {
   seq: number;
   /** The number of events that were received but could not be read. They leave gaps in the event numbers. */
   unreadable: number;
+  /** The times of this incarnation's start, if that was received, and of its newest event. */
+  startedUs: number;
+  lastEventUs: number;
   watermark: TrueTime | undefined;
   /** When the watermark was received, in microseconds on the console's monotonic clock. */
   watermarkReceivedUs: number;
@@ -99,6 +102,8 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   incarnation: undefined,
   seq: 0,
   unreadable: 0,
+  startedUs: 0,
+  lastEventUs: 0,
   watermark: undefined,
   watermarkReceivedUs: Number.NEGATIVE_INFINITY,
   minLagUs: Number.POSITIVE_INFINITY,
@@ -156,6 +161,8 @@ export function recordEvent(node: NodeRecord, event: HistoryEvent): boolean {
   if (event.incarnation !== node.incarnation || event.seq <= node.seq) return false;
   if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
   node.seq = event.seq;
+  node.lastEventUs = event.trueUs;
+  if (event.kind === 'node.started') node.startedUs = event.trueUs;
   recordSegment(node, event);
   node.setup = setupOf(event) ?? node.setup;
   recordSectionEvent(node.sections, event);

@@ -32,7 +32,7 @@ function nodeChanges(before: StateView | undefined, after: StateView): readonly 
     const { name, role, up } = node;
     const previous = before?.nodes.find((other) => other.name === name);
     if (previous === undefined) return [];
-    if (previous.state !== node.state) return [`${name} is ${node.state}`];
+    if (previous.state !== node.state) return [`${name} is ${up ? 'up and running' : node.state}`];
     const status = shownStatusOf(node, after);
     return up && role !== 'ledger' && shownStatusOf(previous, before) !== status
       ? [`${name} is ${syncStatusWords[status]}`]

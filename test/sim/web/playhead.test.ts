@@ -123,7 +123,7 @@ describe.each([
         else
           expect(
             text
-              .split(' each believe')[0]
+              .split(' lead at the same time')[0]
               .split(/, | and /)
               .sort(),
             where,

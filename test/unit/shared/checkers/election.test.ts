@@ -124,8 +124,7 @@ describe('election.one-leader', () => {
     expect(two().after(2_325).found('one-leader')).toBe('holds');
     expect(two().after(2_326).verdict('one-leader')).toMatchObject({
       verdict: 'bug',
-      detail:
-        'p5 (term 1) and p3 (term 2) both led for more than 2.3 s. Every assumption held. In all, 2 terms had a leader.',
+      detail: 'p5 (term 1) and p3 (term 2) both led for 2.3 s. Every assumption held. In all, 2 terms had a leader.',
       evidence: [expect.objectContaining({ node: 5 }), expect.objectContaining({ node: 3 })],
     });
     expect(two().after(2_300).follows(5, 3, 2).after(9_000).found('one-leader')).toBe('holds');

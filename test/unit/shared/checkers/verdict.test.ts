@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { BrokenAssumptions, forever } from '../../../../shared/checkers/broken-assumptions.ts';
 import { Findings, type Violation } from '../../../../shared/checkers/findings.ts';
-import { pastProblemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
+import { problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from '../../../../shared/checkers/verdict.ts';
 import type { Assumption } from '../../../../shared/model/assumptions.ts';
 import { nodeId } from '../../../../shared/protocol.ts';
@@ -340,5 +340,15 @@ it('verdicts are split by what is true now, and a bug that is over is still list
     held: ['held'],
     bugs: ['both', 'old'],
   });
-  expect(rulesIn(pastProblemsOf(standings))).toEqual({ bugs: ['old', 'both'], unexplained: ['unproved'] });
+  const { bugs: _, ...lists } = standings;
+  expect(
+    problemsOf(Object.values(lists).flat()).map(({ of, when, severity }) => `${of.rule} ${when} ${severity}`),
+  ).toEqual([
+    'both earlier bad',
+    'old earlier bad',
+    'both now warn',
+    'unproved earlier warn',
+    'over earlier good',
+    'a undecided plain',
+  ]);
 });

@@ -71,15 +71,15 @@ describe('version 3', () => {
 
 describe('an error names its cause', () => {
   it('for a later version, whatever follows the marker', () =>
-    expect(errorOf('{"format":"lockstep-history","version":4}\nnot JSON')).toBe(
-      'h.jsonl, line 1: this history has format version 4, but this Lockstep reads versions 1 to 3. Update Lockstep to open it.',
+    expect(errorOf('{"format":"lockstep-history","version":5}\nnot JSON')).toBe(
+      'h.jsonl, line 1: this history has format version 5, but this Lockstep reads versions 1 to 4. Update Lockstep to open it.',
     ));
 
   it.each([
     [
       'a version that is not a number',
       [{ ...first, version: '3' }],
-      'the format version of this history is "3"; expected a number from 1 to 3',
+      'the format version of this history is "3"; expected a number from 1 to 4',
     ],
     [
       'another format',

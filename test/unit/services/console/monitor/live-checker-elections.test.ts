@@ -138,8 +138,14 @@ describe('the last election', () => {
 
   /** Sends a message that arrives a millisecond later. */
   function deliver(from: FakeNode, to: FakeNode, kind: string, at: number): void {
-    from.event('message.sent', { trueUs: at, to: to.node.id, message: frame(kind, 2) });
-    to.event('message.received', { trueUs: at + 1_000, from: from.node.id, message: frame(kind, 2), delayUs: 1_000 });
+    from.event('message.sent', { trueUs: at, lamport: at, to: to.node.id, message: frame(kind, 2) });
+    to.event('message.received', {
+      trueUs: at + 1_000,
+      from: from.node.id,
+      message: frame(kind, 2),
+      delayUs: 1_000,
+      sentLamport: at,
+    });
   }
 
   it('is compared with the closed forms once it is over', () => {
@@ -148,9 +154,16 @@ describe('the last election', () => {
     expect(last(monitor)).toBeNull();
     monitor.handleDisconnect(master.node);
     kmc.event('election.started', { trueUs: 4_900_000, number: 2, why: '5 is suspected' });
-    for (const to of [2, 5]) kmc.event('message.sent', { trueUs: 4_900_000, to, message: frame('bully.election', 2) });
+    for (const to of [2, 5])
+      kmc.event('message.sent', { trueUs: 4_900_000, lamport: to, to, message: frame('bully.election', 2) });
     kmc.event('message.unanswered', { trueUs: 4_900_000, to: 5, message: frame('bully.election', 2) });
-    mit.event('message.received', { trueUs: 4_905_000, from: 1, message: frame('bully.election', 2), delayUs: 5_000 });
+    mit.event('message.received', {
+      trueUs: 4_905_000,
+      from: 1,
+      message: frame('bully.election', 2),
+      delayUs: 5_000,
+      sentLamport: 2,
+    });
     deliver(mit, kmc, 'bully.ok', 4_905_000);
     mit.event('election.started', { trueUs: 4_905_000, number: 2, why: '1 asked' });
     for (const outcome of ['sent', 'unanswered'])

@@ -168,8 +168,8 @@ describe('the cluster', () => {
 
   it('has the leader of the highest term, compared numerically', () => {
     const monitor = createMonitor();
-    const { kmc, mit, mobile } = startNodes(monitor, {});
-    kmc?.sendSegment({ trueUs: 1, term: '9.5.7' });
+    const { master, mit, mobile } = startNodes(monitor, {});
+    master?.sendSegment({ trueUs: 1, term: '9.5.7' });
     mit?.sendSegment({ trueUs: 1, term: '10.2.1', leader: 2 });
     mobile?.sendSegment({ trueUs: 1, term: null, leader: null });
     expect(monitor.tick(100_000).state).toMatchObject({ leader: 'mit', term: '10.2.1' });

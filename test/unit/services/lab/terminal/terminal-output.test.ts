@@ -28,6 +28,7 @@ const node = (name: string, change: Partial<Node> = {}): Node => ({
   id: 1,
   name,
   role: 'member',
+  state: 'running',
   up: true,
   leader: 'master',
   term: '1.5.7',
@@ -37,6 +38,7 @@ const node = (name: string, change: Partial<Node> = {}): Node => ({
   ...change,
 });
 const down = {
+  state: 'down',
   up: false,
   leader: null,
   term: null,
@@ -111,7 +113,7 @@ it('calls a paused node paused, as the web UI does', () => {
     untilUs: null,
     undo: { verb: 'resume', args: ['kmc'] },
   };
-  const paused = state({ nodes: [node('kmc', down), node('master')], faults: [pause] });
+  const paused = state({ nodes: [node('kmc', { ...down, state: 'paused' }), node('master')], faults: [pause] });
   expect(formatStatusTable(paused, plain).join('\n')).toMatch(/kmc +paused/);
   expect(changesOf(state(), paused)).toEqual([lineWith('kmc', 'paused')]);
 });

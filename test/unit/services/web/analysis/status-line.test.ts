@@ -35,13 +35,13 @@ it('does not say that clocks agree if they are tens of milliseconds apart', () =
 
 it('reports a deadlock once it has lasted a while', () => {
   expect(textOf({ nodes: cycle }, 500_000)).toMatch(/^All is well/);
-  expect(textOf({ nodes: cycle }, 2_000_000)).toMatch(/^Deadlock\b.* kmc and mit /);
+  expect(textOf({ nodes: cycle }, 2_000_000)).toMatch(/^kmc and mit .* deadlock/);
 });
 
 it('reports a long wait that is not a deadlock', () => {
   const nodes = [nodeView('kmc', {}, wants('mit')), nodeView('mit')];
   expect(statusLineOf(stateView({ nodes }), (id) => (id === 1 ? 0 : undefined), 11_000_000).text).toMatch(
-    /^kmc\b.* waited .* lock .* 10\ss/,
+    /^kmc\b.* waited .* lock .* 11\ss/,
   );
 });
 
@@ -53,8 +53,12 @@ it('reports the most severe of several problems', () => {
 
 it('distinguishes paused nodes from crashed ones', () => {
   const pause: typeof cut = { ...cut, verb: 'pause', args: ['kmc'] };
-  const nodes = [nodeView('kmc', {}, { up: false }), nodeView('mit'), nodeView('sols', {}, { up: false })];
-  expect(textOf({ nodes, faults: [pause] })).toMatch(/^sols\b.* down\b.* kmc\b.* paused\b.* mit\b.* leader/);
+  const nodes = [
+    nodeView('kmc', {}, { up: false, state: 'paused' }),
+    nodeView('mit'),
+    nodeView('sols', {}, { up: false, state: 'down' }),
+  ];
+  expect(textOf({ nodes, faults: [pause] })).toMatch(/^kmc is paused, sols is down\b.* mit\b.* leader/);
 });
 
 it.each(['mit/kmc', 'kmc/mit'])('reports the side of %s without the leader as cut off', (sides) =>
@@ -66,7 +70,7 @@ it('reports several holders of the lock before any other problem', () => {
   const nodes = [nodeView('kmc', { boundUs: null }, holds), nodeView('mit', {}, holds)];
   expect(statusLineOf(stateView({ nodes }), () => undefined, 0)).toEqual({
     text: expect.stringMatching(/^kmc and mit hold the lock[^.]*\.$/),
-    tone: 'bad',
+    tone: 'warn',
   });
   expect(textOf({ nodes, leader: null })).toMatch(/^kmc and mit hold the lock.* no leader/);
   expect(textOf({ nodes: [nodeView('kmc'), nodes[1]] })).toMatch(/^All is well/);

@@ -1,23 +1,19 @@
 /** The state that all views show for a clock. */
 import { expect, it } from 'vitest';
-import type { NodeView, StateView } from '../../../../../services/console/protocol/live-frames.ts';
 import { clockStateOf, stateWords } from '../../../../../services/web/text/states.ts';
 
-const wordFor = (up: boolean, status: string, trueOffsetUs: number, faults: readonly unknown[] = []): string =>
-  stateWords[clockStateOf({ name: 'kmc', up, clock: { status, trueOffsetUs } } as NodeView, { faults } as StateView)];
+const wordFor = (state, status, trueOffsetUs) =>
+  stateWords[clockStateOf({ name: 'kmc', state, clock: { status, trueOffsetUs } })];
 
 it('does not call a clock in sync that has jumped and not noticed', () => {
-  expect([900, 30_000, -480_000].map((us) => wordFor(true, 'synchronized', us))).toEqual([
+  expect([900, 30_000, -480_000].map((us) => wordFor('running', 'synchronized', us))).toEqual([
     'in sync',
     'not in sync',
     'not in sync',
   ]);
-  expect(wordFor(true, 'catching-up', -480_000)).toBe('catching up');
+  expect(wordFor('running', 'catching-up', -480_000)).toBe('catching up');
 });
 
 it('tells a paused node from one that is down', () => {
-  expect(['kmc', 'mit'].map((name) => wordFor(false, 'synchronized', 0, [{ verb: 'pause', args: [name] }]))).toEqual([
-    'paused',
-    'down',
-  ]);
+  expect(['paused', 'down'].map((state) => wordFor(state, 'synchronized', 0))).toEqual(['paused', 'down']);
 });
