@@ -8,6 +8,7 @@ import { Recording } from '../../services/web/simulation/worker/recording.ts';
 import { splitByStanding } from '../../shared/checkers/standing.ts';
 import { headerOf, inTimeOrder, writeHistorySpan } from '../../shared/formats/history.ts';
 import { readHistory } from '../../shared/formats/history-reader.ts';
+import { isNote } from '../../shared/history.ts';
 
 function eventsOf({ history }) {
   const events = [];
@@ -74,9 +75,13 @@ export function compareAnswers(monitor, context) {
   expect(splitByStanding(saved.verdicts).bugs, context).toEqual([]);
   // While the console waits for a node, its verdicts describe an earlier instant, and the views say so.
   const { checkedUntilUs = atUs } = monitor;
-  // The checks wait just before a crash until it is certain.
-  const isAwaited = ({ kind, node, trueUs }) =>
-    kind === 'node.silent' && trueUs === checkedUntilUs && monitor.nodes.some(({ id, gone }) => id === node && !gone);
+  const later = eventsOf(monitor).filter(({ kind, trueUs }) => trueUs > checkedUntilUs && !isNote(kind));
+  // A crash comes after the node's last event, and the checks wait just before it until it is certain.
+  const isAwaited = ({ kind, state, node, incarnation, trueUs }) =>
+    kind === 'node.silent' &&
+    state === undefined &&
+    (later.some((event) => event.node === node && event.incarnation === incarnation) ||
+      (trueUs === checkedUntilUs && monitor.nodes.some(({ id, gone }) => id === node && !gone)));
   const checked = checkedUntilUs === atUs ? saved : replay(monitor, checkedUntilUs, isAwaited);
   expect(electionIn(checked.state), context).toEqual(electionIn(state));
   expect(verdictsIn(checked.verdicts), context).toEqual(verdictsIn(state.verdicts));

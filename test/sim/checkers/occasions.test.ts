@@ -24,7 +24,12 @@ it('says how long two nodes led, and how often', () => {
     );
     cluster.after(until, () => cluster.heal());
   }
-  expect(verdictOn(cluster.run(22), 'election.one-leader').finding).toMatch(/both led for 9\.\d s; .* 2 times/);
+  const { finding } = verdictOn(cluster.run(22), 'election.one-leader');
+  const { trueUs } = cluster.truth
+    .get('3/1')
+    .findLast(({ kind, leader }) => kind === 'election.elected' && leader === 3);
+  expect(finding).toMatch(/ 2 times/);
+  expect(Number(/both led for (\S+) s/.exec(finding)[1])).toBeCloseTo(20 - trueUs / 1e6, 0);
 });
 
 it('names the later of two jumps, with its own time', () => {
