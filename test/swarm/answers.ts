@@ -76,13 +76,13 @@ export function compareAnswers(monitor, context) {
   // While the console waits for a node, its verdicts describe an earlier instant, and the views say so.
   const { checkedUntilUs = atUs } = monitor;
   const later = eventsOf(monitor).filter(({ kind, trueUs }) => trueUs > checkedUntilUs && !isNote(kind));
-  // A crash comes after the node's last event, and the checks wait just before it until it is certain.
+  // The checks wait just before a silence, unless the node is known to be gone. A crash follows the node's last event.
   const isAwaited = ({ kind, state, node, incarnation, trueUs }) =>
     kind === 'node.silent' &&
-    state === undefined &&
-    (later.some((event) => event.node === node && event.incarnation === incarnation) ||
-      (trueUs === checkedUntilUs && monitor.nodes.some(({ id, gone }) => id === node && !gone)));
-  const checked = checkedUntilUs === atUs ? saved : replay(monitor, checkedUntilUs, isAwaited);
+    ((trueUs === checkedUntilUs && monitor.nodes.some(({ id, gone }) => id === node && !gone)) ||
+      (state === undefined && later.some((event) => event.node === node && event.incarnation === incarnation)));
+  const isCurrent = checkedUntilUs === atUs && state.nodes.every(({ up }) => up);
+  const checked = isCurrent ? saved : replay(monitor, checkedUntilUs, isAwaited);
   expect(electionIn(checked.state), context).toEqual(electionIn(state));
   expect(verdictsIn(checked.verdicts), context).toEqual(verdictsIn(state.verdicts));
   expect(verdictsIn(checked.state.verdicts), context).toEqual(verdictsIn(state.verdicts));

@@ -166,6 +166,7 @@ function playAndCompare(seed) {
   const random = stream(seed, 'answers');
   const pick = (list) => list[Math.floor(random() * list.length)];
   const cluster = new WatchedCluster(seed);
+  cluster.defersLinkFaults = true;
   const ids = cluster.nodes.map(({ id }) => id);
   const story = [];
   for (const id of ids) cluster.after(0.3 * random(), () => cluster.start(id));

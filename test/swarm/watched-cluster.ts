@@ -40,6 +40,9 @@ export class WatchedCluster {
   /** The characters of past events that a node still has for a console that connects. */
   retained = Number.POSITIVE_INFINITY;
 
+  /** Whether a paused node learns of a link fault only when it resumes, as a real one does. Otherwise that event comes late. */
+  defersLinkFaults = false;
+
   constructor(seed, changes = {}) {
     this.random = stream(seed, 'console');
     this.scenario = { ...homeScenario, ...changes };
@@ -94,6 +97,8 @@ export class WatchedCluster {
     history.before = (characters) => before(Math.min(characters, this.retained));
     Object.assign(box, { program, history });
     process.start();
+    const recordLinkFault = process.host.recordLinkFault.bind(process.host);
+    if (this.defersLinkFaults) process.host.recordLinkFault = (...args) => program.run(() => recordLinkFault(...args));
     // The console sends the active link faults to a node that starts.
     if (this.partition !== undefined) process.host.recordLinkFault(this.partition);
     const { name, role } = box.node;
