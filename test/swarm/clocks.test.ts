@@ -25,7 +25,7 @@ function findProblems(cluster: ClockCluster): readonly string[] {
   const verdicts = cluster
     .verdicts()
     // Very noisy readings can put a leader far off, and a follower may miss its announcement.
-    .filter((v) => v.cause?.assumption !== 'announced-slew')
+    .filter((v) => v.verdict !== 'expected-violation' || v.cause?.assumption !== 'announced-slew')
     .filter((v) => isFailure(v) || (v.verdict !== 'holds' && !mayBeViolated.includes(v.rule)));
   const disruptions = cluster.events('clock.status').filter((e) => e.status === 'disrupted');
   return [

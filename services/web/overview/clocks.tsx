@@ -196,7 +196,7 @@ function Chart({
   const notes = [
     ...(change === undefined || changePosition === undefined
       ? []
-      : [{ x: xOf(changePosition), text: describeChange(change, nameOf) }]),
+      : [{ x: xOf(changePosition), text: describeChange(change, store.shown.value?.nodes ?? []) }]),
     ...(gap === undefined || gap.lengthUs < 1e6
       ? []
       : [{ x: xOf(gap.position), text: `${formatRoughDuration(gap.lengthUs).replace(/\.\d/, '')} left out` }]),
