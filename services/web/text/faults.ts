@@ -1,3 +1,4 @@
+/** Short descriptions of active faults. */
 import type { FaultView } from '../../console/protocol/live-frames.ts';
 
 /**
