@@ -98,7 +98,7 @@ it('keeps the algorithm of a run in the URL of a story, moves the focus, and end
   await said('the worst case of chang-roberts');
   await button('13 to 24').focus();
   await page.keyboard.press('Enter');
-  await said('Rule 1.');
+  await said('Rule 2.');
   await expect.poll(() => page.evaluate('document.activeElement.textContent')).toBe('Next');
   await page.keyboard.press('Enter');
   await said('count too');
