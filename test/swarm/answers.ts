@@ -67,7 +67,8 @@ function compareViews({ snapshot: { state }, highlights: { election }, nodes }, 
   expect([inTable, arrows], context).toEqual([Number(delivered), Number(delivered)]);
 }
 
-export function compareAnswers(monitor, context) {
+/** `gone` are the nodes that the console knew to be gone at its last tick. */
+export function compareAnswers(monitor, gone, context) {
   compareViews(monitor, context);
   const { atUs, state } = monitor.snapshot;
   const saved = replay(monitor, atUs);
@@ -79,7 +80,7 @@ export function compareAnswers(monitor, context) {
   // The checks wait just before a silence, unless the node is known to be gone. A crash follows the node's last event.
   const isAwaited = ({ kind, state, node, incarnation, trueUs }) =>
     kind === 'node.silent' &&
-    ((trueUs === checkedUntilUs && monitor.nodes.some(({ id, gone }) => id === node && !gone)) ||
+    ((trueUs === checkedUntilUs && !gone.includes(node)) ||
       (state === undefined && later.some((event) => event.node === node && event.incarnation === incarnation)));
   const isCurrent = checkedUntilUs === atUs && state.nodes.every(({ up }) => up);
   const checked = isCurrent ? saved : replay(monitor, checkedUntilUs, isAwaited);

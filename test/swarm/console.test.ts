@@ -169,6 +169,8 @@ function playAndCompare(seed) {
   cluster.defersLinkFaults = true;
   const ids = cluster.nodes.map(({ id }) => id);
   const story = [];
+  let gone = [];
+  cluster.onTick = () => (gone = cluster.monitor.nodes.flatMap((node) => (node.gone ? [node.id] : [])));
   for (const id of ids) cluster.after(0.3 * random(), () => cluster.start(id));
   cluster.after(0.3 * random(), () => cluster.startConsole());
   cluster.run(3);
@@ -179,7 +181,7 @@ function playAndCompare(seed) {
     cluster.after(0, () => inject(cluster, id, lasts, pick));
     cluster.run(pick([1, 4, 9]) * random());
     if (left === 1 || random() < 0.3)
-      compareAnswers(cluster.monitor, `at ${cluster.sim.now() / 1e6} s, after:\n${story.join('\n')}\n`);
+      compareAnswers(cluster.monitor, gone, `at ${cluster.sim.now() / 1e6} s, after:\n${story.join('\n')}\n`);
   }
 }
 
