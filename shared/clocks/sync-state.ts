@@ -6,6 +6,8 @@
  * common bug. The bound grows until the next sample, because both clocks drift and the leader may slew. A node that
  * cannot guarantee a bound reports none.
  */
+
+import { encodeReason } from '../model/reasons.ts';
 import { compareTerms, type NodeId, type Reading, type Term } from '../protocol.ts';
 import {
   type ClockTime,
@@ -66,10 +68,7 @@ export interface Round {
 
 export interface SyncState {
   readonly status: Status;
-  /**
-   * A human-readable reason for the status. Histories store it, and the node's log matches some of these texts, so
-   * reword them with care.
-   */
+  /** The reason for the status, as histories store it. One that code must recognise comes from `encodeReason`. */
   readonly why: string;
   readonly leader: NodeId | undefined;
   /** The newest known term. Messages from older terms are ignored. */
@@ -116,7 +115,7 @@ export function withLeader(s: SyncState, leader: NodeId, term: Term, self: NodeI
     leading,
     slewLimit: ppm(0),
     status,
-    why: 'the leader has changed or restarted',
+    why: encodeReason({ kind: 'leader-changed' }),
     errorBound: undefined,
     samples: [],
   };
@@ -135,7 +134,7 @@ export const settleDelay = (s: SyncState, settle: Duration): Duration => (s.upda
 export const withoutLeader = (s: SyncState): SyncState => ({
   ...s,
   status: s.status === 'synchronized' ? 'free-running' : s.status,
-  why: 'this node stepped down and knows no other leader',
+  why: encodeReason({ kind: 'stepped-down' }),
   leader: undefined,
   leading: false,
   errorBound: undefined,

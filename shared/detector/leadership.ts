@@ -6,7 +6,7 @@
  * won.
  */
 
-import { lowerLeaderReason } from '../model/election-reasons.ts';
+import { encodeReason, type Reason } from '../model/reasons.ts';
 import { compareTerms, incarnation, type Member, type NodeId, type PersistentState, type Term } from '../protocol.ts';
 import type { ElectionEvent } from './events.ts';
 
@@ -32,7 +32,7 @@ export interface LeadershipStep {
   readonly leadership: Leadership;
   readonly effects: readonly LeadershipEffect[];
   /** The reason to start an election now, if one is needed. */
-  readonly startAgain?: string;
+  readonly startAgain?: Reason;
 }
 
 export const initialLeadership = (member: Member, stored: PersistentState | undefined): Leadership => {
@@ -85,7 +85,7 @@ export function ownTerm({ member, seen }: Leadership, number: number): Term {
 export function acceptLeader(leadership: Leadership, term: Term): LeadershipStep {
   const steppedDown =
     isLeader(leadership) && term.node !== leadership.member.self
-      ? stepDownEffects(leadership, 'another node won an election')
+      ? stepDownEffects(leadership, { kind: 'other-winner' })
       : [];
   return {
     leadership: { ...observeTerm(leadership, term), leader: term.node, term },
@@ -115,14 +115,16 @@ export function appointHighest(leadership: Leadership): LeadershipStep {
 }
 
 /** Gives up the leadership, if this node has it. */
-export function stepDown(leadership: Leadership, why: string): LeadershipStep {
+export function stepDown(leadership: Leadership, reason: Reason): LeadershipStep {
   return isLeader(leadership)
-    ? { leadership: { ...leadership, leader: undefined }, effects: stepDownEffects(leadership, why) }
+    ? { leadership: { ...leadership, leader: undefined }, effects: stepDownEffects(leadership, reason) }
     : { leadership, effects: [] };
 }
 
-const stepDownEffects = ({ term }: Leadership, why: string): readonly LeadershipEffect[] =>
-  term === undefined ? [] : [{ kind: 'emit', event: { kind: 'election.stepped-down', term, why } }];
+const stepDownEffects = ({ term }: Leadership, reason: Reason): readonly LeadershipEffect[] =>
+  term === undefined
+    ? []
+    : [{ kind: 'emit', event: { kind: 'election.stepped-down', term, why: encodeReason(reason) } }];
 
 /**
  * Handles a node's claim to be the leader in `term`. A stale claim is rejected. A leader with a lower id does not know
@@ -141,9 +143,12 @@ export function handleClaim(leadership: Leadership, term: Term, message: string,
     return {
       leadership: observeTerm(leadership, term),
       effects: [],
-      startAgain: 'it was elected, but has restarted since',
+      startAgain: { kind: 'winner-restarted' },
     };
   if (anyLeads || term.node >= self) return acceptLeader(leadership, term);
-  const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} claims to lead`);
-  return { leadership: withoutLeader, effects, startAgain: lowerLeaderReason(term.node) };
+  const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), {
+    kind: 'rival-claim',
+    peer: term.node,
+  });
+  return { leadership: withoutLeader, effects, startAgain: { kind: 'lower-leader', peer: term.node } };
 }

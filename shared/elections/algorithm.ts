@@ -8,6 +8,7 @@
 
 import type { ElectionEvent } from '../detector/events.ts';
 import type { Leadership } from '../detector/leadership.ts';
+import type { Reason } from '../model/reasons.ts';
 import type { NodeId, Term } from '../protocol.ts';
 import type { Duration } from '../time.ts';
 
@@ -40,7 +41,7 @@ export type ElectionAction<W extends AlgorithmTypes> =
    */
   | { readonly claims: Term; readonly by: string }
   /** The election failed, so this node should start another. The value is the reason. */
-  | { readonly startAgain: string };
+  | { readonly startAgain: Reason };
 
 /** The result of one step: the next state, followed by the actions. */
 export type Move<W extends AlgorithmTypes, A = ElectionAction<W>> = readonly [W['state'], ...(readonly A[])];
@@ -49,8 +50,8 @@ export interface Algorithm<W extends AlgorithmTypes, A = ElectionAction<W>> {
   readonly initial: W['state'];
   /** Whether this node is waiting for something in a running election. */
   isBusy(state: W['state']): boolean;
-  /** Starts an election. `why` is the reason, for the history. `random` is a new random number from 0 to 1. */
-  startElection(state: W['state'], view: View, why: string, random: number): Move<W, A>;
+  /** Starts an election. `reason` is for the history. `random` is a new random number from 0 to 1. */
+  startElection(state: W['state'], view: View, reason: Reason, random: number): Move<W, A>;
   receive(state: W['state'], from: NodeId, message: W['message'], view: View): Move<W, A>;
   expire(state: W['state'], timer: W['timer'], view: View): Move<W, A>;
   /**

@@ -2,6 +2,8 @@
  * Exponential backoff with jitter for the elections that one node starts. Without it, a link that works in only one
  * direction would cause elections to repeat quickly and without end.
  */
+
+import type { Reason } from '../model/reasons.ts';
 import type { Reading, Term } from '../protocol.ts';
 import { type Duration, elapsed, type MonoTime, microseconds, none, seconds, shortest } from '../time.ts';
 
@@ -16,7 +18,7 @@ export interface ElectionBackoff {
 }
 
 interface PostponedElection {
-  readonly why: string;
+  readonly reason: Reason;
   /**
    * The term that the node followed when it wanted the election. That term's leader may be down, so the election is
    * still needed if the node follows the same term later.

@@ -24,7 +24,7 @@ import {
 } from '../detector/leadership.ts';
 import type { Heartbeat } from '../detector/messages.ts';
 import { catchUpDelay } from '../detector/stalls.ts';
-import { lowerLeaderReason, noLeaderReason, pausedReason } from '../model/election-reasons.ts';
+import type { Reason } from '../model/reasons.ts';
 import { excluding, including } from '../model/sets.ts';
 import {
   chainTransition,
@@ -85,7 +85,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
       if (leader === undefined) return listen(state, config.listen);
       return descriptor.anyLeads === true || leader >= member.self
         ? { state, effects: [] }
-        : handleLeaderLost(state, lowerLeaderReason(leader), now);
+        : handleLeaderLost(state, { kind: 'lower-leader', peer: leader }, now);
     },
 
     start(member: Member, now, stored) {
@@ -115,7 +115,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
             ? { state, effects: [] }
             : applyStep(state, variant.undelivered(state, input.to, input.message), now);
         case 'command':
-          return startElection(state, 'the operator asked for one', now);
+          return startElection(state, { kind: 'commanded' }, now);
         case 'suspected':
           return handleSuspected(state, input.peer, now);
         case 'trusted':
@@ -175,7 +175,10 @@ export function election(config: ElectionConfig): ElectionProtocol {
       return listen({ ...state, leadership: { ...leadership, leader: undefined } }, listenTimeout());
     // In safe mode, only votes and announcements raise the highest term seen; a follower's heartbeat does not.
     if (config.mode === 'safe' || !isLeader(leadership) || !isNewer(leadership, term)) return unchanged(state);
-    const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), `${term.node} leads by now`);
+    const { leadership: withoutLeader, effects } = stepDown(observeTerm(leadership, term), {
+      kind: 'newer-leader',
+      peer: term.node,
+    });
     const ended: Step<Election> = { state: { ...state, leadership: withoutLeader }, effects };
     return chainTransition(ended, (next) => listen(next, listenTimeout()));
   }
@@ -188,7 +191,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
         if (state.interrupted !== undefined) return resume(state, state.interrupted, now);
         return state.awaited.size > 0
           ? listen(state, config.detector.every)
-          : requestElection(state, noLeaderReason, now);
+          : requestElection(state, { kind: 'no-leader' }, now);
       case 'election.retry': {
         const { postponed } = state.backoff;
         const ready: ElectionState = { ...state, backoff: { ...state.backoff, postponed: undefined } };
@@ -196,7 +199,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
         const isUnchanged = postponed.followed !== undefined && isFollowed(state.leadership, postponed.followed);
         const isDecided =
           leader !== undefined && !isUnchanged && (descriptor.anyLeads === true || leader >= member.self);
-        return isDecided ? { state: ready, effects: [] } : startElection(ready, postponed.why, now);
+        return isDecided ? { state: ready, effects: [] } : startElection(ready, postponed.reason, now);
       }
       default:
         return postponeIfLate(state, timer, now) ?? applyStep(state, variant.expire(state, timer, now), now);
@@ -225,7 +228,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
     };
     const step = applyStep(suspecting, variant.suspect?.(suspecting, peer) ?? noEffects(suspecting), now);
     return peer === state.leadership.leader
-      ? chainTransition(step, (next) => handleLeaderLost(next, `${peer} is suspected`, now))
+      ? chainTransition(step, (next) => handleLeaderLost(next, { kind: 'leader-suspected', peer }, now))
       : step;
   }
 
@@ -234,14 +237,14 @@ export function election(config: ElectionConfig): ElectionProtocol {
     const suspects = excluding(leadership.suspects, peer);
     const trusting = { ...state, awaited: excluding(state.awaited, peer), leadership: { ...leadership, suspects } };
     const hasRestarted = leadership.leader === peer && leadership.term?.incarnation !== incarnation;
-    if (hasRestarted) return handleLeaderLost(trusting, 'the leader has restarted', now);
+    if (hasRestarted) return handleLeaderLost(trusting, { kind: 'leader-restarted' }, now);
     if (leadership.leader !== undefined || mayElect(leadership)) return { state: trusting, effects: [] };
-    return requestElection(trusting, 'it can reach a majority again', now);
+    return requestElection(trusting, { kind: 'majority-reachable' }, now);
   }
 
-  function handleLeaderLost(state: ElectionState, why: string, now: Reading): Step<Election> {
+  function handleLeaderLost(state: ElectionState, reason: Reason, now: Reading): Step<Election> {
     const leaderless = { ...state, leadership: { ...state.leadership, leader: undefined } };
-    return isAutomatic ? requestElection(leaderless, why, now) : { state: leaderless, effects: [] };
+    return isAutomatic ? requestElection(leaderless, reason, now) : { state: leaderless, effects: [] };
   }
 
   /**
@@ -251,7 +254,7 @@ export function election(config: ElectionConfig): ElectionProtocol {
    */
   function handleStall(state: ElectionState, gap: Duration, now: Reading): Step<Election> {
     if (!isLeader(state.leadership)) return { state, effects: [] };
-    const { leadership, effects } = stepDown(state.leadership, pausedReason);
+    const { leadership, effects } = stepDown(state.leadership, { kind: 'stalled' });
     const ended = applyStep(state, variant.endElection({ leadership, progress: state.progress }), now);
     const missed = gap > 2 * detectorTimeout(config.detector);
     const listening = missed
@@ -290,35 +293,35 @@ export function election(config: ElectionConfig): ElectionProtocol {
   }
 
   /** Starts an election now, or after a backoff if this node has started several recently. */
-  function requestElection(state: ElectionState, why: string, now: Reading): Step<Election> {
+  function requestElection(state: ElectionState, reason: Reason, now: Reading): Step<Election> {
     const { backoff } = state;
     if (variant.isBusy(state.progress) || backoff.postponed !== undefined || !mayElect(state.leadership))
       return { state, effects: [] };
     const after = backoffDelay(backoff, config.coordinatorWithin, now);
-    if (after === 0) return startElection(state, why, now);
+    if (after === 0) return startElection(state, reason, now);
     const { leader, term } = state.leadership;
-    const postponed = { why, followed: leader === undefined ? undefined : term };
+    const postponed = { reason, followed: leader === undefined ? undefined : term };
     return {
       state: { ...state, backoff: { ...backoff, postponed } },
       effects: [{ kind: 'set-timer', timer: 'election.retry', after }],
     };
   }
 
-  function startElection(state: ElectionState, why: string, now: Reading): Step<Election> {
+  function startElection(state: ElectionState, reason: Reason, now: Reading): Step<Election> {
     if (variant.isBusy(state.progress)) return { state, effects: [] };
     const counted: ElectionState = { ...state, backoff: recordElection(state.backoff, now) };
-    return applyStep(counted, variant.startElection(counted, why, now), now);
+    return applyStep(counted, variant.startElection(counted, reason, now), now);
   }
 
   function applyStep(
     state: ElectionState,
-    { leadership, progress, effects, startAgain: why }: ElectionVariantStep,
+    { leadership, progress, effects, startAgain: reason }: ElectionVariantStep,
     now: Reading,
   ): Step<Election> {
     const applied: Step<Election> = {
       state: { ...state, leadership, progress, due: recordDeadlines(state.due, effects, now) },
       effects,
     };
-    return why === undefined ? applied : chainTransition(applied, (next) => requestElection(next, why, now));
+    return reason === undefined ? applied : chainTransition(applied, (next) => requestElection(next, reason, now));
   }
 }

@@ -99,7 +99,8 @@ export function onRing<W extends RingTypes>(
   return {
     initial: algorithm.initial,
     isBusy: (state) => algorithm.isBusy(state),
-    startElection: (state, view, why, random) => routeActions(algorithm.startElection(state, view, why, random), view),
+    startElection: (state, view, reason, random) =>
+      routeActions(algorithm.startElection(state, view, reason, random), view),
     receive: arrive,
     expire: (state, timer, view) => routeActions(algorithm.expire(state, timer, view), view),
     undelivered(state, to, message, view) {

@@ -16,6 +16,7 @@ import {
   raiseHighest,
 } from '../detector/leadership.ts';
 import type { Heartbeat, HeartbeatAck } from '../detector/messages.ts';
+import type { Reason } from '../model/reasons.ts';
 import { compareTerms, type Effect, type NodeId, type PersistentState, type Reading, type Term } from '../protocol.ts';
 import type { Algorithm, AlgorithmTypes, Move } from './algorithm.ts';
 
@@ -35,7 +36,7 @@ export interface Context<W extends AlgorithmTypes> {
 export interface VariantStep<W extends AlgorithmTypes> extends Context<W> {
   readonly effects: readonly Effect<Effects<W>>[];
   /** The reason to start another election, if one is needed. */
-  readonly startAgain?: string;
+  readonly startAgain?: Reason;
 }
 
 /**
@@ -46,7 +47,7 @@ export interface VariantStep<W extends AlgorithmTypes> extends Context<W> {
 export interface Variant<W extends AlgorithmTypes> {
   start(now: Reading, stored: PersistentState | undefined): W['state'];
   isBusy(progress: W['state']): boolean;
-  startElection(context: Context<W>, why: string, now: Reading): VariantStep<W>;
+  startElection(context: Context<W>, reason: Reason, now: Reading): VariantStep<W>;
   receive(context: Context<W>, from: NodeId, message: W['message'], now: Reading): VariantStep<W>;
   expire(context: Context<W>, timer: W['timer'], now: Reading): VariantStep<W>;
   undelivered(context: Context<W>, to: NodeId, message: W['message']): VariantStep<W>;
@@ -108,7 +109,7 @@ export function applyMove<W extends AlgorithmTypes>(
     applyMove(algorithm, context.leadership, algorithm.endElection(context.progress), wins);
   const effects: VariantStep<W>['effects'][number][] = [];
   let context: Context<W> = { leadership, progress };
-  let startAgain: string | undefined;
+  let startAgain: Reason | undefined;
   const append = (step: VariantStep<W>): void => {
     effects.push(...step.effects);
     context = { leadership: step.leadership, progress: step.progress };
@@ -150,8 +151,8 @@ export function classic<W extends AlgorithmTypes>(algorithm: Algorithm<W>): Vari
   return {
     start: () => algorithm.initial,
     isBusy: (progress) => algorithm.isBusy(progress),
-    startElection: ({ leadership, progress }, why, { random }) =>
-      run(leadership, algorithm.startElection(progress, leadership, why, random)),
+    startElection: ({ leadership, progress }, reason, { random }) =>
+      run(leadership, algorithm.startElection(progress, leadership, reason, random)),
     receive(context, from, message) {
       const leadership = learnHighestTerm(context.leadership, message);
       return run(leadership, algorithm.receive(context.progress, from, message, leadership));

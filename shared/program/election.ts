@@ -8,7 +8,7 @@ import { initialLeadership, type LeadershipStep } from '../detector/leadership.t
 import { initialBackoff } from '../elections/backoff.ts';
 import type { ElectionConfig } from '../elections/config.ts';
 import type { Election, ElectionProtocol, ElectionState } from '../elections/election.ts';
-import { noLeaderReason } from '../model/election-reasons.ts';
+import { encodeReason, type Reason } from '../model/reasons.ts';
 import { excluding, including } from '../model/sets.ts';
 import { chainTransition, type NodeId, peers, type Step, unchanged } from '../protocol.ts';
 import type { AdapterAction, Conversation } from './conversation.ts';
@@ -45,12 +45,16 @@ export function programElection(
   }
 
   /**
-   * A program does not report its elections. An election counts as started if the program reacts to the cause `why` by
+   * A program does not report its elections. An election counts as started if the program reacts to `reason` by
    * sending a message or naming a leader.
    */
-  function applyAsElection(state: ElectionState, actions: Actions, why: string): Step<Election> {
+  function applyAsElection(state: ElectionState, actions: Actions, reason: Reason): Step<Election> {
     if (actions.length === 0) return unchanged(state);
-    const event = { kind: 'election.started', number: state.leadership.highest + 1, why } as const;
+    const event = {
+      kind: 'election.started',
+      number: state.leadership.highest + 1,
+      why: encodeReason(reason),
+    } as const;
     return chainTransition<ElectionState, Step<Election>['effects'][number]>(
       { state, effects: [{ kind: 'emit', event }] },
       (next) => apply(next, actions),
@@ -66,7 +70,7 @@ export function programElection(
   /** Sends `init` and the suspicions so far, unless the program has already received `init`. */
   function initialise(state: ElectionState): Step<Election> {
     if (current().isInitialised) return unchanged(state);
-    let step = applyAsElection(state, current().initialise(), noLeaderReason);
+    let step = applyAsElection(state, current().initialise(), { kind: 'no-leader' });
     for (const peer of state.leadership.suspects)
       step = chainTransition(step, (next) => apply(next, reportPeer(next, peer)));
     return step;
@@ -86,7 +90,7 @@ export function programElection(
     if (!current().isInitialised) return state.awaited.size === 0 ? initialise(state) : unchanged(state);
     const actions = reportPeer(state, peer);
     return isSuspected && peer === state.leadership.leader
-      ? applyAsElection(state, actions, `${peer} is suspected`)
+      ? applyAsElection(state, actions, { kind: 'leader-suspected', peer })
       : apply(state, actions);
   }
 
@@ -137,7 +141,7 @@ export function programElection(
           return apply(state, current().deliverDue());
         case 'command':
           return chainTransition(initialise(state), (next) =>
-            applyAsElection(next, current().ask({ type: 'elect' }), 'the operator asked for one'),
+            applyAsElection(next, current().ask({ type: 'elect' }), { kind: 'commanded' }),
           );
         case 'suspected':
           return handlePeerChange(state, input.peer, true);

@@ -30,7 +30,7 @@ export class PeerTerms {
     if (leader === leadership.leader) return { leadership, effects: [] };
     if (leader === undefined)
       return isLeader(leadership)
-        ? stepDown(leadership, 'its program names no leader')
+        ? stepDown(leadership, { kind: 'program-resigned' })
         : { leadership: { ...leadership, leader }, effects: [] };
     const { member, highest } = leadership;
     const start = leader === member.self ? member.incarnation : (this.#incarnations.get(leader) ?? incarnation(0));

@@ -6,7 +6,7 @@
 
 import { Cluster } from '../../shared/checkers/cluster.ts';
 import type { EventOf, HistoryEvent } from '../../shared/history.ts';
-import { reasonKindOf } from '../../shared/model/election-reasons.ts';
+import { decodeReason } from '../../shared/model/reasons.ts';
 import type { Scenario } from '../../shared/scenario/scenario.ts';
 import type { RandomClusterOptions } from '../../shared/sim/random-cluster.ts';
 import { ppm, seconds } from '../../shared/time.ts';
@@ -26,8 +26,8 @@ const goals: Readonly<Record<string, (event: HistoryEvent, before: Cluster) => b
   'a live node is suspected': (event, { up }) => event.kind === 'heartbeat.suspected' && up.has(event.peer),
   'a crashed node is suspected': (event, { up }) => event.kind === 'heartbeat.suspected' && !up.has(event.peer),
   'a node stalls': on('heartbeat.stalled'),
-  'a leader steps down after a stall': on('election.stepped-down', ({ why }) => reasonKindOf(why) === 'paused'),
-  'a leader steps down for a newer one': on('election.stepped-down', ({ why }) => reasonKindOf(why) !== 'paused'),
+  'a leader steps down after a stall': on('election.stepped-down', ({ why }) => decodeReason(why).kind === 'stalled'),
+  'a leader steps down for a newer one': on('election.stepped-down', ({ why }) => decodeReason(why).kind !== 'stalled'),
   'a claim of an older term is refused': on('election.stale'),
   'a ring skips an unreachable node': on('election.skipped'),
   'a vote is given': on('election.granted'),

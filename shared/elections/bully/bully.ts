@@ -5,6 +5,8 @@
  * Elections are numbered. A node joins each election at most once, and never one whose result it knows. A "busy" flag
  * would not be enough: COORDINATOR can overtake an ELECTION message, which would then restart the election.
  */
+
+import { encodeReason, type Reason } from '../../model/reasons.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import type { Algorithm, ElectionAction, Move, View } from '../algorithm.ts';
 import type { BullyTimeouts, Message } from './messages.ts';
@@ -25,9 +27,9 @@ type Action = ElectionAction<Bully>;
 
 export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTimeouts): Algorithm<Bully> {
   /** Step 1. A node sends ELECTION to all nodes with higher ids. If there is none, it wins at once. */
-  function askHigherNodes(number: number, { member }: View, why: string): Move<Bully> {
+  function askHigherNodes(number: number, { member }: View, reason: Reason): Move<Bully> {
     const higher = member.members.filter((id) => id > member.self);
-    const started: Action = { emit: { kind: 'election.started', number, why } };
+    const started: Action = { emit: { kind: 'election.started', number, why: encodeReason(reason) } };
     if (higher.length === 0) return [{ number, phase: 'idle' }, started, { wins: number }];
     const message = { kind: 'bully.election', number } as const;
     return [
@@ -49,7 +51,7 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTim
     // The sender has missed the announcement that this node has just made.
     if (s.phase === 'announced' && term !== undefined)
       return [s, ok, { to: from, message: { kind: 'bully.coordinator', term } }];
-    const [next, ...actions] = askHigherNodes(number, view, `${from} asked`);
+    const [next, ...actions] = askHigherNodes(number, view, { kind: 'asked', peer: from });
     return [next, ok, ...actions];
   }
 
@@ -84,13 +86,13 @@ export function bully({ answerWithin, coordinatorWithin, hasDetector }: BullyTim
   /** Step 7. If no COORDINATOR arrives in time, the higher node has crashed too. The node starts again at step 1. */
   function handleNoCoordinator(s: State, { leader }: View): Move<Bully> {
     const isWaiting = s.phase === 'answered' || (s.phase === 'idle' && leader === undefined);
-    return isWaiting ? [{ ...s, phase: 'idle' }, { startAgain: 'no COORDINATOR message arrived in time' }] : [s];
+    return isWaiting ? [{ ...s, phase: 'idle' }, { startAgain: { kind: 'no-coordinator' } }] : [s];
   }
 
   return {
     initial: { number: 0, phase: 'idle' },
     isBusy: ({ phase }) => phase === 'asking' || phase === 'answered',
-    startElection: (s, view, why) => askHigherNodes(Math.max(view.highest, s.number) + 1, view, why),
+    startElection: (s, view, reason) => askHigherNodes(Math.max(view.highest, s.number) + 1, view, reason),
     receive(s, from, message, view) {
       if (message.kind === 'bully.election') return handleElection(s, from, message.number, view);
       if (message.kind === 'bully.ok') return handleOk(s, message.number);

@@ -48,8 +48,13 @@ export const mutants: readonly Mutant<Algorithm<Bully>>[] = [
     rule: 'election.counts',
     plant: (algorithm) => ({
       ...algorithm,
-      startElection: (s, view, why, random) =>
-        algorithm.startElection(s, { ...view, member: { ...view.member, members: [view.member.self] } }, why, random),
+      startElection: (s, view, reason, random) =>
+        algorithm.startElection(
+          s,
+          { ...view, member: { ...view.member, members: [view.member.self] } },
+          reason,
+          random,
+        ),
     }),
   },
   {

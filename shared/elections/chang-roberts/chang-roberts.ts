@@ -7,6 +7,7 @@
  * numbered and messages of a finished election are discarded.
  */
 import { ownTerm } from '../../detector/leadership.ts';
+import { encodeReason, type Reason } from '../../model/reasons.ts';
 import type { Duration } from '../../time.ts';
 import type { View } from '../algorithm.ts';
 import type { HopsTimeout, RingAlgorithm, RingMove } from '../on-ring.ts';
@@ -29,10 +30,10 @@ export function changRoberts(
   lapWithin: (members: number) => Duration,
   hopsWithin: HopsTimeout,
 ): RingAlgorithm<ChangRoberts> {
-  function becomeCandidate(number: number, view: View, why: string): RingMove<ChangRoberts> {
+  function becomeCandidate(number: number, view: View, reason: Reason): RingMove<ChangRoberts> {
     const { self: candidate, incarnation, members } = view.member;
     const after = hopsWithin(view, members.length) ?? lapWithin(members.length);
-    const started = { emit: { kind: 'election.started', number, why } } as const;
+    const started = { emit: { kind: 'election.started', number, why: encodeReason(reason) } } as const;
     const own: Message = { kind: 'chang-roberts.election', candidate, incarnation, number, hops: 0 };
     return [{ number, isCandidate: true }, started, { setTimer: 'chang-roberts.lap', after }, { forward: own }];
   }
@@ -46,7 +47,7 @@ export function changRoberts(
   return {
     initial: { number: 0, isCandidate: false },
     isBusy: ({ isCandidate }) => isCandidate,
-    startElection: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
+    startElection: (s, view, reason) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, reason),
 
     receive(s, from, message, view) {
       const { self, incarnation } = view.member;
@@ -56,12 +57,14 @@ export function changRoberts(
       if (view.term !== undefined && view.term.number >= number) return [s];
       if (candidate === self) return message.incarnation === incarnation && s.isCandidate ? win(s, number, view) : [s];
       if (candidate > self) return [{ ...s, number: Math.max(s.number, number) }, { forward: message }];
-      return s.number >= number ? [s] : becomeCandidate(number, view, `${from} passed on ${candidate}`);
+      return s.number >= number
+        ? [s]
+        : becomeCandidate(number, view, { kind: 'lower-candidate', peer: from, candidate });
     },
 
     expire: (s, timer) =>
       s.isCandidate
-        ? [{ ...s, isCandidate: false }, { clearTimer: timer }, { startAgain: 'the last election had no winner' }]
+        ? [{ ...s, isCandidate: false }, { clearTimer: timer }, { startAgain: { kind: 'no-winner' } }]
         : [s],
     endElection: (s) => [{ ...s, isCandidate: false }, { clearTimer: 'chang-roberts.lap' }],
   };

@@ -8,6 +8,8 @@
  * messages are enough.
  */
 import { ownTerm } from '../../detector/leadership.ts';
+import { encodeReason, type Reason } from '../../model/reasons.ts';
+import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { View } from '../algorithm.ts';
 import type { HopsTimeout, RingAlgorithm, RingMove } from '../on-ring.ts';
@@ -55,9 +57,9 @@ export function hirschbergSinclair(
     ];
   }
 
-  function becomeCandidate(number: number, view: View, why: string): RingMove<HirschbergSinclair> {
+  function becomeCandidate(number: number, view: View, reason: Reason): RingMove<HirschbergSinclair> {
     const [s, ...sent] = probe({ number, own: undefined }, number, 0, view);
-    const started = { emit: { kind: 'election.started', number, why } } as const;
+    const started = { emit: { kind: 'election.started', number, why: encodeReason(reason) } } as const;
     return [
       s,
       started,
@@ -69,12 +71,14 @@ export function hirschbergSinclair(
   function handleProbe(
     s: State,
     { kind: _, left, ...probed }: Probe,
-    from: number,
+    from: NodeId,
     view: View,
   ): RingMove<HirschbergSinclair> {
     const { candidate, number } = probed;
     if (candidate < view.member.self)
-      return s.number >= number ? [s] : becomeCandidate(number, view, `${from} passed on ${candidate}`);
+      return s.number >= number
+        ? [s]
+        : becomeCandidate(number, view, { kind: 'lower-candidate', peer: from, candidate });
     const joined = { ...s, number: Math.max(s.number, number) };
     if (left > 1) return [joined, { forward: { ...probed, kind: 'hirschberg-sinclair.probe', left: left - 1 } }];
     return [
@@ -86,7 +90,7 @@ export function hirschbergSinclair(
   return {
     initial: { number: 0, own: undefined },
     isBusy: ({ own }) => own !== undefined,
-    startElection: (s, view, why) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, why),
+    startElection: (s, view, reason) => becomeCandidate(Math.max(view.highest, s.number) + 1, view, reason),
 
     receive({ own, ...s }, from, message, view) {
       const { self, incarnation } = view.member;
@@ -121,7 +125,7 @@ export function hirschbergSinclair(
         return probe({ ...s, own }, own.number, own.phase, view, own.replies);
       return own === undefined
         ? [{ ...s, own }]
-        : [{ ...s, own: undefined }, { clearTimer: timer }, { startAgain: 'the last election had no winner' }];
+        : [{ ...s, own: undefined }, { clearTimer: timer }, { startAgain: { kind: 'no-winner' } }];
     },
     endElection: (s) => [{ ...s, own: undefined }, { clearTimer: 'hirschberg-sinclair.lap' }],
   };

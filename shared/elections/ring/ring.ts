@@ -7,6 +7,7 @@
  * these nodes followed before.
  */
 import { isStale } from '../../detector/leadership.ts';
+import { encodeReason } from '../../model/reasons.ts';
 import type { NodeId, Term } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { View } from '../algorithm.ts';
@@ -49,7 +50,7 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
   initial: { attempt: 0, gathering: undefined },
   isBusy: ({ gathering }) => gathering !== undefined,
 
-  startElection({ attempt: last }, view, why) {
+  startElection({ attempt: last }, view, reason) {
     const { self, incarnation, members } = view.member;
     const [attempt, number] = [last + 1, view.highest + 1];
     const list: Message = {
@@ -61,7 +62,7 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
       incarnations: [incarnation],
       hops: 0,
     };
-    const started = { emit: { kind: 'election.started', number, why } } as const;
+    const started = { emit: { kind: 'election.started', number, why: encodeReason(reason) } } as const;
     return [
       { attempt, gathering: { since: view.term } },
       started,
@@ -94,7 +95,7 @@ export const ring = (lapWithin: (members: number) => Duration): RingAlgorithm<Ri
     return [
       { attempt, gathering: undefined },
       { clearTimer: timer },
-      ...(isUnsettled ? [{ startAgain: 'its ELECTION message did not come back around the ring' }] : []),
+      ...(isUnsettled ? [{ startAgain: { kind: 'ring-timeout' } } as const] : []),
     ];
   },
 

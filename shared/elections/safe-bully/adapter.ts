@@ -20,7 +20,7 @@ export function withVotes(bully: Algorithm<Bully>, config: ElectionOptions): Alg
   return {
     initial: { bully: bully.initial, votes: initialVotes(config, { mono: 0 as MonoTime }, undefined) },
     isBusy: ({ bully: s, votes }) => bully.isBusy(s) || votes.seeking !== undefined,
-    startElection: (s, view, why, random) => liftMove(s, bully.startElection(s.bully, view, why, random)),
+    startElection: (s, view, reason, random) => liftMove(s, bully.startElection(s.bully, view, reason, random)),
     receive: (s, from, message, view) => liftMove(s, bully.receive(s.bully, from, message as Bully['message'], view)),
     expire: (s, timer, view) => liftMove(s, bully.expire(s.bully, timer as Bully['timer'], view)),
     endElection(s) {

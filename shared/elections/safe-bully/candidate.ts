@@ -31,7 +31,7 @@ export function createCandidate(
    * old term.
    */
   function propose(context: Context, now: Reading): SafeBullyStep {
-    const { leadership, effects } = stepDown(context.leadership, 'it is a candidate for a new term');
+    const { leadership, effects } = stepDown(context.leadership, { kind: 'own-candidacy' });
     return andThen<SafeBully>({ ...context, leadership, effects }, (next) => requestVotes(next, now));
   }
 
@@ -99,7 +99,7 @@ export function createCandidate(
   function retry(context: Context, now: Reading): SafeBullyStep {
     return canProposeDirectly(context)
       ? propose(context, now)
-      : { ...resetToIdle(context), effects: [], startAgain: 'its last request for votes failed' };
+      : { ...resetToIdle(context), effects: [], startAgain: { kind: 'too-few-votes' } };
   }
 
   /** Schedules another proposal for when the current grants have expired, plus jitter. */

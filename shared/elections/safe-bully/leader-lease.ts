@@ -54,7 +54,7 @@ export function expireLease(context: Context, now: Reading): SafeBullyStep {
     return { ...context, effects: leaseEffects(context, now).filter(({ kind }) => kind === 'set-timer') };
   return {
     ...resetToIdle(context),
-    ...stepDown(context.leadership, 'its lease as leader expired'),
-    startAgain: 'its lease as leader expired',
+    ...stepDown(context.leadership, { kind: 'lease-expired' }),
+    startAgain: { kind: 'lease-expired' },
   };
 }

@@ -49,8 +49,8 @@ export function safe(bully: Algorithm<Bully>, config: ElectionOptions): Variant<
   return {
     start: (now, stored) => ({ ...plain.initial, votes: initialVotes(config, now, stored) }),
     isBusy: plain.isBusy,
-    startElection: ({ leadership, progress }, why, now) =>
-      run(leadership, plain.startElection(progress, leadership, why, now.random), now),
+    startElection: ({ leadership, progress }, reason, now) =>
+      run(leadership, plain.startElection(progress, leadership, reason, now.random), now),
 
     receive(context, from, message, now) {
       if (message.kind === 'bully.propose') return voter.vote(context, from, message.term, now);

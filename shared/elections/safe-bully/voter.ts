@@ -5,6 +5,7 @@
 
 import { isLeader, isStale, observeTerm, raiseHighest, stepDown } from '../../detector/leadership.ts';
 import type { Heartbeat } from '../../detector/messages.ts';
+import { encodeReason } from '../../model/reasons.ts';
 import type { NodeId, Reading, Term } from '../../protocol.ts';
 import { elapsed, sum } from '../../time.ts';
 import type { ElectionOptions } from '../options.ts';
@@ -27,10 +28,16 @@ export function createVoter(config: ElectionOptions, endElection: (context: Cont
         highest: leadership.highest,
         remaining: refused.remaining,
       } as const;
-      const emitRefusal = { kind: 'emit', event: { kind: 'election.refused', term, why: refused.why } } as const;
+      const emitRefusal = {
+        kind: 'emit',
+        event: { kind: 'election.refused', term, why: encodeReason(refused.reason) },
+      } as const;
       return { ...context, leadership, effects: [emitRefusal, { kind: 'send', to: from, message }] };
     }
-    const { leadership, effects } = stepDown(observeTerm(context.leadership, term), `${from} asks for a later term`);
+    const { leadership, effects } = stepDown(observeTerm(context.leadership, term), {
+      kind: 'newer-candidate',
+      peer: from,
+    });
     // The candidate has already waited for all higher nodes, so this node ends its own election. It starts another if
     // no leader is announced.
     const ended = endElection({ leadership: { ...leadership, leader: undefined }, progress: context.progress }, now);
@@ -65,7 +72,7 @@ export function createVoter(config: ElectionOptions, endElection: (context: Cont
     const { self, members } = leadership.member;
     const end = isLeader(leadership) && term.node < self ? leaseEnd(votes, members.length) : now.mono;
     return end > now.mono
-      ? { why: 'it is the leader and its lease is still valid', remaining: elapsed(now.mono, end) }
+      ? { reason: { kind: 'lease-valid' }, remaining: elapsed(now.mono, end) }
       : findRefusal(votes, term, now);
   }
 

@@ -12,6 +12,7 @@
  */
 
 import { detectorTimeout } from '../../detector/heartbeat.ts';
+import type { Reason } from '../../model/reasons.ts';
 import { withEntry } from '../../model/sets.ts';
 import { compareTerms, type NodeId, type PersistentState, type Reading, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, longest, type MonoTime, maxDriftOver, minus, none, ppm } from '../../time.ts';
@@ -59,19 +60,18 @@ export function initialVotes(
 
 /** Why a voter refuses, and for how much longer. `remaining` is zero if waiting does not help. */
 export interface RefusalReason {
-  readonly why: string;
+  readonly reason: Reason;
   readonly remaining: Duration;
 }
 
-export const staleTermRefusal: RefusalReason = { why: 'it knows a newer term', remaining: none };
+export const staleTermRefusal: RefusalReason = { reason: { kind: 'stale-term' }, remaining: none };
 
 /** Why this voter must refuse `term`, or `undefined` if it may accept. */
 export function findRefusal(v: Votes, term: Term, now: Reading): RefusalReason | undefined {
   if (v.granted !== undefined && compareTerms(term, v.granted) <= 0) return staleTermRefusal;
-  if (v.barred > now.mono)
-    return { why: 'it has no persisted state and may not vote yet', remaining: elapsed(now.mono, v.barred) };
+  if (v.barred > now.mono) return { reason: { kind: 'no-state' }, remaining: elapsed(now.mono, v.barred) };
   if (v.granted !== undefined && v.granted.node !== term.node && v.until > now.mono)
-    return { why: `its grant to ${v.granted.node} still runs`, remaining: elapsed(now.mono, v.until) };
+    return { reason: { kind: 'already-voted', peer: v.granted.node }, remaining: elapsed(now.mono, v.until) };
   return undefined;
 }
 

@@ -40,12 +40,12 @@ export const mutants: readonly Mutant<Algorithm<Timed>>[] = [
     rule: 'election.agreement',
     plant: (algorithm) => ({
       ...algorithm,
-      startElection: (s, view, why) => algorithm.startElection(s, view, why, 0),
+      startElection: (s, view, reason) => algorithm.startElection(s, view, reason, 0),
       // Skip the random backoff before a repeated election too. With that backoff, one candidate would start first and
       // win.
       expire: (s, timer, view) =>
         s.phase === 'yielding'
-          ? algorithm.startElection({ ...s, accepted: undefined }, view, s.why, 0)
+          ? algorithm.startElection({ ...s, accepted: undefined }, view, s.reason, 0)
           : algorithm.expire(s, timer, view),
     }),
     where: { initiators: [1, 2, 3, 4, 5, 6, 7, 8, 9] },

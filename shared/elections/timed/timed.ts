@@ -8,6 +8,7 @@
  * from ACCEPT.
  */
 import { isLeader, isStale } from '../../detector/leadership.ts';
+import { encodeReason } from '../../model/reasons.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Algorithm, ElectionAction, Move } from '../algorithm.ts';
 import { broadcast, handleRival, resolveConflict } from './conflict.ts';
@@ -25,13 +26,13 @@ export function timed({ answerWithin, yieldsFor, candidacyDelay }: TimedTimeouts
   ];
 
   return {
-    initial: { phase: 'idle', number: 0, why: '', accepted: undefined },
+    initial: { phase: 'idle', number: 0, reason: { kind: 'no-leader' }, accepted: undefined },
     isBusy: ({ phase }) => phase !== 'idle',
 
-    startElection(s, view, why, random) {
+    startElection(s, view, reason, random) {
       const after = candidacyDelay(view, random);
       return [
-        { ...s, phase: 'waiting', why },
+        { ...s, phase: 'waiting', reason },
         { setTimer: 'timed.wait', after },
       ];
     },
@@ -65,7 +66,7 @@ export function timed({ answerWithin, yieldsFor, candidacyDelay }: TimedTimeouts
         const number = Math.max(view.highest, s.number) + 1;
         return [
           { ...s, phase: 'candidate', number },
-          { emit: { kind: 'election.started', number, why: s.why } },
+          { emit: { kind: 'election.started', number, why: encodeReason(s.reason) } },
           { setTimer: timer, after: answerWithin },
           ...broadcast(view, { kind: 'timed.election', number }),
         ];
@@ -73,7 +74,7 @@ export function timed({ answerWithin, yieldsFor, candidacyDelay }: TimedTimeouts
       if (s.phase === 'candidate') return finish(s, { wins: Math.max(s.number, view.highest + 1) });
       // This node was refused, or the candidate that it accepted did not win.
       const hasFailed = s.phase === 'yielding' && (s.accepted === undefined || view.leader === undefined);
-      return hasFailed ? finish(s, { startAgain: 'the last election had no winner' }) : finish(s);
+      return hasFailed ? finish(s, { startAgain: { kind: 'no-winner' } }) : finish(s);
     },
 
     endElection: (s) => finish(s),

@@ -1,4 +1,6 @@
 /** The state and timeouts of the election of the BSD time daemon, `timed`. */
+
+import type { Reason } from '../../model/reasons.ts';
 import type { NodeId } from '../../protocol.ts';
 import type { Duration } from '../../time.ts';
 import type { View } from '../algorithm.ts';
@@ -15,9 +17,9 @@ export interface State {
    * and looks for rival leaders.
    */
   readonly phase: 'idle' | 'waiting' | 'candidate' | 'yielding' | 'resolving';
-  /** The number of this node's last candidacy. `why` is the reason for the election. */
+  /** The number of this node's last candidacy. `reason` is that of its election. */
   readonly number: number;
-  readonly why: string;
+  readonly reason: Reason;
   /** The candidate that this node has accepted, while it is `yielding`. */
   readonly accepted: NodeId | undefined;
 }

@@ -2,6 +2,8 @@
  * Handles a change of leader, which the paper does not cover: the state that a node retains and the state that it
  * resets.
  */
+
+import { encodeReason } from '../../../model/reasons.ts';
 import type { Reading, Step } from '../../../protocol.ts';
 import { elapsed } from '../../../time.ts';
 import type { Leader } from '../../handlers.ts';
@@ -66,7 +68,7 @@ function becomeCoordinator({ period, policy }: Config, before: State, underLeade
   return {
     ...unchecked,
     status: 'free-running',
-    why: "this node is the new leader, and first reads the group's time",
+    why: encodeReason({ kind: 'took-over' }),
   };
 }
 

@@ -50,8 +50,8 @@ describe('a leadership', () => {
       'election.stepped-down',
       'election.elected',
     ]);
-    expect(kinds(stepDown(leading, 'why').effects)).toEqual(['election.stepped-down']);
-    expect(stepDown(empty, 'why').effects).toEqual([]);
+    expect(kinds(stepDown(leading, { kind: 'stalled' }).effects)).toEqual(['election.stepped-down']);
+    expect(stepDown(empty, { kind: 'stalled' }).effects).toEqual([]);
   });
 
   it('refuses a claim that is older than the highest known term', () => {
@@ -71,11 +71,11 @@ describe('a leadership', () => {
   it('starts an election if a lower node claims to lead, or if its own earlier incarnation was elected', () => {
     expect(handleClaim(empty, term(2, 1), 'bully.coordinator')).toMatchObject({
       leadership: { leader: undefined, seen: term(2, 1) },
-      startAgain: '1 leads, which is lower',
+      startAgain: { kind: 'lower-leader', peer: 1 },
     });
     expect(handleClaim(empty, term(2, 3, 8), 'ring.coordinator')).toMatchObject({
       leadership: { leader: undefined },
-      startAgain: 'it was elected, but has restarted since',
+      startAgain: { kind: 'winner-restarted' },
     });
   });
 

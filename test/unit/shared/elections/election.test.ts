@@ -4,7 +4,6 @@ import { backoffDelay, recordElection } from '../../../../shared/elections/backo
 import { bully } from '../../../../shared/elections/bully/bully.ts';
 import { type Algorithm, electionDefaults } from '../../../../shared/elections/config.ts';
 import { type Election, election } from '../../../../shared/elections/election.ts';
-import { lowerLeaderReason } from '../../../../shared/model/election-reasons.ts';
 import { type MonoTime, milliseconds, seconds } from '../../../../shared/time.ts';
 import { Bench, four, member, one, reading, term, three, two } from '../bench.ts';
 
@@ -47,14 +46,18 @@ describe('a postponed election', () => {
 
   it('starts if a lower node still leads', () => {
     expect(postponedElection().fireTimer('election.retry', 9_000_000).event('election.started')).toMatchObject({
-      why: lowerLeaderReason(two),
+      why: '2 leads, which is lower',
     });
   });
   // If elections begin only when told, the switch keeps the lower leader.
   it.each(['by-itself', 'when-told'] as const)(
     'starts if a lower node became the leader during the wait, before a switch to Bully that begins %s',
     (begins) => {
-      const backoff = { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed: undefined } };
+      const backoff = {
+        streak: 2,
+        last: 500_000 as MonoTime,
+        postponed: { reason: { kind: 'other', text: 'a call' } as const, followed: undefined },
+      };
       const protocol = election({ ...electionDefaults, algorithm: 'bully', begins });
       const bully = new Bench<Election>(protocol, member(three, [one, two, three, four]));
       bully.state = protocol.takeOver({ ...withLeaderTwo().state, backoff }, reading(600_000)).state;
@@ -75,7 +78,11 @@ describe('a postponed election', () => {
     expect(bully.state.leadership.leader).toBe(four);
     bully.state = {
       ...bully.state,
-      backoff: { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed } },
+      backoff: {
+        streak: 2,
+        last: 500_000 as MonoTime,
+        postponed: { reason: { kind: 'other', text: 'a call' } as const, followed },
+      },
     };
     expect(bully.fireTimer('election.retry', 9_000_000).event('election.started')).toMatchObject({ why: 'a call' });
   });
@@ -83,7 +90,11 @@ describe('a postponed election', () => {
     const timed = withLeaderTwo();
     timed.state = {
       ...timed.state,
-      backoff: { streak: 2, last: 500_000 as MonoTime, postponed: { why: 'a call', followed: undefined } },
+      backoff: {
+        streak: 2,
+        last: 500_000 as MonoTime,
+        postponed: { reason: { kind: 'other', text: 'a call' } as const, followed: undefined },
+      },
     };
     expect(timed.fireTimer('election.retry', 9_000_000).effects).toEqual([]);
   });

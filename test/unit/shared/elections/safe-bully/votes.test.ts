@@ -45,7 +45,7 @@ describe('a voter', () => {
   it('grants its vote to one candidate at a time, for the whole lease', () => {
     const voted = grantVote(fresh, config, term(2, 4), self, now(100));
     expect(findRefusal(voted, term(3, 5), now(100))).toEqual({
-      why: 'its grant to 4 still runs',
+      reason: { kind: 'already-voted', peer: 4 },
       remaining: milliseconds(1_000),
     });
     expect(findRefusal(voted, term(3, 5), now(1_099))).toMatchObject({ remaining: milliseconds(1) });
@@ -55,8 +55,8 @@ describe('a voter', () => {
   it('can vote for the same node in a later term at once, but never in the same or an earlier term', () => {
     const voted = grantVote(fresh, config, term(2, 4), self, now(100));
     expect(findRefusal(voted, term(3, 4), now(101))).toBeUndefined();
-    expect(findRefusal(voted, term(2, 4), now(5_000))).toMatchObject({ why: 'it knows a newer term' });
-    expect(findRefusal(voted, term(1, 5), now(5_000))).toMatchObject({ why: 'it knows a newer term' });
+    expect(findRefusal(voted, term(2, 4), now(5_000))).toMatchObject({ reason: { kind: 'stale-term' } });
+    expect(findRefusal(voted, term(1, 5), now(5_000))).toMatchObject({ reason: { kind: 'stale-term' } });
   });
 
   it('is not bound by a vote for itself, which ends with its leadership', () => {
@@ -65,7 +65,9 @@ describe('a voter', () => {
 
   it('assumes that its persisted vote was granted just before it restarted', () => {
     const restarted = initialVotes(config, now(50), { term: term(2, 4) });
-    expect(findRefusal(restarted, term(3, 5), now(1_049))).toMatchObject({ why: 'its grant to 4 still runs' });
+    expect(findRefusal(restarted, term(3, 5), now(1_049))).toMatchObject({
+      reason: { kind: 'already-voted', peer: 4 },
+    });
     expect(findRefusal(restarted, term(3, 5), now(1_050))).toBeUndefined();
   });
 

@@ -14,7 +14,7 @@ const view = initialLeadership(member(one), undefined);
 const candidate = { ...algorithm.initial, phase: 'candidate', number: 5 } as const;
 
 it('a node waits a random time before it becomes a candidate, with a number above all that it knows', () => {
-  const [waiting, ...actions] = algorithm.startElection(algorithm.initial, view, 'a command', 0.5);
+  const [waiting, ...actions] = algorithm.startElection(algorithm.initial, view, { kind: 'commanded' }, 0.5);
   expect(actions).toEqual([{ setTimer: 'timed.wait', after: milliseconds(300) }]);
   expect(algorithm.expire(waiting, 'timed.wait', { ...view, highest: 8 })[0].number).toBe(9);
 });
