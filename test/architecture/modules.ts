@@ -78,6 +78,7 @@ const library = [
   'shared/formats/',
   'shared/replay/',
   'shared/report/',
+  'shared/sentences/',
   'shared/release.ts',
 ];
 /** The only parts of the console's protocol that the web UI runs; of the others it imports types. */
@@ -536,6 +537,10 @@ export const architecture: Architecture = {
       'shared/table.ts',
       'shared/report/transcript.ts',
     ],
+  },
+  'shared/sentences/': {
+    description: 'How each event and each reason is said.',
+    imports: [...foundations, ...records, 'shared/report/'],
   },
   'shared/release.ts': { description: 'The version of Lockstep.', imports: [] },
 

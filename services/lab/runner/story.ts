@@ -6,14 +6,23 @@
 import { describeLinkFault, describeNodeFault } from '../../../shared/faults/descriptions.ts';
 import { isLinkFault } from '../../../shared/faults/types.ts';
 import { type EventOf, type HistoryEvent, isMessageEvent } from '../../../shared/history.ts';
-import { switchArguments } from '../../../shared/node/switch-arguments.ts';
 import { formatAll, formatTimes, pluralise } from '../../../shared/plural.ts';
 import { printable } from '../../../shared/printable.ts';
 import type { NodeId } from '../../../shared/protocol.ts';
 import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
 import { nameOf } from '../../../shared/report/transcript.ts';
 import { isClusterRequest, namesOf, type RunStart, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { type Duration, formatDuration, formatOffset, formatUnsigned, minus, sum } from '../../../shared/time.ts';
+import { objectsOf, sentenceOf } from '../../../shared/sentences/events.ts';
+import type { Group, Style } from '../../../shared/sentences/grammar.ts';
+import {
+  type Duration,
+  formatDuration,
+  formatOffset,
+  formatSpan,
+  formatUnsigned,
+  minus,
+  sum,
+} from '../../../shared/time.ts';
 import { wrapLine } from '../terminal/text.ts';
 
 /** In order of importance. Each topic after `main` is told only if all its steps fit. */
@@ -29,16 +38,18 @@ const topics = [
 ] as const;
 type Topic = (typeof topics)[number];
 
-/** What the node of an event does. */
-type Action = readonly [topic: Topic, text: string, objects?: readonly NodeId[]];
+type Say = (group: Required<Group>) => string;
+/** Without `say`, a step is the brief sentence of its event. */
+type Action = readonly [topic: Topic, say?: Say];
 
 interface Step {
   readonly topic: Topic;
   /** Since the start of the run. */
   readonly atUs: number;
   readonly subjects: NodeId[];
-  /** The sentence without its subjects and objects. `suspect|s` has the verb's two forms. */
+  /** The sentence without its subjects and objects. Steps in which it is equal can share a line. */
   readonly text: string;
+  readonly say: Say;
   readonly objects: readonly NodeId[];
 }
 
@@ -62,8 +73,15 @@ export class Story {
   readonly #told = new Map<string, string>();
   /** The readings of each node's current survey of the time servers. */
   readonly #surveys = new Map<NodeId, Map<NodeId, Duration>>();
-  readonly #written = new Map<NodeId, number>();
+  readonly #written = new Map<NodeId, EventOf<'mutex.written'>>();
   #entries = 0;
+  readonly #style: Style = {
+    tense: 'present',
+    nameOf: (id) => nameOf(this.#names, id),
+    listNodes: (ids) => this.#list(ids),
+    formatSpan: (us) => (us < 1e6 ? formatUnsigned(us) : formatSpan(us)),
+    formatSigned: formatOffset,
+  };
 
   constructor(run: RunStart) {
     this.#run = run;
@@ -74,10 +92,7 @@ export class Story {
   observe(event: HistoryEvent): void {
     if (isMessageEvent(event.kind)) return;
     const action =
-      this.#describeNode(event) ??
-      this.#describeElection(event) ??
-      this.#describeLock(event) ??
-      this.#describeClock(event);
+      this.#selectNode(event) ?? this.#selectElection(event) ?? this.#selectLock(event) ?? this.#selectClock(event);
     if (action !== undefined) this.#add(event, action);
   }
 
@@ -89,8 +104,7 @@ export class Story {
     const timeWidth = formatDuration(steps.at(-1)?.atUs ?? 0, 's', 3).length + 2;
     const format = (time: string, text: string): readonly string[] =>
       wrapLine(`${time.padStart(timeWidth)}  ${printable(text)}`, columns, ' '.repeat(timeWidth + 4));
-    const formatStep = (step: Step): readonly string[] =>
-      format(formatDuration(step.atUs, 's', 3), this.#sentenceOf(step));
+    const formatStep = (step: Step): readonly string[] => format(formatDuration(step.atUs, 's', 3), step.say(step));
     const untold = (topic: Topic): number => Math.max(0, (this.#counts.get(topic) ?? 0) - maxSteps);
     const total =
       this.#entries === 0 ? [] : format('', `nodes enter the critical section ${formatTimes(this.#entries)}`);
@@ -111,12 +125,8 @@ export class Story {
     return [...fitting.flat(), ...format('...', `and ${rest}`), ...total];
   }
 
-  #sentenceOf({ subjects, text, objects }: Step): string {
-    const predicate =
-      subjects.length > 1
-        ? text.replace(/^(\w+)\|e?s/, '$1').replace(' its clock', ' their clocks')
-        : text.replace(/^(\w+)\|/, '$1');
-    return [this.#list(subjects), predicate, this.#list(objects)].filter((part) => part !== '').join(' ');
+  #say(event: HistoryEvent, group: Group, length: 'brief' | 'text' = 'brief'): string {
+    return sentenceOf(event, this.#style, group)?.[length] ?? event.kind;
   }
 
   #list(ids: readonly NodeId[]): string {
@@ -124,7 +134,10 @@ export class Story {
     return formatAll(names.length > 6 ? [...names.slice(0, 4), `${names.length - 4} others`] : names);
   }
 
-  #add({ node, trueUs }: HistoryEvent, [topic, text, objects = []]: Action): void {
+  #add(event: HistoryEvent, [topic, say = (group) => this.#say(event, group)]: Action): void {
+    const { node, trueUs } = event;
+    const objects = objectsOf(event);
+    const text = say({ subjects: [], objects: [] });
     const atUs = Math.max(0, trueUs - this.#run.from);
     const last = this.#steps.findLast((step) => step.text === text && `${step.objects}` === `${objects}`);
     // Entries follow one another, so a shared line would look like a violation.
@@ -134,7 +147,7 @@ export class Story {
     }
     const count = (this.#counts.get(topic) ?? 0) + 1;
     this.#counts.set(topic, count);
-    if (count <= maxSteps) this.#steps.push({ topic, atUs, subjects: [node], text, objects });
+    if (count <= maxSteps) this.#steps.push({ topic, atUs, subjects: [node], text, say, objects });
   }
 
   #isNew({ node }: HistoryEvent, subject: string, value = ''): boolean {
@@ -147,138 +160,134 @@ export class Story {
   /** A pause leaves no event, and a link fault leaves one on every node. So these faults come from the timeline. */
   #plannedSteps(): readonly Step[] {
     const { scenario, hasUnknownFaults } = this.#run;
-    const step = (atUs: number, text: string): Step => ({ topic: 'main', atUs, subjects: [], text, objects: [] });
+    const step = (atUs: number, text: string): Step => ({
+      topic: 'main',
+      atUs,
+      subjects: [],
+      text,
+      say: () => text,
+      objects: [],
+    });
     return (hasUnknownFaults ? [] : scenario.timeline).flatMap((entry) => {
       if (entry.verb === 'heal') return [step(entry.at, 'the network is repaired')];
       if (isLinkFault(entry)) return [step(entry.at, describeLinkFault(entry, ''))];
       if (isClusterRequest(entry) || !['pause', 'resume', 'stall', 'slow', 'wipe'].includes(entry.verb)) return [];
       const end = entry.verb === 'pause' && entry.lasts !== undefined ? [entry.at + entry.lasts] : [];
       return [
-        step(entry.at, `${entry.node} ${describeNodeFault(entry, '')}`),
+        step(entry.at, `${entry.node} ${entry.verb === 'wipe' ? 'loses its disk' : describeNodeFault(entry, '')}`),
         ...end.map((atUs) => step(atUs, `${entry.node} resumes`)),
       ];
     });
   }
 
-  #describeNode(event: HistoryEvent): Action | undefined {
+  #selectNode(event: HistoryEvent): Action | undefined {
     switch (event.kind) {
       case 'node.stopped':
         this.#down.add(event.node);
-        return ['main', event.how === 'left' ? 'stop|s' : 'crash|es'];
+        return ['main'];
       case 'node.started':
-        return this.#down.delete(event.node) ? ['main', 'restart|s'] : undefined;
-      case 'node.switched': {
-        const { election, mode, clock, discipline, mutex } = event;
-        return ['main', `switch|es to ${switchArguments({ election, mode, clock, discipline, mutex }).join(' ')}`];
-      }
+        return this.#down.delete(event.node) ? ['main', (group) => `${this.#say(event, group)} again`] : undefined;
+      case 'node.switched':
+        return ['main'];
+      // A history without a timeline shows pauses and link faults only through these events.
+      case 'heartbeat.stalled':
+      case 'link.shaped':
+        return this.#run.hasUnknownFaults ? ['main'] : undefined;
       default:
-        return this.#run.hasUnknownFaults ? describeTraceOfFault(event) : undefined;
+        return undefined;
     }
   }
 
-  #describeElection(event: HistoryEvent): Action | undefined {
+  #selectElection(event: HistoryEvent): Action | undefined {
     if (this.#run.scenario.election === undefined) return undefined;
     switch (event.kind) {
       case 'heartbeat.suspected':
-        return ['suspicions', 'suspect|s', [event.peer]];
+        return ['suspicions'];
       case 'election.started':
-        return ['candidates', 'start|s an election'];
+        return ['candidates'];
       case 'election.stepped-down':
-        return ['main', 'step|s down'];
+        return ['main'];
       case 'election.elected': {
         const { node, leader, term } = event;
         if (!this.#isNew(event, 'leader', `${term.number} ${leader} ${event.incarnation}`)) return undefined;
-        if (leader === node) return ['main', `become|s the leader (term ${term.number})`];
-        const text = `follow|s ${this.#list([leader])}`;
-        return this.#down.has(leader) ? ['main', `${text}, which is down`] : ['followers', text];
+        if (leader === node) return ['main'];
+        return this.#down.has(leader)
+          ? ['main', (group) => `${this.#say(event, group)}, which is down`]
+          : ['followers'];
       }
       default:
         return undefined;
     }
   }
 
-  #describeLock(event: HistoryEvent): Action | undefined {
+  #selectLock(event: HistoryEvent): Action | undefined {
     switch (event.kind) {
       case 'mutex.requested':
-        return ['requests', 'request|s the lock'];
+        return ['requests'];
       case 'mutex.entered':
         this.#entries += 1;
         this.#written.delete(event.node);
-        return ['entries', 'enter|s the critical section'];
+        return ['entries'];
       case 'mutex.written':
-        this.#written.set(event.node, event.value);
+        this.#written.set(event.node, event);
         this.#told.delete(`${event.node} fenced`);
         return undefined;
       case 'mutex.exited': {
-        const value = this.#written.get(event.node);
-        return ['entries', value === undefined ? 'leave|s' : `write|s ${value} to the ledger, and leaves`];
+        const write = this.#written.get(event.node);
+        if (write === undefined) return ['entries'];
+        return ['entries', (group) => `${this.#say(write, group)}, and ${this.#say(event, { subjects: [] })}`];
       }
       case 'mutex.blocked':
-        return event.on.length === 0 ? undefined : ['main', 'must wait for', event.on];
+        return event.on.length === 0 ? undefined : ['main'];
       case 'mutex.skipped':
-        return ['main', 'go|es on without the permission of', [event.past]];
-      case 'mutex.reclaimed': {
-        const why = event.why === 'lapsed' ? 'whose lease has expired' : 'which seems to have crashed';
-        return ['main', `take|s the lock back from ${this.#list([event.from])}, ${why}`];
-      }
+        return ['main'];
+      case 'mutex.reclaimed':
+        return ['main', (group) => this.#say(event, group, 'text')];
       case 'mutex.regenerated':
-        return ['main', 'create|s a new token'];
+        return ['main'];
       case 'mutex.fenced':
-        return [
-          this.#isNew(event, 'fenced') ? 'main' : 'entries',
-          'cannot write: the ledger has seen a newer fencing token',
-        ];
+        return [this.#isNew(event, 'fenced') ? 'main' : 'entries'];
       default:
         return undefined;
     }
   }
 
-  #describeClock(event: HistoryEvent): Action | undefined {
+  #selectClock(event: HistoryEvent): Action | undefined {
     if (!this.#isAboutClocks) return undefined;
     switch (event.kind) {
       case 'clock.fault':
-        return ['main', `get|s a fault: ${describeNodeFault({ verb: 'clock', node: '', fault: event })}`];
+        return ['main', () => this.#say(event, {})];
       case 'node.lies':
-        return [
-          'main',
-          event.by === 0 ? 'stop|s lying' : `start|s to lie about the time, by ${formatOffset(event.by)}`,
-        ];
+        return ['main'];
       case 'cristian.read':
-        return this.#describeCorrection(event, `, after a round trip of ${formatUnsigned(event.roundTrip)}`);
       case 'berkeley.adjusted':
       case 'program.adjusted':
-        return this.#describeCorrection(event, '');
-      case 'berkeley.round-finished': {
-        const text = `average|s ${event.agreeing} of ${pluralise(event.heard, 'clock')}`;
-        return this.#isNew(event, 'round', text) ? ['corrections', text] : undefined;
-      }
+        return this.#selectCorrection(event);
+      case 'berkeley.round-finished':
+        return this.#isNew(event, 'round', `${event.agreeing} ${event.heard}`) ? ['corrections'] : undefined;
       case 'berkeley.excluded':
-        return ['main', 'stop|s averaging the clock of', [event.of]];
       case 'berkeley.readmitted':
-        return ['main', 'trust|s the clock of', [event.of]];
+        return ['main'];
       case 'marzullo.sampled':
         this.#surveys.set(event.node, (this.#surveys.get(event.node) ?? new Map()).set(event.of, event.offset));
         return undefined;
       case 'marzullo.selected':
         return this.#describeSurvey(event);
       case 'transaction.committed':
-        return ['main', `commit|s a transaction after waiting ${formatUnsigned(event.waited)}`];
+        return ['main'];
       default:
         return undefined;
     }
   }
 
   /** Tells a node's first correction, and later ones if they are large. A slew in progress is corrected many times. */
-  #describeCorrection(
-    event: EventOf<'cristian.read' | 'berkeley.adjusted' | 'program.adjusted'>,
-    ending: string,
-  ): Action | undefined {
+  #selectCorrection(event: EventOf<'cristian.read' | 'berkeley.adjusted' | 'program.adjusted'>): Action | undefined {
     const { by, how } = event;
     const isFirst = this.#isNew(event, 'corrected');
     const isLarge = Math.abs(by) > maxInSyncUs;
     const hasChanged = this.#isNew(event, 'large', `${isLarge}`);
     if (!isFirst && !(isLarge && (hasChanged || how === 'step'))) return undefined;
-    return [isLarge ? 'corrections' : 'readings', `${how}|s its clock by ${formatOffset(by)}${ending}`];
+    return [isLarge ? 'corrections' : 'readings'];
   }
 
   /** Tells a survey of Marzullo's algorithm whenever other servers agree than before. */
@@ -289,18 +298,9 @@ export class Story {
     if (!this.#isNew(event, 'falsetickers', `${falsetickers}`)) return undefined;
     const offsets = survey.map(([of, offset]) => `${this.#list([of])} ${formatOffset(offset)}`).join(', ');
     const interval = `${formatOffset(minus(by, error))} to ${formatOffset(sum(by, error))}`;
-    const text = `read|s ${offsets}, and uses the interval ${interval}, on which ${this.#list(truechimers)} agree`;
-    return [falsetickers.length === 0 ? 'readings' : 'main', text];
+    const text = `${this.#list([node])} reads ${offsets}, and uses the interval ${interval}, on which ${this.#list(truechimers)} agree`;
+    return [falsetickers.length === 0 ? 'readings' : 'main', () => text];
   }
-}
-
-/** A history without a timeline shows pauses and link faults only through these events. */
-function describeTraceOfFault(event: HistoryEvent): Action | undefined {
-  if (event.kind === 'heartbeat.stalled') return ['main', `resume|s after ${formatDuration(event.gap, 's', 1)}`];
-  if (event.kind !== 'link.shaped') return undefined;
-  if (event.verb === 'heal') return ['main', 'get|s normal links again'];
-  const fault = `get|s the fault "${`${event.verb} ${event.how}`.trim()}" on the links to`;
-  return ['main', event.to.length === 0 ? `${fault} all nodes` : fault, event.to];
 }
 
 /** Joins `kmc suspects sols` and `kmc suspects master`. */

@@ -10,8 +10,14 @@ import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { fullNameOf } from '../../../shared/model/message-names.ts';
 import { firstRoundExplainer } from '../../common/first-round.ts';
 import type { LogFormat, Logger } from '../../common/log.ts';
-import { describeMessage, isCorrection, isElectionMessage, type LineContext, lineOf } from './log-lines.ts';
-import type { NameOf } from './log-reasons.ts';
+import {
+  describeMessage,
+  isCorrection,
+  isElectionMessage,
+  type LineContext,
+  lineOf,
+  type NameOf,
+} from './log-lines.ts';
 
 interface Broadcast {
   readonly kind: string;

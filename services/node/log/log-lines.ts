@@ -1,5 +1,6 @@
 /**
- * The log level and sentence of each event. The subject of a sentence is the node that logs it.
+ * The log level of each event. Its sentence comes from `shared/sentences/`, unless the line tells more than the event
+ * does, such as that a correction is the first. The subject of a sentence is the node that logs it.
  *
  * Level info has the events that a student needs to follow the lab. Events that occur in every round or critical
  * section have level debug.
@@ -7,12 +8,17 @@
 
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/model/message-names.ts';
+import { decodeReason, type Reason } from '../../../shared/model/reasons.ts';
 import { catalogue } from '../../../shared/node/catalogue.ts';
-import { describeClockReason } from '../../../shared/offset.ts';
-import type { FencingToken, NodeId } from '../../../shared/protocol.ts';
+import type { NodeId } from '../../../shared/protocol.ts';
+import { type EventSentence, type SaidKind, sentenceOf } from '../../../shared/sentences/events.ts';
+import type { Style } from '../../../shared/sentences/grammar.ts';
+import { readingFailures } from '../../../shared/sentences/reasons.ts';
+import { formatOffset } from '../../../shared/time.ts';
 import { type LogFormat, routineLevel } from '../../common/log.ts';
 import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
-import { describeReason, isLeaderChange, type NameOf } from './log-reasons.ts';
+
+export type NameOf = (id: number) => string;
 
 export interface LogLine {
   readonly level: 'debug' | 'info' | 'warn';
@@ -44,12 +50,73 @@ const debug = (text: string): LogLine => ({ level: 'debug', text });
 const info = (text: string): LogLine => ({ level: 'info', text });
 const warn = (text: string): LogLine => ({ level: 'warn', text });
 
-export const lineOf = (event: HistoryEvent, context: LineContext): LogLine =>
-  nodeLine(event) ??
-  electionLine(event, context) ??
-  clockLine(event, context) ??
-  lockLine(event, context.nameOf) ??
-  debug(event.kind);
+export function lineOf(event: HistoryEvent, context: LineContext): LogLine {
+  const level = levelOf(event, context);
+  if (level === undefined) return lineWithContext(event, context) ?? debug(event.kind);
+  return { level, text: toSentence(event, context.nameOf)?.text ?? event.kind };
+}
+
+const kindsInPastTense: ReadonlySet<string> = new Set<SaidKind>([
+  'node.started',
+  'node.stopped',
+  'mutex.entered',
+  'mutex.exited',
+  'mutex.fenced',
+]);
+
+function toSentence(event: HistoryEvent, nameOf: NameOf): EventSentence | undefined {
+  const style: Style = {
+    tense: kindsInPastTense.has(event.kind) ? 'past' : 'present',
+    nameOf,
+    listNodes: (ids) => ids.map(nameOf).join(', '),
+    formatSpan: formatMilliseconds,
+    formatSigned: formatOffset,
+  };
+  return sentenceOf(event, style, { subjects: [] });
+}
+
+/** The level of an event whose line is its sentence. */
+function levelOf(
+  event: HistoryEvent,
+  { format, isAbsent, wasCorrectedInTerm }: LineContext,
+): LogLine['level'] | undefined {
+  switch (event.kind) {
+    case 'mutex.entered':
+    case 'mutex.exited':
+    case 'mutex.recovered':
+      return 'debug';
+    case 'node.started':
+    case 'node.stopped':
+    case 'election.started':
+    case 'election.elected':
+    case 'election.stepped-down':
+    case 'election.skipped':
+    case 'berkeley.readmitted':
+    case 'mutex.reclaimed':
+    case 'mutex.regenerated':
+      return 'info';
+    case 'berkeley.round-refused':
+    case 'berkeley.excluded':
+    case 'cristian.disproved':
+    case 'mutex.skipped':
+    case 'mutex.lapsed':
+    case 'mutex.fenced':
+    case 'mutex.unwritten':
+    case 'ledger.refused':
+      return 'warn';
+    case 'heartbeat.suspected':
+      return isAbsent(event.peer) ? routineLevel(format, 'warn') : 'warn';
+    case 'cristian.failed':
+      // In a healthy cluster, a device may ask a new leader just before that leader's first Berkeley round.
+      return event.reason === 'server-not-synchronized' && !wasCorrectedInTerm && format === 'text' ? 'info' : 'warn';
+    case 'mutex.blocked':
+      return event.on.length === 0 ? 'info' : 'warn';
+    case 'ledger.accepted':
+      return event.stale ? 'warn' : undefined;
+    default:
+      return undefined;
+  }
+}
 
 export const isCorrection = (event: HistoryEvent): event is Correction =>
   event.kind === 'berkeley.adjusted' ||
@@ -86,62 +153,21 @@ export function describeMessage(message: Message, nameOf: NameOf): string {
   return name;
 }
 
-function nodeLine(event: HistoryEvent): LogLine | undefined {
-  switch (event.kind) {
-    case 'node.started':
-      return info(`started as ${event.role === 'ledger' ? 'the' : 'a'} ${event.role}, id ${event.node}`);
-    case 'node.stopped':
-      return info(event.how === 'left' ? 'stopped' : 'crashed');
-    default:
-      return undefined;
-  }
-}
-
 const dropCauses = {
   lost: 'was lost on the link',
   cut: 'was lost: the link is cut',
   corrupted: 'was corrupted on the link',
 } as const;
 
-function electionLine(event: HistoryEvent, { nameOf, suspects, format, isAbsent }: LineContext): LogLine | undefined {
+function lineWithContext(event: HistoryEvent, context: LineContext): LogLine | undefined {
+  const { nameOf, average, suspects, wasCorrected } = context;
+  if (isCorrection(event)) return correctionLine(event, wasCorrected);
   switch (event.kind) {
-    case 'heartbeat.suspected': {
-      const evidence =
-        event.why === 'unreachable' ? 'it refuses connections' : `no heartbeat for ${formatMilliseconds(event.silent)}`;
-      const level = isAbsent(event.peer) ? routineLevel(format, 'warn') : 'warn';
-      return { level, text: `suspects that ${nameOf(event.peer)} is down: ${evidence}` };
-    }
     case 'heartbeat.trusted':
       return suspects.has(event.peer) ? info(`no longer suspects ${nameOf(event.peer)}`) : undefined;
-    case 'election.started':
-      return info(`starts an election: ${describeReason(event.why, nameOf)}`);
-    case 'election.elected':
-      return info(
-        `${event.leader === event.node ? 'is now the leader' : `accepts ${nameOf(event.leader)} as the leader`} (term ${event.term.number})`,
-      );
-    case 'election.stepped-down':
-      return info(`is no longer the leader: ${describeReason(event.why, nameOf)}`);
-    case 'election.skipped':
-      return info(`skips ${nameOf(event.past)} in the ring, because it cannot be reached`);
     case 'message.dropped':
       if (!isElectionMessage(event.message)) return undefined;
       return info(`${describeMessage(event.message, nameOf)} to ${nameOf(event.to)} ${dropCauses[event.why]}`);
-    default:
-      return undefined;
-  }
-}
-
-const readingFailures = {
-  timeout: 'no answer arrived in time',
-  contradiction: 'the samples contradict each other',
-  panic: 'the correction would be too large',
-  'server-not-synchronized': 'that clock is not synchronised yet',
-} as const;
-
-function clockLine(event: HistoryEvent, context: LineContext): LogLine | undefined {
-  const { nameOf, average, format, wasCorrected, wasCorrectedInTerm } = context;
-  if (isCorrection(event)) return correctionLine(event, wasCorrected);
-  switch (event.kind) {
     case 'clock.status':
       return statusLine(event, context);
     case 'berkeley.round-finished':
@@ -149,46 +175,32 @@ function clockLine(event: HistoryEvent, context: LineContext): LogLine | undefin
       return info(
         `Berkeley round ${event.round} used the ${event.rule} instead of AVERAGE=${average}, because too few clocks are known to agree`,
       );
-    case 'berkeley.round-refused':
-      return warn(`Berkeley round ${event.round} corrected no clock: ${event.reason}`);
     case 'berkeley.ignored':
       if (event.reason !== 'panic') return undefined;
       return warn(
         `refuses to move its clock, because ${readingFailures.panic}; to repair it, restart ${nameOf(event.node)}`,
-      );
-    case 'berkeley.excluded': {
-      const cause = event.why === 'frozen' ? 'its clock has stopped' : 'its clock is too far from the others';
-      return warn(`leaves ${nameOf(event.of)} out of the average: ${cause}`);
-    }
-    case 'berkeley.readmitted':
-      return info(`includes ${nameOf(event.of)} in the average again`);
-    case 'cristian.failed': {
-      // In a healthy cluster, a device may ask a new leader just before that leader's first Berkeley round.
-      const isEarly = event.reason === 'server-not-synchronized' && !wasCorrectedInTerm;
-      const text = `could not read the clock of ${nameOf(event.of)}: ${readingFailures[event.reason]}`;
-      return isEarly && format === 'text' ? info(text) : warn(text);
-    }
-    case 'cristian.disproved':
-      return warn(
-        `measured a round trip of ${formatMilliseconds(event.roundTrip)}, which is shorter than the configured minimum delay allows`,
       );
     default:
       return undefined;
   }
 }
 
+/** The reasons why a clock runs without corrections for a moment after an election. */
+const leaderChanges: readonly Reason['kind'][] = ['leader-changed', 'stepped-down', 'took-over'];
+
 /** The text format leaves out the changes that every election causes, and the end of a problem that it did not show. */
 function statusLine(
-  { status, why }: EventOf<'clock.status'>,
+  event: EventOf<'clock.status'>,
   { nameOf, format, isReportedUnsynchronised }: LineContext,
 ): LogLine {
+  const { status, why } = event;
   const routine = routineLevel(format, 'info');
   if (status === 'synchronized')
     return { level: isReportedUnsynchronised ? 'info' : routine, text: 'clock is synchronised' };
   // A JSON entry has the sign of the history.
-  const reason = describeReason(format === 'text' ? describeClockReason(why) : why, nameOf);
+  const reason = format === 'text' ? toSentence(event, nameOf)?.reason : why;
   const text = `clock is ${status === 'unknown' ? 'not synchronised' : status}: ${reason}`;
-  return { level: isLeaderChange(why) ? routine : 'info', text };
+  return { level: leaderChanges.includes(decodeReason(why).kind) ? routine : 'info', text };
 }
 
 const algorithmOf = {
@@ -206,52 +218,4 @@ function correctionLine({ kind, by, how }: Correction, wasCorrected: boolean): L
       : `moves its clock ${by < 0 ? 'back' : 'forward'} by ${formatMilliseconds(by)}, ${manner}`;
   const text = `${wasCorrected ? '' : 'first '}clock correction (${algorithmOf[kind]}): ${change}`;
   return wasCorrected && how === 'slew' ? debug(text) : info(text);
-}
-
-/** Formats a fencing token as the web UI does: the term's number, a slash, and the count. */
-const tokenOf = (token: FencingToken | null): string =>
-  token === null ? 'no token' : `token ${token.term.number}/${token.count}`;
-
-function lockLine(event: HistoryEvent, nameOf: NameOf): LogLine | undefined {
-  switch (event.kind) {
-    case 'mutex.entered':
-      return debug(
-        `entered the critical section with ${tokenOf(event.token)}, after waiting ${formatMilliseconds(event.waited)}`,
-      );
-    case 'mutex.exited':
-      return debug(`left the critical section after ${formatMilliseconds(event.held)}`);
-    case 'mutex.blocked':
-      if (event.on.length === 0) return info('is no longer waiting for a suspected node');
-      return warn(`cannot enter the critical section: no answer from ${event.on.map(nameOf).join(', ')}`);
-    case 'mutex.recovered':
-      return debug(
-        `received ${displayNameOf(fullNameOf(event.message))} from ${nameOf(event.from)} after it was resent`,
-      );
-    case 'mutex.skipped':
-      return warn(`continues without the permission of ${nameOf(event.past)}, which seems to be down`);
-    case 'mutex.lapsed':
-      return warn(`its lease expired while it was in the critical section (${tokenOf(event.token)})`);
-    case 'mutex.reclaimed':
-      return info(
-        `takes the lock back from ${nameOf(event.from)}: ${event.why === 'crashed' ? 'it seems to be down' : 'its lease expired'}`,
-      );
-    case 'mutex.regenerated':
-      return info(`creates a new token for the lock (term ${event.term.number})`);
-    case 'mutex.fenced':
-      return warn(
-        `the ledger rejected its write with ${tokenOf(event.token)}: the ledger has already seen ${tokenOf(event.highest)}`,
-      );
-    case 'mutex.unwritten':
-      return warn('leaves the critical section without writing: the ledger does not answer');
-    case 'ledger.accepted':
-      return event.stale
-        ? warn(`accepted a stale write from ${nameOf(event.from)} with ${tokenOf(event.token)}, because fencing is off`)
-        : undefined;
-    case 'ledger.refused':
-      return warn(
-        `rejected a stale write from ${nameOf(event.from)} with ${tokenOf(event.token)}: it has already seen ${tokenOf(event.highest)}`,
-      );
-    default:
-      return undefined;
-  }
 }

@@ -7,13 +7,12 @@
  * means that the kind needs no explanation.
  */
 
-import { describeClockReason } from '../../../shared/offset.ts';
-import { pluralise } from '../../../shared/plural.ts';
+import { formatAll, pluralise } from '../../../shared/plural.ts';
 import type { ConsoleEvent, SetupView } from '../../console/protocol/live-frames.ts';
 import type { Message } from '../history/messages.ts';
 import { findAlgorithm, messageNameOf } from '../text/algorithms.ts';
 import { averageNameOf } from '../text/arithmetic.ts';
-import { joinNames, withNames } from '../text/event-sentences.ts';
+import { toWebSentence } from '../text/event-sentences.ts';
 import { formatSigned, formatTimeSpan } from '../text/format.ts';
 
 export interface EventContext {
@@ -23,27 +22,31 @@ export interface EventContext {
   readonly setup: SetupView | null;
 }
 
-type Reason = (event: ConsoleEvent, nameOf: EventContext['nameOf']) => string;
+type Explainer = (event: ConsoleEvent, nameOf: EventContext['nameOf']) => string;
 
 const withoutHyphens = (value: unknown): string =>
   typeof value === 'string' ? value.replaceAll(/(?<=[a-z])-(?=[a-z])/g, ' ') : '';
-/** Turns a reason that the node recorded into a sentence. */
-const toSentence = (value: unknown): string =>
-  `${withoutHyphens(value).charAt(0).toUpperCase()}${withoutHyphens(value).slice(1)}.`;
+const joinNames = (ids: unknown, nameOf: EventContext['nameOf']): string =>
+  Array.isArray(ids) ? formatAll(ids.map(nameOf)) : '';
+/** Adds the reason that the node recorded. */
+const withReason =
+  (text: string): Explainer =>
+  (event, nameOf) =>
+    `${text}: ${toWebSentence(event, nameOf)?.reason}.`;
 const toNumber = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 const fixed =
-  (text: string): Reason =>
+  (text: string): Explainer =>
   () =>
     text;
 
-export const reasons: Readonly<Record<string, Reason | null>> = {
+export const reasons: Readonly<Record<string, Explainer | null>> = {
   'node.started': fixed('A node starts as a new incarnation. It knows only what an earlier incarnation wrote to disk.'),
   'node.stopped': (e) =>
     e.how === 'left'
       ? 'The node was asked to stop, and notified its peers.'
       : 'A crashed node sends nothing. This is the time of its last known event.',
   'node.silent': fixed(
-    'The node’s connection closed, or it sent nothing for 1.5 seconds. A killed node cannot report its own end.',
+    'The node’s connection closed, or it sent nothing for 1.5 seconds. A node cannot report its own crash.',
   ),
   'node.heard': fixed('The node reports again after a pause, a lost connection to the console, or a restart.'),
   'node.ignored': (e) =>
@@ -54,7 +57,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'node.opened': fixed(
     'All nodes have left the old lock. With two locks at once, two nodes could be in the critical section.',
   ),
-  'node.unswitched': (e) => `The node did not switch algorithms: ${withoutHyphens(e.why)}.`,
+  'node.unswitched': withReason('The node did not switch algorithms'),
   'node.lies': fixed(
     'An operator injected this fault. Agreement among several clocks protects against a node that reports a false time.',
   ),
@@ -67,7 +70,7 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'clock.fitted': fixed(
     'The node fitted a line to its readings of the leader’s clock, so it follows that clock’s rate as well as its time.',
   ),
-  'clock.status': (e) => toSentence(describeClockReason(String(e.why))),
+  'clock.status': withReason('The clock’s status changed'),
   'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
   'transaction.committed': fixed(
     'Commit wait: the node waited until its timestamp was certainly in the past on every clock.',
@@ -85,18 +88,17 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'cristian.compared': fixed(
     'For comparison, the node estimates its correction from one reply, from the fastest reply, and from all replies.',
   ),
-  'cristian.failed': (e) => `The node could not read the remote clock: ${withoutHyphens(e.reason)}.`,
+  'cristian.failed': withReason('The node could not read the remote clock'),
   'cristian.ignored': (e) =>
     `The node ignored a reply (${withoutHyphens(e.reason)}). A late or unrequested reply would give a wrong time.`,
-  'cristian.disproved': fixed(
-    'A reply arrived faster than the assumed minimum delay allows, so that assumption is false.',
-  ),
+  'cristian.disproved': (e) =>
+    `The node assumed a delay of at least ${formatTimeSpan(toNumber(e.leastDelay))} each way. A reply arrived faster, so it no longer assumes that.`,
   'berkeley.round-started': fixed('In each round, the leader polls the clock of every member.'),
   'berkeley.sampled': (e) =>
     `The round trip took ${formatTimeSpan(toNumber(e.roundTrip))}. A member’s fastest reply gives the most accurate reading.`,
   'berkeley.round-finished': (e) =>
     `${e.rule === 'gamma' ? `A majority of ${e.agreeing} clocks agree. The leader averages them` : `The leader takes the ${averageNameOf(e.rule)} of the clocks that count`} and sends each member its adjustment.`,
-  'berkeley.round-refused': (e) => `The leader will read the clocks again: ${withoutHyphens(e.reason)}.`,
+  'berkeley.round-refused': withReason('The leader will read the clocks again'),
   'berkeley.adjusted': (e) =>
     e.how === 'step'
       ? `A correction of ${formatSigned(toNumber(e.by))} is too large to slew, so the node stepped its clock.`
@@ -104,22 +106,22 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'berkeley.ignored': (e) => `The node ignored an adjustment (${withoutHyphens(e.reason)}).`,
   'berkeley.excluded': (e) =>
     e.why === 'frozen'
-      ? 'The member’s clock showed the same time again.'
-      : 'The member’s clock was too far from the others in three rounds in a row.',
+      ? `The member’s clock showed the same time again. Its offset is ${formatSigned(toNumber(e.offset))}.`
+      : `The member’s clock was outside the tolerance (gamma) in three rounds in a row. Its offset is ${formatSigned(toNumber(e.offset))}.`,
   'berkeley.readmitted': fixed('The member’s clock is close to the others again.'),
   'marzullo.sampled': fixed('Each reply gives an interval that contains the true time, if the server is correct.'),
   'marzullo.selected': (e, nameOf) => {
     const falsetickers = joinNames(e.falsetickers, nameOf);
     return `The node chose the interval on which most servers agree${falsetickers === '' ? '' : `, which excludes ${falsetickers}`}.`;
   },
-  'marzullo.refused': (e) => `No majority of servers agrees: ${withoutHyphens(e.reason)}.`,
+  'marzullo.refused': withReason('No majority of servers agrees'),
   'marzullo.ignored': (e) => `The node ignored a reply (${withoutHyphens(e.reason)}).`,
   'heartbeat.trusted': (e, nameOf) => `A heartbeat from ${nameOf(e.peer)} arrived.`,
   'heartbeat.suspected': (e, nameOf) =>
     e.why === 'unreachable'
       ? `The connection to ${nameOf(e.peer)} closed, and could not be opened again.`
-      : `${nameOf(e.peer)} was silent for ${formatTimeSpan(toNumber(e.silent))}, longer than its heartbeats usually take.`,
-  'heartbeat.stalled': fixed('The node’s timers fired late: the process was paused, or its machine was busy.'),
+      : `Nothing arrived from ${nameOf(e.peer)} for ${formatTimeSpan(toNumber(e.silent))}, longer than its heartbeats usually take.`,
+  'heartbeat.stalled': withReason('The node noticed that its timers fired late'),
   'election.started': fixed(
     'A node starts an election when it knows no running leader, on a command, or on another node’s election message.',
   ),
@@ -128,14 +130,15 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
       ? 'No other participant beat this node, so it won and announces that it is the leader.'
       : `${nameOf(e.leader)} announced that it is the leader, in the newest term that this node knows.`,
   'election.forgotten': fixed('No member knows that term any more: all of them have restarted.'),
-  'election.stepped-down': (e) => toSentence(e.why),
+  'election.stepped-down': withReason('The node stepped down'),
   'election.stale': fixed('A node ignores messages from a term older than the newest one that it has accepted.'),
-  'election.skipped': (e, nameOf) => `${nameOf(e.past)} is unreachable, so the ring skips it.`,
+  'election.skipped': (e, nameOf) =>
+    `The message could not be delivered to ${nameOf(e.past)}, so it goes to the next node.`,
   'election.orphan': fixed(
     'The node that started this message is gone, so the message would go round the ring for ever.',
   ),
   'election.granted': fixed('The node has not voted for another candidate whose lease is still valid.'),
-  'election.refused': (e) => toSentence(e.why),
+  'election.refused': withReason('The node may not vote'),
   'election.lease': fixed('A majority granted the node a lease: it may be the leader until the lease expires.'),
   'mutex.requested': fixed('The node wants to write to the ledger, so it requests the critical section.'),
   'mutex.entered': (e) => `After ${formatTimeSpan(toNumber(e.waited))} the node had every permission that it needed.`,
@@ -149,11 +152,11 @@ export const reasons: Readonly<Record<string, Reason | null>> = {
   'mutex.lapsed': fixed(
     'The node’s lease expired in the critical section. Now only fencing at the ledger can stop its write.',
   ),
-  'mutex.reclaimed': (e, nameOf) =>
-    e.why === 'crashed'
-      ? `${nameOf(e.from)} held the lock and is suspected to have crashed.`
-      : `The lease of ${nameOf(e.from)} has expired.`,
-  'mutex.regenerated': fixed('No node that replied had the token, so the token was lost in a crash.'),
+  'mutex.reclaimed': withReason('The coordinator does not wait for the holder any longer'),
+  'mutex.regenerated': (e) =>
+    e.instead === null
+      ? 'No node that replied knew of a token, so the leader creates the first one.'
+      : 'No node that replied had the token, so the token counts as lost.',
   'mutex.refused': (e) => `The node ignored a lock message (${withoutHyphens(e.why)}).`,
   'mutex.recovered': fixed('A node restarted or missed a message, so the message was resent.'),
   'mutex.written': fixed('The ledger accepted the write.'),
@@ -185,5 +188,5 @@ export function explainEvent(event: ConsoleEvent, { nameOf, cause, setup }: Even
   const [part = ''] = event.kind.split('.');
   const name = part === 'election' || part === 'mutex' ? setup?.[part] : part;
   const paper = findAlgorithm(name)?.paper ?? papers[part];
-  return `${withNames(reason, nameOf)}${trigger}${paper === undefined ? '' : ` ${paper}.`}`;
+  return `${reason}${trigger}${paper === undefined ? '' : ` ${paper}.`}`;
 }

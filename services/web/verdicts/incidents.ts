@@ -1,10 +1,11 @@
 /**
- * The faults and the changes of leader, as a short list that explains the verdicts. The event log cannot serve here:
- * it has a line for each node, and during a partition the lock's events push the partition itself out of it.
+ * The faults, switches and changes of leader, as a short list that explains the verdicts. The event log cannot serve
+ * here: it has a line for each node, and during a partition the lock's events push the partition itself out of it.
  */
 import { formatAll } from '../../../shared/plural.ts';
+import { switchedParts } from '../../../shared/sentences/events.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
-import { type Tone, toLogSentence } from '../text/event-sentences.ts';
+import { type Tone, toWebSentence } from '../text/event-sentences.ts';
 
 export interface Incident {
   readonly atUs: number;
@@ -24,6 +25,7 @@ const incidentKinds: ReadonlySet<string> = new Set([
   'node.silent',
   'node.heard',
   'node.lies',
+  'node.switched',
   'clock.fault',
   'link.shaped',
 ]);
@@ -50,46 +52,62 @@ function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonl
   return isHealed ? [] : [{ ...fault, trueUs: endUs, hasExpired: true }];
 }
 
-const topicOf = ({ kind, node, verb, fault, how, hasExpired }: ConsoleEvent): string =>
-  [kind, verb, fault, how, hasExpired, kind === 'election.elected' || kind === 'node.lies' ? node : ''].join();
+const topicOf = (event: ConsoleEvent): string =>
+  JSON.stringify([
+    ...['kind', 'verb', 'fault', 'how', 'hasExpired', 'state', 'term', 'number', ...switchedParts].map(
+      (key) => event[key],
+    ),
+    event.kind === 'node.lies' && event.node,
+  ]);
+
+/** Only a link fault can leave several events on one node. Otherwise a node's second event is a second incident. */
+const belongsTo = (group: Group, event: ConsoleEvent): boolean =>
+  event.trueUs - group[0].trueUs <= groupSpanUs &&
+  (event.kind === 'link.shaped' || group.every(({ node }) => node !== event.node));
 
 /** The incidents up to `atUs`, oldest first. `events` are in order of true time. */
 export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameOf: NameOf): readonly Incident[] {
   const all = events.filter(isIncident);
   const found = all.filter((event) => !isImplied(event, all));
-  const groups: [ConsoleEvent, ...ConsoleEvent[]][] = [];
+  const groups: Group[] = [];
+  const latest = new Map<string, [ConsoleEvent, ...ConsoleEvent[]]>();
+  let lastSwitch: ConsoleEvent | undefined;
   for (const event of [...found, ...found.flatMap((one) => expiryOf(one, found))].sort((a, b) => a.trueUs - b.trueUs)) {
     if (event.trueUs > atUs) break;
-    const group = groups.findLast(([first]) => topicOf(first) === topicOf(event));
-    if (group !== undefined && event.trueUs - group[0].trueUs <= groupSpanUs) group.push(event);
-    else groups.push([event]);
+    const topic = topicOf(event);
+    const group = latest.get(topic);
+    const isSwitch = event.kind === 'node.switched';
+    // A leader takes up its term again after a short stall, and a node adopts the last switch again after a restart.
+    const isRepeated = isSwitch
+      ? lastSwitch !== undefined && topicOf(lastSwitch) === topic
+      : event.kind === 'election.elected';
+    if (group !== undefined && (isRepeated || belongsTo(group, event))) group.push(event);
+    else {
+      const next: [ConsoleEvent] = [isSwitch ? withoutUnchanged(event, lastSwitch) : event];
+      latest.set(topic, next);
+      groups.push(next);
+      if (isSwitch) lastSwitch = event;
+    }
   }
   return groups.map((group) => ({ atUs: group[0].trueUs, ...describe(group, nameOf) }));
 }
 
+function withoutUnchanged(event: ConsoleEvent, before: ConsoleEvent | undefined): ConsoleEvent {
+  const unchanged = switchedParts.filter((part) => event[part] === before?.[part]);
+  return { ...event, ...Object.fromEntries(unchanged.map((part) => [part, undefined])) };
+}
+
 function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
   const [first] = group;
-  const nodes = [...new Set(group.map(({ node }) => node))];
+  const nodes = [...new Set(group.map(({ node }) => node))].sort((a, b) => a - b);
   const names = formatAll(nodes.map(nameOf));
-  switch (first.kind) {
-    case 'node.started':
-      return { text: `${names} started`, tone: 'plain' };
-    case 'node.stopped':
-      return first.how === 'left'
-        ? { text: `${names} shut down`, tone: 'plain' }
-        : { text: `${names} crashed`, tone: 'bad' };
-    case 'node.silent':
-      return { text: `${names} stopped responding`, tone: 'bad' };
-    case 'node.heard':
-      return { text: `${names} responded again`, tone: 'good' };
-    case 'link.shaped':
-      return describeLinks(group, names, nameOf);
-    default: {
-      const { text = '', tone = 'plain' } = toLogSentence(first, nameOf) ?? {};
-      if (nodes.length === 1) return { text, tone };
-      return { text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`, tone };
-    }
-  }
+  if (first.kind === 'link.shaped') return describeLinks(group, names, nameOf);
+  const { brief = '', tone = 'plain' } =
+    (first.kind === 'node.switched'
+      ? toWebSentence(first, () => 'The cluster')
+      : toWebSentence(first, nameOf, nodes)) ?? {};
+  if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
+  return { text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`, tone };
 }
 
 function describeLinks(group: Group, senders: string, nameOf: NameOf): Omit<Incident, 'atUs'> {

@@ -84,7 +84,7 @@ it.each([
     { kind: 'mutex.recovered', from: 5, message: { kind: 'lamport.ack' } },
     'debug received lamport.ack from master after it was resent',
   ],
-  [{ kind: 'mutex.regenerated', term, instead: null }, 'info creates a new token for the lock (term 2)'],
+  [{ kind: 'mutex.regenerated', term, instead: null }, 'info creates a new token for the lock'],
   [
     { kind: 'mutex.fenced', token: { term, count: 3 }, highest: { term, count: 4 } },
     'warn the ledger rejected its write with token 2/3: the ledger has already seen token 2/4',

@@ -120,7 +120,7 @@ describe('events', () => {
   it('become sentences, with names for ids', () => {
     store.apply(events(event(1, 'cristian.failed', { of: 2, reason: 'timeout' }), event(2, 'berkeley.sampled', {})), 0);
     store.apply(tick(1_000_000), 0);
-    expect(texts()).toEqual(['kmc could not read mit’s clock: timeout']);
+    expect(texts()).toEqual(['kmc could not read the clock of mit: no answer arrived in time']);
   });
 
   it('are applied once, however often they are sent', () => {

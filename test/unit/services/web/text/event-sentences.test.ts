@@ -14,7 +14,7 @@ describe('a sentence', () => {
     [
       'marzullo.selected',
       { by: -1_200, how: 'slew', error: 900, truechimers: [2, 3, 5], falsetickers: [4] },
-      'kmc corrects by −1.20 ms: 3 of 4 servers agree, not sols',
+      'kmc slewed its clock by −1.20 ms: 3 of 4 servers agree, not sols',
       'plain',
     ],
     [
@@ -26,21 +26,31 @@ describe('a sentence', () => {
     [
       'mutex.entered',
       { waited: 12_000, token: { term: { number: 2 }, count: 7 } },
-      'kmc got the lock after 12.00 ms, token 2/7',
+      'kmc entered the critical section with token 2/7, after waiting 12.00 ms',
       'plain',
     ],
-    ['mutex.entered', { waited: 12_000, token: null }, 'kmc got the lock after 12.00 ms, no token', 'plain'],
-    ['mutex.blocked', { on: [2, 3] }, 'kmc cannot get the lock: the algorithm must wait for mit, tapmi', 'warn'],
-    ['election.forgotten', { term: { number: 9 } }, 'kmc forgets term 9, which no member knows any more', 'warn'],
-    ['mutex.recovered', { from: 2 }, 'kmc received a resent message from mit', 'plain'],
-    ['mutex.blocked', { on: [] }, 'kmc no longer waits for a suspected node', 'good'],
+    [
+      'mutex.entered',
+      { waited: 12_000, token: null },
+      'kmc entered the critical section with no token, after waiting 12.00 ms',
+      'plain',
+    ],
+    ['mutex.blocked', { on: [2, 3] }, 'kmc cannot enter the critical section: no answer from mit and tapmi', 'warn'],
+    ['election.forgotten', { term: { number: 9 } }, 'kmc forgot term 9, which no member knows any more', 'warn'],
+    [
+      'mutex.recovered',
+      { from: 2, message: { kind: 'lamport.ack' } },
+      'kmc received lamport.ack from mit after it was resent',
+      'plain',
+    ],
+    ['mutex.blocked', { on: [] }, 'kmc is no longer waiting for a suspected node', 'good'],
     [
       'mutex.fenced',
       { token: { term: { number: 2 }, count: 7 }, highest: { term: { number: 2 }, count: 8 } },
-      'kmc’s write was rejected: it has token 2/7, but the ledger has seen token 2/8',
+      'the ledger rejected kmc’s write with token 2/7: the ledger has already seen token 2/8',
       'warn',
     ],
-    ['mutex.regenerated', { term: { number: 3 } }, 'kmc created a new token in term 3', 'warn'],
+    ['mutex.regenerated', { term: { number: 3 } }, 'kmc created a new token for the lock', 'warn'],
     [
       'marzullo.refused',
       { reason: 'no majority, only 2 of 5 agree' },
@@ -50,38 +60,43 @@ describe('a sentence', () => {
     [
       'berkeley.excluded',
       { of: 2, offset: 41_000, why: 'beyond-gamma' },
-      'kmc excludes mit from the average: its clock was outside the tolerance (gamma) three times; the offset is +41.00 ms',
+      'kmc left mit out of the average: its clock is too far from the others',
       'bad',
     ],
     [
       'berkeley.excluded',
       { of: 2, offset: -2_000_000, why: 'frozen' },
-      'kmc excludes mit from the average: its clock is frozen; the offset is −2000.0 ms',
+      'kmc left mit out of the average: its clock has stopped',
       'bad',
     ],
-    ['berkeley.readmitted', { of: 2, offset: 100 }, 'kmc includes mit in the average again', 'good'],
+    ['berkeley.readmitted', { of: 2, offset: 100 }, 'kmc included mit in the average again', 'good'],
     [
       'cristian.disproved',
       { leastDelay: 2_000, roundTrip: 3_100 },
-      'kmc no longer assumes a minimum delay: a round trip took 3.10 ms, but the assumed one-way minimum was 2.00 ms',
+      'kmc measured a round trip of 3.10 ms, which is shorter than the configured minimum delay allows',
       'warn',
     ],
     [
       'cristian.failed',
       { of: 5, reason: 'contradiction' },
-      'kmc could not read master’s clock: the replies contradict each other',
+      'kmc could not read the clock of master: the samples contradict each other',
       'warn',
     ],
     [
       'cristian.failed',
       { of: 5, reason: 'server-not-synchronized' },
-      'kmc could not read master’s clock: server not synchronized',
+      'kmc could not read the clock of master: that clock is not synchronised yet',
       'warn',
     ],
-    ['program.adjusted', { by: -2_000, how: 'step' }, 'kmc’s program stepped its clock by −2.00 ms', 'plain'],
-    ['node.lies', { by: 50_000, to: [2, 3] }, 'kmc lies about its clock by +50.00 ms, to mit, tapmi', 'bad'],
-    ['node.lies', { by: -50_000, to: [] }, 'kmc lies about its clock by −50.00 ms, to all nodes', 'bad'],
-    ['node.lies', { by: 0, to: [] }, 'kmc reports its real clock again', 'good'],
+    ['program.adjusted', { by: -2_000, how: 'step' }, 'kmc stepped its clock by −2.00 ms', 'plain'],
+    [
+      'node.lies',
+      { by: 50_000, to: [2, 3] },
+      'kmc started to lie about the time by +50.00 ms, to mit and tapmi',
+      'bad',
+    ],
+    ['node.lies', { by: -50_000, to: [] }, 'kmc started to lie about the time by −50.00 ms, to all nodes', 'bad'],
+    ['node.lies', { by: 0, to: [] }, 'kmc stopped lying about the time', 'good'],
     [
       'clock.status',
       { status: 'synchronized', why: 'a sample was accepted' },
@@ -98,19 +113,19 @@ describe('a sentence', () => {
     [
       'election.started',
       { number: 3, why: '5 is suspected' },
-      'kmc takes part in election 3: master is suspected',
+      'kmc started an election: the leader, master, seems to be down',
       'warn',
     ],
     [
       'election.elected',
       { leader: 1, term: { number: 3, node: 1, incarnation: 7 } },
-      'kmc won the election and is the leader in term 3',
+      'kmc is now the leader (term 3)',
       'good',
     ],
     [
       'election.elected',
       { leader: 5, term: { number: 4, node: 5, incarnation: 7 } },
-      'kmc follows master, term 4',
+      'kmc accepted master as the leader (term 4)',
       'plain',
     ],
     [
@@ -119,12 +134,22 @@ describe('a sentence', () => {
       'kmc is no longer the leader: another node won an election',
       'warn',
     ],
-    ['election.stepped-down', { why: '5 leads by now' }, 'kmc is no longer the leader: master leads by now', 'warn'],
-    ['election.started', { number: 2, why: '5 asked' }, 'kmc takes part in election 2: master asked', 'warn'],
+    [
+      'election.stepped-down',
+      { why: '5 leads by now' },
+      'kmc is no longer the leader: master is the leader of a newer term',
+      'warn',
+    ],
+    [
+      'election.started',
+      { number: 2, why: '5 asked' },
+      'kmc started an election: it received ELECTION from master',
+      'warn',
+    ],
     [
       'election.refused',
       { term: { number: 2 }, why: 'its grant to 5 still runs' },
-      'kmc refused to vote in term 2: its grant to master still runs',
+      'kmc refused to vote in term 2: its vote for master is still valid',
       'warn',
     ],
     [
@@ -133,14 +158,14 @@ describe('a sentence', () => {
       'kmc ignored a message from master’s old term 1',
       'warn',
     ],
-    ['election.skipped', { past: 5 }, 'kmc skipped master, which is unreachable', 'warn'],
+    ['election.skipped', { past: 5 }, 'kmc skipped master in the ring, because it cannot be reached', 'warn'],
     [
       'election.orphan',
       { hops: 10 },
       'kmc removed a message from the ring after 10 hops: its initiator is gone',
       'warn',
     ],
-    ['election.granted', { term: { number: 3, node: 4, incarnation: 7 } }, 'kmc votes for sols, term 3', 'plain'],
+    ['election.granted', { term: { number: 3, node: 4, incarnation: 7 } }, 'kmc voted for sols (term 3)', 'plain'],
     [
       'election.refused',
       { term: { number: 3, node: 4 }, why: 'a lease runs' },
@@ -150,17 +175,22 @@ describe('a sentence', () => {
     [
       'heartbeat.suspected',
       { peer: 5, silent: 875_000, why: 'missed' },
-      'kmc suspects master: no heartbeat for 875.0 ms',
+      'kmc suspects that master is down: no heartbeat for 875.0 ms',
       'warn',
     ],
     [
       'heartbeat.suspected',
       { peer: 5, silent: 150_000, why: 'unreachable' },
-      'kmc suspects master: it is unreachable',
+      'kmc suspects that master is down: it refuses connections',
       'warn',
     ],
     ['heartbeat.trusted', { peer: 5, start: 7 }, 'kmc receives heartbeats from master', 'good'],
-    ['heartbeat.stalled', { gap: 2_000_000 }, 'kmc stalled for 2000.0 ms', 'bad'],
+    [
+      'heartbeat.stalled',
+      { gap: 2_000_000 },
+      'kmc did not run for up to 2000.0 ms: it was paused, or its machine was busy',
+      'bad',
+    ],
   ])('of %s %j', (kind, fields, text, tone) => {
     const sentence = sentenceOf(kind, fields);
     expect([plain(sentence?.text), sentence?.tone]).toEqual([text, tone]);
@@ -168,7 +198,7 @@ describe('a sentence', () => {
 
   it.each([
     [{ fault: 'step', by: -500_000 }, 'kmc’s clock jumped by −500.0 ms'],
-    [{ fault: 'drift', rate: 400 }, 'kmc’s clock runs at +400 ppm from now on'],
+    [{ fault: 'drift', rate: 400 }, 'kmc’s clock runs 400 ppm fast from now on'],
     [{ fault: 'freeze' }, 'kmc’s clock is frozen'],
     [{ fault: 'thaw' }, 'kmc’s clock runs again from its frozen time'],
     [{ fault: 'wander', deviation: 5, seed: 1 }, 'kmc’s clock wanders: its rate changes by about 5 ppm each second'],

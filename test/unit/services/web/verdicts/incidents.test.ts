@@ -29,15 +29,10 @@ it('tells a crash from a pause, and names only the winner of an election', () =>
       event(1, 3, 'node.silent'),
       event(2, 2, 'election.elected', { leader: 2, term: { number: 2 } }),
       event(2, 1, 'election.elected', { leader: 2, term: { number: 2 } }),
-      event(9, 1, 'node.silent'),
+      event(9, 1, 'node.silent', { state: 'paused' }),
       event(12, 1, 'node.heard'),
     ]),
-  ).toEqual([
-    '1 c crashed',
-    '2 b won the election and is the leader in term 2',
-    '9 a stopped responding',
-    '12 a responded again',
-  ]));
+  ).toEqual(['1 c crashed', '2 b became the leader (term 2)', '9 a was paused', '12 a was running again']));
 
 it('joins the jumps of several clocks', () =>
   expect(
@@ -46,3 +41,39 @@ it('joins the jumps of several clocks', () =>
       [1, 2].map((node) => event(1, node, 'clock.fault', { fault: 'step', by: node })),
     ),
   ).toEqual(['1 The clocks of a and b jumped']));
+
+const wins = (s, number) => event(s, 3, 'election.elected', { leader: 3, term: { number, node: 3, incarnation: 1 } });
+
+it('tells a term once, although its leader takes it up again after a stall', () =>
+  expect(linesAt(9, [wins(1, 2), wins(4, 2)])).toEqual(['1 c became the leader (term 2)']));
+
+it('ends with the newest term, however soon it follows', () =>
+  expect(linesAt(9, [wins(1, 13), wins(1.01, 14)])).toEqual([
+    '1 c became the leader (term 13)',
+    '1.01 c became the leader (term 14)',
+  ]));
+
+it('tells both of two quick jumps of one clock', () =>
+  expect(
+    linesAt(
+      9,
+      [1, 1.25].map((s) => event(s, 1, 'clock.fault', { fault: 'step', by: s * 1e6 })),
+    ),
+  ).toEqual(['1 a’s clock jumped by +1000.0\u00a0ms', '1.25 a’s clock jumped by +1250.0\u00a0ms']));
+
+it('tells each switch once, with what it changes', () => {
+  const choice = { election: 'ring', mode: 'classic', clock: 'berkeley', discipline: 'strip' };
+  const switched = (s, node, number, mutex) => event(s, node, 'node.switched', { number, ...choice, mutex });
+  expect(
+    linesAt(9, [
+      switched(1, 3, 1, null),
+      switched(3, 1, 1, null),
+      switched(5, 3, 2, 'raymond'),
+      switched(7, 3, 3, 'raymond'),
+    ]),
+  ).toEqual([
+    '1 The cluster switched to election=ring mode=classic clock=berkeley discipline=strip mutex=off',
+    '5 The cluster switched to mutex=raymond',
+    '7 The cluster restarted the lock',
+  ]);
+});
