@@ -3,6 +3,8 @@
  * two clocks). It also logs nodes that go down or return, the result of each election, and each verdict that becomes
  * `bug`.
  */
+import type { NodeState } from '../../shared/node-state.ts';
+import { pluralise } from '../../shared/plural.ts';
 import type { Logger } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import { describeSplitBrain } from './protocol/leaders.ts';
@@ -21,7 +23,8 @@ export function progressLogger(
   url: string | undefined,
   nowMs: () => number = () => performance.now(),
 ): (state: StateView) => void {
-  const wasUp = new Map<string, boolean>();
+  /** The last state of each node that has run. */
+  const states = new Map<string, NodeState>();
   let statusDueMs = nowMs() + statusEveryMs;
   let urlDueMs = nowMs() + urlEveryMs;
   let hasStatus = false;
@@ -29,11 +32,12 @@ export function progressLogger(
   let rulesWithBug: readonly string[] = [];
 
   function logNodeChanges({ nodes }: StateView): void {
-    for (const { name, up } of nodes) {
-      const before = wasUp.get(name);
-      if (before === true && !up) log.warn({ peer: name }, `${name} is down`);
-      if (before === false && up) log.info({ peer: name }, `${name} is up again`);
-      if (up || before !== undefined) wasUp.set(name, up);
+    for (const { name, state } of nodes) {
+      const before = states.get(name);
+      if (state === before || state === 'starting' || (before === undefined && state !== 'running')) continue;
+      states.set(name, state);
+      if (state !== 'running') log.warn({ peer: name }, `${name} is ${state}`);
+      else if (before !== undefined) log.info({ peer: name }, `${name} is up again`);
     }
   }
 
@@ -59,7 +63,7 @@ export function progressLogger(
     // The first status is logged as soon as every member has reported, to show the spread before the first correction.
     const isComplete = state.nodes.every(({ role, clock }) => role !== 'member' || clock.errorUs !== null);
     if (now >= statusDueMs || (!hasStatus && isComplete)) {
-      logStatus(log, state, (name) => wasUp.has(name));
+      logStatus(log, state);
       hasStatus = true;
       statusDueMs = now + statusEveryMs;
     }
@@ -71,9 +75,13 @@ export function progressLogger(
   };
 }
 
-function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, hasBeenUp: (name: string) => boolean): void {
-  const down = nodes.filter(({ up }) => !up).map(({ name }) => name);
-  const absence = leader === null && !down.some(hasBeenUp) ? 'not up yet' : 'down';
+function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView): void {
+  const absent = nodes.filter(({ up }) => !up);
+  const down = absent.map(({ name }) => name);
+  const absences = [...new Set(absent.map(({ state }) => state))].map((state) => {
+    const names = absent.filter((node) => node.state === state).map(({ name }) => name);
+    return `${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} ${state}`;
+  });
   const splitBrain = describeSplitBrain({ nodes });
   const parts = [
     splitBrain !== undefined
@@ -82,12 +90,12 @@ function logStatus(log: Logger, { leader, spreadUs, nodes }: StateView, hasBeenU
         ? 'there is no leader'
         : `the leader is ${leader}`,
     ...(spreadUs === null ? [] : [`the clocks are ${formatMilliseconds(spreadUs)} apart (spread)`]),
-    ...(down.length === 0 ? [] : [`${down.join(', ')} ${down.length === 1 ? 'is' : 'are'} ${absence}`]),
+    ...absences,
   ];
   log.info({ leader, spreadUs, down }, parts.join('; '));
 }
 
-function logElection(log: Logger, { algorithm, leader, term, durationUs, messages }: ElectionView): void {
+function logElection(log: Logger, { algorithm, leader, term, durationUs, messages, delivered }: ElectionView): void {
   const sent = Object.values(messages).reduce((sum, { attempted }) => sum + attempted, 0);
   const outcome =
     leader === null
@@ -95,6 +103,6 @@ function logElection(log: Logger, { algorithm, leader, term, durationUs, message
       : `${leader} won the ${algorithm} election (term ${term?.split('.')[0]})`;
   log.info(
     { algorithm, leader, term, durationUs, sent },
-    `${outcome}; it took ${formatMilliseconds(durationUs)} and ${sent} message${sent === 1 ? '' : 's'}`,
+    `${outcome}; it took ${formatMilliseconds(durationUs)} and ${pluralise(sent, 'message was', 'messages were')} sent (${delivered} delivered)`,
   );
 }

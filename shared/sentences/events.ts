@@ -5,6 +5,7 @@
 import type { EventOf, HistoryEvent } from '../history.ts';
 import { displayNameOf, fullNameOf } from '../model/message-names.ts';
 import { decodeReason } from '../model/reasons.ts';
+import { isSilent } from '../node-state.ts';
 import { describeClockReason } from '../offset.ts';
 import { pluralise } from '../plural.ts';
 import type { FencingToken, NodeId } from '../protocol.ts';
@@ -37,7 +38,7 @@ type Unsaid =
   | 'node.opened'
   | 'transaction.stamped';
 
-/** The fields of the console's notes. A note of release 0.4.0 or older has no `state`. */
+/** The fields of the console's notes. */
 interface Notes {
   readonly 'command.result': {
     readonly node: NodeId;
@@ -45,7 +46,7 @@ interface Notes {
     readonly ok: boolean;
     readonly error?: string;
   };
-  readonly 'node.silent': { readonly state?: 'paused' | 'unreachable' | 'down' };
+  readonly 'node.silent': { readonly state?: unknown };
   readonly 'node.heard': unknown;
 }
 
@@ -111,7 +112,7 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
   'node.started': (e, g) =>
     sayWithDetail('good', g.does('start'), ` as ${e.role === 'ledger' ? 'the' : 'a'} ${e.role}, id ${e.node}`),
   'node.stopped': (e, g) => (e.how === 'left' ? say('plain', g.does('stop')) : describeCrash(g)),
-  'node.silent': ({ state = 'down' }, g) => (state === 'down' ? describeCrash(g) : say('bad', `${g.was} ${state}`)),
+  'node.silent': ({ state }, g) => (isSilent(state) ? say('bad', `${g.was} ${state}`) : describeCrash(g)),
   'node.heard': (_, g) => say('good', `${g.was} running again`),
   'node.switched': (e, g) => {
     // A caller that knows the algorithms before the switch leaves out the unchanged ones.

@@ -1,12 +1,11 @@
 /**
- * Finds the changes between two states that are rare enough to announce: a new leader, and a node that goes down or
- * comes up. The changes are found in the states and not in the history, because a killed node emits no event.
+ * Finds the changes between two states that are rare enough to announce: a new leader, and a node's new state.
+ * The changes are found in the states and not in the history, because a crashed node emits no event.
  */
-import { absenceOf } from '../../../shared/report/sync-status.ts';
+import type { NodeState } from '../../../shared/node-state.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Tone } from './event-sentences.ts';
 import { formatTermNumber } from './format.ts';
-import { stateWords } from './states.ts';
 
 export interface Change {
   readonly text: string;
@@ -15,20 +14,19 @@ export interface Change {
   readonly label: string;
 }
 
+const tones: Readonly<Record<NodeState, Tone>> = {
+  starting: 'plain',
+  running: 'good',
+  paused: 'bad',
+  unreachable: 'bad',
+  down: 'bad',
+};
+
 export function changesBetween(before: StateView, after: StateView): readonly Change[] {
-  const wasUp = new Map(before.nodes.map((n) => [n.name, n.up]));
+  const earlier = new Map(before.nodes.map(({ name, state }) => [name, state]));
   const nodeChanges = after.nodes
-    .filter(({ name, up }) => wasUp.has(name) && wasUp.get(name) !== up)
-    .map(
-      ({ name, up }): Change =>
-        up
-          ? { text: `${name} is up`, tone: 'good', label: `${name} up` }
-          : {
-              text: `${name} is ${stateWords[absenceOf(after, name)]}`,
-              tone: 'bad',
-              label: `${name} ${stateWords[absenceOf(after, name)]}`,
-            },
-    );
+    .filter(({ name, state }) => earlier.has(name) && earlier.get(name) !== state)
+    .map(({ name, state }): Change => ({ text: `${name} is ${state}`, tone: tones[state], label: `${name} ${state}` }));
   return [...nodeChanges, ...leaderChanges(before, after)];
 }
 

@@ -2,6 +2,7 @@
  * The faults, switches and changes of leader, as a short list that explains the verdicts. The event log cannot serve
  * here: it has a line for each node, and during a partition the lock's events push the partition itself out of it.
  */
+import { notedState } from '../../../shared/node-state.ts';
 import { formatAll } from '../../../shared/plural.ts';
 import { switchedParts } from '../../../shared/sentences/events.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
@@ -32,15 +33,16 @@ const incidentKinds: ReadonlySet<string> = new Set([
 const isIncident = ({ kind, leader, node }: ConsoleEvent): boolean =>
   incidentKinds.has(kind) || (kind === 'election.elected' && leader === node);
 
-/** The console notices a crash or a start within this time. */
-const noticeUs = 2_000_000;
-const causeKinds: Readonly<Record<string, string>> = { 'node.silent': 'node.stopped', 'node.heard': 'node.started' };
-/** A node that crashes also falls silent, and one that starts is heard again. That is no further news. */
-const isImplied = (event: ConsoleEvent, events: readonly ConsoleEvent[]): boolean =>
-  events.some(
-    ({ kind, node, trueUs }) =>
-      kind === causeKinds[event.kind] && node === event.node && Math.abs(trueUs - event.trueUs) < noticeUs,
-  );
+/** Whether a note of the console only repeats the stop or the start that the node has recorded itself. */
+function isImplied(note: ConsoleEvent, events: readonly ConsoleEvent[]): boolean {
+  const isRecorded = (kind: string, untilUs = Number.POSITIVE_INFINITY): boolean =>
+    events.some(
+      (e) => e.kind === kind && e.node === note.node && e.incarnation === note.incarnation && e.trueUs <= untilUs,
+    );
+  const state = notedState(note);
+  if (state === 'running') return isRecorded('node.started') && !isRecorded('node.silent', note.trueUs);
+  return state === 'down' && isRecorded('node.stopped');
+}
 
 /** A link fault with a duration ends without an event. Returns one, unless the node's links were healed before. */
 function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonly ConsoleEvent[] {

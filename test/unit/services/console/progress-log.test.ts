@@ -5,8 +5,8 @@ import { progressLogger } from '../../../../services/console/progress-log.ts';
 import { nodeView, stateView } from '../web/frames.ts';
 
 const url = 'http://127.0.0.1:8080/#token=secret';
-const up = (name) => nodeView(name, { errorUs: 0 });
-const down = (name) => nodeView(name, { errorUs: null }, { up: false });
+const up = (name) => nodeView(name, { errorUs: 0 }, { state: 'running' });
+const down = (name, state = 'down') => nodeView(name, { errorUs: null }, { up: false, state });
 const healthy = stateView({ leader: 'mit', spreadUs: 310, nodes: [up('kmc'), up('mit')] });
 const status = 'the leader is mit; the clocks are 0.31 ms apart (spread)';
 const afterElection = (beganUs, leader) => ({
@@ -18,6 +18,7 @@ const afterElection = (beganUs, leader) => ({
       term: '2.2.7',
       beganUs,
       durationUs: 112_000,
+      delivered: 4,
       messages: { a: { attempted: 3 }, b: { attempted: 2 } },
     },
   },
@@ -61,14 +62,25 @@ it('logs once that a node is down, and that it is up again', () => {
   expect([at(1, without), at(2, without), at(3, healthy)]).toEqual([['kmc is down'], [], ['kmc is up again']]);
 });
 
+it('does not call a paused or a starting node down', () => {
+  const at = start(url);
+  const withKmc = (state) => ({ ...healthy, nodes: [down('kmc', state), up('mit')] });
+  at(0, healthy);
+  expect(at(10_000, withKmc('paused'))).toEqual(['kmc is paused', `${status}; kmc is paused`]);
+  expect(at(10_001, withKmc('down'))).toEqual(['kmc is down']);
+  expect(at(20_000, withKmc('starting'))).toEqual([`${status}; kmc is starting`]);
+});
+
 it('logs each election once', () => {
   const at = start(url);
   at(0, healthy);
   expect(at(1, afterElection(5, 'mit'))).toEqual([
-    'mit won the bully election (term 2); it took 112 ms and 5 messages',
+    'mit won the bully election (term 2); it took 112 ms and 5 messages were sent (4 delivered)',
   ]);
   expect(at(2, afterElection(5, 'mit'))).toEqual([]);
-  expect(at(3, afterElection(9, null))).toEqual(['the bully election had no winner; it took 112 ms and 5 messages']);
+  expect(at(3, afterElection(9, null))).toEqual([
+    'the bully election had no winner; it took 112 ms and 5 messages were sent (4 delivered)',
+  ]);
 });
 
 it('repeats the URL every minute, unless a launcher shows it', () => {

@@ -106,7 +106,7 @@ describe('state changes', () => {
   it('are logged when the cluster recovers', () => {
     store.apply(tick(1_000_000, leaderDown), 0);
     store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
-    expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is up']);
+    expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is running']);
   });
 
   it('do not include a term whose incarnation only became known', () => {

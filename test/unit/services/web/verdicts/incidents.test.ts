@@ -77,3 +77,24 @@ it('tells each switch once, with what it changes', () => {
     '7 The cluster restarted the lock',
   ]);
 });
+
+it('tells each change of a node once, however late the console notices it', () =>
+  expect(
+    linesAt(30, [
+      event(1, 1, 'node.silent', { incarnation: 1, state: 'unreachable' }),
+      event(2, 1, 'node.silent', { incarnation: 1 }),
+      event(3, 1, 'node.started', { incarnation: 2 }),
+      event(8, 1, 'node.heard', { incarnation: 2 }),
+      event(9, 1, 'node.silent', { incarnation: 2, state: 'paused' }),
+      event(10, 1, 'node.heard', { incarnation: 2 }),
+      event(11, 1, 'node.stopped', { incarnation: 2, how: 'left' }),
+      event(15, 1, 'node.silent', { incarnation: 2 }),
+    ]),
+  ).toEqual([
+    '1 a was unreachable',
+    '2 a crashed',
+    '3 a started',
+    '9 a was paused',
+    '10 a was running again',
+    '11 a stopped',
+  ]));
