@@ -133,7 +133,7 @@ export function startNode(
     `${stateFound[restored.found]} (SEED=${seed})`,
   );
   if (restored.unreadable !== undefined) {
-    const lost = self.role === 'ledger' ? 'term, clock, register and highest fencing token' : 'term and clock';
+    const lost = self.role === 'ledger' ? 'term, clock, counter and highest fencing token' : 'term and clock';
     log.warn(
       { kept: restored.unreadable },
       `moved the damaged state file to ${restored.unreadable}, and starts without its saved ${lost}`,

@@ -135,7 +135,7 @@ function readState(file: string, wallUs: number): NodeState | 'unreadable' | und
   return parsed.kind === 'state' ? parsed.state : 'unreadable';
 }
 
-const startEmpty = 'set STATE_DIR to an empty directory to start without the stored term, register and fencing token.';
+const startEmpty = 'set STATE_DIR to an empty directory to start without the stored term, counter and fencing token.';
 
 function readText(file: string): string | undefined {
   try {

@@ -115,7 +115,7 @@ export function searchRegister({
       if (message?.kind === 'ledger.write')
         return [
           [
-            { says: `the register receives a write from ${from} (${message.part})` },
+            { says: `the ledger receives a write from ${from} (${message.part})` },
             receiveWrite(rest, nodeId(from), message),
           ],
         ];
@@ -153,7 +153,7 @@ export function searchRegister({
     const links = Object.fromEntries(Object.entries(current.links).filter(([link]) => !link.endsWith(`>${self}`)));
     return [
       [
-        { says: 'the register crashes and restarts' },
+        { says: 'the ledger crashes and restarts' },
         { ...current, links, register: startRegister(current.stored), crashes: current.crashes - 1 },
       ],
     ];

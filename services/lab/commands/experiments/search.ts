@@ -91,7 +91,7 @@ export function registerSearch(program: Command): void {
     )
     .option('--mutant <name>', 'check a lock with one of its deliberate bugs; `lockstep mutants` lists them')
     .addOption(new Option('--planted <name>', 'the old name of --mutant').hideHelp().conflicts('mutant'))
-    .option('--unfenced', 'the register accepts every write, without checking fencing tokens')
+    .option('--unfenced', 'the ledger accepts every write, without checking fencing tokens')
     .addOption(
       new Option('--mode <mode>', 'classic is the textbook Bully election; safe needs a majority')
         .choices(choices.mode)

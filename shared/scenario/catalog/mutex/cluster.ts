@@ -62,7 +62,7 @@ export const expectEntries = (times: number): Expectation => ({
 
 /** Expects `value` both in the register and as the number of acknowledged writes. */
 export const expectRegister = (value: number): Expectation => ({
-  says: `the ledger's register ends at ${value}`,
+  says: `the ledger's counter ends at ${value}`,
   instead: (run) =>
     `it ends at ${runEventsOfKind(run, 'ledger.accepted').at(-1)?.value ?? 0}, and ${runEventsOfKind(run, 'mutex.written').length} writes are acknowledged`,
   met: (run) =>

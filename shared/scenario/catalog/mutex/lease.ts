@@ -84,7 +84,7 @@ export const holderPausedUnfenced: Scenario = {
       met: (run) => runEventsOfKind(run, 'ledger.accepted').filter(({ stale }) => stale).length === 1,
     },
     {
-      says: 'the ledger acknowledges two writes, but the register shows 1',
+      says: 'the ledger acknowledges two writes, but its counter shows 1',
       met: (run) =>
         runEventsOfKind(run, 'mutex.written').length === 2 &&
         runEventsOfKind(run, 'ledger.accepted').at(-1)?.value === 1,
