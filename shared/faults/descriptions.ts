@@ -80,9 +80,9 @@ export function describeNodeFault(fault: NodeFault<string>, untimed = liveLimit)
       : '';
   switch (fault.verb) {
     case 'kill':
-      return `is killed${duration}`;
+      return `is down${duration}`;
     case 'wipe':
-      return `is killed, and its disk is lost${duration}`;
+      return `is down, and its disk is lost${duration}`;
     case 'restart':
       return 'runs again';
     case 'pause':

@@ -155,14 +155,15 @@ const describers: { readonly [K in SaidKind]: (event: Fields[K], g: Grammar) => 
     }),
 
   'election.started': (e, g) => say('warn', `${g.does('start')} an election`, { reason: reasonOf(e, g) }),
-  'election.elected': ({ node, leader, term }, g) =>
-    leader === node
-      ? say('good', `${g.is} now the leader (term ${term.number})`, {
-          brief: `${g.does('become')} the leader (term ${term.number})`,
-        })
-      : say('plain', `${g.does('accept')} ${g.nameOf(leader)} as the leader (term ${term.number})`, {
-          brief: `${g.does('follow')} ${g.nameOf(leader)}`,
-        }),
+  'election.elected': ({ node, leader, term }, g) => {
+    const role = `the leader (term ${term.number})`;
+    if (leader !== node)
+      return say('plain', `${g.does('accept')} ${g.nameOf(leader)} as ${role}`, {
+        brief: `${g.does('follow')} ${g.nameOf(leader)}`,
+      });
+    const brief = `${g.does('become')} ${role}`;
+    return say('good', g.tense === 'past' ? brief : `${g.is} now ${role}`, { brief });
+  },
   'election.stepped-down': (e, g) =>
     say('warn', `${g.is} no longer the leader`, { brief: `${g.does('step')} down`, reason: reasonOf(e, g) }),
   'election.forgotten': (e, g) =>

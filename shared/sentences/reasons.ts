@@ -22,7 +22,7 @@ export function describeReason(reason: Reason, nameOf: (id: NodeId) => string): 
       return `its vote for ${nameOf(reason.peer)} is still valid`;
     case 'stalled':
       // A node sees only that its timers are late, and cannot tell which of the two happened.
-      return 'it was paused, or its machine was busy';
+      return 'it was paused or too busy';
     default:
       // A stored text that names no node can be read as it is.
       return encodeReason(reason satisfies { readonly kind: string; readonly peer?: never });

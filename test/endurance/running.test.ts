@@ -135,7 +135,7 @@ describe('a cluster of processes', () => {
   it('loses and regains a node with kill, restart, pause and resume', async ({ cluster }) => {
     const incarnation = nodeOf('mit', await cluster.until(synchronized)).incarnation ?? 0;
     const where = `(processes, ${cluster.consoleUrl})`;
-    expect(await cluster.lockstep('kill', 'mit')).toMatchObject({ code: 0, out: `mit is killed ${where}\n` });
+    expect(await cluster.lockstep('kill', 'mit')).toMatchObject({ code: 0, out: `mit is down ${where}\n` });
     const gone = await cluster.until((state) => !nodeOf('mit', state).up);
     expect(nodeOf('mit', gone)).toMatchObject({
       leader: null,

@@ -4,6 +4,7 @@
  */
 import { notedState } from '../../../shared/node-state.ts';
 import { formatAll } from '../../../shared/plural.ts';
+import type { Term } from '../../../shared/protocol.ts';
 import { switchedParts } from '../../../shared/sentences/events.ts';
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
 import { type Tone, toWebSentence } from '../text/event-sentences.ts';
@@ -91,7 +92,19 @@ export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameO
       if (isSwitch) lastSwitch = event;
     }
   }
-  return groups.map((group) => ({ atUs: group[0].trueUs, ...describe(group, nameOf) }));
+  return groups.map((group) => {
+    const { text, tone } = describe(group, nameOf);
+    return { atUs: group[0].trueUs, text: `${text}${explainEqualNumber(group[0], found, nameOf)}`, tone };
+  });
+}
+
+/** Two terms can have one number, which would look like two leaders in one term. */
+function explainEqualNumber(event: ConsoleEvent, incidents: readonly ConsoleEvent[], nameOf: NameOf): string {
+  const numberOf = ({ term }: ConsoleEvent): number | undefined => (term as Term | undefined)?.number;
+  const number = numberOf(event);
+  const first = number === undefined ? undefined : incidents.find((other) => numberOf(other) === number);
+  if (first === undefined || first.node === event.node) return '';
+  return `. This is not ${nameOf(first.node)}’s term ${number}: a term also includes its leader’s id`;
 }
 
 function withoutUnchanged(event: ConsoleEvent, before: ConsoleEvent | undefined): ConsoleEvent {

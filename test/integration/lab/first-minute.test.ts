@@ -34,6 +34,6 @@ it('up prints the sum of the first round, and the command that it suggests kills
   const suggested = /Try: +npx lockstep (.+)/.exec(out)[1].split(' ');
   expect(await runLockstep(suggested, env)).toMatchObject({
     code: 0,
-    out: expect.stringContaining('master is killed'),
+    out: expect.stringContaining('master is down'),
   });
 }, 120_000);

@@ -20,9 +20,9 @@ const faultOf = (line: string): NodeFault<string> => {
 
 describe('a node fault', () => {
   it.each([
-    ['kill kmc', 'is killed', undefined],
-    ['kill kmc 3s', 'is killed, for 3 s', 'runs again'],
-    ['wipe kmc 3s', 'is killed, and its disk is lost, for 3 s', 'runs again'],
+    ['kill kmc', 'is down', undefined],
+    ['kill kmc 3s', 'is down, for 3 s', 'runs again'],
+    ['wipe kmc 3s', 'is down, and its disk is lost, for 3 s', 'runs again'],
     ['pause kmc 500ms', 'is paused, for 0.5 s', 'resumes'],
     ['stall kmc 2s', 'stalls for 2 s', undefined],
     ['slow kmc 4 30s', 'runs 4 times slower, for 30 s', 'runs at normal speed'],

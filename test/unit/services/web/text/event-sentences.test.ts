@@ -119,7 +119,7 @@ describe('a sentence', () => {
     [
       'election.elected',
       { leader: 1, term: { number: 3, node: 1, incarnation: 7 } },
-      'kmc is now the leader (term 3)',
+      'kmc became the leader (term 3)',
       'good',
     ],
     [
@@ -185,12 +185,7 @@ describe('a sentence', () => {
       'warn',
     ],
     ['heartbeat.trusted', { peer: 5, start: 7 }, 'kmc receives heartbeats from master', 'good'],
-    [
-      'heartbeat.stalled',
-      { gap: 2_000_000 },
-      'kmc did not run for up to 2000.0 ms: it was paused, or its machine was busy',
-      'bad',
-    ],
+    ['heartbeat.stalled', { gap: 2_000_000 }, 'kmc did not run for up to 2000.0 ms: it was paused or too busy', 'bad'],
   ])('of %s %j', (kind, fields, text, tone) => {
     const sentence = sentenceOf(kind, fields);
     expect([plain(sentence?.text), sentence?.tone]).toEqual([text, tone]);

@@ -53,6 +53,14 @@ it('ends with the newest term, however soon it follows', () =>
     '1.01 c became the leader (term 14)',
   ]));
 
+it('says why two leaders have terms with one number', () =>
+  expect(
+    linesAt(9, [event(1, 2, 'election.elected', { leader: 2, term: { number: 2, node: 2 } }), wins(4, 2)]),
+  ).toEqual([
+    '1 b became the leader (term 2)',
+    '4 c became the leader (term 2). This is not b’s term 2: a term also includes its leader’s id',
+  ]));
+
 it('tells both of two quick jumps of one clock', () =>
   expect(
     linesAt(
