@@ -5,6 +5,7 @@
 import type { LatestElection } from '../../../shared/checkers/election/tracker.ts';
 import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
 import { fullNameOf } from '../../../shared/model/message-names.ts';
+import { decodeReason } from '../../../shared/model/reasons.ts';
 import { isSilent, type NodeState } from '../../../shared/node-state.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../protocol/highlights.ts';
 import type { NodeRecord } from './node-record.ts';
@@ -40,9 +41,11 @@ export class ElectionRecorder {
   /** Takes the events that the checker has received, in the same order. */
   addEvent(event: HistoryEvent): void {
     const { node, trueUs } = event;
-    if (event.kind === 'heartbeat.suspected') this.#lastSuspicions.set(`${node}: ${event.peer} is suspected`, event);
+    if (event.kind === 'heartbeat.suspected') this.#lastSuspicions.set(`${node}: ${event.peer}`, event);
     else if (event.kind === 'election.started') {
-      const cause = this.#lastSuspicions.get(`${node}: ${event.why}`);
+      const reason = decodeReason(event.why);
+      const cause =
+        reason.kind === 'leader-suspected' ? this.#lastSuspicions.get(`${node}: ${reason.peer}`) : undefined;
       if (cause !== undefined) this.#causes.set(event, cause);
     } else if (event.kind === 'heartbeat.stalled') {
       // The member knows better than the console when its pause ended.
@@ -104,7 +107,7 @@ export class ElectionRecorder {
   #startOf(start: EventOf<'election.started'>): ElectionStart {
     const cause = this.#causes.get(start);
     const suspicion = cause && { suspicion: { atUs: cause.trueUs, why: cause.why } };
-    return { node: start.node, atUs: start.trueUs, why: start.why, ...suspicion };
+    return { node: start.node, atUs: start.trueUs, why: start.why, reason: decodeReason(start.why), ...suspicion };
   }
 
   /** A member that crashes while it is silent has one absence. */

@@ -3,6 +3,7 @@
  * cluster. The console retains them for as long as they are the last, so the Overview can show them to a viewer who
  * comes late. Times are in microseconds of true time.
  */
+import type { Reason } from '../../../shared/model/reasons.ts';
 import type { NodeState } from '../../../shared/node-state.ts';
 import type { MessageRowOutcome } from './message-outcomes.ts';
 
@@ -50,6 +51,7 @@ export interface ElectionStart {
   readonly atUs: number;
   /** As in the event `election.started`. */
   readonly why: string;
+  readonly reason: Reason;
   /** Present if the node started because it suspected its leader. */
   readonly suspicion?: { readonly atUs: number; readonly why: string };
 }

@@ -5,7 +5,6 @@
 
 import type { Step } from '../../../shared/diagram/in-groups.ts';
 import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
-import { reasonKindOf } from '../../../shared/model/election-reasons.ts';
 import { isSilent } from '../../../shared/node-state.ts';
 import { formatAll } from '../../../shared/plural.ts';
 import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../console/protocol/highlights.ts';
@@ -59,7 +58,7 @@ const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atU
 /** Whether this is the election with which the cluster started. */
 export function isStartUp({ absences, starts: [first] }: ElectionSteps): boolean {
   const hasStarted = absences.filter(({ isBeforeStart, toUs }) => isBeforeStart && toUs !== null);
-  const reason = reasonKindOf(first?.why ?? '');
+  const reason = first?.reason.kind;
   return (
     hasStarted.length > 1 &&
     !absences.some(({ isCrash }) => isCrash) &&
@@ -78,9 +77,8 @@ export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string
   return `${describeWinners(winners.map(nameOf))}${duration}; ${cost}`;
 }
 
-function causeOf({ why, suspicion }: ElectionStart): string {
+function causeOf({ reason: { kind }, suspicion }: ElectionStart): string {
   if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
-  const kind = reasonKindOf(why);
   return kind === 'no-leader' ? 'no leader' : kind === 'lower-leader' ? 'lower leader' : 'begins';
 }
 

@@ -12,7 +12,7 @@ import { waitsOf } from '../../elections/descriptor.ts';
 import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
 import type { EventOf, HistoryEvent, MessageCount } from '../../history.ts';
 import type { Assumption } from '../../model/assumptions.ts';
-import { lowerLeaderReason } from '../../model/election-reasons.ts';
+import { decodeReason } from '../../model/reasons.ts';
 import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
 import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
@@ -216,8 +216,9 @@ export function trackElections(observer: Observer, { equalDelays, quiet }: Setti
     running.present.add(node);
     running.candidates.add(node);
     running.starts.push({ node, number, hasJoined: invitedAt.get(node) === at });
+    const reason = decodeReason(why);
     running.isChallenged ||=
-      running.followed !== undefined && newest !== null && why === lowerLeaderReason(newest.node);
+      running.followed !== undefined && reason.kind === 'lower-leader' && reason.peer === newest?.node;
   }
 
   function recordElected(event: EventOf<'election.elected'>): void {

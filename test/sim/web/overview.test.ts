@@ -284,7 +284,9 @@ describe('the last election', () => {
     });
     const election = {
       algorithm: 'program',
-      starts: [{ node: 1, atUs: 0, why: '3 is suspected', suspicion: { atUs: 0, why: 'missed' } }],
+      starts: [
+        { node: 1, atUs: 0, reason: { kind: 'leader-suspected', peer: 3 }, suspicion: { atUs: 0, why: 'missed' } },
+      ],
       results: [{ node: 2, leader: 2, atUs: 305_000 }],
       absences: [{ node: 3, fromUs: -900_000, toUs: null, isCrash: true }],
       messages: [

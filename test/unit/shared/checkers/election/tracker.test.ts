@@ -4,7 +4,7 @@ import { checkElectionCounts } from '../../../../../shared/checkers/election/cou
 import type { FinishedElection } from '../../../../../shared/checkers/election/tracker.ts';
 import { ElectionChecker } from '../../../../../shared/checkers/election.ts';
 import type { HistoryEvent } from '../../../../../shared/history.ts';
-import { lowerLeaderReason } from '../../../../../shared/model/election-reasons.ts';
+import { encodeReason } from '../../../../../shared/model/reasons.ts';
 import { nodeId } from '../../../../../shared/protocol.ts';
 import { milliseconds, type TrueTime } from '../../../../../shared/time.ts';
 import { term } from '../mutex-history.ts';
@@ -130,7 +130,7 @@ describe('an election', () => {
         .emit(20, 1, { kind: 'election.elected', leader: nodeId(1), term: term(1, 1) })
         .startsElection(30, 2, 2, why)
         .lastElection(500)?.verdict.verdict;
-    expect([lowerLeaderReason(nodeId(1)), 'the operator asked for one'].map(next)).toEqual([
+    expect([encodeReason({ kind: 'lower-leader', peer: nodeId(1) }), 'the operator asked for one'].map(next)).toEqual([
       'bug',
       'expected-violation',
     ]);
