@@ -92,7 +92,7 @@ describe('state changes', () => {
   const leaderDown = stateView({
     leader: null,
     term: null,
-    nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false })],
+    nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false, state: 'down' })],
   });
 
   it('are announced and logged when the leader crashes', () => {
@@ -105,7 +105,8 @@ describe('state changes', () => {
 
   it('are logged when the cluster recovers', () => {
     store.apply(tick(1_000_000, leaderDown), 0);
-    store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
+    const nodes = [nodeView('kmc'), nodeView('mit', {}, { state: 'running' })];
+    store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7', nodes })), 100);
     expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is running']);
   });
 
