@@ -24,10 +24,10 @@ jobs:
       parts: ${{ steps.list.outputs.parts }}
       date: ${{ steps.list.outputs.date }}
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
       - id: list
@@ -49,11 +49,11 @@ jobs:
     runs-on: ${{ contains(matrix.needs, 'windows') && 'windows-2025' || 'ubuntu-26.04' }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           fetch-depth: ${{ contains(matrix.needs, 'git-history') && '0' || '1' }}
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           # On Windows, the tests also check that Lockstep installs its own Node.
           node-version: ${{ contains(matrix.needs, 'windows') && 20 || 24 }}
@@ -64,6 +64,9 @@ jobs:
       - name: Install WebKit
         if: contains(matrix.needs, 'webkit')
         run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends webkitgtk-webdriver xvfb
+      - name: Install micromamba
+        if: contains(matrix.needs, 'micromamba')
+        uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
       - run: npm ci
       - name: Start a Kubernetes cluster
         if: contains(matrix.needs, 'kubernetes')

@@ -1,5 +1,6 @@
 # Publishes a release for a tag such as v0.4.0, after all tests of ci.yml have passed. .ci/release has the steps.
 # In the repository's settings, the environment github-pages must accept these tags. After the first release, make the image public.
+# No job uses a cache, here or in the workflows that this one calls, because another run could have changed it.
 name: release
 on:
   push:
@@ -28,12 +29,13 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          package-manager-cache: false
       - run: npm ci
       - run: npm run test:e2e -- test/e2e/release.test.ts
       - run: bash .ci/release image
@@ -51,12 +53,13 @@ jobs:
       contents: write
       packages: write
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          package-manager-cache: false
       - run: bash .ci/release files
       - name: Create the release
         env:

@@ -20,7 +20,7 @@ export interface Part {
    */
   readonly load: 'computes' | 'waits' | 'alone';
   /** What the part's job in `.github/workflows/nightly.yml` needs, beyond GitHub's image of Ubuntu. */
-  readonly needs?: readonly ('git-history' | 'chrony' | 'webkit' | 'kubernetes' | 'windows')[];
+  readonly needs?: readonly ('git-history' | 'chrony' | 'webkit' | 'micromamba' | 'kubernetes' | 'windows')[];
 }
 
 /** `.ci/run` runs these. */
@@ -91,6 +91,13 @@ export const parts: readonly Part[] = [
     load: 'computes',
     needs: ['git-history'],
     commands: [['test:endurance', histories]],
+  },
+  {
+    name: 'workflows',
+    description: 'the GitHub workflows, checked by actionlint and zizmor',
+    load: 'computes',
+    needs: ['micromamba'],
+    commands: [['lint:workflows']],
   },
   {
     name: 'fuzz',
