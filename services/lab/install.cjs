@@ -1,7 +1,7 @@
 /**
  * Runs `npm ci` unless node_modules matches the lockfile, so that `npm start` and `npm test` work in a fresh clone and
- * after `git pull`. It then puts Lockstep's own Node into node_modules/.bin, where npm's scripts and npx find it. A
- * user's `npm ci` runs only that second step, with `--node-only`.
+ * after `git pull`. If the user's Node is too old, it first puts a newer one into node_modules/.bin, where npm's scripts
+ * and npx find it. A user's `npm ci` runs only that step, with `--node-only`.
  *
  * It runs before anything is installed, so it uses no package and no recent syntax.
  */
@@ -9,23 +9,27 @@
 const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const path = require('node:path');
-const { downloadNode, runNpm } = require('./download-node.cjs');
+const { downloadNode, nodeVersion, programName, runNpm } = require('./download-node.cjs');
 
-/** The Dockerfile names the same version. Many versions lack the npm package for one kind of Mac. */
-const nodeVersion = '24.18.1';
 const minNodeVersion = 24;
 const cannotStart = 78;
 
 const isNodeOnly = process.argv.includes('--node-only');
 const root = path.join(__dirname, '..', '..');
 const modules = path.join(root, 'node_modules');
-const isWindows = process.platform === 'win32';
-const ownNode = path.join(modules, '.bin', isWindows ? 'node.exe' : 'node');
+const ownNode = path.join(modules, '.bin', programName);
 const oldPrograms = path.join(root, 'dist', 'old-node');
 
-/** npm may run this script on Lockstep's own Node, so only its user agent tells the user's version. */
-const [, usersVersion = process.versions.node] = / node\/v(\S+)/.exec(process.env.npm_config_user_agent || '') || [];
-const needsOwnNode = Number.parseInt(usersVersion, 10) < minNodeVersion;
+/** Returns an empty string if the program is missing or does not run. */
+const askVersion = (node) => String(spawnSync(node, ['--version']).stdout || '').replace(/^v|\s+$/g, '');
+const isNewEnough = (version) => Number.parseInt(version, 10) >= minNodeVersion;
+
+/** The user's Node is the one that runs npm, unless node_modules/.bin was on the PATH, as it is inside an npm script. */
+function isUsersNodeNewEnough() {
+  const node = process.env.npm_node_execpath || process.execPath;
+  if (!isNewEnough(askVersion(node))) return false;
+  return !fs.existsSync(modules) || !fs.realpathSync(node).startsWith(fs.realpathSync(modules) + path.sep);
+}
 
 /** Returns an empty object if the file is missing or incomplete. */
 function readJson(...names) {
@@ -66,20 +70,43 @@ function removeOldPrograms() {
 }
 
 /**
- * This script may itself run on a Node in node_modules. Windows lets npm delete neither a running program nor its
- * folder, but a running program can be moved. Earlier releases installed Node in node_modules/node.
+ * This script may itself run on a Node in node_modules. Windows can delete neither a running program nor its folder,
+ * but it can move one. Returns the new path.
  */
-function moveProgramsAway() {
-  const programs = ['node', `node/node_modules/node-win-${process.arch}`]
-    .map((folder) => path.join(modules, folder, 'bin', 'node.exe'))
-    .concat(isWindows ? ownNode : [])
-    .filter((program) => fs.existsSync(program));
-  // These would start a moved program. Without them, an interrupted installation can be repeated.
+function moveAway(program) {
+  fs.mkdirSync(oldPrograms, { recursive: true });
+  const moved = path.join(fs.mkdtempSync(oldPrograms + path.sep), programName);
+  moveFile(program, moved);
+  return moved;
+}
+
+function moveFile(from, to) {
+  try {
+    fs.renameSync(from, to);
+  } catch (error) {
+    // node_modules may be on another drive or volume.
+    if (error.code !== 'EXDEV') throw error;
+    fs.copyFileSync(from, to);
+    fs.unlinkSync(from);
+  }
+}
+
+/** Earlier releases installed Node in node_modules/node, and links or scripts that start it in node_modules/.bin. */
+function removeOwnNode() {
   for (const name of ['node', 'node.cmd', 'node.ps1']) fs.rmSync(path.join(modules, '.bin', name), { force: true });
-  programs.forEach((program, index) => {
-    fs.mkdirSync(oldPrograms, { recursive: true });
-    fs.renameSync(program, path.join(oldPrograms, `${process.pid}-${index}.exe`));
-  });
+  ['.bin', 'node/bin', `node/node_modules/node-win-${process.arch}/bin`]
+    .map((folder) => path.join(modules, folder, 'node.exe'))
+    .filter((program) => fs.existsSync(program))
+    .forEach(moveAway);
+}
+
+/** Returns an empty string for the link of an earlier release, which would not survive `npm ci`. */
+const askOwnVersion = () => (fs.existsSync(ownNode) && fs.lstatSync(ownNode).isFile() ? askVersion(ownNode) : '');
+
+/** On Windows, npx and Git Bash look for a file without an extension. */
+function writeShellScript() {
+  if (process.platform === 'win32')
+    fs.writeFileSync(path.join(modules, '.bin', 'node'), '#!/bin/sh\nexec "$0.exe" "$@"\n');
 }
 
 function fail(message) {
@@ -87,40 +114,40 @@ function fail(message) {
   process.exit(cannotStart);
 }
 
+function installNode() {
+  try {
+    downloadNode(ownNode, removeOwnNode);
+  } catch (error) {
+    console.error(error.message);
+    const oldVersion = askOwnVersion();
+    if (isNewEnough(oldVersion)) return console.error(`Lockstep keeps Node ${oldVersion}, which it installed earlier.`);
+    fail(`Lockstep needs Node ${minNodeVersion} or newer. Correct this, install Node from nodejs.org, or use Docker.`);
+  }
+  writeShellScript();
+  if (isNodeOnly) console.error(`You can ignore the warnings EBADENGINE: Lockstep has installed Node ${nodeVersion}.`);
+}
+
 function installPackages(reason) {
   console.error(`Installing the packages that Lockstep needs, because ${reason}. This can take a few minutes.`);
-  moveProgramsAway();
+  // npm empties node_modules, even if it then fails.
+  const savedNode = fs.existsSync(ownNode) ? moveAway(ownNode) : undefined;
+  removeOwnNode();
   // Standard output belongs to the command that follows, which may print JSON.
   const options = { cwd: root, stdio: ['ignore', 2, 2] };
-  if (runNpm(['ci', '--include=dev', '--include=optional', '--no-audit', '--no-fund'], options).status !== 0)
+  const { status } = runNpm(['ci', '--include=dev', '--include=optional', '--no-audit', '--no-fund'], options);
+  if (savedNode !== undefined) {
+    fs.mkdirSync(path.dirname(ownNode), { recursive: true });
+    moveFile(savedNode, ownNode);
+    writeShellScript();
+  }
+  if (status !== 0)
     fail("The installation failed. npm's message above gives the cause; see also docs/troubleshooting.md.");
 }
 
-const hasOwnNode = () => String(spawnSync(ownNode, ['--version']).stdout).trim() === `v${nodeVersion}`;
-
-function installNode() {
-  moveProgramsAway();
-  const { file, problem } = downloadNode(nodeVersion, () => console.error(`Downloading Node ${nodeVersion}.`));
-  if (file === undefined) {
-    console.error(problem);
-    if (!needsOwnNode) return console.error(`Lockstep uses your Node ${usersVersion} instead.`);
-    return fail(
-      `Lockstep cannot run on your Node ${usersVersion}. Correct this, install Node ${minNodeVersion} from nodejs.org, or use Docker.`,
-    );
-  }
-  // A copy that is interrupted must not be found as `node`.
-  fs.mkdirSync(path.dirname(ownNode), { recursive: true });
-  fs.copyFileSync(file, `${ownNode}.part`);
-  fs.renameSync(`${ownNode}.part`, ownNode);
-  // npx and Git Bash look for a file without an extension.
-  if (isWindows) fs.writeFileSync(path.join(modules, '.bin', 'node'), '#!/bin/sh\nexec "$0.exe" "$@"\n');
-  if (isNodeOnly && needsOwnNode)
-    console.error(`You can ignore the warnings EBADENGINE: Lockstep has installed its own Node ${minNodeVersion}.`);
-}
-
-removeOldPrograms();
 const reason = isNodeOnly ? undefined : findProblem();
+if (isUsersNodeNewEnough()) {
+  // A Node that an earlier start installed would hide the user's.
+  if (!isNodeOnly) removeOwnNode();
+} else if (askOwnVersion() !== nodeVersion) installNode();
 if (reason !== undefined) installPackages(reason);
-// If the user's Node will do, a download that has failed is not tried again at every start.
-const wantsOwnNode = isNodeOnly || reason !== undefined || needsOwnNode || fs.existsSync(ownNode);
-if (wantsOwnNode && !hasOwnNode()) installNode();
+removeOldPrograms();

@@ -34,29 +34,34 @@ function exitWithoutNode(advice) {
 
 /** Returns the path of the Node that install.cjs installed. */
 function findInstalledNode() {
-  var file = path.join(root, 'node_modules', '.bin', process.platform === 'win32' ? 'node.exe' : 'node');
+  var file = path.join(root, 'node_modules', '.bin', require('./download-node.cjs').programName);
   if (!fs.existsSync(file)) exitWithoutNode('To install that Node, run npm run prepare in ' + root);
   return file;
 }
 
-/** Calling npm takes a second, so the path is cached in a file. */
-function fetchNode() {
-  var record = path.join(root, 'node_modules', '.cache', 'lockstep', 'node-path');
-  var recorded = fs.existsSync(record) ? fs.readFileSync(record, 'utf8') : '';
-  if (fs.existsSync(recorded)) return recorded;
-  var result = require('./download-node.cjs').downloadNode(minNodeVersion, function () {
-    process.stderr.write(
-      'Lockstep runs on Node ' + minNodeVersion + ', and this is ' + process.versions.node + ': npm downloads it once\n'
-    );
-  });
-  if (!result.file) exitWithoutNode(result.problem);
+function canCreate(file) {
   try {
-    fs.mkdirSync(path.dirname(record), { recursive: true });
-    fs.writeFileSync(record, result.file);
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    fs.accessSync(path.dirname(file), fs.constants.W_OK);
+    return true;
   } catch (_) {
-    // The package is read-only, so the next command asks npm's cache again.
+    return false;
   }
-  return result.file;
+}
+
+/** The package keeps its Node in its own folder or, if that is read-only, in the user's home folder. */
+function fetchNode() {
+  var download = require('./download-node.cjs');
+  var name = path.join('.cache', 'lockstep', download.nodePackage, download.programName);
+  var file = path.join(root, 'node_modules', name);
+  if (!fs.existsSync(file) && !canCreate(file)) file = path.join(require('os').homedir(), name);
+  try {
+    if (!fs.existsSync(file)) download.downloadNode(file);
+  } catch (error) {
+    // Another command may have downloaded it at the same time, and Windows cannot replace a running program.
+    if (!fs.existsSync(file)) exitWithoutNode(error.message + '\nCorrect this, or install Node from nodejs.org.');
+  }
+  return file;
 }
 
 /**

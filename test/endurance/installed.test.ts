@@ -9,6 +9,7 @@ import { basename, delimiter, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, expect, it } from 'vitest';
+import { nodePackage, nodeVersion } from '../../services/lab/download-node.cjs';
 
 const checkout = fileURLToPath(new URL('../..', import.meta.url));
 const scratch = mkdtempSync(join(tmpdir(), 'lockstep-installed-'));
@@ -22,7 +23,7 @@ const isAdded = /^(?:NODE_OPTIONS|NODE_ENV|MODE|VITEST.*|INIT_CWD|npm_(?!config_
 const shell = Object.fromEntries(Object.entries(process.env).filter(([name]) => !isAdded.test(name)));
 const folders = (shell.PATH ?? '').split(delimiter).filter((folder) => !folder.endsWith(join('node_modules', '.bin')));
 
-/** Lockstep's own Node lies among the tools of the checkout, so the tests get a copy in a folder of its own. */
+/** This Node may lie among the tools of the checkout, so the tests get a copy in a folder of its own. */
 const ownNode = join(scratch, 'own-node');
 cpSync(process.execPath, join(ownNode, basename(process.execPath)));
 
@@ -88,7 +89,8 @@ it.each(cases)(
       bugs: [],
     });
     const { stdout, stderr } = await run('npx', '--no', 'lockstep', 'compose');
-    expect(stderr).not.toContain('Lockstep runs on Node');
+    expect(stderr).not.toContain('Downloading');
+    expect(existsSync(join(folder, 'node_modules/lockstep/node_modules/.cache/lockstep', nodePackage))).toBe(node < 24);
     const context = JSON.parse(/\{context: ("[^"]+")/.exec(stdout)?.[1] ?? '');
     for (const file of ['Dockerfile', 'package-lock.json', 'services/node/main.ts', 'grafana/dashboards/clocks.json'])
       expect(existsSync(join(context, file)), file).toBe(true);
@@ -149,20 +151,36 @@ it.each([
   [20, '10'],
   [20, '11.19'],
   [22, '12'],
+  [24, '12'],
 ])(
   'a fresh clone works on Node %i with npm %s, for a user whose settings have allow-scripts',
   { timeout: 600_000 },
   async (node, npm) => {
-    const [clone, settings, usual] = [join(scratch, `clone-${npm}`), join(scratch, 'npmrc'), join(homedir(), '.npmrc')];
+    const [clone, settings, usual] = [
+      join(scratch, `clone-${node}-${npm}`),
+      join(scratch, 'npmrc'),
+      join(homedir(), '.npmrc'),
+    ];
     writeFileSync(settings, `${existsSync(usual) ? readFileSync(usual, 'utf8') : ''}\nallow-scripts=esbuild\n`);
     await shellIn(scratch)('git', 'clone', '--depth', '1', `${pathToFileURL(checkout)}`, clone);
     const run = shellIn(clone, [await toolsOf(node, npm)], { npm_config_userconfig: settings });
     const tested = await run('npm', 'test', '--', 'test/unit/lockfile.test.ts');
     expect(tested.stderr).toContain('they are not installed yet');
     await run('npm', 'ci');
-    expect((await run('npx', '--no', '--', 'node', '--version')).stdout).toMatch(/^v24\./);
+    expect(existsSync(join(clone, 'node_modules/.bin/node'))).toBe(node < 24);
+    expect((await run('npx', '-c', 'node --version')).stdout).toMatch(/^v24\./);
     const started = await run('npm', 'start', '--', '--help');
     expect(started.stdout).toContain('--console-port');
     expect(started.stderr).not.toContain('Installing');
   },
 );
+
+it('pins the checksum that the registry has for the Node of Windows, and of both kinds of Linux and Mac', async () => {
+  const source = readFileSync(join(checkout, 'services/lab/download-node.cjs'), 'utf8');
+  const pins = [...source.matchAll(/'(node-[\w-]+)':\s+'(sha512-\S+)'/g)];
+  expect(pins).toHaveLength(5);
+  for (const [, name, checksum] of pins) {
+    const { stdout } = await shellIn(scratch)('npm', 'view', `${name}@${nodeVersion}`, 'dist.integrity');
+    expect(stdout.trim(), name).toBe(checksum);
+  }
+});

@@ -1,7 +1,7 @@
 /**
  * Prints the record of this checkout's public interface. At a release:
  *
- *     npx node test/interface/record.ts COMMIT > surface.json
+ *     npx -c "node test/interface/record.ts COMMIT" > surface.json
  *
  * Then move the file to `test/fixtures/released/COMMIT/`. The script runs the command lines and tries the routes of all
  * earlier records. Name new ones as further arguments: `'search bully --json'` for a command that needs no cluster,

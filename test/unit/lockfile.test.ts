@@ -5,6 +5,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { nodeVersion } from '../../services/lab/download-node.cjs';
 
 interface Entry {
   readonly version?: string;
@@ -43,10 +44,8 @@ describe('the lockfile', () => {
     expect(wanted.filter(({ path, name }) => resolvePackage(path, name) === undefined)).toEqual([]);
   });
 
-  // install.cjs fetches a package for each system, and many versions lack the one for a kind of Mac.
-  it('goes with a Node that exists for Windows, Linux and both kinds of Mac, and the image has the same', () => {
-    expect(readFileSync('services/lab/install.cjs', 'utf8')).toContain("nodeVersion = '24.18.1'");
-    expect(readFileSync('Dockerfile', 'utf8')).toContain('node:24.18.1-');
+  it('goes with the same version of Node in the download and in the image', () => {
+    expect(readFileSync('Dockerfile', 'utf8')).toContain(`node:${nodeVersion}-`);
   });
 
   it('has a checksum for every package', () => {

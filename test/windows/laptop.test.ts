@@ -178,5 +178,6 @@ it('npm test repairs an incomplete installation, and passes', { timeout: 3_600_0
   const { code, out } = await run(clone, 'npm test -- --reporter=dot');
   expect(out).toContain('node_modules/commander is missing');
   expect(existsSync(join(modules, 'commander'))).toBe(true);
+  expect(out).not.toContain('Downloading node');
   expect(code, out.slice(-20_000)).toBe(0);
 });

@@ -78,41 +78,6 @@ it('reports a package that was installed without being built', () => {
   });
 });
 
-it('announces the download of Node once, and asks npm again only if the record of its answer is lost', () => {
-  rmSync(join(checkout, 'services/lab/main.ts'));
-  mkdirSync(join(checkout, 'dist/program/services/lab'), { recursive: true });
-  writeFileSync(join(checkout, 'dist/program/services/lab/main.js'), 'process.stdout.write("runs");');
-  const [npm, calls, fetched] = ['npm-cli.js', 'calls', nodeName].map((name) => join(checkout, name)) as [
-    string,
-    string,
-    string,
-  ];
-  const fakeNpm = `
-    const fs = require('node:fs');
-    if (!process.argv.some((arg) => /^--package=node-[a-z-]+-\\w+@24$/.test(arg))) process.exit(1);
-    const isOffline = process.argv.includes('--offline');
-    fs.appendFileSync(${JSON.stringify(calls)}, isOffline ? 'offline ' : 'online ');
-    if (!isOffline) fs.${linkNode}(process.execPath, ${JSON.stringify(fetched)});
-    if (!fs.existsSync(${JSON.stringify(fetched)})) process.exit(1);
-    console.log(${JSON.stringify(fetched)});`;
-  writeFileSync(npm, fakeNpm);
-  const run = () => {
-    const { stdout, stderr } = spawnSync(process.execPath, commandOn('20.20.2'), {
-      encoding: 'utf8',
-      // Windows ignores the case of a variable's name, so a copy of process.env could override this value.
-      env: { npm_execpath: npm },
-    });
-    return stderr + stdout;
-  };
-  expect([run(), run()]).toEqual([
-    'Lockstep runs on Node 24, and this is 20.20.2: npm downloads it once\nruns',
-    'runs',
-  ]);
-  rmSync(join(checkout, 'node_modules'), { recursive: true });
-  expect(run()).toBe('runs');
-  expect(readFileSync(calls, 'utf8')).toBe('offline online offline ');
-});
-
 it.runIf(hasSignals).each(['8.17.0', '24.0.0'])('exits with the shell in which npm ran it, on %s', async (node) => {
   installNode();
   const trace = join(checkout, 'trace');
