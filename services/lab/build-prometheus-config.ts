@@ -25,7 +25,8 @@ export function withTargetsFromFile(text: string): string {
   return stringify(config);
 }
 
-if (import.meta.main) {
+// Node has import.meta.main only since 24.2.
+if (process.argv[1]?.endsWith('build-prometheus-config.ts')) {
   const folder = process.argv[2] ?? '.';
   const [source, derived] = [join(folder, 'prometheus.yml'), join(folder, 'from-file.yml')];
   try {

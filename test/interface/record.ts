@@ -124,7 +124,8 @@ async function record(commit, additions) {
   };
 }
 
-if (import.meta.main) {
+// Node has import.meta.main only since 24.2.
+if (process.argv[1]?.endsWith('record.ts')) {
   const [commit, ...additions] = process.argv.slice(2);
   if (commit === undefined)
     throw new Error('Usage: node test/interface/record.ts COMMIT [COMMAND LINE | SERVER METHOD PATH]...');

@@ -47,4 +47,5 @@ export class Probe extends Node {
   }
 }
 
-if (import.meta.main) run(Probe);
+// Node has import.meta.main only since 24.2.
+if (process.argv[1]?.endsWith('probe.mjs')) run(Probe);
