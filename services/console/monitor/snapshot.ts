@@ -9,9 +9,10 @@
  * watermark of the nodes that are up, so no segment is extrapolated beyond what its node has reported.
  */
 import { clockAt } from '../../../shared/oracle.ts';
-import { compareTerms, type NodeId, parseTerm } from '../../../shared/protocol.ts';
+import type { NodeId } from '../../../shared/protocol.ts';
 import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
+import { newestLeaderOf } from '../protocol/leaders.ts';
 import type {
   BuildView,
   ClockView,
@@ -66,7 +67,7 @@ export interface Snapshot {
 /**
  * Returns the time of the next snapshot: not before the last one, and not after the watermark of any node that is up.
  */
-function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
+export function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: number): TrueTime {
   const watermarks = nodes.flatMap((node) =>
     isUp(node, last, nowUs) && node.watermark !== undefined ? [node.watermark] : [],
   );
@@ -75,23 +76,17 @@ function nextSnapshotTime(nodes: readonly NodeRecord[], last: TrueTime, nowUs: n
 
 export function takeSnapshot(
   nodes: readonly NodeRecord[],
-  last: TrueTime,
-  nowUs: number,
+  atUs: TrueTime,
   runtime: RuntimeName,
   verdicts: readonly VerdictView[],
 ): Snapshot {
-  const atUs = nextSnapshotTime(nodes, last, nowUs);
-  const up = new Set(nodes.flatMap((node) => (isUp(node, atUs, nowUs) ? [node.id] : [])));
+  const up = new Set(nodes.flatMap(({ id, state }) => (state === 'running' ? [id] : [])));
   const setup = newestSetup(nodes, up);
   const views = withCatchingUp(
     nodes.map((node) => toNodeView(node, nodes, up, atUs)),
     setup,
   );
-  const highestTerm = viewWithHighestTerm(views);
-  // A node that is down or has stepped down is not the leader, even if its followers still believe so.
-  const followed = views.some(({ name, leader }) => leader === name && name === highestTerm?.leader)
-    ? highestTerm
-    : undefined;
+  const followed = newestLeaderOf({ nodes: views });
   const state: StateView = {
     world: runtime,
     leader: followed?.leader ?? null,
@@ -104,7 +99,8 @@ export function takeSnapshot(
     setup,
     verdicts,
     messages: sumMessageCounts(nodes.flatMap(({ earlierMessages, messages }) => [earlierMessages, messages])),
-    elections: { last: null },
+    elections: { last: null, next: null },
+    checkDelayUs: 0,
     mutex: null,
     ledger: null,
     faults: [],
@@ -125,13 +121,14 @@ const withCatchingUp = (nodes: readonly NodeView[], setup: SetupView | null): re
   );
 
 function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: ReadonlySet<NodeId>, at: TrueTime): NodeView {
-  const { id, name, role, failure } = node;
+  const { id, name, role, state, failure } = node;
   const segment = up.has(id) ? clockSegmentAt(node, at) : undefined;
   if (segment === undefined)
     return {
       id,
       name,
       role,
+      state,
       up: up.has(id),
       leader: null,
       term: null,
@@ -158,6 +155,7 @@ function toNodeView(node: NodeRecord, nodes: readonly NodeRecord[], up: Readonly
     id,
     name,
     role,
+    state,
     up: true,
     leader: leader?.name ?? null,
     term: segment.term,
@@ -187,15 +185,6 @@ const unknownClock: ClockView = {
   slewing: false,
   clockUs: null,
 };
-
-/** Returns the view of a running node that follows the leader of the highest term. */
-function viewWithHighestTerm(views: readonly NodeView[]): NodeView | undefined {
-  const following = views.flatMap((v) => {
-    const term = v.term === null ? undefined : parseTerm(v.term);
-    return v.leader === null || term === undefined ? [] : [{ v, term }];
-  });
-  return following.sort((a, b) => compareTerms(b.term, a.term))[0]?.v;
-}
 
 /**
  * Returns the newest setup (choice of algorithms) among the running nodes. A node that missed a change of algorithms
