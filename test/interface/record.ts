@@ -1,7 +1,7 @@
 /**
  * Prints the record of this checkout's public interface. At a release:
  *
- *     npx node test/interface/record.ts COMMIT > surface.json
+ *     npx -c "node test/interface/record.ts COMMIT" > surface.json
  *
  * Then move the file to `test/fixtures/released/COMMIT/`. The script runs the command lines and tries the routes of all
  * earlier records. Name new ones as further arguments: `'search bully --json'` for a command that needs no cluster,
@@ -124,7 +124,8 @@ async function record(commit, additions) {
   };
 }
 
-if (import.meta.main) {
+// Node has import.meta.main only since 24.2.
+if (process.argv[1]?.endsWith('record.ts')) {
   const [commit, ...additions] = process.argv.slice(2);
   if (commit === undefined)
     throw new Error('Usage: node test/interface/record.ts COMMIT [COMMAND LINE | SERVER METHOD PATH]...');
