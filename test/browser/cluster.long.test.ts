@@ -160,7 +160,7 @@ it('shows how far a paused playhead is behind', async () => {
 it('shows an event of a node from its exact microsecond, also between two snapshots', async () => {
   const events = await lab.history({ since: 0, limit: 1_000 });
   const { trueUs } = events.find(({ kind, node }) => kind === 'election.elected' && node === 1) ?? expect.fail();
-  const entries = page.locator('.recent-events li', { hasText: /kmc (?:follows|won)/ });
+  const entries = page.locator('.recent-events li', { hasText: /kmc (?:accepted|became)/ });
   await page.evaluate(`location.hash = 'node=kmc&at=${trueUs - 1}'`);
   await page.locator('.line.paused').waitFor();
   await expect.poll(() => entries.count(), { timeout: 30_000 }).toBe(0);

@@ -17,7 +17,7 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
   );
   await press(page, 'Kill the leader');
   await heading(page, 'sols is the leader');
-  await heading(page, /sols won in \d+.ms; \d+ messages delivered, \d+ lost$/);
+  await heading(page, /sols won in \d+.ms; \d+ messages sent, \d+ delivered$/);
   expect(await page.evaluate('rings_')).toBe(true);
   expect(await headingsOfSteps(page)).toEqual(expect.arrayContaining(['crash', 'ELECTION', 'OK', 'COORDINATOR']));
   expect(await page.locator('.step-diagram .wait').textContent()).toMatch(/^waits \d+.ms: no OK$/);

@@ -273,7 +273,7 @@ describe('a node that is killed', () => {
       }, longTimeout)
       .toBe(true);
     expect(await steps.first().textContent()).toMatch(/by \+[45]\d\d\.\d\sms/);
-    await page.locator('.log li.good', { hasText: 'mit is up' }).waitFor();
+    await page.locator('.log li.good', { hasText: 'mit is running' }).waitFor();
     await allSynchronized(page);
     await clocksAgree(page);
   });

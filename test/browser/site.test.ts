@@ -200,7 +200,7 @@ describe('the site', () => {
       expect(await seriousViolationsOn(page)).toEqual([]);
     }
     await page
-      .getByRole('button', { name: /tapmi won the election/ })
+      .getByRole('button', { name: /tapmi became the leader/ })
       .first()
       .click();
     await page.locator('.inspector h2', { hasText: 'tapmi' }).waitFor();
@@ -210,7 +210,7 @@ describe('the site', () => {
     await page.getByRole('toolbar', { name: 'Playback' }).waitFor({ state: 'detached' });
     await page.getByRole('region', { name: 'Wrong earlier' }).getByText('More than one leader').waitFor();
     await page.getByText('The partition ended').waitFor();
-    await page.getByRole('heading', { name: /^No invariant is violated now/ }).waitFor();
+    await page.getByRole('heading', { name: /^All \d+ invariants hold now\. Earlier/ }).waitFor();
     await page.close();
   });
 
@@ -371,7 +371,7 @@ describe('the site', () => {
     expect(await page.getByRole('button', { name: /Copy the URL/ }).count()).toBe(0);
     expect(await page.locator('.instant').textContent()).not.toContain('live');
     await page
-      .getByText(/each believe that they are the leader/)
+      .getByText(/lead at the same time/)
       .first()
       .waitFor();
     await file.setInputFiles(notes);
@@ -414,7 +414,7 @@ describe('the site', () => {
     await page.getByText(/is violated after \d+ steps/).waitFor();
     await page.getByRole('button', { name: 'Play the counterexample' }).click();
     await page
-      .getByText(/p1 won the election and is the leader/)
+      .getByText(/p1 became the leader/)
       .first()
       .waitFor();
     await page.close();

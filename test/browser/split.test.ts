@@ -23,7 +23,9 @@ beforeAll(async () => {
 afterAll(() => visit?.end());
 
 it('names both leaders and the algorithms', async () => {
-  await page.locator('.now .sentence', { hasText: /(tapmi and master|master and tapmi) each believe/ }).waitFor();
+  await page
+    .locator('.now .sentence', { hasText: /(tapmi and master|master and tapmi) lead at the same time/ })
+    .waitFor();
   expect(await page.locator('.running').textContent()).toBe(
     'clocks: Berkeley · election: Bully · lock: Central lock with leases',
   );

@@ -10,7 +10,7 @@ export const definitions = {
   member: 'A node that takes part in elections, clock synchronisation and mutual exclusion.',
   device: 'A node that only reads the time from members.',
   ledger:
-    'The node with the register that critical sections write to. It is the shared resource that the lock protects.',
+    'The node with the counter that critical sections write to. It is the shared resource that the lock protects.',
   'true time': 'The reference time. This page knows it, but the algorithms cannot read it.',
   error: 'A clock minus true time. Positive: this clock is ahead.',
   offset: 'This clock minus the leader’s clock, as this node estimates it. Positive: this clock is ahead.',
