@@ -9,7 +9,9 @@
  * minus true time, positive if the clock is ahead. A *correction* is positive if it moves the clock forward. The
  * dashboards negate the offsets, so that there a clock that is ahead is always positive.
  */
+
 import type { Status } from './clocks/sync-state.ts';
+import { nodeStates } from './node-state.ts';
 
 /** The kinds of program that export metrics. */
 export type Exporter = 'member' | 'device' | 'ledger' | 'console';
@@ -166,6 +168,11 @@ export const metrics = {
   lockstep_clock_state: gauge(clockNodes, 'Synchronisation status that the node reports; 1 for the current state.', {
     state: Object.values(clockStates),
   }),
+  lockstep_console_node_state: gauge(
+    consoleOnly,
+    '1 for the state of the peer that the console shows, and 0 for the others.',
+    { peer: 'peers', state: nodeStates },
+  ),
   lockstep_console_clock_state: gauge(
     consoleOnly,
     "Status of the peer's clock as the console shows it: 0 unknown, 1 within 10 ms of its leader, 2 catching up, 3 free-running, 4 disrupted. NaN while the peer is down.",
@@ -372,7 +379,7 @@ export const metrics = {
   ),
   lockstep_ledger_writes_total: counter(
     ledgerOnly,
-    'Writes to the register: accepted, refused because of a stale fencing token, or accepted with a stale token because fencing is off.',
+    'Writes to the ledger: accepted, refused because of a stale fencing token, or accepted with a stale token because fencing is off.',
     { result: ['accepted', 'refused', 'stale_accepted'] },
   ),
 

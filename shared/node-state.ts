@@ -1,9 +1,10 @@
 /** The state of a node. Every view, the terminal and `replay` use these words. */
 
 /** The process may still exist, but reports nothing. It is `paused` if a command of Lockstep's is known to be the cause. */
-export const silentStates = ['paused', 'unreachable'] as const;
+const silentStates = ['paused', 'unreachable'] as const;
 export type SilentState = (typeof silentStates)[number];
-export type NodeState = 'starting' | 'running' | SilentState | 'down';
+export const nodeStates = ['starting', 'running', ...silentStates, 'down'] as const;
+export type NodeState = (typeof nodeStates)[number];
 
 export const isSilent = (state: unknown): state is SilentState => (silentStates as readonly unknown[]).includes(state);
 

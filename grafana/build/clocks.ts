@@ -44,7 +44,7 @@ const activeLinkFaults = `lockstep_console_faults_active{kind=~"${linkFaults.joi
 
 const leadership = timeline({
   id: 36,
-  title: 'Who led, and who was down',
+  title: 'Who led, and who was not running',
   description:
     'The role of each member. A candidate waits for the result of an election. The last row shows partitions and other link faults that were injected with `lockstep` or the web UI.',
   queries: [

@@ -10,7 +10,7 @@ const faults = stat({
   id: 5,
   title: 'Active faults',
   description:
-    'The faults of links, processes and clocks that were injected with `lockstep` or the web UI, and still last. A container that Docker has stopped is listed under "Down". A jump of a clock does not last, and is shown under "Last event". While the console is down, the faults are unknown.',
+    'The faults of links, processes and clocks that were injected with `lockstep` or the web UI, and still last. A container that Docker has stopped is listed under "Not running". A jump of a clock does not last, and is shown under "Last event". While the console is down, the faults are unknown.',
   // A console that has restarted no longer knows the faults inside a node, so the nodes are asked too.
   queries: [
     {
@@ -62,7 +62,7 @@ const reach = timeline({
       text: `cannot reach ${i + 1}`,
       color: i % 2 === 0 ? 'yellow' : 'super-light-yellow',
     })),
-    { text: 'down', color: 'dark-orange' },
+    { text: 'not running', color: 'dark-orange' },
   ],
   namedIn: 'bands',
 });

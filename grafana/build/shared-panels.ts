@@ -20,12 +20,23 @@ export const leader = (id: number): Panel =>
     shows: 'name',
   });
 
+const notRunning =
+  'label_replace(lockstep_console_node_state{state=~"paused|unreachable|down"} == 1, "node", "$1", "peer", "(.*)")';
+/** The console has no state for itself or for the ledger. */
+const notAnswering = `${downTargets('node!=""')} + 1 unless on (node) label_replace(lockstep_console_node_state, "node", "$1", "peer", "(.*)")`;
+
 export const down = (id: number): Panel =>
   stat({
     id,
-    title: 'Down',
-    description: 'The nodes that do not answer Prometheus now. They have crashed, or are stopped or paused.',
-    queries: [{ expr: orNone(`${downTargets('node!=""')} + 1`), legend: '{{node}}' }],
+    title: 'Not running',
+    description:
+      'The nodes that are down, paused or unreachable now. A name without a state does not answer Prometheus.',
+    queries: [
+      {
+        expr: orNone(`label_join(${notRunning}, "node", " ", "node", "state") or (${notAnswering})`),
+        legend: '{{node}}',
+      },
+    ],
     colours: ['green', [1, 'red']],
     shows: 'name',
   });
@@ -46,7 +57,7 @@ const faults = 'lockstep_console_faults_active{kind!~"kill|wipe|pause"}';
  */
 const events = [
   {
-    text: '$1 went down',
+    text: '$1 last ran',
     label: 'node',
     when: `max_over_time(${up}[2s]) == 0 and ${up} offset 2s == 1 and ${up} @ end() == 0 unless on (node) ${seenByConsole}`,
   },
@@ -72,7 +83,7 @@ export const lastEvent = (id: number): Panel =>
     id,
     title: 'Last event',
     description:
-      'The last of these events: the cluster started, a node went down, came back or resumed after a pause, clocks were set apart by `step` or `scramble`, or an injected fault began or ended.',
+      'The last of these events: the cluster started, a node last ran, came back or resumed after a pause, clocks were set apart by `step` or `scramble`, or an injected fault began or ended.',
     queries: [
       {
         expr: `time() - topk(1, ${eventTimes}) < 600 or on () ${labelled(`vector(${absent})`, 'event', 'none for')}`,
@@ -89,7 +100,7 @@ export const roleStates = [
   { text: 'follower', color: 'gray' },
   { text: 'leader', color: 'purple' },
   { text: 'candidate', color: 'blue' },
-  { text: 'down', color: 'dark-orange' },
+  { text: 'not running', color: 'dark-orange' },
 ] as const;
 
 /** The index in `roleStates` of each member's role. */

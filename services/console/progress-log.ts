@@ -103,6 +103,9 @@ function logElection(log: Logger, { algorithm, leader, term, durationUs, message
       : `${leader} won the ${algorithm} election (term ${term?.split('.')[0]})`;
   log.info(
     { algorithm, leader, term, durationUs, sent },
-    `${outcome}; it took ${formatMilliseconds(durationUs)} and ${pluralise(sent, 'message was', 'messages were')} sent (${delivered} delivered)`,
+    `${outcome}; it took ${formatMilliseconds(durationUs)} and ${pluralise(sent, 'message')}`,
   );
+  // The entry above is a released one. The views and the formulas count the delivered messages.
+  if (delivered !== sent)
+    log.info({ delivered }, `${delivered} of these messages ${delivered === 1 ? 'was' : 'were'} delivered`);
 }

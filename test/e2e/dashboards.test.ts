@@ -399,9 +399,9 @@ describe('a run', () => {
       ([count]) => (count?.values[0]?.[1] ?? 0) >= 1,
     );
     const screen = await readAgreeingPanels(killed + 10);
-    expect([screen.figuresOf('Leader'), screen.figuresOf('Down')]).toEqual([{ sols: 1 }, { master: 1 }]);
-    expect(redPanels(screen)).toContain('Down');
-    await expectLastEvent(screen, 'master went down', killing, killed + 5);
+    expect([screen.figuresOf('Leader'), screen.figuresOf('Not running')]).toEqual([{ sols: 1 }, { 'master down': 1 }]);
+    expect(redPanels(screen)).toContain('Not running');
+    await expectLastEvent(screen, 'master last ran', killing, killed + 5);
   });
 
   test('in which it returns, and a minute later the panels agree with the console and none is red', async () => {

@@ -78,7 +78,7 @@ const named = (names: readonly string[], value: number): Figures =>
   names.length === 0 ? { none: 0 } : Object.fromEntries(names.map((name) => [name, value]));
 
 const rolesOf = (state: StateView): Figures =>
-  byNode(membersOf(state), ({ name, up, leader }) => (!up ? 'down' : leader === name ? 'leader' : 'follower'));
+  byNode(membersOf(state), ({ name, up, leader }) => (!up ? 'not running' : leader === name ? 'leader' : 'follower'));
 
 const sidesOf = ({ faults }: StateView): readonly (readonly string[])[] =>
   faults
@@ -135,7 +135,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
     figures: ({ spreadUs }) => (spreadUs === null ? {} : { spread: spreadUs / 1e6 }),
   },
   'Role of each member': { figures: rolesOf },
-  'Who led, and who was down': {
+  'Who led, and who was not running': {
     figures: (state) => ({ ...rolesOf(state), network: sidesOf(state).length > 0 ? 'partition' : 'no fault' }),
   },
   Leader: {
@@ -144,10 +144,10 @@ const expectations: Readonly<Record<string, Expectation>> = {
       return named(leaders, leaders.length);
     },
   },
-  Down: {
+  'Not running': {
     figures: ({ nodes }) =>
       named(
-        nodes.filter(({ up }) => !up).map(({ name }) => name),
+        nodes.filter(({ up }) => !up).map(({ name, state }) => `${name} ${state}`),
         1,
       ),
   },
@@ -190,7 +190,7 @@ const expectations: Readonly<Record<string, Expectation>> = {
       byNode(membersOf(state), ({ name, up }) => {
         const side = sidesOf(state).find((each) => each.includes(name));
         const missed = membersOf(state).filter((peer) => !peer.up || side?.includes(peer.name) === false).length;
-        return !up ? 'down' : missed === 0 ? 'reaches all' : `cannot reach ${missed}`;
+        return !up ? 'not running' : missed === 0 ? 'reaches all' : `cannot reach ${missed}`;
       }),
   },
 };

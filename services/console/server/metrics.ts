@@ -11,6 +11,7 @@ import { splitByStanding } from '../../../shared/checkers/standing.ts';
 import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
 import { labelsOf } from '../../../shared/metrics/kinds.ts';
 import { type CostEdge, lastingFaults, type MetricName, shownClockStates } from '../../../shared/metrics.ts';
+import { nodeStates } from '../../../shared/node-state.ts';
 import { shownStatusOf } from '../../../shared/report/sync-status.ts';
 import { wireVersions } from '../../../shared/wire.ts';
 import { createMeters, type Meters, type MetricText } from '../../common/metrics.ts';
@@ -64,7 +65,7 @@ export function consoleMetrics(
     }
     registry.set('lockstep_clock_spread_seconds', {}, spreadUs === null ? Number.NaN : spreadUs / 1e6);
     registry.set('lockstep_true_time_error_seconds', {}, maxHostSkewUs(hosts) / 1e6);
-    setClockStates(registry, state);
+    setNodeStates(registry, state);
     setLastElection(registry, elections.last);
     for (const kind of lastingFaults)
       registry.set('lockstep_console_faults_active', { kind }, faults.filter(({ verb }) => verb === kind).length);
@@ -110,8 +111,10 @@ export function consoleMetrics(
   };
 }
 
-function setClockStates(registry: Meters, cluster: StateView): void {
+function setNodeStates(registry: Meters, cluster: StateView): void {
   for (const node of cluster.nodes) {
+    for (const state of nodeStates)
+      registry.set('lockstep_console_node_state', { peer: node.name, state }, state === node.state ? 1 : 0);
     const shown = node.up ? shownStatusOf(node, cluster) : undefined;
     const index = (shownClockStates as readonly unknown[]).indexOf(shown);
     registry.set('lockstep_console_clock_state', { peer: node.name }, index < 0 ? Number.NaN : index);

@@ -36,6 +36,8 @@ const renamed: Readonly<Record<string, string>> = {
   'Election messages delivered in the last 10 s': 'Messages delivered in all elections of the last 10 s',
   'Suspected failures': 'Suspected failures in the last 10 s',
   'Election invariants': verdicts,
+  Down: 'Not running',
+  'Who led, and who was down': 'Who led, and who was not running',
   Entries: 'Entries in 1 min',
   Overlaps: 'Overlaps in 1 min',
   'Stale writes rejected': 'Writes refused in 1 min',

@@ -75,11 +75,13 @@ it('logs each election once', () => {
   const at = start(url);
   at(0, healthy);
   expect(at(1, afterElection(5, 'mit'))).toEqual([
-    'mit won the bully election (term 2); it took 112 ms and 5 messages were sent (4 delivered)',
+    'mit won the bully election (term 2); it took 112 ms and 5 messages',
+    '4 of these messages were delivered',
   ]);
   expect(at(2, afterElection(5, 'mit'))).toEqual([]);
   expect(at(3, afterElection(9, null))).toEqual([
-    'the bully election had no winner; it took 112 ms and 5 messages were sent (4 delivered)',
+    'the bully election had no winner; it took 112 ms and 5 messages',
+    '4 of these messages were delivered',
   ]);
 });
 
