@@ -92,7 +92,7 @@ describe('state changes', () => {
   const leaderDown = stateView({
     leader: null,
     term: null,
-    nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false })],
+    nodes: [nodeView('kmc'), nodeView('mit', {}, { up: false, state: 'down' })],
   });
 
   it('are announced and logged when the leader crashes', () => {
@@ -105,8 +105,9 @@ describe('state changes', () => {
 
   it('are logged when the cluster recovers', () => {
     store.apply(tick(1_000_000, leaderDown), 0);
-    store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7' })), 100);
-    expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is up']);
+    const nodes = [nodeView('kmc'), nodeView('mit', {}, { state: 'running' })];
+    store.apply(tick(1_100_000, stateView({ leader: 'kmc', term: '2.1.7', nodes })), 100);
+    expect(texts()).toEqual(['kmc is the leader, term 2', 'mit is running']);
   });
 
   it('do not include a term whose incarnation only became known', () => {
@@ -120,7 +121,7 @@ describe('events', () => {
   it('become sentences, with names for ids', () => {
     store.apply(events(event(1, 'cristian.failed', { of: 2, reason: 'timeout' }), event(2, 'berkeley.sampled', {})), 0);
     store.apply(tick(1_000_000), 0);
-    expect(texts()).toEqual(['kmc could not read mit’s clock: timeout']);
+    expect(texts()).toEqual(['kmc could not read the clock of mit: no answer arrived in time']);
   });
 
   it('are applied once, however often they are sent', () => {
