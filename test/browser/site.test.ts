@@ -191,7 +191,7 @@ describe('the site', () => {
       edits: ['3s partition kmc,mit,tapmi/sols,master 8s'],
     });
     const page = await open(`#run=${run}&view=verdicts&at=10000000`, { reducedMotion: 'reduce' });
-    await page.getByRole('heading', { name: /^\d invariants? (does|do) not hold now$/ }).waitFor();
+    await page.getByRole('heading', { name: / (does|do) not hold now, as expected after a fault\.$/ }).waitFor();
     await page.getByText('The network was partitioned: kmc, mit and tapmi were cut off from sols and master').waitFor();
     await page.getByRole('region', { name: 'Wrong now' }).getByText('More than one leader').click();
     await page.getByText(/other invariants hold/).click();
