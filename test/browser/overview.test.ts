@@ -19,7 +19,7 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
   await heading(page, 'sols is the leader');
   await heading(page, /sols won in \d+.ms; \d+ messages sent, \d+ delivered$/);
   expect(await page.evaluate('rings_')).toBe(true);
-  expect(await headingsOfSteps(page)).toEqual(expect.arrayContaining(['crash', 'ELECTION', 'OK', 'COORDINATOR']));
+  expect(await headingsOfSteps(page)).toEqual(expect.arrayContaining(['down', 'ELECTION', 'OK', 'COORDINATOR']));
   expect(await page.locator('.step-diagram .wait').textContent()).toMatch(/^waits \d+.ms: no OK$/);
   await page.getByText(/^master crashed .*\.$/).waitFor();
   await expectOneScreen(page);
@@ -29,7 +29,7 @@ it('kills the leader from the keyboard, and draws the time-outs and then the ele
   }
 
   await press(page, 'Play it slowly');
-  await page.getByText(/^Step 1 of \d+: master crashes\.$/).waitFor();
+  await page.getByText(/^Step 1 of \d+: master goes down\.$/).waitFor();
   expect(await headingsOfSteps(page)).not.toContain('COORDINATOR');
   await page.getByText(/^Step \d+ of \d+: \w+ sends ELECTION to /).waitFor();
   await press(page, 'Show all steps');
