@@ -41,7 +41,7 @@ export function splitByStanding<V extends Judged>(verdicts: readonly V[]): Stand
   };
 }
 
-/** How serious something is, the most serious first. Only a bug is `bad`. */
+/** How serious something is, the most serious first. */
 const severities = ['bad', 'warn', 'plain', 'good'] as const;
 export type Severity = (typeof severities)[number];
 export const worstOf = (all: readonly Severity[]): Severity => severities.find((one) => all.includes(one)) ?? 'good';
@@ -54,9 +54,9 @@ export interface Problem extends Judgement {
 }
 
 function severityOf(when: Problem['when'], verdict: VerdictKind): Severity {
-  if (verdict === 'bug') return 'bad';
+  if (verdict === 'bug' || when === 'now') return 'bad';
   if (when === 'undecided') return 'plain';
-  return when === 'earlier' && verdict === 'expected-violation' ? 'good' : 'warn';
+  return verdict === 'expected-violation' ? 'good' : 'warn';
 }
 
 /** Bugs come first, and then the present. An invariant is listed twice if it had a worse violation than it has now. */

@@ -58,10 +58,3 @@ export const syncStatusWords = {
   'free-running': 'free-running',
   disrupted: 'disrupted',
 } as const;
-
-/** The state of a node that does not answer. The console knows of a pause only if the command went through it. */
-export const absenceOf = (
-  state: { readonly faults: readonly { readonly verb: string; readonly args: readonly unknown[] }[] } | undefined,
-  name: string,
-): 'paused' | 'down' =>
-  state?.faults.some(({ verb, args }) => verb === 'pause' && args[0] === name) ? 'paused' : 'down';

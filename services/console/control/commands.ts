@@ -42,6 +42,8 @@ export interface Command {
   readonly args: readonly (string | number)[];
   /** The leader's term as the operator saw it. The command is not executed in any other term. */
   readonly when?: { readonly term: string | null } | undefined;
+  /** The sender has executed the command on the host, so the console only records it. */
+  readonly done?: boolean | undefined;
 }
 
 /** Applies a link command to the whole cluster. Here and below, `verb` is the name of a command, as in the HTTP API. */
@@ -55,6 +57,7 @@ const command = z.strictObject({
     .max(8)
     .default([]),
   when: z.strictObject({ term: z.string().max(64).nullable() }).optional(),
+  done: z.boolean().optional(),
 });
 
 export type CommandParseResult =
@@ -93,10 +96,11 @@ export function createCommandRouter(
   const timelines = new Timelines(monitor, nowUs, (verb, args) => execute({ id: '', verb, args }));
   const executed = new Map<string, { readonly signature: string; readonly result: Promise<CommandOutcome> }>();
 
-  async function execute({ verb: givenName, args, when }: Command): Promise<CommandOutcome> {
+  async function execute({ verb: givenName, args, when, done }: Command): Promise<CommandOutcome> {
     const verb = givenName.toLowerCase();
     if (!commandNames.includes(verb))
       return invalidCommand(`unknown command ${verb}: use one of ${commandNames.join(', ')}`);
+    if (done && !isProcessCommand(verb)) return invalidCommand(`done applies only to ${processCommands.join(', ')}`);
     const { leader, term } = monitor.snapshot.state;
     if (when !== undefined && when.term !== term) {
       const error = `${leader === null ? 'there is no leader any more' : `${leader} is now the leader, in a new term`}: check the cluster, then repeat the command`;
@@ -119,7 +123,8 @@ export function createCommandRouter(
     if (node === undefined) return { ok: false, error: `${verb} needs a node: no member is up`, understood: true };
     const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
-    const result = await executeOn(node, action);
+    if (done && verb === 'pause' && monitor.activeFaults.isPaused(name)) return { ok: true, understood: true };
+    const result = done ? { ok: true } : await executeOn(node, action);
     monitor.recordNote(node, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };
   }

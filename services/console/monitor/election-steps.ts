@@ -116,7 +116,7 @@ export class ElectionRecorder {
     const absences = this.#absences.get(node) ?? [];
     const last = absences.at(-1);
     if (last !== undefined && (last.toUs === null || last.toUs > fromUs)) {
-      if (isCrash) Object.assign(last, { state, isCrash, toUs: null });
+      if (isCrash || !last.isCrash) Object.assign(last, { state, isCrash, toUs: null });
     } else if (absences.push({ node, fromUs, toUs: null, state, isCrash }) > maxAbsences) absences.shift();
   }
 

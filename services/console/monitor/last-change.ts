@@ -20,8 +20,11 @@ export class ChangeRecorder {
   /** When each node last started, if the console has that event. */
   readonly #startedUs = new Map<number, number>();
   #start: ChangeView | undefined;
+  /** When a node last won an election. Changes on both sides of it stay apart. */
+  #wonUs = 0;
 
-  addEvent({ kind, how, node, trueUs }: ConsoleEvent): void {
+  addEvent({ kind, how, node, leader, trueUs }: ConsoleEvent): void {
+    if (kind === 'election.elected' && leader === node) this.#wonUs = Math.max(this.#wonUs, trueUs);
     if (kind === 'node.started') this.#startedUs.set(node, trueUs);
     if (kind === 'node.stopped' && how === 'left') this.#left.add(node);
     // A quick restart falls between two snapshots, and its stop must not explain a later crash.
@@ -61,7 +64,7 @@ export class ChangeRecorder {
     const isPartOfStart = isStarting && (kind === 'started' || kind === 'resumed');
     const others = isPartOfStart
       ? start.nodes
-      : view?.kind === kind && atUs - view.fromUs < sameChangeUs
+      : view?.kind === kind && atUs - view.fromUs < sameChangeUs && !(view.fromUs < this.#wonUs && this.#wonUs <= atUs)
         ? view.nodes
         : [];
     this.view = {

@@ -62,6 +62,8 @@ interface Options {
 const overdueUs = 300_000;
 /** A node that has not reported this long after its start was due is down. The members wait as long for each other. */
 const startWithinUs = 15_000_000;
+/** A pause shows within this time. */
+const silentWithinUs = 3_000_000;
 
 export class Monitor {
   readonly history: HistoryStore;
@@ -78,6 +80,8 @@ export class Monitor {
   readonly #checker: LiveChecker;
   /** The nodes that have run since the console started. */
   readonly #seen = new Set<NodeRecord>();
+  /** When a command last paused each node. A pause from the host is no active fault, because the console cannot undo it. */
+  readonly #pausedUs = new Map<NodeRecord, number>();
   #nowUs = 0;
   /** The newest start of an election that any node has reported. */
   #electionStartUs = 0;
@@ -230,8 +234,9 @@ export class Monitor {
       kind,
     };
     this.history.append(note);
-    if (kind === 'command.result' && fields.ok === true && node.state !== 'running')
-      node.expectedUntilUs = fields.verb === 'restart' ? this.#nowUs + startWithinUs : 0;
+    if (kind !== 'command.result' || fields.ok !== true) return;
+    if (fields.verb === 'pause') this.#pausedUs.set(node, this.#nowUs);
+    if (node.state !== 'running') node.expectedUntilUs = fields.verb === 'restart' ? this.#nowUs + startWithinUs : 0;
   }
 
   /** Takes a recording's note that a node's silence begins or ends. */
@@ -304,7 +309,8 @@ export class Monitor {
       isReporting: isUp(node, atUs, this.#nowUs) && node.startedUs <= atUs,
       isConnected: node.connected,
       isGone: node.gone,
-      isPausedByCommand: this.activeFaults.isPaused(node.name),
+      isPausedByCommand:
+        this.activeFaults.isPaused(node.name) || this.#nowUs - (this.#pausedUs.get(node) ?? -Infinity) < silentWithinUs,
       isExpected: this.#nowUs < node.expectedUntilUs && !isKilled,
     });
     if (state !== node.state) this.#setState(node, state, atUs);

@@ -104,13 +104,17 @@ export interface CommandReply extends Result {
   readonly isUsageError?: true;
 }
 
-export async function sendCommand(endpoint: ConsoleEndpoint, command: Command): Promise<CommandReply> {
+export async function sendCommand(
+  endpoint: ConsoleEndpoint,
+  command: Command,
+  timeoutMs: number = commandTimeoutMs,
+): Promise<CommandReply> {
   const headers = { ...bearer(endpoint), 'content-type': 'application/json' };
   const { status, body } = await requestConsole(endpoint, '/api/commands', {
     method: 'POST',
     headers,
     body: JSON.stringify(command),
-    timeoutMs: commandTimeoutMs,
+    timeoutMs,
   });
   const result = (parseJson(body) ?? { ok: false, error: `the console answered with status ${status}` }) as Result;
   return status === 400 ? { ...result, isUsageError: true } : result;

@@ -44,7 +44,8 @@ export function formatProblems(verdicts: readonly Verdict[], layout: Layout, now
 /** The last part of a verdict that is shown. */
 type Depth = 'finding' | 'cause' | 'assumption';
 
-function describeProblem({ rule, verdict, finding, cause }: ListedProblem, depth: Depth): string {
+function describeProblem({ rule, verdict, finding, cause, when }: ListedProblem, depth: Depth): string {
+  if (when === 'undecided' && depth !== 'assumption') return cause?.description ?? finding;
   if (depth === 'finding') return finding;
   if (depth === 'cause' && verdict === 'expected-violation' && cause !== undefined)
     return `${finding}. Cause: ${cause.description}.`;

@@ -46,7 +46,7 @@ function describePresent(
     return { text: `The invariant ${wrong.of.rule} is violated: ${wrong.finding}.`, tone: wrong.severity };
   const overlap = findOverlap(state);
   // The other condition is often the cause of the overlap.
-  if (overlap !== undefined) return { text: `${overlap}. ${condition ?? ''}`.trimEnd(), tone: 'warn' };
+  if (overlap !== undefined) return { text: `${overlap}. ${condition ?? ''}`.trimEnd(), tone: 'bad' };
   if (condition !== undefined) return { text: condition, tone: 'warn' };
   const { leader, spreadUs } = state;
   // The finding is left out: it may be a second older than the rest of the state, and could contradict it.

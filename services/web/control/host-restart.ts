@@ -1,4 +1,5 @@
 /** Decides whether a button can restart a node, or whether the user must type a command on the host. */
+import { isSilent } from '../../../shared/node-state.ts';
 import type { CommandExecutor, HelloFrame, NodeView, StateView } from '../../console/protocol/live-frames.ts';
 import { containerCommand } from '../../console/protocol/shell-commands.ts';
 
@@ -13,9 +14,10 @@ export function findHostRestart(
   executor: CommandExecutor | undefined,
 ): string | undefined {
   if (hello?.world !== 'docker' || executor !== 'inside') return undefined;
-  if (state === 'unreachable') return containerCommand(hello.orchestrator, 'resume', name);
-  const isKilled = faults.some(({ verb, args }) => verb === 'kill' && args[0] === name);
-  if (state !== 'down' || isKilled || failure !== undefined) return undefined;
+  const hasFault = faults.some(({ verb, args }) => (verb === 'kill' || verb === 'pause') && args[0] === name);
+  if (hasFault || failure !== undefined) return undefined;
+  if (isSilent(state)) return containerCommand(hello.orchestrator, 'resume', name);
+  if (state !== 'down') return undefined;
   return hello.orchestrator === undefined
     ? `docker compose start ${name}`
     : containerCommand(hello.orchestrator, 'restart', name);

@@ -69,7 +69,7 @@ export function LastElection() {
       <p class="waiting">
         {store.hello.value?.hasFixedLeader
           ? 'This run has a fixed leader.'
-          : 'When the leader is killed, the election is drawn here.'}
+          : 'When the leader crashes, the election is drawn here.'}
       </p>
     </Picture>
   );

@@ -17,7 +17,7 @@ export function lockLineOf({ nodes, mutex }: Pick<StateView, 'nodes' | 'mutex'>)
   const [holders, waiting] = [namesIn('held'), namesIn('wanted').length];
   const queue = waiting === 0 ? '' : `, and ${waiting === 1 ? '1 node waits' : `${waiting} nodes wait`} for it`;
   const overlap = findOverlap({ nodes });
-  if (overlap !== undefined) return { text: `${overlap}${queue}.`, tone: 'warn' };
+  if (overlap !== undefined) return { text: `${overlap}${queue}.`, tone: 'bad' };
   return { text: `${holders[0] ?? 'Nobody'} holds the lock${queue}.`, tone: 'plain' };
 }
 

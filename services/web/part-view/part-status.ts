@@ -37,7 +37,7 @@ export function partStatusOf({ verdicts }: Pick<StateView, 'verdicts'>, part: Pa
     tone: worstOf([problem === undefined ? 'good' : 'warn', ...problems.map(({ severity }) => severity)]),
     text: withMessageNames(`${present} ${describeUnexplained(problems)}`.trimEnd()),
     violated,
-    earlier: problems.filter(({ when }) => when === 'earlier').sort((a, b) => (b.atUs ?? 0) - (a.atUs ?? 0)),
+    earlier: problems.filter(({ when }) => when === 'earlier').sort((a, b) => (b.of.lastUs ?? 0) - (a.of.lastUs ?? 0)),
   };
 }
 

@@ -60,7 +60,7 @@ function describeVerdicts({ violated, earlier }: PartStatus, atUs: number): stri
   if (first === undefined) return undefined;
   const rules = others.length === 0 ? first.of.rule : `${first.of.rule} and ${others.length} more`;
   if (violated.length > 0) return `Violated now: ${rules}`;
-  return `Violated ${first.atUs === undefined ? 'earlier' : formatAge(atUs - first.atUs)}: ${rules}`;
+  return `Last violated ${first.of.lastUs === undefined ? 'earlier' : formatAge(atUs - first.of.lastUs)}: ${rules}`;
 }
 
 function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {

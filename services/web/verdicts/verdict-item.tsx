@@ -43,11 +43,11 @@ export function Violation({ problem }: { readonly problem: Problem }) {
             <span class="when">
               {verdict === 'expected-violation' ? 'expected after a fault' : text}
               {isPast && under !== undefined && `, under ${titleOf(under)}`}
-              {isPast && atUs !== undefined && `, ${ageOf(atUs)}`}
+              {isPast && of.lastUs !== undefined && `, last seen ${ageOf(of.lastUs)}`}
             </span>
           </span>{' '}
           <span>
-            {isPast && 'At that time: '}
+            {isPast && atUs !== undefined && `${ageOf(atUs)}: `}
             {toSentence(finding)}
           </span>{' '}
           <Cause {...problem} isPast={isPast} />

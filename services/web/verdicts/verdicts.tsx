@@ -36,7 +36,7 @@ export function Verdicts() {
         <Invariants
           tone="plain"
           verdicts={undecided}
-          text={`${pluralise(undecided.length, 'invariant')} cannot be decided from the recorded events`}
+          text={`${pluralise(undecided.length, 'invariant')} cannot be decided, because ${undecided[0]?.cause?.description}`}
         />
         <Invariants
           tone="warn"
@@ -46,7 +46,7 @@ export function Verdicts() {
         <Invariants
           tone="good"
           verdicts={held}
-          isOpen={problems.length === 0}
+          isOpen={problems.every(({ when }) => when === 'undecided')}
           text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
         />
       </section>

@@ -9,7 +9,7 @@ import { undoActionOf } from '../../../../shared/faults/types.ts';
 import { listChoices } from '../../../../shared/names.ts';
 import type { Duration } from '../../../../shared/time.ts';
 import type { ProcessCommandName } from '../../../console/control/process-control.ts';
-import { fetchState } from '../../client/console-client.ts';
+import { fetchState, sendCommand } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';
 import { Failure, usageFailure } from '../../failure.ts';
 import { createInterruptSignal } from '../../interrupts.ts';
@@ -92,6 +92,15 @@ async function controlNode(
 ): Promise<void> {
   const { ok, error } = await cluster.control(commandName, node, duration);
   if (!ok) throw new Failure(error ?? `${commandName} ${node} failed`);
+  if (commandName === 'pause' && cluster.runtime !== 'processes' && node !== 'console') void reportPause(cluster, node);
+}
+
+const reportTimeoutMs = 2_000;
+
+/** Otherwise the console would call the node unreachable. The pause is valid even if the console does not answer. */
+async function reportPause(cluster: RunningCluster, node: string): Promise<void> {
+  const command = { id: `pause-${process.pid}-${Date.now()}`, verb: 'pause', args: [node], done: true };
+  await sendCommand(cluster.console, command, reportTimeoutMs).catch(() => undefined);
 }
 
 /** An interrupt, such as Ctrl-C, ends the wait but not the process, so the caller still undoes the fault. */

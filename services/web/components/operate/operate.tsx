@@ -169,7 +169,7 @@ function NodeCommands({ node, openClockDialog }: { readonly node: string; readon
         </>
       ) : hostCommand !== undefined ? (
         <span>
-          To restart, type <code>{hostCommand}</code>
+          To bring it back, type <code>{hostCommand}</code>
         </span>
       ) : (
         <SendButton commands={[isNodePaused ? resumeCommand(node) : restartCommand(node)]}>

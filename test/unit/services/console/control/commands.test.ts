@@ -109,6 +109,20 @@ describe('a process command', () => {
     ]);
   });
 
+  it('is only recorded if the host has executed it, and then explains the silence of its node', async () => {
+    const monitor = createMonitor();
+    startNodes(monitor, {});
+    monitor.tick(100_000);
+    const { execute } = operator(monitor, () => expect.fail('executed twice'));
+    expect(await execute({ id: 'a', verb: 'pause', args: ['kmc'], done: true })).toMatchObject({ ok: true });
+    expect(
+      monitor
+        .tick(2_000_000)
+        .state.nodes.slice(0, 2)
+        .map(({ state }) => state),
+    ).toEqual(['paused', 'unreachable']);
+  });
+
   it('is an active fault until it is undone, it expires, or the node reports again', async () => {
     const monitor = createMonitor();
     const { kmc, mit } = startNodes(monitor, {});

@@ -70,7 +70,7 @@ it('reports several holders of the lock before any other problem', () => {
   const nodes = [nodeView('kmc', { boundUs: null }, holds), nodeView('mit', {}, holds)];
   expect(statusLineOf(stateView({ nodes }), () => undefined, 0)).toEqual({
     text: expect.stringMatching(/^kmc and mit hold the lock[^.]*\.$/),
-    tone: 'warn',
+    tone: 'bad',
   });
   expect(textOf({ nodes, leader: null })).toMatch(/^kmc and mit hold the lock.* no leader/);
   expect(textOf({ nodes: [nodeView('kmc'), nodes[1]] })).toMatch(/^All is well/);

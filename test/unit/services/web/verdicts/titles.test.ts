@@ -23,7 +23,7 @@ it.each([
     'All 2 invariants hold now. Earlier, mutex.b was violated, possibly by a bug.',
   ],
   [[held, bug], 'bad', 'All 2 invariants hold now. Earlier, mutex.b was violated by a bug.'],
-  [[now, earlier, held], 'warn', 'mutex.a does not hold now, as expected after a fault.'],
+  [[now, earlier, held], 'bad', 'mutex.a does not hold now, as expected after a fault.'],
   [
     [now, now, bug, bug],
     'bad',
