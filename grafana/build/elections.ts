@@ -49,9 +49,9 @@ const leadership = timeline({
 
 const messages = timeSeries({
   id: 12,
-  title: 'Messages delivered in all elections of the last 10 s',
+  title: 'Election messages sent in the last 10 s and not known to be lost',
   description:
-    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type. Elections that are less than ten seconds apart add up, so the graph can be higher than the count of the last election.',
+    'Each election is a step that lasts ten seconds. Its height is the number of messages, with a band for each type. Elections that are less than ten seconds apart add up, and messages to a paused node count too. So the graph can be higher than the count of the last election.',
   queries: [
     {
       expr: exactIncrease(`lockstep_messages_total{outcome="delivered",${kindOf('election')}}`, 'kind'),

@@ -256,7 +256,8 @@ export function checkedClusterOf({ scenario, from, jitter, hasUnknownFaults = fa
     election,
     mutex: mutex === undefined ? null : { ...mutexConfigOf(mutex, delaysOf(scenario)), fencing },
     faults: { nodes, delay, loss, links, timeline, from, isComplete: jitter === 0 && !hasUnknownFaults, settings },
-    isFromConsole: hasUnknownFaults && scenario.hasOlderChecks !== true,
+    isFromConsole: hasUnknownFaults,
+    hasOlderChecks: scenario.hasOlderChecks === true,
     counting: isCounted ? countAsOneElection(delay.distribution === 'constant') : undefined,
   };
 }

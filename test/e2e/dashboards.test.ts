@@ -320,7 +320,8 @@ describe('a run', () => {
     expect(await changes(), 're-electing the leader is not a change of leader').toBe(changed);
     const panel = panelQueries.find(
       ({ panel, legend }) =>
-        panel === 'lockstep-elections: Messages delivered in all elections of the last 10 s' && legend === '{{kind}}',
+        panel === 'lockstep-elections: Election messages sent in the last 10 s and not known to be lost' &&
+        legend === '{{kind}}',
     );
     const costs = Object.entries(last.messages).map(([kind, { delivered }]) => ({ kind, delivered }));
     await eventually(

@@ -123,7 +123,7 @@ export function createCommandRouter(
     if (node === undefined) return { ok: false, error: `${verb} needs a node: no member is up`, understood: true };
     const conflict = action.verb === 'switch' ? switchConflict(monitor, action.choice) : undefined;
     if (conflict !== undefined) return invalidCommand(conflict);
-    if (done && verb === 'pause' && monitor.activeFaults.isPaused(name)) return { ok: true, understood: true };
+    if (done && verb === 'pause' && monitor.activeFaults.isPaused(node.name)) return { ok: true, understood: true };
     const result = done ? { ok: true } : await executeOn(node, action);
     monitor.recordNote(node, 'command.result', { verb, args, ...result });
     return { ...result, understood: true };

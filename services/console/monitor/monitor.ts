@@ -318,9 +318,12 @@ export class Monitor {
 
   /** Also records the change in the history, so that `replay` need not guess it. */
   #setState(node: NodeRecord, state: NodeState, atUs: number): void {
-    const { state: before, watermark = atUs, lastEventUs } = node;
+    const { state: before, watermark = atUs, lastEventUs, resumedUs, stateSinceUs } = node;
     // A node cannot report its own crash or pause, so they count from its last report.
-    const sinceUs = before === 'running' ? Math.min(Math.max(watermark, lastEventUs), atUs) : atUs;
+    const leftUs = before === 'running' ? Math.max(watermark, lastEventUs) : atUs;
+    // The end of a pause comes before all that the node then does.
+    const hasResumed = state === 'running' && isSilent(before) && resumedUs > stateSinceUs + 1;
+    const sinceUs = Math.min(hasResumed ? resumedUs - 1 : leftUs, atUs);
     node.state = state;
     if (state === 'running') {
       if (this.#seen.has(node)) this.recordNote(node, 'node.heard', {}, sinceUs);

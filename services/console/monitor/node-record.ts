@@ -59,6 +59,8 @@ export interface NodeRecord {
   /** The times of this incarnation's start, if that was received, and of its newest event. */
   startedUs: number;
   lastEventUs: number;
+  /** When the node last noticed that it had not run. */
+  resumedUs: number;
   watermark: TrueTime | undefined;
   /** When the watermark was received, in microseconds on the console's monotonic clock. */
   watermarkReceivedUs: number;
@@ -104,6 +106,7 @@ export const createNodeRecord = (id: NodeId, name: string, role: Role): NodeReco
   unreadable: 0,
   startedUs: 0,
   lastEventUs: 0,
+  resumedUs: 0,
   watermark: undefined,
   watermarkReceivedUs: Number.NEGATIVE_INFINITY,
   minLagUs: Number.POSITIVE_INFINITY,
@@ -162,6 +165,7 @@ export function recordEvent(node: NodeRecord, event: HistoryEvent): boolean {
   if (node.seq > 0 && event.seq > node.seq + maxSeqJump) return false;
   node.seq = event.seq;
   node.lastEventUs = event.trueUs;
+  if (event.kind === 'heartbeat.stalled') node.resumedUs = event.trueUs;
   if (event.kind === 'node.started') node.startedUs = event.trueUs;
   recordSegment(node, event);
   node.setup = setupOf(event) ?? node.setup;

@@ -1,5 +1,6 @@
 /** Checks a history file in bounded memory, with the same result as `checkReplay`. */
 import { type HistoryEvent, isNote } from '../../../shared/history.ts';
+import { isSilent, notedState } from '../../../shared/node-state.ts';
 import { planReplay, qualifyVerdicts, type ReplayPlan } from '../../../shared/replay/replay.ts';
 import type { CheckResult, RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
 import { type Duration, elapsed, longest, none } from '../../../shared/time.ts';
@@ -38,6 +39,8 @@ export async function checkStream(
   const outline = history.survey.outline();
   const report = new RunReport(plan.run, { withTranscript });
   const withStop = history.survey.incarnations.createStopInserter();
+  /** The notes of the current instant. The transcript shows them after its other events. */
+  const notes: HistoryEvent[] = [];
   let [eventCount, now] = [0, outline[0]?.trueUs ?? plan.run.from];
   let interruptedAfter: Duration | undefined;
 
@@ -50,6 +53,7 @@ export async function checkStream(
 
   let starts = plan.starts;
   for (const event of history.events()) {
+    if (event.trueUs > now) check(notes.splice(0));
     if (event.trueUs > now && task.shouldPause()) {
       task.show(`Checking ${history.source.name}`, progressOf(history.remaining, eventCount / history.eventCount));
       await task.pause();
@@ -60,12 +64,15 @@ export async function checkStream(
     }
     now = event.trueUs;
     eventCount += 1;
-    if (isNote(event.kind)) check(withStop(event));
-    else {
+    if (isNote(event.kind) && !isSilent(notedState(event))) {
+      notes.push(event);
+      check(withStop(event).slice(1));
+    } else {
       check(starts.length === 0 ? withStop(event) : [...starts, ...withStop(event)]);
       starts = [];
     }
   }
+  check(notes);
   const run = interruptedAfter === undefined ? plan.run : cutRun(plan.run, interruptedAfter);
   const result = report.result(run, plan.hasExpectations && interruptedAfter === undefined, (verdicts) =>
     qualifyVerdicts(verdicts, plan),

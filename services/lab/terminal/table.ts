@@ -57,7 +57,7 @@ export function formatStatus(state: StateView, layout: Layout, hint = ''): reado
   const width = layout.columns - 2;
   const wrap = (text: string): readonly string[] => wrapLine(text, width);
   const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`);
-  const head = formatHead(state, width, paint);
+  const head = formatHead(state, width, paint, ' (members only)');
   const recent = indent([...describeRecent(state), ...criticalSectionLine(state)].flatMap(wrap));
   const held = indent(
     [
@@ -96,9 +96,9 @@ export function formatStatusTable(state: StateView, paint: Paint): readonly stri
   ];
 }
 
-function formatHead(state: StateView, width: number, paint: Paint): readonly string[] {
+function formatHead(state: StateView, width: number, paint: Paint, remark = ''): readonly string[] {
   const spread = state.spreadUs === null ? '-' : formatOffset(state.spreadUs as Duration).slice(1);
-  const leaders = wrapLine(`${formatLeaders(state)}   spread ${spread}`, width);
+  const leaders = wrapLine(`${formatLeaders(state)}   spread ${spread}${remark}`, width);
   return [
     ...leaders.map((line) => (leadersOf(state).length > 1 ? paint('red', line) : line)),
     ...caveatsOf(state).flatMap((text) => wrapLine(text, width).map((line) => paint('yellow', line))),

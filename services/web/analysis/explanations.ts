@@ -68,7 +68,7 @@ export const reasons: Readonly<Record<string, Explainer | null>> = {
   'clock.line': null,
   'clock.fault': fixed('An operator changed the node’s oscillator. The node itself does not know this.'),
   'clock.fitted': fixed(
-    'The node fitted a line to its readings of the leader’s clock, so it follows that clock’s rate as well as its time.',
+    'The node fitted a line to its readings of another clock, so it knows that clock’s rate as well as its time.',
   ),
   'clock.status': withReason('The clock’s status changed'),
   'transaction.stamped': fixed('The timestamp is the latest possible current time, given the clock’s error bound.'),
@@ -166,7 +166,7 @@ export const reasons: Readonly<Record<string, Explainer | null>> = {
   'ledger.accepted': (e) =>
     e.stale === true
       ? 'Fencing is off, so the ledger also accepts older tokens.'
-      : 'The fencing token is not older than the newest one that the ledger has seen.',
+      : 'The ledger has seen no newer token. A new leader or a switch starts a newer series, whatever its numbers.',
   'ledger.refused': fixed('The fencing token is older than one that the ledger has already seen.'),
 };
 

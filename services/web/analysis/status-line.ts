@@ -59,7 +59,10 @@ function describePresent(
   // Slow links give error bounds so wide that clocks can stay far apart within them.
   if ((spreadUs ?? 0) > maxInSyncUs)
     return { text: `${leader} is the leader, and the clocks are ${spread} apart.`, tone: 'plain' };
-  return { text: `All is well: ${leader} is the leader, and the clocks agree within ${spread}.`, tone: 'good' };
+  return {
+    text: `All is well: ${leader} is the leader, and the members’ clocks agree within ${spread}.`,
+    tone: 'good',
+  };
 }
 
 /**

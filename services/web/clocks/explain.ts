@@ -41,7 +41,16 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
   const rule = averageNameOf(event.rule);
   const isLeftOut = (one: (typeof read)[number]): boolean =>
     rule === 'mean' ? !counted.includes(one) : !includes(event.averaged, one.clock.id);
-  const terms = read.filter((one) => !isLeftOut(one)).map(({ us }) => us);
+  const voters = read.filter((one) => !isLeftOut(one));
+  // A new master votes with its estimate of the group's time. No event has that vote, but it follows from the mean.
+  const othersUs = voters.reduce((sum, { id }) => sum + Number(samples.find(({ of }) => of === id)?.offset ?? 0), 0);
+  const hasVoted = rule === 'mean' && voters.length === event.agreeing && voters.some(({ clock }) => clock === master);
+  const voteUs = hasVoted ? round(Number(event.average) * voters.length - othersUs) : 0;
+  const terms = voters.map(({ clock, us }) => (clock === master ? voteUs : us));
+  const vote =
+    voteUs === 0
+      ? ''
+      : ` ${master.name} is a new leader, so its share of the sum is the group’s time, ${signed(voteUs)}.`;
   const averageUs = rule === 'mean' ? meanOf(terms, Number(event.average)) : round(event.average);
   const isOwn = read.every((one) => isLeftOut(one) !== (one.clock === master));
   const leftOut =
@@ -70,7 +79,7 @@ function explainRound(correction: Correction, master: Clock, clocks: readonly Cl
         ({ clock, us }) => `${clock.name}: ${number(averageUs)} − ${operand(us)} = ${signed(averageUs - us)}`,
       ),
     ],
-    key: `Adjustment = ${rule} − offset. An offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
+    key: `Adjustment = ${rule} − offset. An offset is an estimate, is positive for a clock that is ahead, and counts an unfinished slew as done.${vote}${leftOut}${unread.length === 0 ? '' : ` ${formatAll(unread)} did not answer.`}`,
   };
 }
 
@@ -120,7 +129,7 @@ function explainExchange(
         ? [`Combined with its earlier exchanges, ${client.name} adjusted by ${signed(Number(event.by))}`]
         : []),
     ],
-    key: `A clock that is ahead has a positive offset. One exchange can be wrong by up to RTT / 2 = ${ms(roundTripUs / 2)}${isCombined ? ', so the combined adjustment can differ, even in its sign' : ''}.`,
+    key: `A clock that is ahead has a positive offset. If the server is slewing, T is the time that it is slewing to. One exchange can be wrong by up to RTT / 2 = ${ms(roundTripUs / 2)}${isCombined ? ', so the combined adjustment can differ, even in its sign' : ''}.`,
   };
 }
 

@@ -41,7 +41,7 @@ export function Elections() {
       <Picture
         name="leaders"
         title={`${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`}
-        sentence="A bar shows who led. It is red while two nodes led at once. A paused leader has no bar, but still believes that it leads."
+        sentence="A bar shows who led. It is red while two nodes led at once. A paused or unreachable leader still believes that it leads."
         button={
           <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
             Kill the leader
@@ -66,8 +66,8 @@ function Counts({ state }: { readonly state: StateView }) {
         {null}
       </Picture>
     );
-  const hasTheory = last.algorithm !== 'program';
   const { cause, isViolated } = last.verdict;
+  const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
   const sentences = [
     `Started by ${formatAll(last.initiators)}.`,
     last.late > 0 && `Not counted: ${pluralise(last.late, 'late message')} of an earlier election.`,

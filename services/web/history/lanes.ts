@@ -149,7 +149,10 @@ export class Lanes {
       else {
         const startUs = (incarnation ?? 0) - wallUs;
         this.#markUp(id, incarnation, this.bars(id, 'up').length === 0 && startUs > 0 ? Math.min(atUs, startUs) : atUs);
-        const ledSinceUs = last !== null && last.term === nodeTerm ? last.beganUs + last.durationUs : atUs;
+        const ledSinceUs =
+          this.bars(id, 'leads').length === 0 && last !== null && last.term === nodeTerm
+            ? last.beganUs + last.durationUs
+            : atUs;
         if (leader === name)
           this.#open(id, 'leads', Math.min(atUs, ledSinceUs), `term ${formatTermNumber(nodeTerm)}`, nodeTerm);
         else if (leader !== null) this.#endLeadership(id, atUs);

@@ -2,9 +2,10 @@
  * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections. Overlaps are red.
  */
 
+import { isSilent } from '../../../shared/node-state.ts';
 import { overlapsOf } from '../analysis/overlaps.ts';
 import { NodeId } from '../components/widgets/node-id.tsx';
-import type { BarKind } from '../history/lanes.ts';
+import type { Bar, BarKind } from '../history/lanes.ts';
 import { allNodes, store, utcOffsetMinutes } from '../state/model.ts';
 import { useInstant } from '../state/use-playhead.ts';
 import { formatTimeOfDay } from '../text/format.ts';
@@ -15,6 +16,17 @@ interface BarTimelineProps {
   readonly kinds: readonly BarKind[];
   /** The kind of bar that only one member may have at a time. */
   readonly exclusive: BarKind;
+}
+
+/** A silent node keeps its leadership and its critical section, as it does for the checkers. */
+function barsOf(node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
+  const runs = store.lanes.bars(node, 'up');
+  const whileSilent = runs.flatMap((run, i): readonly Bar[] => {
+    const bar = isSilent(run.stateAfter) ? store.lanes.at(node, kind, run.toUs - 1) : undefined;
+    const endUs = runs[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
+    return bar === undefined || endUs < fromUs || run.toUs > toUs ? [] : [{ ...bar, fromUs: run.toUs, toUs: endUs }];
+  });
+  return [...store.lanes.between(node, kind, fromUs, toUs), ...whileSilent];
 }
 
 export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
@@ -29,7 +41,7 @@ export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
   });
   const wallUs = store.hello.value?.wallUs ?? 0;
   const members = allNodes.value.filter(({ role }) => role === 'member');
-  const lanes = members.map(({ id }) => kinds.flatMap((kind) => store.lanes.between(id, kind, fromUs, toUs)));
+  const lanes = members.map(({ id }) => kinds.flatMap((kind) => barsOf(id, kind, fromUs, toUs)));
   const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
   return (
     <figure class="ribbons" aria-label="The last minute">

@@ -60,7 +60,7 @@ function describeVerdicts({ violated, earlier }: PartStatus, atUs: number): stri
   if (first === undefined) return undefined;
   const rules = others.length === 0 ? first.of.rule : `${first.of.rule} and ${others.length} more`;
   if (violated.length > 0) return `Violated now: ${rules}`;
-  return `Last violated ${first.of.lastUs === undefined ? 'earlier' : formatAge(atUs - first.of.lastUs)}: ${rules}`;
+  return `Last violated ${first.of.lastUs === undefined ? 'earlier' : formatAge(atUs - first.of.lastUs)}: ${first.of.rule}`;
 }
 
 function Status({ part, problem }: Pick<Props, 'part' | 'problem'>) {

@@ -23,7 +23,7 @@ export function formatterFor(unitUs: number) {
     if (name !== 'mean') return `${name} of ${terms.map(number).join(', ')} = ${signed(us)}`;
     const [sumUs, count] = [terms.reduce((sum, term) => sum + term, 0), terms.length];
     const errorUs = Math.abs(sumUs / count - us);
-    // A new master may vote with the group's time instead of its own clock, and no event has that offset.
+    // The page may lack some readings of the round.
     if (!(errorUs <= unitUs)) return `mean = ${signed(us)}`;
     const sum = showsSum ? ` = ${number(sumUs)} / ${count}` : '';
     return `mean = (${terms.map(operand).join(' + ')}) / ${count}${sum} ${errorUs === 0 ? '=' : '≈'} ${signed(us)}`;

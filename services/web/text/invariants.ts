@@ -64,7 +64,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'election.agreement': {
     statement:
-      'Agreement: once the cluster is stable, all running nodes follow the running node with the highest id. The algorithm “timed” (from the BSD time daemon) may elect any running node.',
+      'Agreement: once the cluster is stable, all nodes that are not down follow the one with the highest id. The algorithm “timed” (from the BSD time daemon) may elect any running node.',
     source: 'Garcia-Molina 1982',
   },
   'election.calm': { statement: 'Stability: no node starts elections again and again.', source: 'Garcia-Molina 1982' },
@@ -120,7 +120,7 @@ export const invariantDescriptions: Readonly<Record<string, InvariantDescription
   },
   'mutex.fencing': {
     statement:
-      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is lower than one that it has already seen.',
+      'Fencing: the ledger (the shared counter that the lock protects) never accepts a write whose token is older than one that it has already seen. A new leader or a switch of the lock starts a newer series of tokens, whatever their numbers.',
     source: 'Kleppmann 2016',
   },
   'ledger.value': {

@@ -16,8 +16,10 @@ export function describePast(problems: readonly Problem[]): string {
   return `Earlier, ${subjectOf(problems, 'was', 'were')} violated${how}`;
 }
 
-/** A sentence on the worst violation that is over and that no fault explains. It is empty if there is none. */
+/** A sentence on the worst violation that is over and that no fault explains, or else on the undecided invariants. It is empty if there is none. */
 export function describeUnexplained(problems: readonly Problem[]): string {
   const past = problems.find(({ when, severity }) => when === 'earlier' && severity !== 'good');
-  return past === undefined ? '' : `${describePast([past])}: ${past.finding}.`;
+  if (past !== undefined) return `${describePast([past])}: ${past.finding}.`;
+  const undecided = problems.filter(({ when }) => when === 'undecided');
+  return undecided.length === 0 ? '' : `But ${subjectOf(undecided, 'cannot', 'cannot')} be decided.`;
 }

@@ -33,6 +33,9 @@ export function Verdicts() {
         </p>
         <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
         <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
+        {problems.some(({ when, of }) => when === 'earlier' && of.rule.startsWith('election.')) && (
+          <p class="soft">Every election interrupts election.agreement, so it is listed only while it does not hold.</p>
+        )}
         <Invariants
           tone="plain"
           verdicts={undecided}
@@ -41,7 +44,7 @@ export function Verdicts() {
         <Invariants
           tone="warn"
           verdicts={atRisk}
-          text={`${pluralise(atRisk.length, 'invariant is', 'invariants are')} at risk: not violated, but an assumption is broken now`}
+          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk: an assumption is broken now`}
         />
         <Invariants
           tone="good"

@@ -12,7 +12,6 @@ import {
   isStartUp,
   keyOf,
   selectMessages,
-  winnersOf,
 } from '../../../services/web/overview/election-diagram.ts';
 import { describeChange, layOutMembers, sidesOf } from '../../../services/web/overview/leader-layout.ts';
 import { lockLineOf, verdictLineOf } from '../../../services/web/overview/summary-lines.ts';
@@ -142,7 +141,7 @@ describe('the last election', () => {
       );
       const election = store.highlights.elections.at(14e6);
       expect(election.fromUs).toBeGreaterThan(6e6);
-      expect(winnersOf(election).map(({ node }) => nameOf(node))).toEqual([state.leader]);
+      expect(election.winners.map(nameOf)).toEqual([state.leader]);
       const isOwn = ({ kind, message, trueUs }) =>
         kind === 'message.sent' &&
         message.kind.startsWith(`${instead.election}.`) &&

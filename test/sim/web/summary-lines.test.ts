@@ -23,7 +23,7 @@ it('says that all is well again after the clocks have jumped, and keeps the viol
   const lines = linesOf(['6s step kmc 400ms', '6s step mit -300ms'], 20);
   const claimsPast = lines.map(({ text }) => text.includes('Earlier'));
   expect(claimsPast.lastIndexOf(false)).toBeLessThan(lines.length - 10);
-  expect(lines.some(({ tone }) => tone === 'warn')).toBe(true);
+  expect(lines.some(({ tone }) => tone === 'bad')).toBe(true);
   expect(lines.at(-1)).toEqual({
     tone: 'good',
     text: expect.stringMatching(/^All \d+ invariants hold now\. Earlier, .* as expected after a fault\.$/),

@@ -118,14 +118,14 @@ it.each([
   [
     'expected-violation',
     'expected-violation',
-    'warn',
+    'bad',
     'leader, but | a.rule | not hold now',
     'a.rule | not hold now | expected',
   ],
   [
     'inconclusive',
     'inconclusive',
-    'warn',
+    'bad',
     'leader, but | a.rule | not hold now',
     'a.rule | not hold now | may be | bug',
   ],

@@ -134,7 +134,9 @@ describe('a recorded history', () => {
     expect(actual.map(({ kind }) => kind)).toContain('node.silent');
     const recording = new Recording(parseHistory(actual.map((event) => JSON.stringify(event)).join('\n')));
     const plain = ({ kind, node, trueUs }: HistoryEvent) => `${trueUs} ${node} ${kind}`;
-    expect(recording.run.history.map(plain)).toEqual(cluster.history.map(plain));
+    const isSilence = ({ kind }) => kind === 'node.silent' || kind === 'node.heard';
+    expect(recording.run.history.filter(isSilence)).toMatchObject([{ state: 'paused' }, { kind: 'node.heard' }]);
+    expect(recording.run.history.filter((event) => !isSilence(event)).map(plain)).toEqual(cluster.history.map(plain));
   });
 
   it('tells the web UI if its nodes exchange messages, but none about their clocks', () => {
