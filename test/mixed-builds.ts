@@ -7,18 +7,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { wireVersions } from '../shared/wire.ts';
+import { wireVersions } from '../shared/runtime/wire/wire.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const changes: readonly (readonly [file: string, from: string, to: string])[] = [
-  ['shared/wire/version.ts', `most: ${wireVersions.most} }`, `most: ${wireVersions.most + 1} }`],
+  ['shared/runtime/wire/version.ts', `most: ${wireVersions.most} }`, `most: ${wireVersions.most + 1} }`],
   [
-    'shared/model/schema.ts',
+    'shared/core/schema.ts',
     'setup: count.optional(), ...shape',
     'setup: count.optional(), mood: z.string().optional(), ...shape',
   ],
   [
-    'shared/host/host.ts',
+    'shared/runtime/driver/host.ts',
     'const message = links.applyLies(from, to, original);',
     "const message = { ...links.applyLies(from, to, original), mood: 'curious' };",
   ],

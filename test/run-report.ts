@@ -2,9 +2,9 @@
  * The report of a run whose whole history is in memory. `lockstep run` prints the same lines while it streams the
  * history.
  */
-import { type ReportOptions, reportLines } from '../shared/report/report.ts';
-import { formatTranscript } from '../shared/report/transcript.ts';
-import { type CheckResult, finalClocks, namesOf, type Run } from '../shared/scenario/scenario.ts';
+import { type ReportOptions, reportLines } from '../shared/simulation/report/report.ts';
+import { formatTranscript } from '../shared/simulation/report/transcript.ts';
+import { type CheckResult, finalClocks, namesOf, type Run } from '../shared/simulation/scenario/scenario.ts';
 
 export function formatRunReport(
   run: Run,

@@ -1,10 +1,10 @@
 /** What `lockstep status` prints for the default cluster, which is simulated here with the console's own monitor. */
 
 import { formatPrintedStatus } from '../services/lab/commands/cluster/status.ts';
-import { prepareExperiment } from '../services/web/simulation/experiment/experiment.ts';
-import { homeScenario } from '../services/web/simulation/experiment/home.ts';
-import { SimulatedCluster } from '../services/web/simulation/worker/cluster.ts';
-import { createStore } from '../services/web/state/store.ts';
+import { prepareExperiment } from '../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../services/web/data/state/store.ts';
 
 /** Returns a function that gives the state at a time in seconds. The times must not decrease. */
 export function simulateStates(timeline: readonly string[]) {

@@ -9,7 +9,7 @@
  * The offset metrics are positive if the leader is ahead. The queries negate them, so that on every graph a clock that
  * is ahead is above zero.
  */
-import { linkFaults } from '../../shared/metrics.ts';
+import { linkFaults } from '../../shared/runtime/metrics/metrics.ts';
 import { coloursByName } from './colours.ts';
 import { dashboard } from './dashboard.ts';
 import { algorithmOf, exactIncrease, maxInSyncSeconds, node } from './expressions.ts';

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { assignHues, ledgerHue } from '../../services/web/styles/hues.ts';
-import { electionKinds, electionNames } from '../../shared/elections/index.ts';
+import { electionKinds, electionNames } from '../../shared/algorithms/elections/index.ts';
 import type { Override } from './schema.ts';
 
 const styleSheet = readFileSync(new URL('../../services/web/styles/tokens.css', import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 /** The settings that all dashboards share: time range, refresh interval, variables and links. */
-import { electionNames } from '../../shared/elections/index.ts';
-import { lockNames } from '../../shared/locks/index.ts';
+import { electionNames } from '../../shared/algorithms/elections/index.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
 import type { AlgorithmVariable } from './expressions.ts';
 import { layout, type Section } from './layout.ts';
 import type { Dashboard, Link, Variable } from './schema.ts';

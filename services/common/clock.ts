@@ -8,7 +8,7 @@
  */
 
 import { hostname } from 'node:os';
-import type { TrueTime } from '../../shared/time.ts';
+import type { TrueTime } from '../../shared/core/time.ts';
 import { readKernelBootId } from './platform.ts';
 
 /** True time at the moment when the monotonic counter was zero. It stays constant while the program runs. */

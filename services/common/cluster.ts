@@ -3,8 +3,8 @@
  *
  * Parsing continues after an invalid entry, so that the user sees all errors at once.
  */
-import { type NodeId, nodeId } from '../../shared/protocol.ts';
-import type { Roles } from '../../shared/wire.ts';
+import { type NodeId, nodeId } from '../../shared/core/protocol.ts';
+import type { Roles } from '../../shared/runtime/wire/wire.ts';
 
 export type PeerRole = 'member' | 'device' | 'ledger';
 

@@ -2,7 +2,7 @@
  * Writes out the arithmetic of a Berkeley round that takes the mean of all clocks, so that a student can check it by
  * hand. That is the first round, and the one after a scramble. The leader logs it, and `up`, `demo` and `scramble` print it.
  */
-import type { HistoryEvent } from '../../shared/history.ts';
+import type { HistoryEvent } from '../../shared/runtime/history.ts';
 
 /**
  * Returns the function to call with each event. That function returns `undefined` unless the event finishes a round.

@@ -1,7 +1,7 @@
 /**
  * The text format of the log (`LOG_FORMAT=text`), and how durations and untrusted text are written in a log message.
  */
-import { formatDuration } from '../../shared/time.ts';
+import { formatDuration } from '../../shared/core/time.ts';
 
 interface Entry {
   readonly time?: string;

@@ -1,5 +1,5 @@
 /**
- * Registers the metrics of `shared/metrics.ts` with the Prometheus client.
+ * Registers the metrics of `shared/runtime/metrics/metrics.ts` with the Prometheus client.
  *
  * Every series starts at zero, because Prometheus sees no increase in a series whose first value is 1. Label values
  * come from fixed lists, so a message from a peer cannot create a series. When the cluster switches to another
@@ -7,9 +7,9 @@
  * back, the old counters continue from their previous values.
  */
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
-import type { RunningLabels } from '../../shared/metrics/kinds.ts';
-import type { Sample } from '../../shared/metrics/samples.ts';
-import { type Exporter, type LabelValues, type Metric, type MetricName, metrics } from '../../shared/metrics.ts';
+import type { RunningLabels } from '../../shared/runtime/metrics/kinds.ts';
+import type { Sample } from '../../shared/runtime/metrics/samples.ts';
+import { type Exporter, type LabelValues, type Metric, type MetricName, metrics } from '../../shared/runtime/metrics/metrics.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -4,7 +4,7 @@
  */
 
 import { writeSync } from 'node:fs';
-import { pluralise } from '../../shared/plural.ts';
+import { pluralise } from '../../shared/core/text/plural.ts';
 
 type Write = (file: number, bytes: Uint8Array) => number;
 

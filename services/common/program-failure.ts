@@ -1,7 +1,7 @@
 /** The failure of a user's program in a live cluster, as the node reports it and as terminals print it. */
 
-import { printable, printableLines } from '../../shared/printable.ts';
-import type { ProgramError } from '../../shared/program/process.ts';
+import { printable, printableLines } from '../../shared/core/text/printable.ts';
+import type { ProgramError } from '../../shared/runtime/program/process.ts';
 
 export interface ProgramFailure {
   readonly summary: string;

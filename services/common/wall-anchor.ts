@@ -6,7 +6,7 @@
  * especially if one reading is taken just after the wall clock ticks. A reading that contradicts the anchor shows that
  * somebody changed the host's clock.
  */
-import { elapsed, later, milliseconds } from '../../shared/time.ts';
+import { elapsed, later, milliseconds } from '../../shared/core/time.ts';
 import { trueNow, wallNow } from './clock.ts';
 
 /** A wall-clock reading is discarded if the readings of true time before and after it are further apart than this. */

@@ -13,7 +13,7 @@
  */
 
 import type { RawData, WebSocket } from 'ws';
-import { backoffMs, clusterBackoff } from '../../shared/backoff.ts';
+import { backoffMs, clusterBackoff } from '../../shared/core/backoff.ts';
 import { type Cluster, consoleId, fingerprint, type Peer, rolesOf } from '../common/cluster.ts';
 import { createLogThrottle, sanitise } from '../common/log.ts';
 import { createDialler, type HandshakeOutcome, type Identity, runHandshake } from '../common/net/handshake.ts';

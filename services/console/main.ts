@@ -4,9 +4,9 @@
  */
 import type { Server } from 'node:http';
 import closeWithGrace from 'close-with-grace';
-import { catalogue } from '../../shared/node/catalogue.ts';
-import { switchable } from '../../shared/node/switch-arguments.ts';
-import { structureOf } from '../../shared/view.ts';
+import { catalogue } from '../../shared/runtime/node/catalogue.ts';
+import { switchable } from '../../shared/runtime/node/switch-arguments.ts';
+import { structureOf } from '../../shared/runtime/view.ts';
 import { bootId, trueNow as nowUs, wallNow } from '../common/clock.ts';
 import { membersOf } from '../common/cluster.ts';
 import { initTrueTime } from '../common/host-clock.ts';

@@ -3,8 +3,8 @@
  * two clocks). It also logs nodes that go down or return, the result of each election, and each verdict that becomes
  * `bug`.
  */
-import type { NodeState } from '../../shared/node-state.ts';
-import { pluralise } from '../../shared/plural.ts';
+import type { NodeState } from '../../shared/core/node-state.ts';
+import { pluralise } from '../../shared/core/text/plural.ts';
 import type { Logger } from '../common/log.ts';
 import { formatMilliseconds } from '../common/log-text.ts';
 import { describeSplitBrain } from './protocol/leaders.ts';

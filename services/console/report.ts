@@ -5,7 +5,7 @@
  * server log.
  */
 
-import { formatDuration } from '../../shared/time.ts';
+import { formatDuration } from '../../shared/core/time.ts';
 import type { StateView } from './protocol/live-frames.ts';
 
 export interface ClusterUrls {

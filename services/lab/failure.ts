@@ -4,7 +4,7 @@
  */
 import { getSystemErrorMap } from 'node:util';
 import { isFailure, type Verdict } from '../../shared/checkers/verdict.ts';
-import type { EndlessRunError } from '../../shared/sim/work-limit.ts';
+import type { EndlessRunError } from '../../shared/simulation/simulator/work-limit.ts';
 
 /** `success` means that the command worked and that no invariant failed. */
 export const exitCodes = { success: 0, failed: 1, usage: 2, cannotStart: 78, interrupted: 130 } as const;

@@ -6,9 +6,9 @@
  */
 
 import { Command, CommanderError } from 'commander';
-import { tokenise } from '../../shared/faults/tokeniser.ts';
-import { matchName } from '../../shared/names.ts';
-import { commandNames } from '../../shared/scenario/command-names.ts';
+import { tokenise } from '../../shared/runtime/faults/tokeniser.ts';
+import { matchName } from '../../shared/core/text/names.ts';
+import { commandNames } from '../../shared/simulation/scenario/command-names.ts';
 import { version } from '../common/package.ts';
 import { restoreSourcePositions } from '../common/stack-trace.ts';
 import { registerCommands } from './commands/index.ts';
@@ -39,7 +39,7 @@ export async function createProgram(
   program.helpInformation = () => formatMainHelp(program);
   await register(program);
   acceptAnyCase(program);
-  // For commands such as `kill`, the parser in shared/scenario/command-parser.ts checks the arguments, so Commander
+  // For commands such as `kill`, the parser in shared/simulation/scenario/command-parser.ts checks the arguments, so Commander
   // must accept extra ones.
   for (const command of program.commands) if (commandNames.includes(command.name())) command.allowExcessArguments();
   return program;

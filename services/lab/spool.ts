@@ -9,7 +9,7 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { decodeLines } from '../../shared/formats/text.ts';
+import { decodeLines } from '../../shared/simulation/formats/text.ts';
 import { Failure, reasonOf } from './failure.ts';
 
 const blockBytes = 1024 * 1024;

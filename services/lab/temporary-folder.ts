@@ -3,7 +3,7 @@
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { printable } from '../../shared/printable.ts';
+import { printable } from '../../shared/core/text/printable.ts';
 import { temporaryFolderVariable } from '../common/platform.ts';
 import { reasonOf } from './failure.ts';
 

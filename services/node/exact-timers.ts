@@ -2,8 +2,8 @@
  * The few waits that must not last until the next tick of a coarse system timer; see `Alarms.exactlyAt`. All others may:
  * `test/sim/coarse-timers.test.ts` shows that no verdict depends on them.
  */
-import type { Envelope } from '../../shared/host/ports.ts';
-import { type Duration, milliseconds } from '../../shared/time.ts';
+import type { Envelope } from '../../shared/runtime/driver/ports.ts';
+import { type Duration, milliseconds } from '../../shared/core/time.ts';
 
 /** Clock synchronisation measures the delay of its messages. */
 export const needsExactDelay = ({ message }: Envelope): boolean => /^(?:cristian|berkeley)\./.test(message.kind);

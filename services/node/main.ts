@@ -1,7 +1,7 @@
 /** Runs one node of the cluster, configured by its environment, until it is asked to stop. */
 
 import closeWithGrace from 'close-with-grace';
-import type { ProgramError } from '../../shared/program/process.ts';
+import type { ProgramError } from '../../shared/runtime/program/process.ts';
 import { readConfig } from '../common/config/node-config.ts';
 import { initTrueTime } from '../common/host-clock.ts';
 import { createLog, routineLevel } from '../common/log.ts';

@@ -11,10 +11,10 @@
  *
  * Only timers are postponed. Messages and commands are handled as usual.
  */
-import type { ElectionConfig } from '../../shared/elections/config.ts';
-import { maxDetectorTimeout, maxStartupWait, type Node } from '../../shared/node.ts';
-import { type Member, type NodeId, type Protocol, peers } from '../../shared/protocol.ts';
-import { later, longest, type MonoTime, milliseconds } from '../../shared/time.ts';
+import type { ElectionConfig } from '../../shared/algorithms/elections/config.ts';
+import { maxDetectorTimeout, maxStartupWait, type Node } from '../../shared/runtime/node/node.ts';
+import { type Member, type NodeId, type Protocol, peers } from '../../shared/core/protocol.ts';
+import { later, longest, type MonoTime, milliseconds } from '../../shared/core/time.ts';
 
 interface Options {
   readonly member: Member;

@@ -3,9 +3,9 @@
  * web UI can use it too.
  */
 
-import { builtInFolderOf, builtInWorkloadOf, readBuiltIn } from '../../shared/assignments/catalogue.ts';
-import { formatLength, hasPoints } from '../../shared/assignments/text.ts';
-import type { Assignment, AssignmentName, MessageLimit } from '../../shared/assignments/types.ts';
+import { builtInFolderOf, builtInWorkloadOf, readBuiltIn } from '../../shared/teaching/assignments/catalogue.ts';
+import { formatLength, hasPoints } from '../../shared/teaching/assignments/text.ts';
+import type { Assignment, AssignmentName, MessageLimit } from '../../shared/teaching/assignments/types.ts';
 
 export const languages = ['python', 'javascript', 'typescript'] as const;
 export type Language = (typeof languages)[number];

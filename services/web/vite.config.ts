@@ -6,9 +6,9 @@
  */
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
-import { scenarioTopics } from '../../shared/scenario/catalog/index.ts';
-import { pyodideFiles } from './pyodide-files.ts';
-import { browserCheck, buildTarget } from './supported-browsers.ts';
+import { scenarioTopics } from '../../shared/simulation/scenario/catalog/index.ts';
+import { pyodideFiles } from './vite-plugins/pyodide-files.ts';
+import { browserCheck, buildTarget } from './vite-plugins/supported-browsers.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 
@@ -31,7 +31,7 @@ const site: Plugin = {
 };
 
 /**
- * services/web/simulation/opening.ts starts the worker, and must run first. It gets its own chunk, because a chunk runs
+ * services/web/data/simulation/opening.ts starts the worker, and must run first. It gets its own chunk, because a chunk runs
  * only after it has loaded completely.
  */
 const opening = 'opening';
@@ -76,7 +76,7 @@ export default defineConfig(({ mode }) => ({
   root: here,
   // Relative URLs work under any path prefix of a proxy.
   base: './',
-  // See services/web/scenarios/built-in.ts.
+  // See services/web/views/scenarios/built-in.ts.
   define: { SCENARIO_TOPICS: JSON.stringify(scenarioTopics, ['title', 'scenarios', 'name']) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   build: {
@@ -98,8 +98,8 @@ export default defineConfig(({ mode }) => ({
                 groups: [
                   { name: opening, test: /simulation\/opening\.ts$/ },
                   { name: 'page', tags: ['$initial' as const] },
-                  { name: 'soon', test: /components\/prefetched\.tsx$/ },
-                  { name: 'further', test: /(?:components\/lazy-views|scenarios\/scenarios)\.tsx$/ },
+                  { name: 'soon', test: /shell\/prefetched\.tsx$/ },
+                  { name: 'further', test: /(?:shell\/lazy-views|scenarios\/scenarios)\.tsx$/ },
                 ],
               },
             }
@@ -108,7 +108,7 @@ export default defineConfig(({ mode }) => ({
   },
   resolve: {
     alias: {
-      ...(mode === 'site' && { './packed.ts': fileURLToPath(new URL('./history/unpacked.ts', import.meta.url)) }),
+      ...(mode === 'site' && { './packed.ts': fileURLToPath(new URL('./data/history/unpacked.ts', import.meta.url)) }),
     },
   },
   // Without `comments: false`, bundler annotations would stay in the worker's files.

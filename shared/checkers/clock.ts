@@ -3,12 +3,12 @@
  * Events must arrive in order of true time.
  */
 
-import type { Average } from '../clocks/agreement.ts';
-import { defaults as berkeleyDefaults } from '../clocks/berkeley/types.ts';
-import { isClockKind } from '../clocks/index.ts';
-import { isElectionKind } from '../elections/index.ts';
-import type { HistoryEvent } from '../history.ts';
-import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } from '../time.ts';
+import type { Average } from '../algorithms/clocks/agreement.ts';
+import { defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/types.ts';
+import { isClockKind } from '../algorithms/clocks/index.ts';
+import { isElectionKind } from '../algorithms/elections/index.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
+import { type Duration, microseconds, none, type Ppm, seconds, type TrueTime } from '../core/time.ts';
 import { averageChecker, rulesWithoutOutlierCheck } from './clock/average.ts';
 import { boundChecker } from './clock/bound.ts';
 import { convergenceChecker } from './clock/convergence.ts';

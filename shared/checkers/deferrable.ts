@@ -10,8 +10,8 @@
  * A sent command, such as a poll, waits only in classic mode. In safe mode, `election.one-lease` checks it against the
  * lease that its sender held at that instant.
  */
-import type { Mode } from '../elections/config.ts';
-import type { HistoryEvent } from '../history.ts';
+import type { Mode } from '../algorithms/elections/config.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import { isCommandKind } from './election/terms.ts';
 
 const readingKinds: ReadonlySet<string> = new Set([

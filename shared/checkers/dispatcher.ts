@@ -2,10 +2,10 @@
  * Passes each event of a history to the `Faults`, then to one or more checkers, and then to the `Cluster`. The checkers
  * share the first and the last, and give the same verdicts as they do alone.
  */
-import type { DetectorConfig } from '../detector/heartbeat.ts';
-import type { EventOf, HistoryEvent } from '../history.ts';
-import type { NodeId } from '../protocol.ts';
-import type { TrueTime } from '../time.ts';
+import type { DetectorConfig } from '../algorithms/failure-detector/heartbeat.ts';
+import type { EventOf, HistoryEvent } from '../runtime/history.ts';
+import type { NodeId } from '../core/protocol.ts';
+import type { TrueTime } from '../core/time.ts';
 import { Cluster } from './cluster.ts';
 import { type FaultPlan, Faults } from './faults.ts';
 import { callAll, type EventKind, type Handler, type Route, RouteCache, routeTo } from './invariant-checker.ts';

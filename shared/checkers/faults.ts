@@ -11,10 +11,10 @@ import {
   detectorTimeout,
   maxDetectorTimeout,
   maxStartupWait,
-} from '../detector/heartbeat.ts';
-import { type Delay, maxDelayOf, worstDelayOf } from '../faults/delay.ts';
-import { linkFaultOfRecord } from '../faults/link-event.ts';
-import { type LinkRule, maxReorderDelay } from '../faults/link-rules.ts';
+} from '../algorithms/failure-detector/heartbeat.ts';
+import { type Delay, maxDelayOf, worstDelayOf } from '../runtime/faults/delay.ts';
+import { linkFaultOfRecord } from '../runtime/faults/link-event.ts';
+import { type LinkRule, maxReorderDelay } from '../runtime/faults/link-rules.ts';
 import {
   directionsOf,
   type FaultAction,
@@ -22,12 +22,12 @@ import {
   type LinkFault,
   mapFaultNodes,
   rulesOfFault,
-} from '../faults/types.ts';
-import type { EventOf, HistoryEvent } from '../history.ts';
-import { mutexDefaults } from '../locks/config.ts';
-import type { Assumption } from '../model/assumptions.ts';
-import type { NodeId } from '../protocol.ts';
-import { type Duration, formatDuration, formatSpan, later, longest, none, type TrueTime } from '../time.ts';
+} from '../runtime/faults/types.ts';
+import type { EventOf, HistoryEvent } from '../runtime/history.ts';
+import { mutexDefaults } from '../algorithms/locks/config.ts';
+import type { Assumption } from '../core/assumptions.ts';
+import type { NodeId } from '../core/protocol.ts';
+import { type Duration, formatDuration, formatSpan, later, longest, none, type TrueTime } from '../core/time.ts';
 import { type BrokenAssumption, forever } from './broken-assumptions.ts';
 import type { Cluster } from './cluster.ts';
 import type { EventHandlers } from './invariant-checker.ts';

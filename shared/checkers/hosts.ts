@@ -3,8 +3,8 @@
  * hosts, true time is only as accurate as each host's clock, which limits every comparison between two nodes.
  */
 
-import type { NodeId } from '../protocol.ts';
-import { type Duration, formatSpan, none, sum, type TrueTime } from '../time.ts';
+import type { NodeId } from '../core/protocol.ts';
+import { type Duration, formatSpan, none, sum, type TrueTime } from '../core/time.ts';
 import type { BrokenAssumption } from './broken-assumptions.ts';
 
 interface HostInfo {

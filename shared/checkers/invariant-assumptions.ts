@@ -2,10 +2,10 @@
  * The assumptions of each invariant, in addition to those that the algorithm declares in its descriptor. A verdict
  * names the first assumption in the list that was broken.
  */
-import { clockAlgorithms } from '../clocks/index.ts';
-import type { MutexConfig } from '../locks/config.ts';
-import { locks } from '../locks/index.ts';
-import type { Assumption } from '../model/assumptions.ts';
+import { clockAlgorithms } from '../algorithms/clocks/index.ts';
+import type { MutexConfig } from '../algorithms/locks/config.ts';
+import { locks } from '../algorithms/locks/index.ts';
+import type { Assumption } from '../core/assumptions.ts';
 
 interface LockAssumptions {
   readonly safety: readonly Assumption[];

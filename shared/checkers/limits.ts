@@ -1,5 +1,5 @@
 /** The tuned constants of the checkers, each with its reason. A limit that follows from a setting is not here. */
-import { milliseconds, seconds } from '../time.ts';
+import { milliseconds, seconds } from '../core/time.ts';
 
 /** Retransmission hides a loss of up to this share: nine losses in a row take ten seconds, with a probability of 1e-9. */
 export const toleratedShare = 0.1;

@@ -6,13 +6,13 @@
  * its check restarts when the next lock opens, which means that all nodes have left the previous lock. Violations under
  * earlier locks are retained, and the most severe one decides the verdict.
  */
-import { isClockKind } from '../clocks/index.ts';
-import { detectorDefaults } from '../detector/heartbeat.ts';
-import type { HistoryEvent } from '../history.ts';
-import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../locks/config.ts';
-import { isKindOfLock, isLease } from '../locks/index.ts';
-import type { NodeId } from '../protocol.ts';
-import { type Duration, maxDriftOver, minus, type TrueTime } from '../time.ts';
+import { isClockKind } from '../algorithms/clocks/index.ts';
+import { detectorDefaults } from '../algorithms/failure-detector/heartbeat.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
+import { type MutexAlgorithm, type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
+import { isKindOfLock, isLease } from '../algorithms/locks/index.ts';
+import type { NodeId } from '../core/protocol.ts';
+import { type Duration, maxDriftOver, minus, type TrueTime } from '../core/time.ts';
 import { Dispatcher, type SetupEvent } from './dispatcher.ts';
 import type { Findings } from './findings.ts';
 import { lastingAssumptionsOf } from './invariant-assumptions.ts';

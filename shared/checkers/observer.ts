@@ -7,7 +7,7 @@
  * conclusion would count as a broken assumption and hide the bug.
  */
 
-import type { HistoryEvent } from '../history.ts';
+import type { HistoryEvent } from '../runtime/history.ts';
 import type { EventHandlers } from './invariant-checker.ts';
 import { AssumptionTracker } from './observer/assumption-tracker.ts';
 import { observeClocks } from './observer/clocks.ts';

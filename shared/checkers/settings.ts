@@ -1,14 +1,14 @@
 /**
  * Finds settings that cannot work together, such as a timeout that is shorter than a round trip. A conflict follows
  * from the numbers alone, before the cluster runs. The default settings have none, whatever the links are
- * (`shared/tuning.ts`).
+ * (`shared/runtime/tuning.ts`).
  */
-import { minClocksFor } from '../clocks/agreement.ts';
-import type { Config as BerkeleyConfig } from '../clocks/berkeley/berkeley.ts';
-import type { Config as CristianConfig } from '../clocks/cristian/cristian.ts';
-import { detectorTimeout, maxDetectorTimeout } from '../detector/heartbeat.ts';
-import type { ElectionConfig } from '../elections/config.ts';
-import { electionDescriptorOf } from '../elections/index.ts';
+import { minClocksFor } from '../algorithms/clocks/agreement.ts';
+import type { Config as BerkeleyConfig } from '../algorithms/clocks/berkeley/berkeley.ts';
+import type { Config as CristianConfig } from '../algorithms/clocks/cristian/cristian.ts';
+import { detectorTimeout, maxDetectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
+import type { ElectionConfig } from '../algorithms/elections/config.ts';
+import { electionDescriptorOf } from '../algorithms/elections/index.ts';
 import {
   type Delay,
   formatDelay,
@@ -18,11 +18,11 @@ import {
   minDelayOf,
   p90DelayOf,
   slowestOf,
-} from '../faults/delay.ts';
-import type { MutexConfig } from '../locks/config.ts';
-import { locks } from '../locks/index.ts';
-import type { Assumption } from '../model/assumptions.ts';
-import type { ProgramPart } from '../model/program.ts';
+} from '../runtime/faults/delay.ts';
+import type { MutexConfig } from '../algorithms/locks/config.ts';
+import { locks } from '../algorithms/locks/index.ts';
+import type { Assumption } from '../core/assumptions.ts';
+import type { ProgramPart } from '../core/program.ts';
 
 export interface ClusterSettings {
   readonly nodes: readonly { readonly role: 'member' | 'device' | 'ledger' }[];

@@ -1,6 +1,6 @@
 /** Checks that a switch of algorithms reaches every running member, once the members can hear each other. */
-import type { NodeId } from '../protocol.ts';
-import type { Duration, TrueTime } from '../time.ts';
+import type { NodeId } from '../core/protocol.ts';
+import type { Duration, TrueTime } from '../core/time.ts';
 import type { Violation } from './findings.ts';
 import type { InvariantChecker } from './invariant-checker.ts';
 import { minSwitchTime, switchHeartbeats } from './limits.ts';

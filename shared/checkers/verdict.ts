@@ -1,5 +1,5 @@
 /** The five verdicts, and their wording. `findings.ts` decides which one an invariant gets. */
-import { type Assumption, assumptions as statements } from '../model/assumptions.ts';
+import { type Assumption, assumptions as statements } from '../core/assumptions.ts';
 
 export type VerdictKind = 'holds' | 'at-risk' | 'expected-violation' | 'inconclusive' | 'bug';
 

@@ -1,7 +1,7 @@
 /** Checks the source against the architecture rules, and checks that each rule finds code that breaks it. */
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { catalogue } from '../../shared/node/catalogue.ts';
+import { catalogue } from '../../shared/runtime/node/catalogue.ts';
 import { bans } from './bans.ts';
 import {
   bannedUses,
@@ -38,9 +38,9 @@ describe('the source', () => {
     const sources = [
       ...under(
         'shared/checkers/',
-        'shared/metrics',
-        'shared/node',
-        'shared/host/',
+        'shared/runtime/metrics',
+        'shared/runtime/node',
+        'shared/runtime/driver/',
         'services/common/',
         'services/console/',
         'services/node/',
@@ -74,47 +74,47 @@ const violations = (files: Readonly<Record<string, string>>): readonly string[] 
 describe('the architecture checks', () => {
   it.each<[path: string, source: string, violation: string]>([
     [
-      'shared/clocks/a.ts',
+      'shared/algorithms/clocks/a.ts',
       `import { bully } from '../elections/bully/bully.ts';`,
-      'shared/clocks/ may not import shared/elections/bully/bully.ts',
+      'shared/algorithms/clocks/ may not import shared/algorithms/elections/bully/bully.ts',
     ],
     [
-      'shared/locks/a.ts',
+      'shared/algorithms/locks/a.ts',
       `import type { LamportTime } from '../logical/lamport.ts';`,
-      'shared/locks/ may not import shared/logical/lamport.ts',
+      'shared/algorithms/locks/ may not import shared/algorithms/logical-clocks/lamport.ts',
     ],
     [
-      'shared/logical/a.ts',
+      'shared/algorithms/logical-clocks/a.ts',
       `export * from '../clocks/cristian/cristian.ts';`,
-      'shared/logical/ may not import shared/clocks/cristian/cristian.ts',
+      'shared/algorithms/logical-clocks/ may not import shared/algorithms/clocks/cristian/cristian.ts',
     ],
     [
-      'shared/elections/a.ts',
+      'shared/algorithms/elections/a.ts',
       `import {\n  errorAt,\n} from '../oracle.ts';`,
-      'shared/elections/ may not import shared/oracle.ts',
+      'shared/algorithms/elections/ may not import shared/runtime/oracle.ts',
     ],
     [
-      'shared/elections/a.ts',
+      'shared/algorithms/elections/a.ts',
       `const driver = await import('../host/driver.ts');`,
-      'shared/elections/ may not import shared/host/driver.ts',
+      'shared/algorithms/elections/ may not import shared/runtime/driver/driver.ts',
     ],
     [
-      'shared/clocks/a.ts',
+      'shared/algorithms/clocks/a.ts',
       `import { read } from './oscillator.ts';`,
-      'shared/clocks/ may not import shared/clocks/oscillator.ts',
+      'shared/algorithms/clocks/ may not import shared/algorithms/clocks/oscillator.ts',
     ],
     [
-      'shared/protocol.ts',
+      'shared/core/protocol.ts',
       `import { driver } from './host/driver.ts';`,
-      'shared/protocol.ts may not import shared/host/driver.ts',
+      'shared/core/protocol.ts may not import shared/runtime/driver/driver.ts',
     ],
     [
-      'shared/host/driver.ts',
+      'shared/runtime/driver/driver.ts',
       `import { bully } from '../elections/bully/bully.ts';`,
-      'shared/host/ may not import shared/elections/bully/bully.ts',
+      'shared/runtime/driver/ may not import shared/algorithms/elections/bully/bully.ts',
     ],
-    ['shared/sim/a.ts', `import { readFileSync } from 'node:fs';`, 'shared/sim/ may not import node:fs'],
-    ['shared/wire.ts', `import ws from 'ws';`, 'shared/wire.ts may not import ws'],
+    ['shared/simulation/simulator/a.ts', `import { readFileSync } from 'node:fs';`, 'shared/simulation/simulator/ may not import node:fs'],
+    ['shared/runtime/wire/wire.ts', `import ws from 'ws';`, 'shared/runtime/wire/wire.ts may not import ws'],
     [
       'shared/checkers/a.ts',
       `import { config } from '../../services/common/config/node-config.ts';`,
@@ -123,8 +123,8 @@ describe('the architecture checks', () => {
     ['shared/elsewhere.ts', `import '../../services/lab/main.ts';`, 'belongs to no module'],
     [
       'services/node/a.ts',
-      `import { bully } from '../../shared/elections/bully/bully.ts';`,
-      'services/node/ may not import shared/elections/bully/bully.ts',
+      `import { bully } from '../../shared/algorithms/elections/bully/bully.ts';`,
+      'services/node/ may not import shared/algorithms/elections/bully/bully.ts',
     ],
     [
       'services/node/a.ts',
@@ -183,33 +183,33 @@ describe('the architecture checks', () => {
     ["export const quote = /['\"`]/; export const now = Date.now(); // '", 'reads the date'],
     ["export const half = (1 + 2) / 2; export const now = Date.now(); export const third = '/';", 'reads the date'],
   ])('refuse in the library: %s', (source, violation) => {
-    expect(violations({ 'shared/scenario/catalog/a.ts': doc + source })).toEqual([
-      `shared/scenario/catalog/a.ts: ${violation}`,
+    expect(violations({ 'shared/simulation/scenario/catalog/a.ts': doc + source })).toEqual([
+      `shared/simulation/scenario/catalog/a.ts: ${violation}`,
     ]);
   });
 
   it('find an algorithm that reads the monotonic clock or true time', () => {
     const sources = {
-      'shared/clocks/a.ts': `${doc}export const at = (now: Reading) => now.mono;`,
-      'shared/clocks/b.ts': `${doc}import type { TrueTime } from '../time.ts';`,
-      'shared/elections/a.ts': `${doc}import type { TrueTime } from '../time.ts';`,
-      'shared/locks/a.ts': `${doc}export const at = (e: Event) => e.trueUs;`,
+      'shared/algorithms/clocks/a.ts': `${doc}export const at = (now: Reading) => now.mono;`,
+      'shared/algorithms/clocks/b.ts': `${doc}import type { TrueTime } from '../time.ts';`,
+      'shared/algorithms/elections/a.ts': `${doc}import type { TrueTime } from '../time.ts';`,
+      'shared/algorithms/locks/a.ts': `${doc}export const at = (e: Event) => e.trueUs;`,
     };
     expect(violations(sources)).toEqual([
-      'shared/clocks/a.ts: reads the monotonic counter: samples are taken on the raw clock',
-      'shared/clocks/b.ts: uses true time',
-      'shared/elections/a.ts: uses true time',
-      'shared/locks/a.ts: uses true time',
+      'shared/algorithms/clocks/a.ts: reads the monotonic counter: samples are taken on the raw clock',
+      'shared/algorithms/clocks/b.ts: uses true time',
+      'shared/algorithms/elections/a.ts: uses true time',
+      'shared/algorithms/locks/a.ts: uses true time',
     ]);
   });
 
   it('report an import cycle once', () => {
     const sources = {
-      'shared/sim/a.ts': `${doc}import { b } from './b.ts';`,
-      'shared/sim/b.ts': `${doc}import type { C } from './c.ts';`,
-      'shared/sim/c.ts': `${doc}export { b } from './b.ts';`,
+      'shared/simulation/simulator/a.ts': `${doc}import { b } from './b.ts';`,
+      'shared/simulation/simulator/b.ts': `${doc}import type { C } from './c.ts';`,
+      'shared/simulation/simulator/c.ts': `${doc}export { b } from './b.ts';`,
     };
-    expect(violations(sources)).toEqual(['import cycle: shared/sim/b.ts -> shared/sim/c.ts -> shared/sim/b.ts']);
+    expect(violations(sources)).toEqual(['import cycle: shared/simulation/simulator/b.ts -> shared/simulation/simulator/c.ts -> shared/simulation/simulator/b.ts']);
   });
 
   it('find a cycle between folders whose files form none', () => {
@@ -220,13 +220,13 @@ describe('the architecture checks', () => {
 
   it('accept a unit test folder only if it mirrors a source folder', () => {
     expect(
-      undescribedFolders(architecture, ['test/unit/shared/sim/a.test.ts', 'test/unit/shared/paxos/a.test.ts']),
+      undescribedFolders(architecture, ['test/unit/shared/simulation/simulator/a.test.ts', 'test/unit/shared/paxos/a.test.ts']),
     ).toEqual(['test/unit/shared/paxos/: has no row in test/architecture/modules.ts']);
   });
 
   it('find a missing docstring and a folder without a description', () => {
-    expect(violations({ 'shared/sim/a.ts': 'export {};\n' })).toEqual([
-      'shared/sim/a.ts: does not open with a docstring',
+    expect(violations({ 'shared/simulation/simulator/a.ts': 'export {};\n' })).toEqual([
+      'shared/simulation/simulator/a.ts: does not open with a docstring',
     ]);
     expect(undescribedFolders(architecture, ['shared/paxos/a.ts', 'README.md'])).toEqual([
       'shared/paxos/: has no row in test/architecture/modules.ts',
@@ -247,7 +247,7 @@ describe('the architecture checks', () => {
       'export const epoch = (at: number) => new Date(at + Date.UTC(2021, 5, 1)).toISOString();',
       'export const start = () => { for (const process of started) process.start(); };',
     ].join('\n');
-    expect(violations({ 'shared/clocks/a.ts': source })).toEqual([]);
+    expect(violations({ 'shared/algorithms/clocks/a.ts': source })).toEqual([]);
   });
 
   it('let a service import any type of the library', () => {

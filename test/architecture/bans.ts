@@ -55,16 +55,16 @@ export const bans: readonly Ban[] = [
     pattern: /\bglobalThis\b|\bimport\s*\.\s*meta\b|\bimport\s*\((?!\s*')|(?<![.\w$#])(?:require|eval)\s*\(/,
   },
   {
-    appliesTo: (path) => path.startsWith('shared/clocks/'),
+    appliesTo: (path) => path.startsWith('shared/algorithms/clocks/'),
     problem: 'reads the monotonic counter: samples are taken on the raw clock',
     pattern: /\bmono\b|\bMonoTime\b/,
   },
   {
     appliesTo: (path) =>
       isAlgorithm(path) ||
-      path === 'shared/protocol.ts' ||
-      path.startsWith('shared/node') ||
-      path === 'shared/clocks/disciplined.ts',
+      path === 'shared/core/protocol.ts' ||
+      path.startsWith('shared/runtime/node') ||
+      path === 'shared/algorithms/clocks/disciplined.ts',
     problem: 'uses true time',
     pattern: /\bTrueTime\b|\btrueUs\b/,
   },

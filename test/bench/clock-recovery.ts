@@ -6,17 +6,17 @@
  */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { HistoryEvent } from '../../shared/history.ts';
-import { type ClockSegment, errorAt } from '../../shared/oracle.ts';
-import { defaultNodes } from '../../shared/scenario/default-cluster.ts';
-import type * as Reader from '../../shared/scenario/file/reader.ts';
-import type * as Runner from '../../shared/sim/run-scenario.ts';
-import { milliseconds } from '../../shared/time.ts';
+import type { HistoryEvent } from '../../shared/runtime/history.ts';
+import { type ClockSegment, errorAt } from '../../shared/runtime/oracle.ts';
+import { defaultNodes } from '../../shared/simulation/scenario/default-cluster.ts';
+import type * as Reader from '../../shared/simulation/scenario/file/reader.ts';
+import type * as Runner from '../../shared/simulation/simulator/run-scenario.ts';
+import { milliseconds } from '../../shared/core/time.ts';
 
 const checkout = process.argv[2] ?? resolve(import.meta.dirname, '../..');
 const load = <T>(path: string): Promise<T> => import(pathToFileURL(resolve(checkout, path)).href);
-const { readScenario } = await load<typeof Reader>('shared/scenario/file/reader.ts');
-const { createScenarioSimulator } = await load<typeof Runner>('shared/sim/run-scenario.ts');
+const { readScenario } = await load<typeof Reader>('shared/simulation/scenario/file/reader.ts');
+const { createScenarioSimulator } = await load<typeof Runner>('shared/simulation/simulator/run-scenario.ts');
 
 const nodes = defaultNodes
   .filter(({ role }) => role !== 'ledger')

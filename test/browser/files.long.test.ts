@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
+import { encodeSharedRun } from '../../services/web/data/simulation/experiment/shared-run.ts';
 import { recordsOf, releasedPath as released } from '../interface/records.ts';
 import { parseHistory } from '../released-history.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';

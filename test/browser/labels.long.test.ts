@@ -3,7 +3,7 @@
  * scrolling.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { seconds } from '../../shared/time.ts';
+import { seconds } from '../../shared/core/time.ts';
 import { type Visit, visitSimulated } from './simulated.ts';
 
 const laptop = { width: 1366, height: 768 };

@@ -1,7 +1,7 @@
 /** The lesson player, on a live cluster and in a browser tab. lessons.long.test.ts opens every step of every lesson. */
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { encodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
+import { encodeSharedRun } from '../../services/web/data/simulation/experiment/shared-run.ts';
 import { seriousViolationsOn } from './accessibility.ts';
 import { openPage, startChromium } from './chromium.ts';
 import { startSimulated } from './simulated.ts';

@@ -1,8 +1,8 @@
 /** The views during a partition. Each side has its own leader, and all members request the lock continuously. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { mutexDefaults } from '../../shared/locks/config.ts';
-import { milliseconds, seconds } from '../../shared/time.ts';
+import { mutexDefaults } from '../../shared/algorithms/locks/config.ts';
+import { milliseconds, seconds } from '../../shared/core/time.ts';
 import { type Visit, visitSimulated } from './simulated.ts';
 
 let visit: Visit;

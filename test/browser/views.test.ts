@@ -1,8 +1,8 @@
 /** The views of a simulated cluster whose five members are deadlocked. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { mutexDefaults } from '../../shared/locks/config.ts';
-import { milliseconds } from '../../shared/time.ts';
+import { mutexDefaults } from '../../shared/algorithms/locks/config.ts';
+import { milliseconds } from '../../shared/core/time.ts';
 import { type Visit, visitSimulated } from './simulated.ts';
 
 let visit: Visit;

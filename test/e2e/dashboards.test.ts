@@ -6,7 +6,7 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
-import { clockStates, mutexStates } from '../../shared/metrics.ts';
+import { clockStates, mutexStates } from '../../shared/runtime/metrics/metrics.ts';
 import { alerts, metricsIn, rangeSeconds, recording } from '../unit/grafana/expressions.ts';
 import {
   type Cluster,

@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory } from '../../services/lab/client/console-client.ts';
-import { compareTerms } from '../../shared/protocol.ts';
+import { compareTerms } from '../../shared/core/protocol.ts';
 import {
   commandsOf,
   expectedViolations,

@@ -5,7 +5,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { assignments } from '../../shared/assignments/index.ts';
+import { assignments } from '../../shared/teaching/assignments/index.ts';
 import { createWorkspace, prototypeSource } from '../programs/workspace.ts';
 import { zip } from '../programs/zip.ts';
 

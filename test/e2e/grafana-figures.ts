@@ -5,7 +5,7 @@
  * within the range of the last few seconds of states.
  */
 import type { NodeView, StateView } from '../../services/console/protocol/live-frames.ts';
-import { maxInSyncUs, shownStatusOf } from '../../shared/report/sync-status.ts';
+import { maxInSyncUs, shownStatusOf } from '../../shared/runtime/sentences/sync-status.ts';
 import { colourOfSeries, type PanelJson, panels } from '../unit/grafana/dashboards.ts';
 import { rangeSeconds, substituteVariables } from '../unit/grafana/expressions.ts';
 import { clockNodes } from './cluster.ts';

@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fetchHistory, fetchNewestSeq, sendCommand } from '../../services/lab/client/console-client.ts';
-import type { HistoryEvent } from '../../shared/history.ts';
+import type { HistoryEvent } from '../../shared/runtime/history.ts';
 import {
   type Cluster,
   clockNodes,

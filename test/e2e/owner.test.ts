@@ -3,7 +3,7 @@
  * OWNER_SEED change it.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { stream } from '../../shared/random.ts';
+import { stream } from '../../shared/core/random.ts';
 import { report, start } from './cluster.ts';
 import { Owner } from './owner.ts';
 

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { caveatsOf } from '../../services/console/protocol/caveats.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
-import { wireVersions } from '../../shared/wire.ts';
+import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 import { failuresBeyondLoad } from '../integration/history-checks.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';
 import { eventually, inStep, type Running, report, since, start, waitUntilHealthy } from './cluster.ts';

@@ -14,7 +14,7 @@ import { variables } from '../../services/common/config/variables.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
 import { fetchHistory, fetchState, sendCommand } from '../../services/lab/client/console-client.ts';
 import { choosePorts } from '../../services/lab/launcher/ports.ts';
-import { compareTerms, compareTokens, type Register, type Term } from '../../shared/protocol.ts';
+import { compareTerms, compareTokens, type Register, type Term } from '../../shared/core/protocol.ts';
 import { unexplainedViolations } from '../integration/history-checks.ts';
 import { eventually } from './cluster.ts';
 

@@ -6,7 +6,7 @@
 import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createProgramLauncher } from '../../services/common/program/launcher.ts';
-import { assignments, runTrial, trialsOf } from '../../shared/assignments/index.ts';
+import { assignments, runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
 import { howToRepeat, shareOfDay } from '../long/date.ts';
 import { bugs, writeBug } from '../programs/bugs.ts';
 import { answerMs, failuresOf, launchSubmission, subtleBugs, wrongSubmissions } from '../programs/submissions.ts';

@@ -5,10 +5,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAssignment } from '../../services/lab/check/assignment.ts';
-import { builtInFolderOf } from '../../shared/assignments/catalogue.ts';
-import { readAssignmentFolder } from '../../shared/assignments/folder/reader.ts';
-import { runTrial, shrinkFailure, trialsOf } from '../../shared/assignments/index.ts';
-import { exampleNames } from '../../shared/assignments/types.ts';
+import { builtInFolderOf } from '../../shared/teaching/assignments/catalogue.ts';
+import { readAssignmentFolder } from '../../shared/teaching/assignments/folder/reader.ts';
+import { runTrial, shrinkFailure, trialsOf } from '../../shared/teaching/assignments/index.ts';
+import { exampleNames } from '../../shared/teaching/assignments/types.ts';
 import { firstSeedOfDay, howToRepeat, shareOfDay } from '../long/date.ts';
 import { exampleBugs, launchInProcess } from '../programs/examples.ts';
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { assignmentNames } from '../../shared/assignments/types.ts';
+import { assignmentNames } from '../../shared/teaching/assignments/types.ts';
 import { waitForExit } from '../integration/lab/command-line.ts';
 import { createWorkspace, prototypeSource, suggestedCommand } from '../programs/workspace.ts';
 

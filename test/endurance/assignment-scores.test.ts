@@ -1,7 +1,7 @@
 /** Programs with another algorithm than their assignment asks for get these exact scores with the public seeds. */
 import { describe, expect, it, vi } from 'vitest';
 import { loadAssignment } from '../../services/lab/check/assignment.ts';
-import { assignments, runTrial, trialsOf } from '../../shared/assignments/index.ts';
+import { assignments, runTrial, trialsOf } from '../../shared/teaching/assignments/index.ts';
 import { hasPython } from '../programs/released.ts';
 import { answerMs, failuresOf, launchSubmission, wrongSubmissions } from '../programs/submissions.ts';
 

@@ -7,7 +7,7 @@ import { listDescendants } from '../../services/common/program/process-group.ts'
 import type { MeasurementResult } from '../../services/lab/bench/against/figures.ts';
 import type { Accuracy } from '../../services/lab/bench/clock.ts';
 import type { ComparedCase } from '../../services/lab/bench/summary.ts';
-import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
+import { disciplineNames } from '../../shared/algorithms/clocks/disciplines/index.ts';
 import { isAlive, runLockstep, spawnLockstep, waitForExit } from '../integration/lab/command-line.ts';
 
 test('failover is measured for each mode, settings and fault', { timeout: 180_000 }, async () => {

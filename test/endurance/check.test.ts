@@ -5,7 +5,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { assignments } from '../../shared/assignments/index.ts';
+import { assignments } from '../../shared/teaching/assignments/index.ts';
 import { isRunning } from '../integration/is-running.ts';
 import { waitForExit } from '../integration/lab/command-line.ts';
 import { createWorkspace, prototypeSource, silentBully, suggestedCommand } from '../programs/workspace.ts';

@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { simulatorOnlySettings } from '../../services/lab/runner/environment.ts';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { type Run, verdictsOf } from '../../shared/scenario/scenario.ts';
-import { randomCluster } from '../../shared/sim/random-cluster.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { type Run, verdictsOf } from '../../shared/simulation/scenario/scenario.ts';
+import { randomCluster } from '../../shared/simulation/simulator/random-cluster.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
 import { listSurprises, runWithTicks } from '../sim/support/coarse-timers.ts';
 
 const seeds = Array.from({ length: 12 }, (_, index) => index + 1);

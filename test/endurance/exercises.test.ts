@@ -3,7 +3,7 @@
  * on timing.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { lockNames } from '../../shared/locks/index.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
 import { lockstep } from '../run-command.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it, vi } from 'vitest';
 import { recordInRealTime } from '../../services/lab/runner/real-time.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { checkRun } from '../../shared/scenario/scenario.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun } from '../../shared/simulation/scenario/scenario.ts';
 
 // Vitest sets its own MODE, which Lockstep must not read.
 vi.stubEnv('MODE', undefined);

@@ -2,8 +2,8 @@
 import { describe, it } from 'vitest';
 import { lessons } from '../../services/web/lessons/index.ts';
 import { obstacleOf } from '../../services/web/lessons/lesson.ts';
-import { electionNames } from '../../shared/elections/index.ts';
-import { lockNames } from '../../shared/locks/index.ts';
+import { electionNames } from '../../shared/algorithms/elections/index.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
 import { inTab, live, play } from '../sim/web/lesson-play.ts';
 
 const clusters = {

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { assignments } from '../../shared/assignments/index.ts';
+import { assignments } from '../../shared/teaching/assignments/index.ts';
 import { createClass, readTree, writeFiles, zipFiles } from '../programs/messy-class.ts';
 import { createWorkspace, prototypeSource, silentBully } from '../programs/workspace.ts';
 import { zipRecords } from '../programs/zip.ts';

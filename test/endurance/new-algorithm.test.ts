@@ -10,8 +10,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { electionNames } from '../../shared/elections/index.ts';
-import { lockNames } from '../../shared/locks/index.ts';
+import { electionNames } from '../../shared/algorithms/elections/index.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -139,9 +139,9 @@ it('a tenth lock works everywhere that the other nine do', () => {
  * a nemesis.
  */
 const verdictScript = `
-  const { checkerOf } = require('./shared/scenario/scenario.ts');
-  const { randomCluster } = require('./shared/sim/random-cluster.ts');
-  const { createScenarioSimulator } = require('./shared/sim/run-scenario.ts');
+  const { checkerOf } = require('./shared/simulation/scenario/scenario.ts');
+  const { randomCluster } = require('./shared/simulation/simulator/random-cluster.ts');
+  const { createScenarioSimulator } = require('./shared/simulation/simulator/run-scenario.ts');
   JSON.stringify(JSON.parse(process.argv[1]).map(([seed, mutex, election]) => {
     const scenario = randomCluster(seed, { mutex, election: [election, 'classic'] });
     const checkers = checkerOf(scenario);

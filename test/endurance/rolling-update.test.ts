@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { caveatsOf } from '../../services/console/protocol/caveats.ts';
 import type { StateView } from '../../services/console/protocol/live-frames.ts';
-import { wireVersions } from '../../shared/wire.ts';
+import { wireVersions } from '../../shared/runtime/wire/wire.ts';
 import { failuresBeyondLoad } from '../integration/history-checks.ts';
 import { type TestCluster, up } from '../integration/lab/command-line.ts';
 import { ignored, newerBuild, refusals, total } from '../mixed-builds.ts';

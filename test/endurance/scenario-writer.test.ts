@@ -1,11 +1,11 @@
 /** Every built-in scenario, and random clusters, run the same after they are written as YAML and read again. */
 import { expect, it } from 'vitest';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { checkRun } from '../../shared/scenario/scenario.ts';
-import { digestOf } from '../../shared/sim/digest.ts';
-import { randomCluster } from '../../shared/sim/random-cluster.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
-import { writeAndRead } from '../unit/shared/scenario/file/round-trip.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun } from '../../shared/simulation/scenario/scenario.ts';
+import { digestOf } from '../../shared/simulation/simulator/digest.ts';
+import { randomCluster } from '../../shared/simulation/simulator/random-cluster.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
+import { writeAndRead } from '../unit/shared/simulation/scenario/file/round-trip.ts';
 
 it.each(scenarios)('$name has the same digest, and passes', (scenario) => {
   const run = runScenario(writeAndRead(scenario));

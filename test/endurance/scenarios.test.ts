@@ -1,9 +1,9 @@
 /** The same scenarios run in the simulator and as real processes, with the same checkers and expectations. */
 import { describe, expect, it, vi } from 'vitest';
 import { runInRealTime } from '../../services/lab/runner/real-time.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { checkRun, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun, type Run, type Scenario } from '../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
 
 const runtimes: Readonly<Record<string, (scenario: Scenario) => Promise<Run>>> = {
   simulator: async (scenario) => runScenario(scenario),

@@ -1,8 +1,8 @@
 /** The web UI in Firefox and WebKit: the main views, and everything in which these engines differ from Chromium. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { encodeAssignment } from '../../services/web/editor/assignment/url.ts';
-import { decodeSharedRun } from '../../services/web/simulation/experiment/shared-run.ts';
-import { parseUrlState } from '../../services/web/state/url-state.ts';
+import { encodeAssignment } from '../../services/web/views/editor/assignment/url.ts';
+import { decodeSharedRun } from '../../services/web/data/simulation/experiment/shared-run.ts';
+import { parseUrlState } from '../../services/web/data/state/url-state.ts';
 import { bullyInJavaScript } from '../browser/code-view.ts';
 import { type SimulatedLab, startSimulated } from '../browser/simulated.ts';
 import { type Site, serveSite } from '../browser/site.ts';

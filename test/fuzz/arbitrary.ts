@@ -4,9 +4,9 @@
  */
 import fc from 'fast-check';
 import { z } from 'zod';
-import { anyNodeId, id, programMessage, senderIncarnation, senderTerm } from '../../shared/model/schema.ts';
-import { termText, vector } from '../../shared/wire/event-schema.ts';
-import type { Roles, Sender } from '../../shared/wire/plausible.ts';
+import { anyNodeId, id, programMessage, senderIncarnation, senderTerm } from '../../shared/core/schema.ts';
+import { termText, vector } from '../../shared/runtime/wire/event-schema.ts';
+import type { Roles, Sender } from '../../shared/runtime/wire/plausible.ts';
 
 /** The cluster and the sender. Without them, ids and incarnations are any values that fit the schema. */
 export interface SenderContext {

@@ -15,7 +15,7 @@ import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { keyFileIn, portOf } from '../../services/lab/launcher/environment.ts';
 import { type Launcher, launch, type UnexpectedExit } from '../../services/lab/launcher/launcher.ts';
 import { loopback } from '../../services/lab/launcher/ports.ts';
-import { nodeId } from '../../shared/protocol.ts';
+import { nodeId } from '../../shared/core/protocol.ts';
 import { Intruder } from './intruder.ts';
 
 export interface FuzzOptions {

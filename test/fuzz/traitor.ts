@@ -4,9 +4,9 @@
  * missing or of another type.
  */
 import fc from 'fast-check';
-import { type Random, stream } from '../../shared/random.ts';
-import { events } from '../../shared/wire/events.ts';
-import { messages } from '../../shared/wire/messages.ts';
+import { type Random, stream } from '../../shared/core/random.ts';
+import { events } from '../../shared/runtime/wire/events.ts';
+import { messages } from '../../shared/runtime/wire/messages.ts';
 import { arbitrary, type SenderContext } from './arbitrary.ts';
 import { places, put } from './places.ts';
 

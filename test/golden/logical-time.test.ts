@@ -1,8 +1,8 @@
 /** The shortest scenario again, with the Lamport, vector and hybrid timestamp on each line of its transcript. */
 import { expect, it } from 'vitest';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { checkRun } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun } from '../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
 import { formatRunReport } from '../run-report.ts';
 
 it('lab-sheet-average matches its transcript with logical timestamps', async () => {

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { checkRun } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun } from '../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
 import { formatRunReport } from '../run-report.ts';
 
 describe.each(scenarios.map((s) => [s.name, s] as const))('%s', (name, scenario) => {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createProgramLauncher } from '../../services/common/program/launcher.ts';
-import { runTrial } from '../../shared/assignments/index.ts';
+import { runTrial } from '../../shared/teaching/assignments/index.ts';
 import { writeFiles } from '../programs/messy-class.ts';
 import { hasPython } from '../programs/released.ts';
 import { python } from '../programs/solutions.ts';

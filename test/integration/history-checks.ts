@@ -4,13 +4,13 @@ import { ClockChecker } from '../../shared/checkers/clock.ts';
 import { commandTermOf } from '../../shared/checkers/election/terms.ts';
 import { ElectionChecker } from '../../shared/checkers/election.ts';
 import { isFailure, observerAssumptions, type Verdict } from '../../shared/checkers/verdict.ts';
-import { type Algorithm, electionDefaults, type Mode } from '../../shared/elections/config.ts';
-import { isElectionKind } from '../../shared/elections/index.ts';
-import type { HistoryEvent } from '../../shared/history.ts';
-import type { Assumption } from '../../shared/model/assumptions.ts';
-import { fullNameOf } from '../../shared/model/message-names.ts';
-import { compareTerms, incarnation, nodeId, type Term } from '../../shared/protocol.ts';
-import { ppm } from '../../shared/time.ts';
+import { type Algorithm, electionDefaults, type Mode } from '../../shared/algorithms/elections/config.ts';
+import { isElectionKind } from '../../shared/algorithms/elections/index.ts';
+import type { HistoryEvent } from '../../shared/runtime/history.ts';
+import type { Assumption } from '../../shared/core/assumptions.ts';
+import { fullNameOf } from '../../shared/core/message-names.ts';
+import { compareTerms, incarnation, nodeId, type Term } from '../../shared/core/protocol.ts';
+import { ppm } from '../../shared/core/time.ts';
 
 export interface ElectionOptions {
   readonly algorithm?: Algorithm;

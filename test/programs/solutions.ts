@@ -4,7 +4,7 @@
  */
 import { fileURLToPath } from 'node:url';
 import { planSpawn } from '../../services/common/program/command.ts';
-import type { AssignmentName } from '../../shared/assignments/types.ts';
+import type { AssignmentName } from '../../shared/teaching/assignments/types.ts';
 
 export interface Solution {
   /** The path in this folder. */

@@ -1,6 +1,6 @@
 /** Names one trial of a built-in assignment. */
-import { assignments, trialsOf } from '../../shared/assignments/index.ts';
-import type { AssignmentName, Stage, Trial } from '../../shared/assignments/types.ts';
+import { assignments, trialsOf } from '../../shared/teaching/assignments/index.ts';
+import type { AssignmentName, Stage, Trial } from '../../shared/teaching/assignments/types.ts';
 
 export function trialOf(name: AssignmentName, stageName: string, seed = 1, repeat = false): Trial {
   const assignment = assignments[name];

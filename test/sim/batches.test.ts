@@ -3,29 +3,29 @@
  * result.
  */
 import { describe, expect, it } from 'vitest';
-import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
-import { type Batch, type Repeated, splitIntoBatches, wholeBatchOf } from '../../shared/sim/batches.ts';
+import { constantDelay, uniformDelay } from '../../shared/runtime/faults/delay.ts';
+import { type Batch, type Repeated, splitIntoBatches, wholeBatchOf } from '../../shared/simulation/simulator/batches.ts';
 import {
   type ClockExperiment,
   canSplitClockRuns,
   combineClockBatches,
   measureClocks,
   runClockBatch,
-} from '../../shared/sim/measure-clocks.ts';
+} from '../../shared/simulation/simulator/measure-clocks.ts';
 import {
   combineElectionBatches,
   type ElectionExperiment,
   measureElection,
   runElectionBatch,
-} from '../../shared/sim/measure-election.ts';
+} from '../../shared/simulation/simulator/measure-election.ts';
 import {
   combineMutexBatches,
   type MutexExperiment,
   measureMutex,
   runMutexBatch,
-} from '../../shared/sim/measure-mutex.ts';
-import { runToEnd, type Sliced } from '../../shared/sim/slices.ts';
-import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
+} from '../../shared/simulation/simulator/measure-mutex.ts';
+import { runToEnd, type Sliced } from '../../shared/simulation/simulator/slices.ts';
+import { milliseconds, none, ppm, seconds } from '../../shared/core/time.ts';
 
 const common = { nodes: 4, delay: uniformDelay(milliseconds(5), milliseconds(25)), loss: 0, runs: 5, seed: 3 };
 const clocks: ClockExperiment = {

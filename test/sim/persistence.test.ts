@@ -3,14 +3,14 @@
  * a write before it performs later effects, so it is enough to check the order of the effects.
  */
 import { expect, it } from 'vitest';
-import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
-import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
-import { electionDefaults, type Mode } from '../../shared/elections/config.ts';
-import { mutexDefaults } from '../../shared/locks/config.ts';
-import { type Node, node, type Role } from '../../shared/node.ts';
-import { type Effect, nodeId, type Protocol } from '../../shared/protocol.ts';
-import { Simulator } from '../../shared/sim/simulator.ts';
-import { milliseconds, none, ppm, seconds } from '../../shared/time.ts';
+import { defaults as berkeley } from '../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristian } from '../../shared/algorithms/clocks/cristian/cristian.ts';
+import { electionDefaults, type Mode } from '../../shared/algorithms/elections/config.ts';
+import { mutexDefaults } from '../../shared/algorithms/locks/config.ts';
+import { type Node, node, type Role } from '../../shared/runtime/node/node.ts';
+import { type Effect, nodeId, type Protocol } from '../../shared/core/protocol.ts';
+import { Simulator } from '../../shared/simulation/simulator/simulator.ts';
+import { milliseconds, none, ppm, seconds } from '../../shared/core/time.ts';
 
 const ledger = nodeId(103);
 /** The session handshake. It only identifies the sender, and depends on no persisted state. */

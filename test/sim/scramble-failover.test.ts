@@ -1,10 +1,10 @@
 /** Clocks that jump just before the leader fails come together again under the next leader. */
 import { expect, it } from 'vitest';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { errorAt } from '../../shared/oracle.ts';
-import { readScenario } from '../../shared/scenario/file/reader.ts';
-import { verdictsOf } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
+import { errorAt } from '../../shared/runtime/oracle.ts';
+import { readScenario } from '../../shared/simulation/scenario/file/reader.ts';
+import { verdictsOf } from '../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
 
 it.each([
   ['berkeley', '10300ms'],

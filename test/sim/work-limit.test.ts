@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { job } from '../../services/lab/parallel/compare-job.ts';
 import { createSharedState, runPart } from '../../services/lab/parallel/job.ts';
-import { SimulatedCluster } from '../../services/web/simulation/worker/cluster.ts';
-import type { Node } from '../../shared/node.ts';
-import type { Protocol } from '../../shared/protocol.ts';
-import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
-import { runToEnd } from '../../shared/sim/slices.ts';
+import { SimulatedCluster } from '../../services/web/data/simulation/worker/cluster.ts';
+import type { Node } from '../../shared/runtime/node/node.ts';
+import type { Protocol } from '../../shared/core/protocol.ts';
+import { createScenarioSimulator } from '../../shared/simulation/simulator/run-scenario.ts';
+import { runToEnd } from '../../shared/simulation/simulator/slices.ts';
 import { lockstep, temporaryFolder } from '../run-command.ts';
 import { scenarioOf } from './support/scenario-of.ts';
 

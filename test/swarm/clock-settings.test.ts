@@ -2,15 +2,15 @@
 
 import { expect, it } from 'vitest';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { averages } from '../../shared/clocks/agreement.ts';
-import { disciplineNames } from '../../shared/clocks/disciplines/index.ts';
-import { uniformDelay } from '../../shared/faults/delay.ts';
-import { between, pick, stream } from '../../shared/random.ts';
-import { checkRun, finalClocks } from '../../shared/scenario/scenario.ts';
-import { toScenarioFile } from '../../shared/scenario/text.ts';
-import { randomCluster } from '../../shared/sim/random-cluster.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
-import { milliseconds, ppm, seconds } from '../../shared/time.ts';
+import { averages } from '../../shared/algorithms/clocks/agreement.ts';
+import { disciplineNames } from '../../shared/algorithms/clocks/disciplines/index.ts';
+import { uniformDelay } from '../../shared/runtime/faults/delay.ts';
+import { between, pick, stream } from '../../shared/core/random.ts';
+import { checkRun, finalClocks } from '../../shared/simulation/scenario/scenario.ts';
+import { toScenarioFile } from '../../shared/simulation/scenario/text.ts';
+import { randomCluster } from '../../shared/simulation/simulator/random-cluster.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
+import { milliseconds, ppm, seconds } from '../../shared/core/time.ts';
 import { bugsIn } from './hours.ts';
 import { swarm } from './swarm.ts';
 

@@ -7,9 +7,9 @@
 import { describe, expect, it } from 'vitest';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { uniformDelay } from '../../shared/faults/delay.ts';
-import type { Role } from '../../shared/node.ts';
-import { milliseconds, ppm, seconds } from '../../shared/time.ts';
+import { uniformDelay } from '../../shared/runtime/faults/delay.ts';
+import type { Role } from '../../shared/runtime/node/node.ts';
+import { milliseconds, ppm, seconds } from '../../shared/core/time.ts';
 import { ClockCluster, delayed } from '../sim/support/clock-cluster.ts';
 import { runRandomClocks } from '../sim/support/random-clocks.ts';
 import { isReplay, swarm } from './swarm.ts';

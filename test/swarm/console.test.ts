@@ -4,11 +4,11 @@
  */
 import { afterEach, expect, it } from 'vitest';
 import { recordProcessFault } from '../../services/console/control/process-control.ts';
-import { homeScenario } from '../../services/web/simulation/experiment/home.ts';
+import { homeScenario } from '../../services/web/data/simulation/experiment/home.ts';
 import { RunChecker } from '../../shared/checkers/run-checker.ts';
-import { lockNames } from '../../shared/locks/index.ts';
-import { switchable } from '../../shared/node/switch-arguments.ts';
-import { stream } from '../../shared/random.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
+import { switchable } from '../../shared/runtime/node/switch-arguments.ts';
+import { stream } from '../../shared/core/random.ts';
 import { compareAnswers } from './answers.ts';
 import { amount, swarm } from './swarm.ts';
 import { WatchedCluster } from './watched-cluster.ts';

@@ -2,11 +2,11 @@
  * Cristian's algorithm in numbers: its theoretical bounds and errors, measured over thousands of simulated readings.
  */
 import { describe, expect, it } from 'vitest';
-import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
-import type { LinkRule } from '../../shared/faults/link-rules.ts';
-import { type NodeId, nodeId } from '../../shared/protocol.ts';
-import { measureClocks } from '../../shared/sim/measure-clocks.ts';
-import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../shared/time.ts';
+import { constantDelay, uniformDelay } from '../../shared/runtime/faults/delay.ts';
+import type { LinkRule } from '../../shared/runtime/faults/link-rules.ts';
+import { type NodeId, nodeId } from '../../shared/core/protocol.ts';
+import { measureClocks } from '../../shared/simulation/simulator/measure-clocks.ts';
+import { type Duration, microseconds, milliseconds, ppm, seconds } from '../../shared/core/time.ts';
 import { ClockCluster, delayed, lan } from '../sim/support/clock-cluster.ts';
 import { oneReading as usual } from '../sim/support/clock-experiment.ts';
 import { amount } from './swarm.ts';

@@ -3,9 +3,9 @@
  * initiator. The message cost must match the closed form, and the highest live node must win.
  */
 import { describe, expect, it } from 'vitest';
-import { constantDelay, type Delay, uniformDelay } from '../../shared/faults/delay.ts';
-import { type ElectionExperiment, type MeasuredElection, measureElection } from '../../shared/sim/measure-election.ts';
-import { microseconds, milliseconds } from '../../shared/time.ts';
+import { constantDelay, type Delay, uniformDelay } from '../../shared/runtime/faults/delay.ts';
+import { type ElectionExperiment, type MeasuredElection, measureElection } from '../../shared/simulation/simulator/measure-election.ts';
+import { microseconds, milliseconds } from '../../shared/core/time.ts';
 import { algorithms } from '../sim/support/election-cluster.ts';
 import { amount } from './swarm.ts';
 

@@ -1,6 +1,6 @@
 /** `run`, `replay` and the web UI give the same verdicts for random clusters. */
 import { expect, it } from 'vitest';
-import { randomCluster } from '../../shared/sim/random-cluster.ts';
+import { randomCluster } from '../../shared/simulation/simulator/random-cluster.ts';
 import { verdictsAtEntryPoints } from '../sim/support/entry-points.ts';
 import { amount, swarm } from './swarm.ts';
 

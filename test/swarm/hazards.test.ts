@@ -17,13 +17,13 @@ import {
   updateMemberState,
 } from '../../services/lab/mutants/mutations.ts';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { constantDelay, uniformDelay } from '../../shared/faults/delay.ts';
-import type { MutexConfig } from '../../shared/locks/config.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { manualMutex, mutexNodes, requestsAt } from '../../shared/scenario/catalog/mutex/cluster.ts';
-import { checkRun, type Scenario, type TimelineEntry } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
-import { milliseconds, seconds } from '../../shared/time.ts';
+import { constantDelay, uniformDelay } from '../../shared/runtime/faults/delay.ts';
+import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { manualMutex, mutexNodes, requestsAt } from '../../shared/simulation/scenario/catalog/mutex/cluster.ts';
+import { checkRun, type Scenario, type TimelineEntry } from '../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
+import { milliseconds, seconds } from '../../shared/core/time.ts';
 import { swarm } from './swarm.ts';
 
 interface Hazard {

@@ -1,9 +1,9 @@
 /** Runs many random clusters at the default pace, on every core. */
 
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { checkerOf, type Scenario } from '../../shared/scenario/scenario.ts';
-import { randomCluster } from '../../shared/sim/random-cluster.ts';
-import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
+import { checkerOf, type Scenario } from '../../shared/simulation/scenario/scenario.ts';
+import { randomCluster } from '../../shared/simulation/simulator/random-cluster.ts';
+import { createScenarioSimulator } from '../../shared/simulation/simulator/run-scenario.ts';
 import { firstSeedOfDay } from '../long/date.ts';
 import type { Coverage } from './coverage.ts';
 import { runOnAllCores } from './threads.ts';

@@ -2,9 +2,9 @@
  * Fault injection for the lock protocol alone. Nodes crash and restart. Links are cut until both ends suspect each
  * other, and then healed. Links also lose messages without causing a suspicion.
  */
-import type { MutexConfig } from '../../shared/locks/config.ts';
-import { incarnation, nodeId } from '../../shared/protocol.ts';
-import { between, stream } from '../../shared/random.ts';
+import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
+import { incarnation, nodeId } from '../../shared/core/protocol.ts';
+import { between, stream } from '../../shared/core/random.ts';
 import { LockCluster, lan, light, type Setup } from '../sim/support/lock-cluster.ts';
 
 export interface LockFaults {

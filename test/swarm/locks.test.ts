@@ -3,7 +3,7 @@
  * enters after the faults end. A failure lists the injected faults.
  */
 import { describe, expect, it } from 'vitest';
-import { lockNames } from '../../shared/locks/index.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
 import { findLockProblems } from './lock-run.ts';
 import { swarm } from './swarm.ts';
 

@@ -4,13 +4,13 @@
  * budget, every tenth event is compared with all others).
  */
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../shared/history.ts';
-import { compare } from '../../shared/logical/hybrid.ts';
-import * as vector from '../../shared/logical/vector.ts';
-import { type ClockSegment, errorAt } from '../../shared/oracle.ts';
-import type { NodeId } from '../../shared/protocol.ts';
-import { stream } from '../../shared/random.ts';
-import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../shared/time.ts';
+import type { HistoryEvent } from '../../shared/runtime/history.ts';
+import { compare } from '../../shared/algorithms/logical-clocks/hybrid.ts';
+import * as vector from '../../shared/algorithms/logical-clocks/vector.ts';
+import { type ClockSegment, errorAt } from '../../shared/runtime/oracle.ts';
+import type { NodeId } from '../../shared/core/protocol.ts';
+import { stream } from '../../shared/core/random.ts';
+import { elapsed, microseconds, milliseconds, ppm, seconds, type TrueTime } from '../../shared/core/time.ts';
 import { ClockCluster, lan } from '../sim/support/clock-cluster.ts';
 import { amount } from './swarm.ts';
 

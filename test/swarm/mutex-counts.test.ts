@@ -4,7 +4,7 @@
  * leaves.
  */
 import { describe, expect, it } from 'vitest';
-import type { MutexAlgorithm } from '../../shared/locks/config.ts';
+import type { MutexAlgorithm } from '../../shared/algorithms/locks/config.ts';
 import { LockCluster, light, saturated } from '../sim/support/lock-cluster.ts';
 import { amount } from './swarm.ts';
 

@@ -3,8 +3,8 @@
  * other. Mutual exclusion holds, and no node starves.
  */
 import { describe, expect, it } from 'vitest';
-import type { MutexAlgorithm, MutexConfig } from '../../shared/locks/config.ts';
-import { milliseconds } from '../../shared/time.ts';
+import type { MutexAlgorithm, MutexConfig } from '../../shared/algorithms/locks/config.ts';
+import { milliseconds } from '../../shared/core/time.ts';
 import { LockCluster, light } from '../sim/support/lock-cluster.ts';
 import { type LockFaults, runLockWithFaults } from './lock-faults.ts';
 import { swarm } from './swarm.ts';

@@ -4,16 +4,16 @@
  * `test/unit/scenario-generator.test.ts` fails if the reader accepts something that is never drawn.
  */
 import { stringify } from 'yaml';
-import { defaults as berkeley } from '../../shared/clocks/berkeley/berkeley.ts';
-import { defaults as cristian } from '../../shared/clocks/cristian/cristian.ts';
-import { electionDefaults } from '../../shared/elections/config.ts';
-import { nemesisKinds } from '../../shared/faults/nemesis.ts';
-import { profiles } from '../../shared/faults/profiles.ts';
-import { mutexDefaults } from '../../shared/locks/config.ts';
-import { pick, type Random, randomInteger, stream } from '../../shared/random.ts';
-import { readScenarioSource } from '../../shared/scenario/file/source.ts';
-import type { Scenario } from '../../shared/scenario/scenario.ts';
-import { choices, messageKinds } from '../../shared/wire.ts';
+import { defaults as berkeley } from '../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristian } from '../../shared/algorithms/clocks/cristian/cristian.ts';
+import { electionDefaults } from '../../shared/algorithms/elections/config.ts';
+import { nemesisKinds } from '../../shared/runtime/faults/nemesis.ts';
+import { profiles } from '../../shared/runtime/faults/profiles.ts';
+import { mutexDefaults } from '../../shared/algorithms/locks/config.ts';
+import { pick, type Random, randomInteger, stream } from '../../shared/core/random.ts';
+import { readScenarioSource } from '../../shared/simulation/scenario/file/source.ts';
+import type { Scenario } from '../../shared/simulation/scenario/scenario.ts';
+import { choices, messageKinds } from '../../shared/runtime/wire/wire.ts';
 
 export interface RandomFile {
   readonly value: Readonly<Record<string, unknown>>;

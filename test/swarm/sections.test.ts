@@ -2,10 +2,10 @@
 
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../shared/checkers/verdict.ts';
-import { lockNames } from '../../shared/locks/index.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import type { Scenario } from '../../shared/scenario/scenario.ts';
-import { milliseconds, seconds } from '../../shared/time.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import type { Scenario } from '../../shared/simulation/scenario/scenario.ts';
+import { milliseconds, seconds } from '../../shared/core/time.ts';
 import { measureSections, runAndCheck } from '../sim/support/sections.ts';
 import { amount, swarm } from './swarm.ts';
 

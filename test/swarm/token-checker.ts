@@ -2,9 +2,9 @@
  * Checks tokens: each epoch has at most one, no transfer is accepted twice, and no two nodes are in the critical
  * section with the same epoch.
  */
-import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/locks/mutex-protocol.ts';
-import type { RegenerationState } from '../../shared/locks/token/regeneration.ts';
-import { compareTerms, formatTerm, type NodeId, type Step, type Term } from '../../shared/protocol.ts';
+import type { MutexProtocol, MutexState, MutexTypes } from '../../shared/algorithms/locks/mutex-protocol.ts';
+import type { RegenerationState } from '../../shared/algorithms/locks/token/regeneration.ts';
+import { compareTerms, formatTerm, type NodeId, type Step, type Term } from '../../shared/core/protocol.ts';
 
 export class TokenChecker {
   readonly violations: string[] = [];

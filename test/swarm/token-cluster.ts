@@ -3,9 +3,9 @@
  * a leader on each side, and lost token transfers. The failure detector and the election are idealised: every running
  * node suspects a node that has been silent for a while, and the highest reachable node leads.
  */
-import type { MutexConfig } from '../../shared/locks/config.ts';
-import { incarnation, nodeId, type Term } from '../../shared/protocol.ts';
-import { between, type Random, stream } from '../../shared/random.ts';
+import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
+import { incarnation, nodeId, type Term } from '../../shared/core/protocol.ts';
+import { between, type Random, stream } from '../../shared/core/random.ts';
 import { LockCluster, lan, light } from '../sim/support/lock-cluster.ts';
 import { TokenChecker } from './token-checker.ts';
 

@@ -1,8 +1,8 @@
 /** The token algorithms without faults: mutual exclusion, the message costs given in the papers, and bounded bypass. */
 import { describe, expect, it } from 'vitest';
-import type { MutexConfig, Workload } from '../../shared/locks/config.ts';
-import { lockMutants, mutateLock } from '../../shared/locks/mutants.ts';
-import { microseconds } from '../../shared/time.ts';
+import type { MutexConfig, Workload } from '../../shared/algorithms/locks/config.ts';
+import { lockMutants, mutateLock } from '../../shared/algorithms/locks/mutants.ts';
+import { microseconds } from '../../shared/core/time.ts';
 import { LockCluster, light, onDemand, saturated } from '../sim/support/lock-cluster.ts';
 import { amount } from './swarm.ts';
 

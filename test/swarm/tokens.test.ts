@@ -5,7 +5,7 @@
  * write.
  */
 import { describe, expect, it } from 'vitest';
-import type { MutexConfig } from '../../shared/locks/config.ts';
+import type { MutexConfig } from '../../shared/algorithms/locks/config.ts';
 import type { LockCluster } from '../sim/support/lock-cluster.ts';
 import { swarm } from './swarm.ts';
 import { TokenCluster, type TokenFaults } from './token-cluster.ts';

@@ -4,17 +4,17 @@
  * writes. `test/fuzz` does the same to real processes; this test runs in virtual time.
  */
 import { expect, it } from 'vitest';
-import { lockNames } from '../../shared/locks/index.ts';
-import { initialStamp } from '../../shared/logical/stamp.ts';
-import { type Node, toRecordedMessage } from '../../shared/node.ts';
-import { nodeId } from '../../shared/protocol.ts';
-import { pick, stream } from '../../shared/random.ts';
-import { mutexNodes } from '../../shared/scenario/catalog/mutex/cluster.ts';
-import type { Scenario } from '../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../shared/sim/run-scenario.ts';
-import type { Simulator } from '../../shared/sim/simulator.ts';
-import { type ClockTime, milliseconds, type RawTime, seconds } from '../../shared/time.ts';
-import { findImplausibility } from '../../shared/wire.ts';
+import { lockNames } from '../../shared/algorithms/locks/index.ts';
+import { initialStamp } from '../../shared/algorithms/logical-clocks/stamp.ts';
+import { type Node, toRecordedMessage } from '../../shared/runtime/node/node.ts';
+import { nodeId } from '../../shared/core/protocol.ts';
+import { pick, stream } from '../../shared/core/random.ts';
+import { mutexNodes } from '../../shared/simulation/scenario/catalog/mutex/cluster.ts';
+import type { Scenario } from '../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../shared/simulation/simulator/run-scenario.ts';
+import type { Simulator } from '../../shared/simulation/simulator/simulator.ts';
+import { type ClockTime, milliseconds, type RawTime, seconds } from '../../shared/core/time.ts';
+import { findImplausibility } from '../../shared/runtime/wire/wire.ts';
 import { Traitor } from '../fuzz/traitor.ts';
 import { algorithms } from '../sim/support/election-cluster.ts';
 import { swarm } from './swarm.ts';

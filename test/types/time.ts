@@ -2,8 +2,8 @@
  * Type-level tests: mixing timescales or units must not compile. `test/unit/types.test.ts` runs the compiler on this
  * file.
  */
-import type { ClockTime, Duration, MonoTime, Ppm, RawTime, TrueTime } from '../../shared/time.ts';
-import { driftOver, elapsed, later, sum } from '../../shared/time.ts';
+import type { ClockTime, Duration, MonoTime, Ppm, RawTime, TrueTime } from '../../shared/core/time.ts';
+import { driftOver, elapsed, later, sum } from '../../shared/core/time.ts';
 
 declare const truth: TrueTime;
 declare const mono: MonoTime;

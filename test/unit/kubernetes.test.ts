@@ -8,7 +8,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { parseCluster } from '../../services/common/cluster.ts';
 import { podControlScript } from '../../services/console/protocol/shell-commands.ts';
 import { clusterOf } from '../../services/lab/launcher/cluster.ts';
-import { maxFaultDuration } from '../../shared/faults/types.ts';
+import { maxFaultDuration } from '../../shared/runtime/faults/types.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');

@@ -13,10 +13,10 @@ it.each(areas)('each fragment in %s.txt occurs exactly once in its source, and i
 });
 
 it('reports a missing file, a missing fragment and an ambiguous fragment', () => {
-  const list = '@ shared/absent.ts\n- a\n+ b\n\n@ shared/time.ts\n- absent()\n+\n- export\n+ b\n';
+  const list = '@ shared/absent.ts\n- a\n+ b\n\n@ shared/core/time.ts\n- absent()\n+\n- export\n+ b\n';
   expect(findStale(root, parseMutations(list, 'list'))).toEqual([
     'shared/absent.ts: no such file',
-    'shared/time.ts: 0 matches of: absent()',
+    'shared/core/time.ts: 0 matches of: absent()',
     expect.stringMatching(/^shared\/time\.ts: \d\d+ matches of: export$/),
   ]);
 });

@@ -3,19 +3,19 @@ import pino from 'pino';
 import { describe, expect, it } from 'vitest';
 import { formatStatusTable, plain } from '../../services/lab/terminal/table.ts';
 import { eventLogger } from '../../services/node/log/event-log.ts';
-import { explainEvent } from '../../services/web/analysis/explanations.ts';
-import { createStore } from '../../services/web/state/store.ts';
+import { explainEvent } from '../../services/web/data/analysis/explanations.ts';
+import { createStore } from '../../services/web/data/state/store.ts';
 import { toLogSentence } from '../../services/web/text/event-sentences.ts';
 import { formatEstimate, formatTrueOffset } from '../../services/web/text/format.ts';
-import { foldCsv } from '../../shared/exports/csv.ts';
-import { toOffset } from '../../shared/offset.ts';
-import { scenarios } from '../../shared/scenario/catalog/index.ts';
-import { checkRun, finalClocks, type Run, type Scenario } from '../../shared/scenario/scenario.ts';
-import { runScenario } from '../../shared/sim/run-scenario.ts';
-import { milliseconds } from '../../shared/time.ts';
+import { foldCsv } from '../../shared/simulation/exports/csv.ts';
+import { toOffset } from '../../shared/core/offset.ts';
+import { scenarios } from '../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun, finalClocks, type Run, type Scenario } from '../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../shared/simulation/simulator/run-scenario.ts';
+import { milliseconds } from '../../shared/core/time.ts';
 import { formatRunReport } from '../run-report.ts';
 import { event, hello, nodeView, stateView, tick } from './services/web/frames.ts';
-import { solve } from './shared/exercises/solve.ts';
+import { solve } from './shared/teaching/exercises/solve.ts';
 
 const runOf = (name: string, change: Partial<Scenario> = {}): Run =>
   runScenario({ ...(scenarios.find((scenario) => scenario.name === name) ?? expect.fail(name)), ...change });

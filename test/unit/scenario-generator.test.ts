@@ -3,15 +3,15 @@
  * the parsers.
  */
 import { expect, it } from 'vitest';
-import { delayExamples } from '../../shared/faults/delay.ts';
-import { nemesisKinds } from '../../shared/faults/nemesis.ts';
-import { profiles } from '../../shared/faults/profiles.ts';
-import { switchable } from '../../shared/node/switch-arguments.ts';
-import { commandNames, optionsOf } from '../../shared/scenario/command-names.ts';
-import { scenarioFileSchema } from '../../shared/scenario/file/fields.ts';
-import { jsonSchemaOf } from '../../shared/scenario/file/json-schema.ts';
-import { readScenario } from '../../shared/scenario/file/reader.ts';
-import { parseLinkLine } from '../../shared/scenario/timeline.ts';
+import { delayExamples } from '../../shared/runtime/faults/delay.ts';
+import { nemesisKinds } from '../../shared/runtime/faults/nemesis.ts';
+import { profiles } from '../../shared/runtime/faults/profiles.ts';
+import { switchable } from '../../shared/runtime/node/switch-arguments.ts';
+import { commandNames, optionsOf } from '../../shared/simulation/scenario/command-names.ts';
+import { scenarioFileSchema } from '../../shared/simulation/scenario/file/fields.ts';
+import { jsonSchemaOf } from '../../shared/simulation/scenario/file/json-schema.ts';
+import { readScenario } from '../../shared/simulation/scenario/file/reader.ts';
+import { parseLinkLine } from '../../shared/simulation/scenario/timeline.ts';
 import { maxSlowdown, randomScenarioFile, timeSettings } from '../swarm/scenario-generator.ts';
 
 const files = Array.from({ length: 1_500 }, (_, i) => randomScenarioFile(i + 1).value);

@@ -23,7 +23,7 @@ it('the compiler rejects every line that the type-level tests mark, and no other
 it('the type-level tests fail if instants lose their timescale', { timeout: 120_000 }, () => {
   const copy = mkdtempSync(join(tmpdir(), 'lockstep-types-'));
   onTestFinished(() => rmSync(copy, { recursive: true, force: true }));
-  for (const path of ['package.json', 'shared/time.ts', 'test/types/time.ts'])
+  for (const path of ['package.json', 'shared/core/time.ts', 'test/types/time.ts'])
     cpSync(join(root, path), join(copy, path));
   const config = {
     extends: join(root, 'tsconfig.json'),

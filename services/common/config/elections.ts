@@ -1,10 +1,10 @@
 /**
  * Reads the election settings from the environment. The nodes and the console's checkers must use the same settings.
  */
-import type { ElectionConfig } from '../../../shared/elections/config.ts';
-import { microseconds } from '../../../shared/time.ts';
-import { electionConfigOf } from '../../../shared/tuning.ts';
-import { isVariant, whichIsSafe } from '../../../shared/wire.ts';
+import type { ElectionConfig } from '../../../shared/algorithms/elections/config.ts';
+import { microseconds } from '../../../shared/core/time.ts';
+import { electionConfigOf } from '../../../shared/runtime/tuning.ts';
+import { isVariant, whichIsSafe } from '../../../shared/runtime/wire/wire.ts';
 import { type NetworkValues, networkOf } from './network.ts';
 import type { VariableValues } from './variables.ts';
 

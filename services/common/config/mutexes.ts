@@ -2,9 +2,9 @@
  * Reads the mutual exclusion settings from the environment. The nodes and the console's checkers must use the same
  * settings.
  */
-import type { MutexConfig } from '../../../shared/locks/config.ts';
-import { delaysOf, mutexConfigOf } from '../../../shared/tuning.ts';
-import { quorumsOf } from '../../../shared/wire.ts';
+import type { MutexConfig } from '../../../shared/algorithms/locks/config.ts';
+import { delaysOf, mutexConfigOf } from '../../../shared/runtime/tuning.ts';
+import { quorumsOf } from '../../../shared/runtime/wire/wire.ts';
 import { type Cluster, ledgerOf, membersOf } from '../cluster.ts';
 import { type NetworkValues, networkOf } from './network.ts';
 import type { VariableValues } from './variables.ts';

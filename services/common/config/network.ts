@@ -4,8 +4,8 @@ import {
   type NameResolver,
   type ParsedFault,
   parseLinkFaultArguments,
-} from '../../../shared/faults/link-fault-text.ts';
-import type { LinkRule } from '../../../shared/faults/link-rules.ts';
+} from '../../../shared/runtime/faults/link-fault-text.ts';
+import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
 import {
   isLinkCommandName,
   type LastingLinkFault,
@@ -14,12 +14,12 @@ import {
   mapFaultNodes,
   rulesOfFault,
   withoutDuration,
-} from '../../../shared/faults/types.ts';
-import { findNode } from '../../../shared/names.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { nameResolverOf } from '../../../shared/scenario/fault-commands.ts';
-import type { Network } from '../../../shared/tuning.ts';
-import { messageKinds } from '../../../shared/wire.ts';
+} from '../../../shared/runtime/faults/types.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
+import type { Network } from '../../../shared/runtime/tuning.ts';
+import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import type { Cluster } from '../cluster.ts';
 import type { VariableValues } from './variables.ts';
 

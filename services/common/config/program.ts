@@ -4,9 +4,9 @@
  */
 
 import { resolve } from 'node:path';
-import { type ProgramPart, programPartsOf, replaceableParts } from '../../../shared/model/program.ts';
-import { listChoices } from '../../../shared/names.ts';
-import { programLimits } from '../../../shared/program/protocol.ts';
+import { type ProgramPart, programPartsOf, replaceableParts } from '../../../shared/core/program.ts';
+import { listChoices } from '../../../shared/core/text/names.ts';
+import { programLimits } from '../../../shared/runtime/program/protocol.ts';
 import { isFolder } from '../files.ts';
 import type { VariableValues } from './variables.ts';
 

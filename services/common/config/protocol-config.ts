@@ -2,8 +2,8 @@
  * Reads the algorithms and their settings from the environment. The nodes run these algorithms. The console uses the
  * same settings for its checks, and records them in saved histories.
  */
-import type { NodeConfig, Role } from '../../../shared/node.ts';
-import { delaysOf, nodeConfig, tuneForDelays } from '../../../shared/tuning.ts';
+import type { NodeConfig, Role } from '../../../shared/runtime/node/node.ts';
+import { delaysOf, nodeConfig, tuneForDelays } from '../../../shared/runtime/tuning.ts';
 import type { Cluster } from '../cluster.ts';
 import { electionConfig } from './elections.ts';
 import { mutexConfig } from './mutexes.ts';

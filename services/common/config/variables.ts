@@ -1,13 +1,13 @@
 /** The environment variables of a node, with their allowed values and defaults. */
 
 import { z } from 'zod';
-import { type Delay, delayExamples, parseDelay } from '../../../shared/faults/delay.ts';
-import { listChoices, matchName } from '../../../shared/names.ts';
-import { runnable } from '../../../shared/node/switch-arguments.ts';
-import { type NodeId, nodeId } from '../../../shared/protocol.ts';
-import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/time.ts';
-import { mutexConfigOf, parseElectionStart } from '../../../shared/tuning.ts';
-import { choices } from '../../../shared/wire.ts';
+import { type Delay, delayExamples, parseDelay } from '../../../shared/runtime/faults/delay.ts';
+import { listChoices, matchName } from '../../../shared/core/text/names.ts';
+import { runnable } from '../../../shared/runtime/node/switch-arguments.ts';
+import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
+import { type Duration, milliseconds, type Ppm, ppm } from '../../../shared/core/time.ts';
+import { mutexConfigOf, parseElectionStart } from '../../../shared/runtime/tuning.ts';
+import { choices } from '../../../shared/runtime/wire/wire.ts';
 import { membersOf, parseCluster } from '../cluster.ts';
 import type { TrueTimeSource } from '../host-clock.ts';
 import { tuning } from './tuning.ts';

@@ -6,8 +6,8 @@
  * network. The algorithms are not notified of a fault.
  */
 import { randomInt } from 'node:crypto';
-import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
-import { isNodeCommandName, parseNodeFaultArguments } from '../../../shared/faults/node-fault-text.ts';
+import { isFaultDuration, parseLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
+import { isNodeCommandName, parseNodeFaultArguments } from '../../../shared/runtime/faults/node-fault-text.ts';
 import {
   isLinkCommandName,
   type LinkCommandName,
@@ -16,14 +16,14 @@ import {
   mapFaultNodes,
   maxFaultDuration,
   nodeCommandNames,
-} from '../../../shared/faults/types.ts';
-import { findNode } from '../../../shared/names.ts';
-import { parseSwitch } from '../../../shared/node/switch-arguments.ts';
-import type { Node } from '../../../shared/node.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { nameResolverOf } from '../../../shared/scenario/fault-commands.ts';
-import { type Duration, parseDuration } from '../../../shared/time.ts';
-import { messageKinds } from '../../../shared/wire.ts';
+} from '../../../shared/runtime/faults/types.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
+import { parseSwitch } from '../../../shared/runtime/node/switch-arguments.ts';
+import type { Node } from '../../../shared/runtime/node/node.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { nameResolverOf } from '../../../shared/simulation/scenario/fault-commands.ts';
+import { type Duration, parseDuration } from '../../../shared/core/time.ts';
+import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import type { LocalFault } from './local-faults.ts';
 
 type Arguments = readonly (string | number)[];

@@ -4,12 +4,12 @@
  * A stall stops the whole process: `Atomics.wait` blocks its only thread, like a long computation, but uses no CPU. A
  * slow process stalls for most of every 100 ms, as it would under a CPU limit of the kernel (CFS bandwidth control).
  */
-import type { ClockFault } from '../../../shared/clocks/oscillator.ts';
-import { ActiveNodeFaults } from '../../../shared/faults/node-faults.ts';
-import { groupOf } from '../../../shared/faults/overlap.ts';
-import { maxFaultDuration, type NodeFault } from '../../../shared/faults/types.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { type Duration, later, type TrueTime } from '../../../shared/time.ts';
+import type { ClockFault } from '../../../shared/algorithms/clocks/oscillator.ts';
+import { ActiveNodeFaults } from '../../../shared/runtime/faults/node-faults.ts';
+import { groupOf } from '../../../shared/runtime/faults/overlap.ts';
+import { maxFaultDuration, type NodeFault } from '../../../shared/runtime/faults/types.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { type Duration, later, type TrueTime } from '../../../shared/core/time.ts';
 import { trueNow } from '../clock.ts';
 
 export type LocalFault = Extract<NodeFault<NodeId>, { verb: 'clock' | 'lie' | 'slow' | 'stall' }>;

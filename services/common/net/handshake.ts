@@ -12,7 +12,7 @@
 import { randomBytes } from 'node:crypto';
 import type { WebSocket } from 'ws';
 import { z } from 'zod';
-import { negotiateVersion, type Versions, wireVersions } from '../../../shared/wire.ts';
+import { negotiateVersion, type Versions, wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import { computeProof, type ProofInput, verifyProof } from './proof.ts';
 
 export type ConnectionRole = 'peer' | 'console';

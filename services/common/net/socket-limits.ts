@@ -2,7 +2,7 @@
  * The limits of every WebSocket between programs, equal on both ends. The library's defaults suit the public web
  * instead: 100 MiB per message, compression, and 30 seconds to close.
  */
-import { maxFrameBytes } from '../../../shared/wire.ts';
+import { maxFrameBytes } from '../../../shared/runtime/wire/wire.ts';
 
 /**
  * A frame can arrive in many chunks over a slow link or through a proxy. Each chunk costs a few hundred bytes of extra

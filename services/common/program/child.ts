@@ -4,9 +4,9 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises';
-import { explainDeepNesting } from '../../../shared/program/answer.ts';
-import type { Reply } from '../../../shared/program/process.ts';
-import { programLimits } from '../../../shared/program/protocol.ts';
+import { explainDeepNesting } from '../../../shared/runtime/program/answer.ts';
+import type { Reply } from '../../../shared/runtime/program/process.ts';
+import { programLimits } from '../../../shared/runtime/program/protocol.ts';
 import { hasSignals, ownGroup, spawnProgram } from '../platform.ts';
 import type { SpawnPlan } from './command.ts';
 import { restartAnswer, restartSignal } from './fork-server.ts';

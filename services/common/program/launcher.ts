@@ -4,7 +4,7 @@
  */
 import { extname } from 'node:path';
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { type Launch, ProgramError, type ProgramProcess } from '../../../shared/program/process.ts';
+import { type Launch, ProgramError, type ProgramProcess } from '../../../shared/runtime/program/process.ts';
 import type { Outcome } from './child.ts';
 import { type ProgramCommand, planSpawn } from './command.ts';
 import { planForkServer } from './fork-server.ts';

@@ -1,5 +1,5 @@
 /** Separates a program's answers from the other text that it prints. */
-import type { Reply } from '../../../shared/program/process.ts';
+import type { Reply } from '../../../shared/runtime/program/process.ts';
 import { explainMalformedAnswer, parseJson } from './malformed-answer.ts';
 import { formatStackDump, removeStackDumps } from './stack-dump.ts';
 

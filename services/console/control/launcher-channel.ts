@@ -4,7 +4,7 @@
  *
  * If the launcher dies, the channel closes and this process exits too, so that no orphan processes remain.
  */
-import type { Duration } from '../../../shared/time.ts';
+import type { Duration } from '../../../shared/core/time.ts';
 import { createProcessChannel } from './process-channel.ts';
 import type { ProcessCommandName, Result, RunProcessCommand } from './process-control.ts';
 

@@ -6,18 +6,18 @@
  * minutes, even if the console is gone by then. A console that restarts learns the active faults from the nodes.
  */
 
-import { formatLinkFaultArguments } from '../../../shared/faults/link-fault-text.ts';
-import { overlapOf } from '../../../shared/faults/overlap.ts';
+import { formatLinkFaultArguments } from '../../../shared/runtime/faults/link-fault-text.ts';
+import { overlapOf } from '../../../shared/runtime/faults/overlap.ts';
 import {
   isLinkCommandName,
   type LastingLinkFault,
   type LinkCommandName,
   type LinkFault,
   maxFaultDuration,
-} from '../../../shared/faults/types.ts';
-import { programPartsOf } from '../../../shared/model/program.ts';
-import { parseClusterCommand } from '../../../shared/scenario/command-parser.ts';
-import { messageKinds } from '../../../shared/wire.ts';
+} from '../../../shared/runtime/faults/types.ts';
+import { programPartsOf } from '../../../shared/core/program.ts';
+import { parseClusterCommand } from '../../../shared/simulation/scenario/command-parser.ts';
+import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import type { Monitor } from '../monitor/monitor.ts';
 import type { NodeRecord } from '../monitor/node-record.ts';
 import type { LinkCommand } from '../monitor/types.ts';

@@ -2,7 +2,7 @@
  * The command `scramble`, which sets the clocks apart again. It makes the clock jump (`step`) on each node that
  * `scrambleSteps` chooses.
  */
-import { scrambleSteps } from '../../../shared/faults/scramble.ts';
+import { scrambleSteps } from '../../../shared/runtime/faults/scramble.ts';
 import type { StateView } from '../protocol/live-frames.ts';
 import type { Result } from './process-control.ts';
 

@@ -1,5 +1,5 @@
 /** The faults that operators injected and that are still active, each with the command that undoes it. */
-import type { Overlap } from '../../../shared/faults/overlap.ts';
+import type { Overlap } from '../../../shared/runtime/faults/overlap.ts';
 import type { FaultView } from '../protocol/live-frames.ts';
 
 /** In microseconds. A paused node has resumed if it has reported a time this far past the start of the pause. */

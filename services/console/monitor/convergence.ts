@@ -1,5 +1,5 @@
 /** Records the last time that the clocks came together. */
-import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
+import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
 import { type ClockSample, type ConvergenceView, spreadOf } from '../protocol/highlights.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 import type { ChangeRecorder } from './last-change.ts';

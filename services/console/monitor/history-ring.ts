@@ -5,7 +5,7 @@
  * and are parsed only when a reader requests them. The console numbers the events itself. A reader that passes the last
  * number it has seen gets every later event exactly once.
  */
-import { LineBuffer, type LinePage } from '../../../shared/line-buffer.ts';
+import { LineBuffer, type LinePage } from '../../../shared/core/text/line-buffer.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 
 export interface HistoryPage {

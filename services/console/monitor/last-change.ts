@@ -1,5 +1,5 @@
 /** Finds the last change of the cluster: a node that went down or came up, or a partition that began or ended. */
-import { isSilent } from '../../../shared/node-state.ts';
+import { isSilent } from '../../../shared/core/node-state.ts';
 import type { ChangeView } from '../protocol/highlights.ts';
 import type { ConsoleEvent } from '../protocol/live-frames.ts';
 import type { NodeRecord } from './node-record.ts';

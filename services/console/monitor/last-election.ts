@@ -4,7 +4,7 @@
  */
 import { type Limits, totalDelivered } from '../../../shared/checkers/election/counts.ts';
 import type { FinishedElection } from '../../../shared/checkers/election/tracker.ts';
-import { formatTerm, type NodeId } from '../../../shared/protocol.ts';
+import { formatTerm, type NodeId } from '../../../shared/core/protocol.ts';
 import type { ElectionView, LimitsView, VerdictView } from '../protocol/live-frames.ts';
 import type { NodeRecord } from './node-record.ts';
 

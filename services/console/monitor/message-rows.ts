@@ -8,7 +8,7 @@
  * priority, and the omitted messages are counted per link.
  */
 
-import { fullNameOf } from '../../../shared/model/message-names.ts';
+import { fullNameOf } from '../../../shared/core/message-names.ts';
 import type { ConsoleEvent, MessagesFrame } from '../protocol/live-frames.ts';
 import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../protocol/message-outcomes.ts';
 

@@ -2,7 +2,7 @@
  * Turns what the console has received from one node into a history that could have happened: each incarnation has a
  * start, then its events in order, then a stop. Only this file infers events, and it follows two rules.
  *
- * 1. An incarnation ends when the node's state becomes `down` (`shared/node-state.ts`). A killed node
+ * 1. An incarnation ends when the node's state becomes `down` (`shared/core/node-state.ts`). A killed node
  *    cannot report that itself. A node that is only silent has not ended.
  * 2. Events that cannot be delivered in order, because some are lost or came too late, are skipped. The incarnation
  *    then ends and starts again, with a summary of its state.
@@ -10,11 +10,11 @@
  * An inferred event has `seq` 0.
  */
 import { isDeferrable } from '../../../shared/checkers/deferrable.ts';
-import { type EventBody, type EventOf, type HistoryEvent, isClockEvent } from '../../../shared/history.ts';
-import { clockAt, pendingAt } from '../../../shared/oracle.ts';
-import { parseTerm } from '../../../shared/protocol.ts';
-import { HistorySummary, topicOf } from '../../../shared/replay/history-summary.ts';
-import type { TrueTime } from '../../../shared/time.ts';
+import { type EventBody, type EventOf, type HistoryEvent, isClockEvent } from '../../../shared/runtime/history.ts';
+import { clockAt, pendingAt } from '../../../shared/runtime/oracle.ts';
+import { parseTerm } from '../../../shared/core/protocol.ts';
+import { HistorySummary, topicOf } from '../../../shared/simulation/replay/history-summary.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import type { NodeRecord } from './node-record.ts';
 import type { HelloFrame } from './types.ts';
 

@@ -5,7 +5,7 @@
  * A node reports when it requests, enters and leaves the critical section. These changes are retained for a while,
  * because the instant of a snapshot is slightly in the past.
  */
-import type { TrueTime } from '../../../shared/time.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import type { ConsoleEvent, LedgerView, MutexView } from '../protocol/live-frames.ts';
 
 export type SectionState = Pick<MutexView, 'state' | 'token' | 'entries'>;

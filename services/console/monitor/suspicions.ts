@@ -6,7 +6,7 @@
  * close together, the node was running. During a gap, the node was paused or crashed. So each suspicion is classified a
  * moment later, when the signs of life from that time have arrived.
  */
-import type { NodeId } from '../../../shared/protocol.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
 
 /** A period of true time in which a node's signs of life had no gap. */
 interface Uptime {

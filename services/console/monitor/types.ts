@@ -1,6 +1,6 @@
 /** The frames that nodes send to the monitor, independent of the transport, and helpers that read single events. */
-import type { HistoryEvent } from '../../../shared/history.ts';
-import type { EventRead } from '../../../shared/wire/events.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import type { EventRead } from '../../../shared/runtime/wire/events.ts';
 import type { HostClockView, MessageCount, ProgramFailureView, SetupView } from '../protocol/live-frames.ts';
 
 export interface HelloFrame {

@@ -1,5 +1,5 @@
 /** Selects the parts of the monitor's state and history that are sent to the web UI. */
-import { isMessageEvent } from '../../../shared/history.ts';
+import { isMessageEvent } from '../../../shared/runtime/history.ts';
 import type { Highlights } from '../protocol/highlights.ts';
 import type { ConsoleEvent, StateView, TickView, TotalsView } from '../protocol/live-frames.ts';
 

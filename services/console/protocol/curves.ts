@@ -6,7 +6,7 @@ import type { NodeView } from './live-frames.ts';
 
 export interface CurvePoints {
   readonly errorUs: number | null;
-  /** The node's true offset minus its estimated offset, with the sign of `shared/offset.ts`. */
+  /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
   readonly deviationUs: number | null;
   readonly boundUs: number | null;
 }

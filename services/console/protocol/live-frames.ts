@@ -9,14 +9,14 @@
  */
 
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
-import type { Status } from '../../../shared/clocks/sync-state.ts';
-import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
-import type { RunInfo } from '../../../shared/formats/run-record.ts';
-import type { EventHeader } from '../../../shared/history.ts';
-import type { Catalogue } from '../../../shared/node/catalogue.ts';
-import type { Choice } from '../../../shared/node.ts';
-import type { NodeState } from '../../../shared/node-state.ts';
-import type { LockStructure } from '../../../shared/view.ts';
+import type { Status } from '../../../shared/algorithms/clocks/sync-state.ts';
+import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
+import type { RunInfo } from '../../../shared/simulation/formats/run-record.ts';
+import type { EventHeader } from '../../../shared/runtime/history.ts';
+import type { Catalogue } from '../../../shared/runtime/node/catalogue.ts';
+import type { Choice } from '../../../shared/runtime/node/node.ts';
+import type { NodeState } from '../../../shared/core/node-state.ts';
+import type { LockStructure } from '../../../shared/runtime/view.ts';
 import type { Highlights } from './highlights.ts';
 import type { Orchestrator } from './shell-commands.ts';
 
@@ -321,7 +321,7 @@ export interface PastFrame {
 
 export interface PastCurves {
   readonly errorUs: readonly (number | null)[];
-  /** The node's true offset minus its estimated offset, with the sign of `shared/offset.ts`. */
+  /** The node's true offset minus its estimated offset, with the sign of `shared/core/offset.ts`. */
   readonly deviationUs: readonly (number | null)[];
   readonly boundUs: readonly (number | null)[];
 }

@@ -7,14 +7,14 @@
  */
 
 import { z } from 'zod';
-import { parseJson } from '../../../shared/formats/json.ts';
-import { parseProgramName } from '../../../shared/model/message-names.ts';
-import { anyNodeId, count, nullable } from '../../../shared/model/schema.ts';
-import type { TrueTime } from '../../../shared/time.ts';
-import { type EventOrigin, type EventRead, readEvent } from '../../../shared/wire/events.ts';
-import { setup } from '../../../shared/wire/node-events.ts';
-import { findImplausibleNumber } from '../../../shared/wire/plausible.ts';
-import { maxPlausibleNumber, messageKinds } from '../../../shared/wire.ts';
+import { parseJson } from '../../../shared/simulation/formats/json.ts';
+import { parseProgramName } from '../../../shared/core/message-names.ts';
+import { anyNodeId, count, nullable } from '../../../shared/core/schema.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
+import { type EventOrigin, type EventRead, readEvent } from '../../../shared/runtime/wire/events.ts';
+import { setup } from '../../../shared/runtime/wire/node-events.ts';
+import { findImplausibleNumber } from '../../../shared/runtime/wire/plausible.ts';
+import { maxPlausibleNumber, messageKinds } from '../../../shared/runtime/wire/wire.ts';
 import { maxFailureLength } from '../../common/program-failure.ts';
 import { maxCountedKinds, type NodeFrame } from '../monitor/types.ts';
 

@@ -8,12 +8,12 @@
 import { invariants } from '../../../shared/checkers/invariants.ts';
 import { costOf, quorumSize } from '../../../shared/checkers/mutex/cost.ts';
 import { splitByStanding } from '../../../shared/checkers/standing.ts';
-import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
-import { labelsOf } from '../../../shared/metrics/kinds.ts';
-import { type CostEdge, lastingFaults, type MetricName, shownClockStates } from '../../../shared/metrics.ts';
-import { nodeStates } from '../../../shared/node-state.ts';
-import { shownStatusOf } from '../../../shared/report/sync-status.ts';
-import { wireVersions } from '../../../shared/wire.ts';
+import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
+import { labelsOf } from '../../../shared/runtime/metrics/kinds.ts';
+import { type CostEdge, lastingFaults, type MetricName, shownClockStates } from '../../../shared/runtime/metrics/metrics.ts';
+import { nodeStates } from '../../../shared/core/node-state.ts';
+import { shownStatusOf } from '../../../shared/runtime/sentences/sync-status.ts';
+import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import { createMeters, type Meters, type MetricText } from '../../common/metrics.ts';
 import type { Scrape } from '../../common/net/http.ts';
 import type { Monitor } from '../monitor/monitor.ts';

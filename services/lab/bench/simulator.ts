@@ -3,9 +3,9 @@
  * simulates many of them). The seeds are fixed, so every run of the benchmark has the same faults.
  */
 import { setImmediate } from 'node:timers/promises';
-import { checkerOf } from '../../../shared/scenario/scenario.ts';
-import { randomCluster } from '../../../shared/sim/random-cluster.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import type { BenchObserver } from './subject.ts';
 
 export interface SimulatorFigures {

@@ -1,7 +1,7 @@
 /**
  * Summarises the failover trials: minimum, median and maximum of each case, the ratio to etcd, and the result table.
  */
-import { formatTable } from '../../../shared/table.ts';
+import { formatTable } from '../../../shared/core/text/table.ts';
 import type { BenchSubject, FailoverTrial, LeaderFault } from './subject.ts';
 
 export interface FailoverCase extends Pick<BenchSubject, 'system' | 'mode' | 'settings'> {

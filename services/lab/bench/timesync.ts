@@ -8,7 +8,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { WebSocket, WebSocketServer } from 'ws';
-import { stream } from '../../../shared/random.ts';
+import { stream } from '../../../shared/core/random.ts';
 import { Alarms } from '../../common/alarm.ts';
 import { loopback } from '../launcher/ports.ts';
 import { createPreciseDelay, type LinkDelays } from './relay.ts';

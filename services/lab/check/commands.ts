@@ -1,6 +1,6 @@
 /** The shell commands that `lockstep check` suggests after a failure. */
-import { diagramSpan } from '../../../shared/assignments/diagram-span.ts';
-import type { Failure } from '../../../shared/assignments/types.ts';
+import { diagramSpan } from '../../../shared/teaching/assignments/diagram-span.ts';
+import type { Failure } from '../../../shared/teaching/assignments/types.ts';
 import { formatCommand, formatProgramArguments } from '../../common/program/command.ts';
 import type { FailureFiles } from './failure-files.ts';
 import type { Program } from './options.ts';

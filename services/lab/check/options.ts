@@ -1,7 +1,7 @@
 /** The arguments and options that `check` and `grade` share. */
 import { randomInt } from 'node:crypto';
 import { type Command, InvalidArgumentError } from 'commander';
-import { matchName } from '../../../shared/names.ts';
+import { matchName } from '../../../shared/core/text/names.ts';
 import { commandFromWords } from '../../common/program/command.ts';
 import { integerIn, parseTimeoutOption } from '../options.ts';
 import { createJobsOption, type JobsFlag } from '../parallel/threads.ts';

@@ -2,8 +2,8 @@
  * Checks a program against the stages of an assignment, in order. A stage is a set of trials, and a trial is one
  * simulated run with one seed. The result does not depend on the number of threads.
  */
-import { trialsOf } from '../../../shared/assignments/stage-trials.ts';
-import type { Assignment, Failure, Stage, Trial } from '../../../shared/assignments/types.ts';
+import { trialsOf } from '../../../shared/teaching/assignments/stage-trials.ts';
+import type { Assignment, Failure, Stage, Trial } from '../../../shared/teaching/assignments/types.ts';
 import type { TrialPlayer } from './pool.ts';
 
 export interface CheckPlan {

@@ -4,11 +4,11 @@
  */
 import { flushCompileCache } from 'node:module';
 import { parentPort, workerData } from 'node:worker_threads';
-import { shrinkFailure } from '../../../shared/assignments/shrink.ts';
-import { findBuiltInDraw } from '../../../shared/assignments/stages/built-in.ts';
-import { playTrial } from '../../../shared/assignments/trial.ts';
-import type { Failure, Trial, TrialOptions } from '../../../shared/assignments/types.ts';
-import { type Launch, ProgramError } from '../../../shared/program/process.ts';
+import { shrinkFailure } from '../../../shared/teaching/assignments/shrink.ts';
+import { findBuiltInDraw } from '../../../shared/teaching/assignments/stages/built-in.ts';
+import { playTrial } from '../../../shared/teaching/assignments/trial.ts';
+import type { Failure, Trial, TrialOptions } from '../../../shared/teaching/assignments/types.ts';
+import { type Launch, ProgramError } from '../../../shared/runtime/program/process.ts';
 import type { ProgramCommand } from '../../common/program/command.ts';
 import { createProgramLauncher } from '../../common/program/launcher.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';
@@ -93,7 +93,7 @@ async function playWith(trial: Trial, start: Launch): Promise<Failure | undefine
   const { source } = trial.rules;
   const options = { ...program, launchAgain: launch };
   if (typeof source === 'string') return playTrial(trial, findBuiltInDraw(source), start, options).failure;
-  const { runTrial } = await import('../../../shared/assignments/run-trial.ts');
+  const { runTrial } = await import('../../../shared/teaching/assignments/run-trial.ts');
   if (isCancelled()) throw new Cancelled();
   return runTrial(trial, start, options).failure;
 }

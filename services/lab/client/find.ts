@@ -5,7 +5,7 @@
  * another folder, the user must name them with `--project`.
  */
 import { realpathSync } from 'node:fs';
-import { findNode } from '../../../shared/names.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
 import { consoleId } from '../../common/cluster.ts';
 import { isInstalled, packageFolder } from '../../common/package.ts';
 import type { RunProcessCommand } from '../../console/control/process-control.ts';

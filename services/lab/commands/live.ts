@@ -3,7 +3,7 @@
  * cluster's name into every result and error.
  */
 import type { Command } from 'commander';
-import { findNode, foldName, listChoices } from '../../../shared/names.ts';
+import { findNode, foldName, listChoices } from '../../../shared/core/text/names.ts';
 import type { Result } from '../../console/control/process-control.ts';
 import { describeSplitBrain, leadersOf } from '../../console/protocol/leaders.ts';
 import type { NodeView, StateView } from '../../console/protocol/live-frames.ts';

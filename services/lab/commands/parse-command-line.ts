@@ -4,8 +4,8 @@
  * arguments.
  */
 import type { Command } from 'commander';
-import { optionsOf } from '../../../shared/scenario/command-names.ts';
-import { type ClusterCommand, parseFaultCommand } from '../../../shared/scenario/fault-commands.ts';
+import { optionsOf } from '../../../shared/simulation/scenario/command-names.ts';
+import { type ClusterCommand, parseFaultCommand } from '../../../shared/simulation/scenario/fault-commands.ts';
 import { usageFailure } from '../failure.ts';
 
 /**

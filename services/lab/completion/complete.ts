@@ -3,7 +3,7 @@
  * option or argument that is due.
  */
 import type { Command, Option } from 'commander';
-import { foldName } from '../../../shared/names.ts';
+import { foldName } from '../../../shared/core/text/names.ts';
 import { helpTopics } from '../help.ts';
 import { findValues, type Slot, type Values } from './values.ts';
 import type { Typed } from './words.ts';

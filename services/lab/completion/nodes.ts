@@ -2,7 +2,7 @@
  * The nodes whose names Tab offers: those of the running cluster if it answers quickly, and otherwise those of the
  * default cluster.
  */
-import type { NamedNode } from '../../../shared/names.ts';
+import type { NamedNode } from '../../../shared/core/text/names.ts';
 import { fetchState } from '../client/console-client.ts';
 import { listContainers } from '../client/containers.ts';
 import { findCluster } from '../client/find.ts';

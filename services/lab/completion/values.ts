@@ -4,7 +4,7 @@
  * waiting for the answer to a Tab.
  */
 import { type Argument, type Command, Option } from 'commander';
-import { matchName } from '../../../shared/names.ts';
+import { matchName } from '../../../shared/core/text/names.ts';
 import type { NamesParser } from '../options.ts';
 
 /** An option or an argument on a command line. */
@@ -49,8 +49,8 @@ const files: Source = () => ({ paths: 'files' });
 const nodes: Source = async (slot) => ({ names: await findNodeNames(slot) });
 const members: Source = async (slot) => ({ names: await findNodeNames(slot, 'member') });
 const processes: Source = async (slot) => ({ names: [...(await findNodeNames(slot)), 'console'] });
-const messages: Source = async () => ({ names: (await import('../../../shared/wire.ts')).messageKinds });
-const loadChoices = async () => (await import('../../../shared/node/switch-arguments.ts')).choices;
+const messages: Source = async () => ({ names: (await import('../../../shared/runtime/wire/wire.ts')).messageKinds });
+const loadChoices = async () => (await import('../../../shared/runtime/node/switch-arguments.ts')).choices;
 
 const sourcesByPlaceholder: Readonly<Record<string, Source>> = {
   node: nodes,
@@ -67,11 +67,11 @@ const sourcesByPlaceholder: Readonly<Record<string, Source>> = {
   message: messages,
   kind: messages,
   scenario: async () => ({
-    names: (await import('../../../shared/scenario/catalog/index.ts')).scenarios.map(({ name }) => name),
+    names: (await import('../../../shared/simulation/scenario/catalog/index.ts')).scenarios.map(({ name }) => name),
     paths: 'files',
   }),
   assignment: async () => {
-    const { assignmentNames, exampleNames } = await import('../../../shared/assignments/types.ts');
+    const { assignmentNames, exampleNames } = await import('../../../shared/teaching/assignments/types.ts');
     return { names: [...assignmentNames, ...exampleNames], paths: 'files' };
   },
   file: files,
@@ -90,17 +90,17 @@ export const sourcesByCommand: Readonly<Record<string, Source>> = {
   'enter node': members,
   'elect --from': members,
   'diff other': files,
-  'nemesis --kinds': async () => commaSeparated((await import('../../../shared/faults/nemesis.ts')).nemesisKinds),
+  'nemesis --kinds': async () => commaSeparated((await import('../../../shared/runtime/faults/nemesis.ts')).nemesisKinds),
   'exercise --algorithm': async ({ args: [name = ''] }) => ({
     names:
       matchName(name, ['ring']) === undefined
         ? (await loadChoices()).mutex
-        : (await import('../../../shared/exercises/ring.ts')).ringAlgorithms,
+        : (await import('../../../shared/teaching/exercises/ring.ts')).ringAlgorithms,
   }),
   'search name': async () => {
     const [{ election, mutex }, { canModelCheck }] = await Promise.all([
       loadChoices(),
-      import('../../../shared/model-check/locks.ts'),
+      import('../../../shared/simulation/model-check/locks.ts'),
     ]);
     return { names: [...election, ...mutex.filter(canModelCheck), 'register'] };
   },

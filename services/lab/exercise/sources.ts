@@ -1,7 +1,7 @@
 /** Finds the source files of a student's program, for the report of an exercise. */
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, normalize } from 'node:path';
-import type { SourceFile } from '../../../shared/exercises/program/report.ts';
+import type { SourceFile } from '../../../shared/teaching/exercises/program/report.ts';
 import { findUtf16, isSourceName, listWords } from '../../common/program/start-failure.ts';
 import type { Program } from '../check/options.ts';
 import { reasonOf, usageFailure } from '../failure.ts';

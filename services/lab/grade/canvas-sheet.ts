@@ -2,7 +2,7 @@
  * Canvas' gradebook has the marks of the whole course. Only the column of this assignment is written again, so that an
  * import cannot undo a later change to another one.
  */
-import { foldName } from '../../../shared/names.ts';
+import { foldName } from '../../../shared/core/text/names.ts';
 import { formatNames, isLibrary, isZipName } from './file-names.ts';
 import { type Files, matchOneRow, type Sheet } from './sheet.ts';
 import { cellOf, parseNumber, type Refuse, type Row, refuseLongRows } from './table.ts';

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, posix, resolve } from 'node:path';
-import { mainFileName } from '../../../shared/assignments/folder/fields.ts';
+import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { isFolder } from '../../common/files.ts';
 import { dockerFolder } from '../../common/package.ts';
 import { withForwardSlashes } from '../../common/platform.ts';

@@ -3,7 +3,7 @@
  * are certain, and its cell is empty. All other cells keep their language and their form, because the importers
  * compare them.
  */
-import { printable } from '../../../shared/printable.ts';
+import { printable } from '../../../shared/core/text/printable.ts';
 import { usageFailure } from '../failure.ts';
 import { readCanvasSheet } from './canvas-sheet.ts';
 import { readMoodleSheet } from './moodle-sheet.ts';

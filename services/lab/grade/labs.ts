@@ -1,6 +1,6 @@
 /** Tells one student's programs for several labs from the programs of several students, by their names. */
 import { posix } from 'node:path';
-import { assignmentNames } from '../../../shared/assignments/types.ts';
+import { assignmentNames } from '../../../shared/teaching/assignments/types.ts';
 import { stemOf } from './entries.ts';
 
 /** `Lab2/myRing.py` gives ` lab 2 my ring py `, in which a search finds only whole words. */

@@ -1,6 +1,6 @@
 /** Moodle's grading worksheet. Its titles are in the lecturer's language, so the columns are found by their contents. */
-import { foldName } from '../../../shared/names.ts';
-import { formatAll } from '../../../shared/plural.ts';
+import { foldName } from '../../../shared/core/text/names.ts';
+import { formatAll } from '../../../shared/core/text/plural.ts';
 import { formatNames } from './file-names.ts';
 import type { Author } from './platforms.ts';
 import { type Match, matchOneRow, type Sheet } from './sheet.ts';

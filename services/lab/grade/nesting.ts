@@ -4,7 +4,7 @@
  */
 import { extname, posix } from 'node:path';
 import { buffer as readBytes } from 'node:stream/consumers';
-import { mainFileName } from '../../../shared/assignments/folder/fields.ts';
+import { mainFileName } from '../../../shared/teaching/assignments/folder/fields.ts';
 import { isSourceName } from '../../common/program/start-failure.ts';
 import { copyLimits } from './copy.ts';
 import { type Entry, openZip, stemOf } from './entries.ts';

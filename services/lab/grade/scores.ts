@@ -1,7 +1,7 @@
 /** The scores of the submissions as CSV. */
-import type { Stage } from '../../../shared/assignments/types.ts';
-import { textField } from '../../../shared/exports/csv.ts';
-import { printable } from '../../../shared/printable.ts';
+import type { Stage } from '../../../shared/teaching/assignments/types.ts';
+import { textField } from '../../../shared/simulation/exports/csv.ts';
+import { printable } from '../../../shared/core/text/printable.ts';
 import { pointsOf, type StageResult, scoreOf } from '../check/stages.ts';
 
 export interface Grade {

@@ -4,8 +4,8 @@
  */
 import { realpathSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { formatAll, pluralise } from '../../../shared/plural.ts';
-import { printable, printableLines } from '../../../shared/printable.ts';
+import { formatAll, pluralise } from '../../../shared/core/text/plural.ts';
+import { printable, printableLines } from '../../../shared/core/text/printable.ts';
 import { isFolder } from '../../common/files.ts';
 import { Failure, reasonOf, usageFailure } from '../failure.ts';
 import { takeCanvasSubmissions } from './canvas.ts';

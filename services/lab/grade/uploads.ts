@@ -1,5 +1,5 @@
 /** The two files that go back to Moodle or Canvas. They are written beside the gradebook, which stays as it is. */
-import { pluralise } from '../../../shared/plural.ts';
+import { pluralise } from '../../../shared/core/text/plural.ts';
 import { locateReportFile, writeReportFile } from '../check/report-file.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { readStart } from '../input.ts';

@@ -1,7 +1,7 @@
 /** The default cluster of `npm start`, and larger and smaller ones. */
-import type { Role } from '../../../shared/node.ts';
-import { between, stream } from '../../../shared/random.ts';
-import { defaultNodes } from '../../../shared/scenario/default-cluster.ts';
+import type { Role } from '../../../shared/runtime/node/node.ts';
+import { between, stream } from '../../../shared/core/random.ts';
+import { defaultNodes } from '../../../shared/simulation/scenario/default-cluster.ts';
 
 export interface LabNode {
   readonly id: number;

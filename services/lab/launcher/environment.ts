@@ -1,7 +1,7 @@
 /** Builds the environment variables of each process of a local cluster, as a Compose file does for containers. */
 import { join } from 'node:path';
-import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
-import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
+import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
+import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
 import { consoleId } from '../../common/cluster.ts';
 import type { LabNode } from './cluster.ts';
 import { loopback, type Ports } from './ports.ts';

@@ -2,7 +2,7 @@
  * Starts a user's program once before a cluster starts, so that a wrong command or a syntax error is reported once and
  * not by every member.
  */
-import type { Workload } from '../../../shared/program/protocol.ts';
+import type { Workload } from '../../../shared/runtime/program/protocol.ts';
 import type { ProgramConfig } from '../../common/config/program.ts';
 import { probeProgram } from '../../common/program/probe.ts';
 import { isStartFailure } from '../../common/program/start-failure.ts';

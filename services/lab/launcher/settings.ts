@@ -1,6 +1,6 @@
 /** Reads the settings that `lockstep up` takes from `--set NAME=value` and from a file in the format of `.env`. */
-import { didYouMean } from '../../../shared/names.ts';
-import { decodeSource } from '../../../shared/scenario/file/source.ts';
+import { didYouMean } from '../../../shared/core/text/names.ts';
+import { decodeSource } from '../../../shared/simulation/scenario/file/source.ts';
 import { variables as nodeVariables } from '../../common/config/variables.ts';
 import { sanitise } from '../../common/log.ts';
 import { variables as consoleVariables } from '../../console/config.ts';

@@ -2,20 +2,20 @@
  * Pairs each mutant (deliberate bug) of an algorithm with a scenario that exposes it. The mutants are defined in the
  * `mutants.ts` of each algorithm's folder.
  */
-import { mutants as berkeleyMutants } from '../../../shared/clocks/berkeley/mutants.ts';
-import { mutants as cristianMutants } from '../../../shared/clocks/cristian/mutants.ts';
-import { mutants as marzulloMutants } from '../../../shared/clocks/marzullo/mutants.ts';
-import type { ElectionConfig } from '../../../shared/elections/config.ts';
-import { electionNames } from '../../../shared/elections/index.ts';
-import { electionMutants } from '../../../shared/elections/mutants.ts';
-import { mutants as safeBullyMutants } from '../../../shared/elections/safe-bully/mutants.ts';
-import { constantDelay, uniformDelay } from '../../../shared/faults/delay.ts';
-import { lockNames } from '../../../shared/locks/index.ts';
-import { lockMutants, mutateLock } from '../../../shared/locks/mutants.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import type { Scenario, TimelineEntry } from '../../../shared/scenario/scenario.ts';
-import { milliseconds, none, ppm, seconds } from '../../../shared/time.ts';
-import type { Tuning } from '../../../shared/tuning.ts';
+import { mutants as berkeleyMutants } from '../../../shared/algorithms/clocks/berkeley/mutants.ts';
+import { mutants as cristianMutants } from '../../../shared/algorithms/clocks/cristian/mutants.ts';
+import { mutants as marzulloMutants } from '../../../shared/algorithms/clocks/marzullo/mutants.ts';
+import type { ElectionConfig } from '../../../shared/algorithms/elections/config.ts';
+import { electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { electionMutants } from '../../../shared/algorithms/elections/mutants.ts';
+import { mutants as safeBullyMutants } from '../../../shared/algorithms/elections/safe-bully/mutants.ts';
+import { constantDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import { lockNames } from '../../../shared/algorithms/locks/index.ts';
+import { lockMutants, mutateLock } from '../../../shared/algorithms/locks/mutants.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import type { Scenario, TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { milliseconds, none, ppm, seconds } from '../../../shared/core/time.ts';
+import type { Tuning } from '../../../shared/runtime/tuning.ts';
 import {
   autoElectionScenario,
   clockScenario,

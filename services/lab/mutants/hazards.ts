@@ -3,9 +3,9 @@
  * restarts unnoticed, and a leader that has lost its disk. No option disables that protection, so a wrapper changes the
  * node's inputs and effects.
  */
-import { type Incarnation, incarnation, type NodeId } from '../../../shared/protocol.ts';
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
-import { seconds } from '../../../shared/time.ts';
+import { type Incarnation, incarnation, type NodeId } from '../../../shared/core/protocol.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { seconds } from '../../../shared/core/time.ts';
 import { autoElectionScenario } from './clusters.ts';
 import type { Mutant } from './mutant.ts';
 import { isHeartbeatInput, type Mutation, mutateEffects, mutateInputs } from './mutations.ts';

@@ -1,7 +1,7 @@
 /** Looks up the mutants (deliberate bugs) of a lock by name. */
-import type { BuiltInLock } from '../../../shared/locks/index.ts';
-import { lockMutants, mutateLock } from '../../../shared/locks/mutants.ts';
-import type { LockMutator } from '../../../shared/locks/options.ts';
+import type { BuiltInLock } from '../../../shared/algorithms/locks/index.ts';
+import { lockMutants, mutateLock } from '../../../shared/algorithms/locks/mutants.ts';
+import type { LockMutator } from '../../../shared/algorithms/locks/options.ts';
 
 export const mutantNamesOf = (lock: BuiltInLock): readonly string[] => lockMutants[lock].map(({ name }) => name);
 

@@ -1,6 +1,6 @@
 /** A worker thread that runs parts of a job. `run-job.ts` starts it. */
 import { parentPort, workerData } from 'node:worker_threads';
-import { runToEnd } from '../../../shared/sim/slices.ts';
+import { runToEnd } from '../../../shared/simulation/simulator/slices.ts';
 import { type JobDefinition, runPart, type SharedState } from './job.ts';
 
 export interface ThreadData {

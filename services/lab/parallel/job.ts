@@ -2,8 +2,8 @@
  * A job is a computation whose parts are independent. Every thread builds the same job from the same input, and runs
  * the parts that it is given.
  */
-import { mapSlices, type Sliced } from '../../../shared/sim/slices.ts';
-import { EndlessRunError } from '../../../shared/sim/work-limit.ts';
+import { mapSlices, type Sliced } from '../../../shared/simulation/simulator/slices.ts';
+import { EndlessRunError } from '../../../shared/simulation/simulator/work-limit.ts';
 import { exitCodeOfEndlessRun, Failure } from '../failure.ts';
 
 export interface Job<Result> {

@@ -1,14 +1,14 @@
 /** The runs of `lockstep simulate` as a job. Each part is one batch of runs. */
-import { type Batch, splitIntoBatches, wholeBatchOf } from '../../../shared/sim/batches.ts';
+import { type Batch, splitIntoBatches, wholeBatchOf } from '../../../shared/simulation/simulator/batches.ts';
 import {
   type ClockBatch,
   type ClockExperiment,
   canSplitClockRuns,
   runClockBatch,
-} from '../../../shared/sim/measure-clocks.ts';
-import { type ElectionBatch, type ElectionExperiment, runElectionBatch } from '../../../shared/sim/measure-election.ts';
-import { type MutexBatch, type MutexExperiment, runMutexBatch } from '../../../shared/sim/measure-mutex.ts';
-import type { Sliced } from '../../../shared/sim/slices.ts';
+} from '../../../shared/simulation/simulator/measure-clocks.ts';
+import { type ElectionBatch, type ElectionExperiment, runElectionBatch } from '../../../shared/simulation/simulator/measure-election.ts';
+import { type MutexBatch, type MutexExperiment, runMutexBatch } from '../../../shared/simulation/simulator/measure-mutex.ts';
+import type { Sliced } from '../../../shared/simulation/simulator/slices.ts';
 import type { JobDefinition } from './job.ts';
 
 export type Simulation = { readonly steps: number } & (

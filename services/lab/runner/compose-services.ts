@@ -2,7 +2,7 @@
  * Assigns the nodes of a scenario to the services of the Compose file. The services have the names and ids of the
  * default cluster's nodes.
  */
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { cannotStart } from '../failure.ts';
 import { clusterOf } from '../launcher/cluster.ts';
 

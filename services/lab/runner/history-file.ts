@@ -3,10 +3,10 @@
  * length.
  */
 import { closeSync, fstatSync, openSync } from 'node:fs';
-import type { HistoryFile } from '../../../shared/formats/history.ts';
-import { readHistory } from '../../../shared/formats/history-reader.ts';
-import { fileTooLarge, maxHistoryBytes } from '../../../shared/formats/limits.ts';
-import { decodeText } from '../../../shared/formats/text.ts';
+import type { HistoryFile } from '../../../shared/simulation/formats/history.ts';
+import { readHistory } from '../../../shared/simulation/formats/history-reader.ts';
+import { fileTooLarge, maxHistoryBytes } from '../../../shared/simulation/formats/limits.ts';
+import { decodeText } from '../../../shared/simulation/formats/text.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { readWhenReady } from './history-source.ts';
 

@@ -1,8 +1,8 @@
 /** Opens a history file, or standard input, so that its lines can be read several times. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { LineError, parseLines } from '../../../shared/formats/history-reader.ts';
-import { maxLineLength, maxPipedGibibytes } from '../../../shared/formats/limits.ts';
-import { decodeLines } from '../../../shared/formats/text.ts';
+import { LineError, parseLines } from '../../../shared/simulation/formats/history-reader.ts';
+import { maxLineLength, maxPipedGibibytes } from '../../../shared/simulation/formats/limits.ts';
+import { decodeLines } from '../../../shared/simulation/formats/text.ts';
 import { type Failure, isSystemError, reasonOf, usageFailure } from '../failure.ts';
 import { chunkBytes, Spool } from '../spool.ts';
 

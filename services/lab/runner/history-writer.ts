@@ -4,11 +4,11 @@
  * written after the run.
  */
 import { statfsSync } from 'node:fs';
-import { writeFirstLine, writeLine } from '../../../shared/formats/history.ts';
-import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { estimateRunSize } from '../../../shared/scenario/file/size.ts';
-import type { CheckResult, RunContext, Scenario } from '../../../shared/scenario/scenario.ts';
+import { writeFirstLine, writeLine } from '../../../shared/simulation/formats/history.ts';
+import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { estimateRunSize } from '../../../shared/simulation/scenario/file/size.ts';
+import type { CheckResult, RunContext, Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { version } from '../../common/package.ts';
 import { Failure, usageFailure } from '../failure.ts';
 import type { LongTask } from '../long-task.ts';

@@ -1,21 +1,21 @@
 /**
  * The default report of `run` and `replay`: what happened, what was violated, the expectations, and one line for the
- * invariants that hold. `shared/report/report.ts` has the full report.
+ * invariants that hold. `shared/simulation/report/report.ts` has the full report.
  */
-import { toOffset } from '../../../shared/offset.ts';
-import type { ClockAt } from '../../../shared/oracle.ts';
-import { printable } from '../../../shared/printable.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
+import { toOffset } from '../../../shared/core/offset.ts';
+import type { ClockAt } from '../../../shared/runtime/oracle.ts';
+import { printable } from '../../../shared/core/text/printable.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
 import {
   describeDeclinedSwitch,
   describeJitter,
   listExpectations,
   type ReportParts,
-} from '../../../shared/report/report.ts';
-import { nameOf } from '../../../shared/report/transcript.ts';
-import { type CheckResult, namesOf, type RunContext, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { formatTable } from '../../../shared/table.ts';
-import { type Duration, formatBound, formatOffset } from '../../../shared/time.ts';
+} from '../../../shared/simulation/report/report.ts';
+import { nameOf } from '../../../shared/simulation/report/transcript.ts';
+import { type CheckResult, namesOf, type RunContext, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { formatTable } from '../../../shared/core/text/table.ts';
+import { type Duration, formatBound, formatOffset } from '../../../shared/core/time.ts';
 import { type Layout, wrapLine } from '../terminal/text.ts';
 import { formatProblems, listOutlooks, summariseHeld } from '../terminal/verdicts.ts';
 import { isAboutClocks, type Story } from './story.ts';

@@ -1,8 +1,8 @@
 /** Resolves a command-line argument to a scenario: a built-in one, or a file. */
 import { existsSync } from 'node:fs';
-import { matchName } from '../../../shared/names.ts';
-import { scenarios } from '../../../shared/scenario/catalog/index.ts';
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import { matchName } from '../../../shared/core/text/names.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { oneOf } from '../options.ts';
 import { readScenarioFile } from './scenario-source.ts';
 

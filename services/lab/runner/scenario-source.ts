@@ -1,6 +1,6 @@
 /** Reads a scenario file from disk. */
-import { maxScenarioBytes, readScenarioSource } from '../../../shared/scenario/file/source.ts';
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import { maxScenarioBytes, readScenarioSource } from '../../../shared/simulation/scenario/file/source.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { reasonOf, usageFailure } from '../failure.ts';
 import { readStart } from '../input.ts';
 

@@ -7,10 +7,10 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { findNode } from '../../../shared/names.ts';
-import type { TimelineEntry } from '../../../shared/scenario/scenario.ts';
-import { commandOf } from '../../../shared/scenario/text.ts';
-import { type Duration, elapsed, later, type TrueTime } from '../../../shared/time.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
+import type { TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { commandOf } from '../../../shared/simulation/scenario/text.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../shared/core/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import {
   type ProcessCommandName,

@@ -3,9 +3,9 @@
  * can only say which algorithm the program replaces: the clock algorithm, the election or the lock.
  */
 
-import { type ProgramPart, replaceableParts } from '../../../shared/model/program.ts';
-import { workloadsOf } from '../../../shared/program/member.ts';
-import type { Scenario } from '../../../shared/scenario/scenario.ts';
+import { type ProgramPart, replaceableParts } from '../../../shared/core/program.ts';
+import { workloadsOf } from '../../../shared/runtime/program/member.ts';
+import type { Scenario } from '../../../shared/simulation/scenario/scenario.ts';
 import { usageFailure } from '../failure.ts';
 
 export type ProgramFlags = Readonly<Partial<Record<ProgramPart, 'program'>>> & {

@@ -1,6 +1,6 @@
 /** One line of progress on standard error, shown only on a terminal. */
 import { fstatSync } from 'node:fs';
-import { formatWholeSpan } from '../../../shared/time.ts';
+import { formatWholeSpan } from '../../../shared/core/time.ts';
 import { isInteractive } from './terminal.ts';
 
 /**

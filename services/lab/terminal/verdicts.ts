@@ -2,8 +2,8 @@
 
 import { type Problem, problemsOf, splitByStanding } from '../../../shared/checkers/standing.ts';
 import { type Verdict, type VerdictKind, verdictOf } from '../../../shared/checkers/verdict.ts';
-import { pluralise } from '../../../shared/plural.ts';
-import { printable } from '../../../shared/printable.ts';
+import { pluralise } from '../../../shared/core/text/plural.ts';
+import { printable } from '../../../shared/core/text/printable.ts';
 import { type Layout, type Style, wrapLine } from './text.ts';
 
 export const styleOfVerdict: Readonly<Record<VerdictKind, Style>> = {

@@ -2,7 +2,7 @@
  * Detects periods in which this process did not run: it was paused or blocked, or its machine was asleep or overloaded.
  * The process cannot notice such a gap unless it measures it.
  */
-import { milliseconds } from '../../../shared/time.ts';
+import { milliseconds } from '../../../shared/core/time.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { Ticker } from '../../common/ticker.ts';
 

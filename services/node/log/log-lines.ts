@@ -1,20 +1,20 @@
 /**
- * The log level of each event. Its sentence comes from `shared/sentences/`, unless the line tells more than the event
+ * The log level of each event. Its sentence comes from `shared/runtime/sentences/`, unless the line tells more than the event
  * does, such as that a correction is the first. The subject of a sentence is the node that logs it.
  *
  * Level info has the events that a student needs to follow the lab. Events that occur in every round or critical
  * section have level debug.
  */
 
-import type { EventOf, HistoryEvent } from '../../../shared/history.ts';
-import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/model/message-names.ts';
-import { decodeReason, type Reason } from '../../../shared/model/reasons.ts';
-import { catalogue } from '../../../shared/node/catalogue.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { type EventSentence, type SaidKind, sentenceOf } from '../../../shared/sentences/events.ts';
-import type { Style } from '../../../shared/sentences/grammar.ts';
-import { readingFailures } from '../../../shared/sentences/reasons.ts';
-import { formatOffset } from '../../../shared/time.ts';
+import type { EventOf, HistoryEvent } from '../../../shared/runtime/history.ts';
+import { displayNameOf, fullNameOf, programFamilyOf } from '../../../shared/core/message-names.ts';
+import { decodeReason, type Reason } from '../../../shared/core/reasons.ts';
+import { catalogue } from '../../../shared/runtime/node/catalogue.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { type EventSentence, type SaidKind, sentenceOf } from '../../../shared/runtime/sentences/events.ts';
+import type { Style } from '../../../shared/runtime/sentences/grammar.ts';
+import { readingFailures } from '../../../shared/runtime/sentences/reasons.ts';
+import { formatOffset } from '../../../shared/core/time.ts';
 import { type LogFormat, routineLevel } from '../../common/log.ts';
 import { formatMilliseconds, sanitise } from '../../common/log-text.ts';
 

@@ -5,8 +5,8 @@
  * crashes the node.
  */
 import type { RawData, WebSocket } from 'ws';
-import type { TrueTime } from '../../../shared/time.ts';
-import { decode, type Frame } from '../../../shared/wire.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
+import { decode, type Frame } from '../../../shared/runtime/wire/wire.ts';
 import { trueNow } from '../../common/clock.ts';
 import type { Session } from '../../common/net/handshake.ts';
 import { fastKeepAlive, keepAlive } from '../../common/net/liveness.ts';

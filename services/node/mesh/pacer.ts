@@ -6,8 +6,8 @@
  * these timers, so the pacer postpones the timers and never holds a frame. It also limits the timers themselves,
  * because a node can enter the critical section again and again without sending anything.
  */
-import type { NodeId } from '../../../shared/protocol.ts';
-import { milliseconds, type TrueTime } from '../../../shared/time.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, type TrueTime } from '../../../shared/core/time.ts';
 import { frameLimit, type RateLimit } from './rate-limit.ts';
 
 /**

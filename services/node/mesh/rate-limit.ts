@@ -5,7 +5,7 @@
  * The arrival time is recorded before a frame waits here. So a flood makes clock readings less precise only for the
  * peer that sends the flood.
  */
-import { elapsed, type TrueTime } from '../../../shared/time.ts';
+import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
 
 export interface RateLimit {
   readonly perSecond: number;

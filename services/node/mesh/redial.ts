@@ -10,8 +10,8 @@
  * has another address. If another address is suggested (services/node/mesh/announce.ts), it is tried once, without
  * delay.
  */
-import { backoffMs, clusterBackoff } from '../../../shared/backoff.ts';
-import type { Random } from '../../../shared/random.ts';
+import { backoffMs, clusterBackoff } from '../../../shared/core/backoff.ts';
+import type { Random } from '../../../shared/core/random.ts';
 
 export interface NextDial {
   readonly delayMs: number;

@@ -10,10 +10,10 @@
  */
 import { setMaxListeners } from 'node:events';
 import type { WebSocket } from 'ws';
-import type { NodeId } from '../../../shared/protocol.ts';
-import type { Random } from '../../../shared/random.ts';
-import { elapsed, type TrueTime } from '../../../shared/time.ts';
-import { encode, type Frame, findImplausibility, type Roles } from '../../../shared/wire.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import type { Random } from '../../../shared/core/random.ts';
+import { elapsed, type TrueTime } from '../../../shared/core/time.ts';
+import { encode, type Frame, findImplausibility, type Roles } from '../../../shared/runtime/wire/wire.ts';
 import { trueNow, wallNow } from '../../common/clock.ts';
 import { type Cluster, consoleId, needsConnection, type Peer, rolesOf } from '../../common/cluster.ts';
 import { type Caller, hasName, requestAddresses, sendAddresses } from '../../common/net/addresses.ts';

@@ -1,11 +1,11 @@
 /**
  * Updates the election metrics: this node's role, the number and duration of its elections, and the changes of leader.
  */
-import type { Mode } from '../../../shared/elections/config.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ElectionRole, electionRoles } from '../../../shared/metrics.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import type { TrueTime } from '../../../shared/time.ts';
+import type { Mode } from '../../../shared/algorithms/elections/config.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type ElectionRole, electionRoles } from '../../../shared/runtime/metrics/metrics.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../shared/core/time.ts';
 import type { Meters } from '../../common/metrics.ts';
 
 export class ElectionMeter {

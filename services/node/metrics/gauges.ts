@@ -3,12 +3,12 @@
  * estimated offset, the true offset and the error bound can be compared.
  */
 
-import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
-import type { LinkRule } from '../../../shared/faults/link-rules.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ActiveFaultLabel, clockStates } from '../../../shared/metrics.ts';
-import { syncStateOf } from '../../../shared/node.ts';
-import { driftOf } from '../../../shared/view.ts';
+import type { Oscillator } from '../../../shared/algorithms/clocks/oscillator.ts';
+import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type ActiveFaultLabel, clockStates } from '../../../shared/runtime/metrics/metrics.ts';
+import { syncStateOf } from '../../../shared/runtime/node/node.ts';
+import { driftOf } from '../../../shared/runtime/view.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { OscillatorConfig } from '../../common/config/node-config.ts';
 import type { Meters } from '../../common/metrics.ts';

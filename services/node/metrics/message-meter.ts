@@ -5,7 +5,7 @@
  * If the first value of a series is 1, Prometheus does not count that as an increase. So if Prometheus already scrapes
  * the node, a new type shows 0 for one scrape, and its real count from the next scrape on.
  */
-import { parseProgramName } from '../../../shared/model/message-names.ts';
+import { parseProgramName } from '../../../shared/core/message-names.ts';
 import type { Meters } from '../../common/metrics.ts';
 
 export class MessageMeter {

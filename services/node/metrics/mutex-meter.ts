@@ -1,5 +1,5 @@
 /** Updates the mutual exclusion metrics: this node's lock state, and its number of entries under each algorithm. */
-import { mutexStates } from '../../../shared/metrics.ts';
+import { mutexStates } from '../../../shared/runtime/metrics/metrics.ts';
 import type { Meters } from '../../common/metrics.ts';
 
 type MutexState = (typeof mutexStates)[number];

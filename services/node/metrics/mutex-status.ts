@@ -1,11 +1,11 @@
 /**
  * A member's mutual exclusion status for `/state`: its phase, the nodes that it waits for, and its number of entries.
  */
-import type { MutexAlgorithm, MutexConfig } from '../../../shared/locks/config.ts';
-import type { State } from '../../../shared/node.ts';
-import { formatToken, type NodeId } from '../../../shared/protocol.ts';
-import { mutexConfigOf } from '../../../shared/tuning.ts';
-import { awaitedBy } from '../../../shared/view.ts';
+import type { MutexAlgorithm, MutexConfig } from '../../../shared/algorithms/locks/config.ts';
+import type { State } from '../../../shared/runtime/node/node.ts';
+import { formatToken, type NodeId } from '../../../shared/core/protocol.ts';
+import { mutexConfigOf } from '../../../shared/runtime/tuning.ts';
+import { awaitedBy } from '../../../shared/runtime/view.ts';
 
 export interface MutexStatus {
   readonly algorithm: MutexAlgorithm;

@@ -4,12 +4,12 @@
  * can change the series.
  */
 
-import type { Oscillator } from '../../../shared/clocks/oscillator.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { labelsOf, type RunningAlgorithms, type RunningLabels } from '../../../shared/metrics/kinds.ts';
-import { metricSamplesOf } from '../../../shared/metrics/samples.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { wireVersions } from '../../../shared/wire.ts';
+import type { Oscillator } from '../../../shared/algorithms/clocks/oscillator.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { labelsOf, type RunningAlgorithms, type RunningLabels } from '../../../shared/runtime/metrics/kinds.ts';
+import { metricSamplesOf } from '../../../shared/runtime/metrics/samples.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { wireVersions } from '../../../shared/runtime/wire/wire.ts';
 import type { Peer } from '../../common/cluster.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import { type Meters, type MetricText, createMeters as registerMeters } from '../../common/metrics.ts';

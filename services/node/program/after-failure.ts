@@ -3,7 +3,7 @@
  * again and again, and the console would never learn the cause. So the process stays, reports the failure, and waits
  * for the user to restart the node.
  */
-import type { ProgramError } from '../../../shared/program/process.ts';
+import type { ProgramError } from '../../../shared/runtime/program/process.ts';
 import type { Config } from '../../common/config/node-config.ts';
 import type { Logger } from '../../common/log.ts';
 import { toProgramFailure } from '../../common/program-failure.ts';

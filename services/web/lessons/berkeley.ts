@@ -1,8 +1,8 @@
 /** Lessons on Berkeley's algorithm: one round, a clock that jumps, and a frozen clock. */
 
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { agreeingClocks } from '../analysis/agreeing-clocks.ts';
-import { freezeCommand, stepCommand } from '../control/commands.ts';
+import { agreeingClocks } from '../data/analysis/agreeing-clocks.ts';
+import { freezeCommand, stepCommand } from '../data/control/commands.ts';
 import { averageNameOf, formatterFor } from '../text/arithmetic.ts';
 import { berkeleyCluster } from './clusters.ts';
 import {

@@ -2,8 +2,8 @@
  * Lessons on the Bully algorithm: in a cluster with heartbeats, and as in the lab sheet, where only one node notices
  * the crash. The rules have the numbers of docs/3-elections.md.
  */
-import { electCommand, killCommand, restartCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { electCommand, killCommand, restartCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import { textbookCluster } from './clusters.ts';
 import { countMessages, electionLesson, findWin, successorQuestion, suspicionOf } from './elections.ts';
 import {

@@ -1,5 +1,5 @@
 /** The clusters that lessons simulate in a browser tab. Nothing happens in them until the lesson sends a command. */
-import type { Experiment } from '../simulation/experiment/experiment.ts';
+import type { Experiment } from '../data/simulation/experiment/experiment.ts';
 
 /** The time between the end of a part and the commands of the next one. */
 export const commandDelayUs = 300_000;

@@ -1,6 +1,6 @@
 /** Lessons on Cristian's algorithm: a path that is slower in one direction, and a client without its server. */
-import { linkFaultCommand, partitionCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { linkFaultCommand, partitionCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import { cristianCluster } from './clusters.ts';
 import {
   type Context,

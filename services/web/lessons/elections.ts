@@ -2,10 +2,10 @@
  * Lessons on any election algorithm: a paused leader, the worst case, split brain, and the majority votes that prevent
  * it.
  */
-import type { Bar } from '../../../shared/diagram/types.ts';
+import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { electCommand, partitionCommand, pauseCommand, switchCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import { describeRule, findAlgorithm, purposeOf } from '../text/algorithms.ts';
 import { formatRoughDuration, formatTermNumber } from '../text/format.ts';
 import { electionCluster } from './clusters.ts';

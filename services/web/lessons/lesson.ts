@@ -4,15 +4,15 @@
  * answers come from the history.
  */
 
-import type { AssignmentName, exampleNames } from '../../../shared/assignments/types.ts';
-import type { Purpose } from '../../../shared/model/descriptor.ts';
-import { formatAll } from '../../../shared/plural.ts';
+import type { AssignmentName, exampleNames } from '../../../shared/teaching/assignments/types.ts';
+import type { Purpose } from '../../../shared/core/descriptor.ts';
+import { formatAll } from '../../../shared/core/text/plural.ts';
 import type { ConsoleEvent, SetupView, StateView } from '../../console/protocol/live-frames.ts';
-import type { OperatorCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
-import type { TimedState } from '../history/snapshots.ts';
-import type { Experiment } from '../simulation/experiment/experiment.ts';
-import type { Store } from '../state/store.ts';
+import type { OperatorCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
+import type { TimedState } from '../data/history/snapshots.ts';
+import type { Experiment } from '../data/simulation/experiment/experiment.ts';
+import type { Store } from '../data/state/store.ts';
 import { assignHues, ledgerHue } from '../styles/hues.ts';
 import { findAlgorithm, purposeOf, senderOf } from '../text/algorithms.ts';
 import { formatterFor } from '../text/arithmetic.ts';

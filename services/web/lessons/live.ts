@@ -1,6 +1,6 @@
 /** Runs a lesson on the live cluster, and stores its progress, because the lesson's faults outlast a reload. */
-import { operatorCapabilities, sendCommand } from '../control/operator.ts';
-import { store } from '../state/model.ts';
+import { operatorCapabilities, sendCommand } from '../data/control/operator.ts';
+import { store } from '../data/state/model.ts';
 import { assignRoles, type Lesson, type LessonCluster } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
 

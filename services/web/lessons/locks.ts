@@ -1,8 +1,8 @@
 /** Lessons on mutual exclusion: all nodes request the lock at once, and a holder outlasts its lease. */
-import type { Bar } from '../../../shared/diagram/types.ts';
+import type { Bar } from '../../../shared/simulation/diagram/types.ts';
 import type { ConsoleEvent, StateView } from '../../console/protocol/live-frames.ts';
-import { enterCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { enterCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import { findAlgorithm, purposeOf, titleOf } from '../text/algorithms.ts';
 import { formatRoughDuration } from '../text/format.ts';
 import { lockCluster } from './clusters.ts';

@@ -1,6 +1,6 @@
 /** The lesson on logical time: the messages of one short run, with physical, Lamport and vector timestamps. */
-import { happenedBefore, type VectorTime } from '../../../shared/logical/vector.ts';
-import { type StampedEvent, stampEvents } from '../analysis/logical-time.ts';
+import { happenedBefore, type VectorTime } from '../../../shared/algorithms/logical-clocks/vector.ts';
+import { type StampedEvent, stampEvents } from '../data/analysis/logical-time.ts';
 import { logicalTimeCluster } from './clusters.ts';
 import { type Context, findState, formatWait, type Lesson, type Step } from './lesson.ts';
 import { diagramOf, type Layer, markAt, type Picture, withoutIds } from './pictures.ts';

@@ -1,7 +1,7 @@
 /** The pictures of a lesson as data, and functions that build a step diagram from a history. */
 
-import type { Arrow, Bar, Mark, StepDiagram } from '../../../shared/diagram/types.ts';
-import type { Message } from '../history/messages.ts';
+import type { Arrow, Bar, Mark, StepDiagram } from '../../../shared/simulation/diagram/types.ts';
+import type { Message } from '../data/history/messages.ts';
 import { messageNameOf } from '../text/algorithms.ts';
 
 export interface LessonNode {

@@ -3,8 +3,8 @@
  * back between the steps.
  */
 import { computed, effect, untracked } from '@preact/signals';
-import { lessonName, openView, store, view } from '../state/model.ts';
-import { isSimulated } from '../state/simulated.ts';
+import { lessonName, openView, store, view } from '../data/state/model.ts';
+import { isSimulated } from '../data/state/simulated.ts';
 import { lessons } from './index.ts';
 import { assignRoles, type Explanation, explainPart, type Lesson, type LessonCluster, obstacleOf } from './lesson.ts';
 import { liveCluster, restoreProgress, storeProgress } from './live.ts';

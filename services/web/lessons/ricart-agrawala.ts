@@ -1,7 +1,7 @@
 /** The lesson on Ricart and Agrawala's lock: one request, two requests at once, and a crash. */
 import type { ConsoleEvent } from '../../console/protocol/live-frames.ts';
-import { enterCommand, killCommand, restartCommand, switchCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { enterCommand, killCommand, restartCommand, switchCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import {
   type Context,
   findEvent,

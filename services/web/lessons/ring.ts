@@ -1,6 +1,6 @@
 /** The lesson on the ring election with a list, as in the lab sheet. */
-import { electCommand, killCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { electCommand, killCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import { textbookCluster } from './clusters.ts';
 import { countMessages, electionLesson, findWin } from './elections.ts';
 import { immediately, isDelivered, type Lesson, labelsOf, messagesOf, type Roles } from './lesson.ts';

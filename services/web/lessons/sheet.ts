@@ -2,7 +2,7 @@
  * Writes the sheet of a lesson as HTML to print: a page of questions for students, and a page with the key. The
  * predictions and their answers are those of the run that was just played.
  */
-import { element, escapeXml } from '../../../shared/diagram/markup.ts';
+import { element, escapeXml } from '../../../shared/simulation/diagram/markup.ts';
 import { discussions } from './discussions.ts';
 import type { Lesson, Step } from './lesson.ts';
 

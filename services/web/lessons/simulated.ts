@@ -3,12 +3,12 @@
  * worker.
  */
 import { effect } from '@preact/signals';
-import { recording } from '../playback/run-progress.ts';
-import { labErrors } from '../simulation/errors.ts';
-import type { Experiment } from '../simulation/experiment/experiment.ts';
-import { withParsedFile } from '../simulation/scenario-file.ts';
-import { addEdit, experiment, openRun, runResult } from '../simulation/source.ts';
-import { lessonName, store } from '../state/model.ts';
+import { recording } from '../data/playback/run-progress.ts';
+import { labErrors } from '../data/simulation/errors.ts';
+import type { Experiment } from '../data/simulation/experiment/experiment.ts';
+import { withParsedFile } from '../data/simulation/scenario-file.ts';
+import { addEdit, experiment, openRun, runResult } from '../data/simulation/source.ts';
+import { lessonName, store } from '../data/state/model.ts';
 import { commandDelayUs } from './clusters.ts';
 import type { Lesson, LessonCluster } from './lesson.ts';
 

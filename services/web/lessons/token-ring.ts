@@ -1,6 +1,6 @@
 /** The lesson on the token ring: two nodes want to enter, and the later one is nearer to the token. */
-import { enterCommand, killCommand } from '../control/commands.ts';
-import type { Message } from '../history/messages.ts';
+import { enterCommand, killCommand } from '../data/control/commands.ts';
+import type { Message } from '../data/history/messages.ts';
 import { tokenRingCluster } from './clusters.ts';
 import { type Context, findEvent, isDelivered, type Lesson, messagesOf, type Roles } from './lesson.ts';
 import { lockLesson } from './locks.ts';

@@ -2,9 +2,9 @@
  * The catalogue of algorithms, which the console sends when the web UI connects. The web UI has no other knowledge of
  * the algorithms.
  */
-import type { Purpose } from '../../../shared/model/descriptor.ts';
-import { parseProgramName } from '../../../shared/model/message-names.ts';
-import type { Catalogue, Entry } from '../../../shared/node/catalogue.ts';
+import type { Purpose } from '../../../shared/core/descriptor.ts';
+import { parseProgramName } from '../../../shared/core/message-names.ts';
+import type { Catalogue, Entry } from '../../../shared/runtime/node/catalogue.ts';
 import type { SetupView } from '../../console/protocol/live-frames.ts';
 
 let known: Catalogue = {};

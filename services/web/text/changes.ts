@@ -2,7 +2,7 @@
  * Finds the changes between two states that are rare enough to announce: a new leader, and a node's new state.
  * The changes are found in the states and not in the history, because a crashed node emits no event.
  */
-import type { NodeState } from '../../../shared/node-state.ts';
+import type { NodeState } from '../../../shared/core/node-state.ts';
 import type { StateView } from '../../console/protocol/live-frames.ts';
 import type { Tone } from './event-sentences.ts';
 import { formatTermNumber } from './format.ts';

@@ -3,8 +3,8 @@
  * milliseconds, so that a column is easy to compare. A dash stands for an unknown value.
  */
 
-import { toOffset } from '../../../shared/offset.ts';
-import { formatDuration, formatWholeSpan } from '../../../shared/time.ts';
+import { toOffset } from '../../../shared/core/offset.ts';
+import { formatDuration, formatWholeSpan } from '../../../shared/core/time.ts';
 import type { LimitsView } from '../../console/protocol/live-frames.ts';
 
 const dash = '–';

@@ -12,13 +12,13 @@
  * the clocks, and tolerates no clock that is misreported.
  */
 
-import { type Average, toleratedFaults } from '../../clocks/agreement.ts';
-import { boundMemory } from '../../clocks/estimation/track.ts';
-import type { EventOf, HistoryEvent } from '../../history.ts';
-import type { Assumption } from '../../model/assumptions.ts';
-import { targetErrorAt } from '../../oracle.ts';
-import type { NodeId } from '../../protocol.ts';
-import { type Duration, formatOffset, longest, mean, minus, none, shortest, sum, type TrueTime } from '../../time.ts';
+import { type Average, toleratedFaults } from '../../algorithms/clocks/agreement.ts';
+import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import type { Assumption } from '../../core/assumptions.ts';
+import { targetErrorAt } from '../../runtime/oracle.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, formatOffset, longest, mean, minus, none, shortest, sum, type TrueTime } from '../../core/time.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

@@ -7,12 +7,12 @@
  * segment holds at every instant in between.
  */
 
-import { boundMemory } from '../../clocks/estimation/track.ts';
-import type { EventOf } from '../../history.ts';
-import { toOffset } from '../../offset.ts';
-import { type ClockAt, type ClockSegment, clockAt, isWithinBound, pendingAt } from '../../oracle.ts';
-import type { NodeId } from '../../protocol.ts';
-import { type Duration, formatBound, formatOffset, magnitude, minus, none, sum, type TrueTime } from '../../time.ts';
+import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
+import type { EventOf } from '../../runtime/history.ts';
+import { toOffset } from '../../core/offset.ts';
+import { type ClockAt, type ClockSegment, clockAt, isWithinBound, pendingAt } from '../../runtime/oracle.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, formatBound, formatOffset, magnitude, minus, none, sum, type TrueTime } from '../../core/time.ts';
 import type { BrokenAssumption, Cause } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { type Hosts, hostClockUncertainty } from '../hosts.ts';

@@ -3,9 +3,9 @@
  * that misses this deadline is overdue until its next correction.
  */
 
-import { formatTimes } from '../../plural.ts';
-import type { NodeId } from '../../protocol.ts';
-import { formatDuration, type TrueTime } from '../../time.ts';
+import { formatTimes } from '../../core/text/plural.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { formatDuration, type TrueTime } from '../../core/time.ts';
 import type { Violation } from '../findings.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

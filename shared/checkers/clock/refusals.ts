@@ -3,15 +3,15 @@
  * late message. Such a refusal counts as a broken assumption only if a fault, a delay or the true state of the clocks
  * supports it. Otherwise a bug that refuses everything would not be found.
  */
-import { minClocksFor } from '../../clocks/agreement.ts';
-import { beyondPanicLimit, panicLimit } from '../../clocks/correction.ts';
-import { maxDivergenceRate } from '../../clocks/estimation/offset-bounds.ts';
-import { boundMemory } from '../../clocks/estimation/track.ts';
-import { type ClockSettings, isClockKind } from '../../clocks/index.ts';
-import type { EventOf, HistoryEvent } from '../../history.ts';
-import { targetErrorAt } from '../../oracle.ts';
-import { linkKey, type NodeId } from '../../protocol.ts';
-import { formatDuration, maxDriftOver, type TrueTime } from '../../time.ts';
+import { minClocksFor } from '../../algorithms/clocks/agreement.ts';
+import { beyondPanicLimit, panicLimit } from '../../algorithms/clocks/correction.ts';
+import { maxDivergenceRate } from '../../algorithms/clocks/estimation/offset-bounds.ts';
+import { boundMemory } from '../../algorithms/clocks/estimation/track.ts';
+import { type ClockSettings, isClockKind } from '../../algorithms/clocks/index.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { targetErrorAt } from '../../runtime/oracle.ts';
+import { linkKey, type NodeId } from '../../core/protocol.ts';
+import { formatDuration, maxDriftOver, type TrueTime } from '../../core/time.ts';
 import { clockAssumptions } from '../invariant-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

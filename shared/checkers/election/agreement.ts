@@ -12,14 +12,14 @@ import {
   initialBackoff,
   maxElectionBackoff,
   recordElection,
-} from '../../elections/backoff.ts';
-import type { ElectionConfig } from '../../elections/config.ts';
-import { electionDescriptorOf } from '../../elections/index.ts';
-import { majority } from '../../elections/safe-bully/votes.ts';
-import type { EventOf, HistoryEvent } from '../../history.ts';
-import { formatTimes } from '../../plural.ts';
-import type { NodeId, Reading } from '../../protocol.ts';
-import { type Duration, seconds, type TrueTime } from '../../time.ts';
+} from '../../algorithms/elections/backoff.ts';
+import type { ElectionConfig } from '../../algorithms/elections/config.ts';
+import { electionDescriptorOf } from '../../algorithms/elections/index.ts';
+import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { formatTimes } from '../../core/text/plural.ts';
+import type { NodeId, Reading } from '../../core/protocol.ts';
+import { type Duration, seconds, type TrueTime } from '../../core/time.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';

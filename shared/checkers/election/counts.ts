@@ -1,25 +1,25 @@
 /** Compares the measured message cost of an election with its algorithm's formula. */
 
-import type { Algorithm, Mode } from '../../elections/config.ts';
+import type { Algorithm, Mode } from '../../algorithms/elections/config.ts';
 import {
   type ElectionConditions as BaseConditions,
   type ExpectedCount,
   type ExpectedCounts,
   type Limits,
   total,
-} from '../../elections/cost.ts';
-import { electionDescriptorOf } from '../../elections/index.ts';
-import { majority } from '../../elections/safe-bully/votes.ts';
-import type { MessageCount } from '../../history.ts';
-import type { Assumption } from '../../model/assumptions.ts';
-import { pluralise } from '../../plural.ts';
-import type { TrueTime } from '../../time.ts';
+} from '../../algorithms/elections/cost.ts';
+import { electionDescriptorOf } from '../../algorithms/elections/index.ts';
+import { majority } from '../../algorithms/elections/safe-bully/votes.ts';
+import type { MessageCount } from '../../runtime/history.ts';
+import type { Assumption } from '../../core/assumptions.ts';
+import { pluralise } from '../../core/text/plural.ts';
+import type { TrueTime } from '../../core/time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { Findings } from '../findings.ts';
 import type { Verdict } from '../verdict.ts';
 
-export type { ExpectedCounts, Limits } from '../../elections/cost.ts';
+export type { ExpectedCounts, Limits } from '../../algorithms/elections/cost.ts';
 
 export interface CountConditions extends BaseConditions {
   readonly algorithm: Algorithm;

@@ -4,12 +4,12 @@
  * After a switch of the mode, each node is judged by the mode that it runs.
  */
 
-import type { ElectionConfig } from '../../elections/config.ts';
-import { safeBully } from '../../elections/safe-bully/descriptor.ts';
-import type { EventOf, HistoryEvent } from '../../history.ts';
-import { formatTimes } from '../../plural.ts';
-import type { NodeId } from '../../protocol.ts';
-import { later, microseconds, type TrueTime } from '../../time.ts';
+import type { ElectionConfig } from '../../algorithms/elections/config.ts';
+import { safeBully } from '../../algorithms/elections/safe-bully/descriptor.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { formatTimes } from '../../core/text/plural.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { later, microseconds, type TrueTime } from '../../core/time.ts';
 import type { Violation } from '../findings.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

@@ -3,12 +3,12 @@
  * circulates for ever. Hops are counted from the deliveries in the history, not taken from the messages.
  */
 
-import { electionOfKind, isElectionKind } from '../../elections/index.ts';
-import type { HistoryEvent } from '../../history.ts';
-import { kindFor, type Purpose } from '../../model/descriptor.ts';
-import { pluralise } from '../../plural.ts';
-import { formatTerm, type NodeId, type Term } from '../../protocol.ts';
-import type { TrueTime } from '../../time.ts';
+import { electionOfKind, isElectionKind } from '../../algorithms/elections/index.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { kindFor, type Purpose } from '../../core/descriptor.ts';
+import { pluralise } from '../../core/text/plural.ts';
+import { formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
+import type { TrueTime } from '../../core/time.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import { maxInFlight } from '../limits.ts';
 import type { Observer } from '../observer.ts';

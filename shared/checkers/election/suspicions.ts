@@ -4,10 +4,10 @@
  * if a fault or a delay has held up its heartbeats, and not for longer.
  */
 
-import type { DetectorConfig } from '../../detector/heartbeat.ts';
-import type { HistoryEvent } from '../../history.ts';
-import type { NodeId } from '../../protocol.ts';
-import { formatSpan, type TrueTime } from '../../time.ts';
+import type { DetectorConfig } from '../../algorithms/failure-detector/heartbeat.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { formatSpan, type TrueTime } from '../../core/time.ts';
 import type { BrokenAssumption } from '../broken-assumptions.ts';
 import type { Violation } from '../findings.ts';
 import { detectorAssumptions } from '../invariant-assumptions.ts';

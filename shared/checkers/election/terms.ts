@@ -5,11 +5,11 @@
  * violation is a bug.
  */
 
-import { clockAlgorithms } from '../../clocks/index.ts';
-import { elections } from '../../elections/index.ts';
-import type { EventOf, HistoryEvent } from '../../history.ts';
-import { formatTimes, pluralise } from '../../plural.ts';
-import { compareTerms, formatTerm, type NodeId, type Term } from '../../protocol.ts';
+import { clockAlgorithms } from '../../algorithms/clocks/index.ts';
+import { elections } from '../../algorithms/elections/index.ts';
+import type { EventOf, HistoryEvent } from '../../runtime/history.ts';
+import { formatTimes, pluralise } from '../../core/text/plural.ts';
+import { compareTerms, formatTerm, type NodeId, type Term } from '../../core/protocol.ts';
 import type { Elected } from '../cluster.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';

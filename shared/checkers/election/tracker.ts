@@ -7,14 +7,14 @@
  * election at a time. If that did not hold, the verdict gives the reason.
  */
 
-import type { Algorithm, ElectionConfig, Mode } from '../../elections/config.ts';
-import { waitsOf } from '../../elections/descriptor.ts';
-import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../elections/index.ts';
-import type { EventOf, HistoryEvent, MessageCount } from '../../history.ts';
-import type { Assumption } from '../../model/assumptions.ts';
-import { decodeReason } from '../../model/reasons.ts';
-import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
-import { type Duration, elapsed, later, type TrueTime } from '../../time.ts';
+import type { Algorithm, ElectionConfig, Mode } from '../../algorithms/elections/config.ts';
+import { waitsOf } from '../../algorithms/elections/descriptor.ts';
+import { electionDescriptorOf, electionKinds, isElectionKind, isJoinKind } from '../../algorithms/elections/index.ts';
+import type { EventOf, HistoryEvent, MessageCount } from '../../runtime/history.ts';
+import type { Assumption } from '../../core/assumptions.ts';
+import { decodeReason } from '../../core/reasons.ts';
+import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../core/time.ts';
 import { type BrokenAssumption, forever } from '../broken-assumptions.ts';
 import type { Period } from '../faults.ts';
 import type { EventHandlers } from '../invariant-checker.ts';

@@ -5,17 +5,17 @@
  * checked if a change (`Calm.changes`) affected it.
  */
 
-import type { MutexAlgorithm } from '../../locks/config.ts';
-import type { Cost, CostOptions } from '../../locks/descriptor.ts';
-import { locks } from '../../locks/index.ts';
-import { pluralise } from '../../plural.ts';
-import type { TrueTime } from '../../time.ts';
+import type { MutexAlgorithm } from '../../algorithms/locks/config.ts';
+import type { Cost, CostOptions } from '../../algorithms/locks/descriptor.ts';
+import { locks } from '../../algorithms/locks/index.ts';
+import { pluralise } from '../../core/text/plural.ts';
+import type { TrueTime } from '../../core/time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import { trackEntryCosts } from './entry-costs.ts';
 import type { LockRun } from './run.ts';
 import type { TokenTracker } from './tokens.ts';
 
-export { quorumSize } from '../../locks/maekawa/quorums.ts';
+export { quorumSize } from '../../algorithms/locks/maekawa/quorums.ts';
 
 interface CostQuery extends Partial<CostOptions> {
   readonly algorithm: MutexAlgorithm;

@@ -9,14 +9,14 @@
  * creator from knowing of that node.
  */
 
-import type { MutexAlgorithm, MutexConfig } from '../../locks/config.ts';
-import { locks } from '../../locks/index.ts';
-import { quorumsOf } from '../../locks/maekawa/quorums.ts';
-import type { Assumption } from '../../model/assumptions.ts';
-import { kindFor } from '../../model/descriptor.ts';
-import { pluralise } from '../../plural.ts';
-import { compareTerms, type NodeId, type Term } from '../../protocol.ts';
-import { elapsed, formatSpan, milliseconds, minus, type TrueTime } from '../../time.ts';
+import type { MutexAlgorithm, MutexConfig } from '../../algorithms/locks/config.ts';
+import { locks } from '../../algorithms/locks/index.ts';
+import { quorumsOf } from '../../algorithms/locks/maekawa/quorums.ts';
+import type { Assumption } from '../../core/assumptions.ts';
+import { kindFor } from '../../core/descriptor.ts';
+import { pluralise } from '../../core/text/plural.ts';
+import { compareTerms, type NodeId, type Term } from '../../core/protocol.ts';
+import { elapsed, formatSpan, milliseconds, minus, type TrueTime } from '../../core/time.ts';
 import { type Cause, sortedPair } from '../broken-assumptions.ts';
 import type { Elected } from '../cluster.ts';
 import type { Violation } from '../findings.ts';

@@ -4,9 +4,9 @@
  * handshakes. So while messages are being lost, a link's handshake counts as complete only once the lock has sent a
  * message over that link.
  */
-import { maxResendTimeout } from '../../links/sessions.ts';
-import type { NodeId } from '../../protocol.ts';
-import type { TrueTime } from '../../time.ts';
+import { maxResendTimeout } from '../../algorithms/retransmission/sessions.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import type { TrueTime } from '../../core/time.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 
 export function trackHandshakes() {

@@ -2,9 +2,9 @@
  * The invariant checkers of one lock. A running cluster can change its lock algorithm. These checkers run from when
  * this lock starts to admit nodes until the next lock does.
  */
-import type { MutexConfig } from '../../locks/config.ts';
-import type { NodeId } from '../../protocol.ts';
-import type { Duration, TrueTime } from '../../time.ts';
+import type { MutexConfig } from '../../algorithms/locks/config.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import type { Duration, TrueTime } from '../../core/time.ts';
 import { combineCheckers, routeTo } from '../invariant-checker.ts';
 import type { Observer } from '../observer.ts';
 import { pastViolations } from '../verdict.ts';

@@ -4,8 +4,8 @@
  * or if a suspected node is skipped.
  */
 
-import { formatPartWithVerb } from '../../plural.ts';
-import type { TrueTime } from '../../time.ts';
+import { formatPartWithVerb } from '../../core/text/plural.ts';
+import type { TrueTime } from '../../core/time.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';
 import type { InvariantChecker } from '../invariant-checker.ts';
 import type { LockRun } from './run.ts';

@@ -5,13 +5,13 @@
  * extra time is not counted.
  */
 
-import type { MutexConfig } from '../../locks/config.ts';
-import { locks } from '../../locks/index.ts';
-import { pathBetween } from '../../locks/raymond/trees.ts';
-import { kindFor } from '../../model/descriptor.ts';
-import { pluralise } from '../../plural.ts';
-import type { NodeId } from '../../protocol.ts';
-import { type Duration, formatSpan, longest as longer, microseconds, seconds, type TrueTime } from '../../time.ts';
+import type { MutexConfig } from '../../algorithms/locks/config.ts';
+import { locks } from '../../algorithms/locks/index.ts';
+import { pathBetween } from '../../algorithms/locks/raymond/trees.ts';
+import { kindFor } from '../../core/descriptor.ts';
+import { pluralise } from '../../core/text/plural.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, formatSpan, longest as longer, microseconds, seconds, type TrueTime } from '../../core/time.ts';
 import type { Violation } from '../findings.ts';
 import { assumptionsOf } from '../invariant-assumptions.ts';
 import { detectionHeartbeats, messagesPerMember, waitCheckInterval } from '../limits.ts';

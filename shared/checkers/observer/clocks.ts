@@ -2,9 +2,9 @@
  * Detects broken clock assumptions: raw clocks that drift too much, jump, or change rate abruptly, and nodes that
  * report a false time.
  */
-import { maxSteadyWander, steadyWindow } from '../../clocks/estimation/steady-rates.ts';
-import type { NodeId } from '../../protocol.ts';
-import { elapsed, formatSpan, later, type Ppm, type TrueTime } from '../../time.ts';
+import { maxSteadyWander, steadyWindow } from '../../algorithms/clocks/estimation/steady-rates.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { elapsed, formatSpan, later, type Ppm, type TrueTime } from '../../core/time.ts';
 import { forever } from '../broken-assumptions.ts';
 import type { EventHandlers } from '../invariant-checker.ts';
 import type { AssumptionTracker } from './assumption-tracker.ts';

@@ -10,8 +10,8 @@ import { recordProcessFault } from '../../../services/console/control/process-co
 import { Monitor } from '../../../services/console/monitor/monitor.ts';
 import { loopbackHosts } from '../../../services/console/server/access.ts';
 import { createApp } from '../../../services/console/server/http.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { ppm } from '../../../shared/time.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { ppm } from '../../../shared/core/time.ts';
 import { startTcpProxy } from '../tcp-proxy.ts';
 import { sendRequest } from './web-client.ts';
 

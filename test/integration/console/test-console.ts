@@ -11,7 +11,7 @@ import { type Access, loopbackHosts } from '../../../services/console/server/acc
 import { createApp, createHttpPort } from '../../../services/console/server/http.ts';
 import { type Live, serveLive } from '../../../services/console/server/live.ts';
 import { routeWebSockets } from '../../../services/console/server/sockets.ts';
-import { switchable } from '../../../shared/node/switch-arguments.ts';
+import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 import { createMonitor } from '../../unit/services/console/fake-nodes.ts';
 
 export interface TestConsole {

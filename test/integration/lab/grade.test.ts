@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { assignments } from '../../../shared/assignments/index.ts';
+import { assignments } from '../../../shared/teaching/assignments/index.ts';
 import { readTree } from '../../programs/messy-class.ts';
 import { createWorkspace } from '../../programs/workspace.ts';
 import { zip } from '../../programs/zip.ts';

@@ -5,10 +5,10 @@
 import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { findCluster } from '../../../services/lab/client/find.ts';
 import { runLab } from '../../../services/lab/program.ts';
-import { findNode } from '../../../shared/names.ts';
-import { commandNames } from '../../../shared/scenario/command-names.ts';
-import { parseTimelineLine } from '../../../shared/scenario/timeline.ts';
-import { messageKinds } from '../../../shared/wire.ts';
+import { findNode } from '../../../shared/core/text/names.ts';
+import { commandNames } from '../../../shared/simulation/scenario/command-names.ts';
+import { parseTimelineLine } from '../../../shared/simulation/scenario/timeline.ts';
+import { messageKinds } from '../../../shared/runtime/wire/wire.ts';
 
 // No command may reach a real cluster.
 beforeAll(() => expect(findCluster(undefined).name).toBe('fake'));

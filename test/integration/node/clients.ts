@@ -11,7 +11,7 @@ import {
   type Identity,
   runHandshake,
 } from '../../../services/common/net/handshake.ts';
-import type { HistoryEvent, MessageCount } from '../../../shared/history.ts';
+import type { HistoryEvent, MessageCount } from '../../../shared/runtime/history.ts';
 import { key, type LocalCluster } from './local-cluster.ts';
 
 export interface TestClient {

@@ -1,7 +1,7 @@
 /** Election messages arrive although their link is not open, unless the receiver is down. */
 import { afterEach, expect, it } from 'vitest';
 import { hasSignals } from '../../../services/common/platform.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
 import { electionMessages } from '../history-checks.ts';
 import { type Watcher, watch } from './clients.ts';
 import { createLocalCluster, type LocalCluster, type State, until } from './local-cluster.ts';

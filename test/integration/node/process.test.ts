@@ -3,7 +3,7 @@ import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { compareTerms } from '../../../shared/protocol.ts';
+import { compareTerms } from '../../../shared/core/protocol.ts';
 import { termOf } from '../history-checks.ts';
 import { createLocalCluster, type LocalCluster, type State, until } from './local-cluster.ts';
 

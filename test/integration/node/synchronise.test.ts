@@ -3,7 +3,7 @@
  */
 import { afterEach, describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
-import { ppm } from '../../../shared/time.ts';
+import { ppm } from '../../../shared/core/time.ts';
 import { watch } from './clients.ts';
 import { createLocalCluster, type LocalCluster, until, waitUntilSynchronised } from './local-cluster.ts';
 

@@ -1,9 +1,9 @@
 /** If an assumption of a correct algorithm is broken, the verdict names the assumption and is never `bug`. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 function verdictOn(invariant: string, fields: object) {
   const read = readScenario({ lockstep: 1, name: 'x', nodes: 3, ...fields });

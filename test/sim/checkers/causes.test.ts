@@ -1,9 +1,9 @@
 /** The cause that a verdict names is the fault that led to the violation, and not merely the newest one. */
 import { expect, it } from 'vitest';
-import { parseDelay } from '../../../shared/faults/delay.ts';
-import { verdictsOf } from '../../../shared/scenario/scenario.ts';
-import { measureElection } from '../../../shared/sim/measure-election.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { parseDelay } from '../../../shared/runtime/faults/delay.ts';
+import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { measureElection } from '../../../shared/simulation/simulator/measure-election.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
 const verdictOn = (rule, fields) => verdictsOf(runScenario(scenarioOf(fields))).find((found) => found.rule === rule);

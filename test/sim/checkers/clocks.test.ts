@@ -1,15 +1,15 @@
 /** The clock verdicts on whole scenarios: no false `bug`, no bug that explains itself, and the present state. */
 import { describe, expect, it } from 'vitest';
-import { berkeley, defaults } from '../../../shared/clocks/berkeley/berkeley.ts';
-import { mutants } from '../../../shared/clocks/berkeley/mutants.ts';
-import { alterSentMessages, mutateSteps } from '../../../shared/clocks/mutant.ts';
-import { headerOf, writeHistorySpan } from '../../../shared/formats/history.ts';
-import { scenarioConfigOf } from '../../../shared/formats/run-record.ts';
-import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
-import { outlier } from '../../../shared/scenario/catalog/clock/averaging.ts';
-import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
-import { ppm, seconds } from '../../../shared/time.ts';
+import { berkeley, defaults } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import { mutants } from '../../../shared/algorithms/clocks/berkeley/mutants.ts';
+import { alterSentMessages, mutateSteps } from '../../../shared/algorithms/clocks/mutant.ts';
+import { headerOf, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
+import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
+import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
+import { outlier } from '../../../shared/simulation/scenario/catalog/clock/averaging.ts';
+import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { ppm, seconds } from '../../../shared/core/time.ts';
 import { parseHistory } from '../../released-history.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 

@@ -3,9 +3,9 @@
  * for more clusters.
  */
 import { expect, it } from 'vitest';
-import { checkerOf, verdictsOf } from '../../../shared/scenario/scenario.ts';
-import { randomCluster } from '../../../shared/sim/random-cluster.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { checkerOf, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { verdictsAtEntryPoints } from '../support/entry-points.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 

@@ -1,8 +1,8 @@
 /** A run does not pass unless something was checked: `clock.progress`, and no `holds` without evidence. */
 import { describe, expect, it } from 'vitest';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 function runAndCheck(fields: object) {
   const read = readScenario({ lockstep: 2, name: 'evidence', nodes: 3, ...fields });

@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { mutants } from '../../../services/lab/mutants/index.ts';
 import { runMutant } from '../../../services/lab/mutants/mutant.ts';
-import { electionNames } from '../../../shared/elections/index.ts';
-import { lockNames } from '../../../shared/locks/index.ts';
+import { electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 
 it.each(mutants)('$name: $says', (mutant) => {
   const { caughtBy, alarms } = runMutant(mutant);

@@ -1,7 +1,7 @@
 /** In safe mode, a member that has lost its disk waits before it votes, even for itself. */
 import { expect, it } from 'vitest';
-import { verdictsOf } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
 it('election.agreement allows for that wait with a slow failure detector', () => {

@@ -3,11 +3,11 @@
  * a round.
  */
 import { describe, expect, it } from 'vitest';
-import type { Average } from '../../../shared/clocks/agreement.ts';
-import { constantDelay, uniformDelay } from '../../../shared/faults/delay.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { between, stream } from '../../../shared/random.ts';
-import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
+import type { Average } from '../../../shared/algorithms/clocks/agreement.ts';
+import { constantDelay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { between, stream } from '../../../shared/core/random.ts';
+import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { ClockCluster, delayed } from '../support/clock-cluster.ts';
 
 const minutes = (n: number) => seconds(60 * n);

@@ -1,8 +1,8 @@
 /** Both Berkeley's algorithm and its checker use the configured settings. */
 import { expect, it } from 'vitest';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkRun, finalClocks } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkRun, finalClocks } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 function run(fields) {
   const read = readScenario({ lockstep: 1, name: 'test', ...fields });

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import type { ClockFault } from '../../../shared/clocks/oscillator.ts';
-import { type NodeId, nodeId } from '../../../shared/protocol.ts';
-import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
+import type { ClockFault } from '../../../shared/algorithms/clocks/oscillator.ts';
+import { type NodeId, nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { ClockCluster, type Setup } from '../support/clock-cluster.ts';
 
 const follower = nodeId(1);

@@ -7,13 +7,13 @@ import { protocolConfig } from '../../../services/common/config/protocol-config.
 import { firstRoundExplainer } from '../../../services/common/first-round.ts';
 import { clusterOf } from '../../../services/lab/launcher/cluster.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { headerOf, writeHistorySpan } from '../../../shared/formats/history.ts';
-import { scenarioConfigOf } from '../../../shared/formats/run-record.ts';
-import { errorAt } from '../../../shared/oracle.ts';
-import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkerOf } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import { headerOf, writeHistorySpan } from '../../../shared/simulation/formats/history.ts';
+import { scenarioConfigOf } from '../../../shared/simulation/formats/run-record.ts';
+import { errorAt } from '../../../shared/runtime/oracle.ts';
+import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { parseHistory } from '../../released-history.ts';
 
 const members = clusterOf().filter(({ role }) => role === 'member');

@@ -1,11 +1,11 @@
 /** A change of leader must not disturb clocks that agree, and a leader must not stay apart from its group. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { median } from '../../../shared/clocks/agreement.ts';
-import { errorAt } from '../../../shared/oracle.ts';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkerOf } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import { median } from '../../../shared/algorithms/clocks/agreement.ts';
+import { errorAt } from '../../../shared/runtime/oracle.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 const members = {
   kmc: { offset: '480ms', drift: '80ppm' },

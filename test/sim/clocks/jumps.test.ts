@@ -4,10 +4,10 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ClockSegment, errorAt } from '../../../shared/oracle.ts';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type ClockSegment, errorAt } from '../../../shared/runtime/oracle.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 const seeds = Array.from({ length: Number(process.env.SEEDS ?? 24) }, (_, i) => i + 1);
 const maxJumpMs = 700;

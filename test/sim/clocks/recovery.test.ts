@@ -1,9 +1,9 @@
 /** The clock algorithms recover from faults that they cannot notice, and one wrong clock does not move the others. */
 import { expect, it } from 'vitest';
-import { isWithinBound } from '../../../shared/oracle.ts';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkRun, finalClocks } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { isWithinBound } from '../../../shared/runtime/oracle.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkRun, finalClocks } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 function play(fields: object) {
   const read = readScenario({ lockstep: 2, name: 'recovery', nodes: ['a', 'b', 'c'], ...fields });

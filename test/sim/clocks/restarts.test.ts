@@ -1,9 +1,9 @@
 /** A Berkeley group is synchronised after any member restarts, with every kind of average. */
 import { describe, expect, it } from 'vitest';
-import { averages, minClocksFor } from '../../../shared/clocks/agreement.ts';
-import { uniformDelay } from '../../../shared/faults/delay.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
+import { averages, minClocksFor } from '../../../shared/algorithms/clocks/agreement.ts';
+import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 import { ClockCluster, delayed } from '../support/clock-cluster.ts';
 
 /** The median and the trimmed mean need at least three clocks. */

@@ -1,10 +1,10 @@
 /** `scramble` sets the clocks apart, and every clock algorithm brings them together again. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { errorAt } from '../../../shared/oracle.ts';
-import { readScenario } from '../../../shared/scenario/file/reader.ts';
-import { checkerOf } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import { errorAt } from '../../../shared/runtime/oracle.ts';
+import { readScenario } from '../../../shared/simulation/scenario/file/reader.ts';
+import { checkerOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 
 const nodes = {
   kmc: {},

@@ -4,9 +4,9 @@
  * should soon become leader and stay leader.
  */
 import { expect, it } from 'vitest';
-import { formatTerm } from '../../../shared/protocol.ts';
-import { between, type Random, stream } from '../../../shared/random.ts';
-import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../shared/time.ts';
+import { formatTerm } from '../../../shared/core/protocol.ts';
+import { between, type Random, stream } from '../../../shared/core/random.ts';
+import { type Duration, microseconds, milliseconds, seconds, sum } from '../../../shared/core/time.ts';
 import { ElectionCluster } from '../support/election-cluster.ts';
 
 /** The mean time that a node runs between stalls, and the mean length of a stall. */

@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import { StartupWait } from '../../../services/node/startup-wait.ts';
 import { RunChecker } from '../../../shared/checkers/run-checker.ts';
-import { electionDefaults } from '../../../shared/elections/config.ts';
-import { stream } from '../../../shared/random.ts';
-import { milliseconds, seconds } from '../../../shared/time.ts';
+import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
+import { stream } from '../../../shared/core/random.ts';
+import { milliseconds, seconds } from '../../../shared/core/time.ts';
 import { algorithms, ElectionCluster } from '../support/election-cluster.ts';
 
 const ids = [1, 2, 3, 4, 5];

@@ -3,8 +3,8 @@
  * a partition, one quits.
  */
 import { describe, expect, it } from 'vitest';
-import { partitionRulesOf } from '../../../shared/faults/link-rules.ts';
-import { seconds } from '../../../shared/time.ts';
+import { partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import { seconds } from '../../../shared/core/time.ts';
 import { ElectionCluster, links } from '../support/election-cluster.ts';
 
 const cluster = (seed: number): ElectionCluster =>

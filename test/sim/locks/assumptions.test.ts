@@ -1,9 +1,9 @@
 /** Why some lock algorithms need FIFO links, and why Maekawa's algorithm needs its later corrections. */
 import { describe, expect, it } from 'vitest';
-import type { MutexConfig, Workload } from '../../../shared/locks/config.ts';
-import type { LockMutator } from '../../../shared/locks/options.ts';
-import { incarnation, nodeId } from '../../../shared/protocol.ts';
-import { milliseconds } from '../../../shared/time.ts';
+import type { MutexConfig, Workload } from '../../../shared/algorithms/locks/config.ts';
+import type { LockMutator } from '../../../shared/algorithms/locks/options.ts';
+import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
+import { milliseconds } from '../../../shared/core/time.ts';
 import { fixedDelay, LockCluster, onDemand, type Setup } from '../support/lock-cluster.ts';
 
 describe("Lamport's lock over non-FIFO links", () => {

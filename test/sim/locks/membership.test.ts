@@ -5,11 +5,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { electionNames } from '../../../shared/elections/index.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { lockNames } from '../../../shared/locks/index.ts';
-import { initialStamp } from '../../../shared/logical/stamp.ts';
-import type { MemberState, Node } from '../../../shared/node.ts';
+import { electionNames } from '../../../shared/algorithms/elections/index.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { lockNames } from '../../../shared/algorithms/locks/index.ts';
+import { initialStamp } from '../../../shared/algorithms/logical-clocks/stamp.ts';
+import type { MemberState, Node } from '../../../shared/runtime/node/node.ts';
 import {
   compareTokens,
   incarnation,
@@ -17,13 +17,13 @@ import {
   type PersistentState,
   type Protocol,
   type Register,
-} from '../../../shared/protocol.ts';
-import { pick, type Random, stream } from '../../../shared/random.ts';
-import { checkerOf, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
-import { type ClockTime, milliseconds, none, ppm, seconds } from '../../../shared/time.ts';
-import { readEvent } from '../../../shared/wire/events.ts';
-import { type Frame, findImplausibility } from '../../../shared/wire.ts';
+} from '../../../shared/core/protocol.ts';
+import { pick, type Random, stream } from '../../../shared/core/random.ts';
+import { checkerOf, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { type ClockTime, milliseconds, none, ppm, seconds } from '../../../shared/core/time.ts';
+import { readEvent } from '../../../shared/runtime/wire/events.ts';
+import { type Frame, findImplausibility } from '../../../shared/runtime/wire/wire.ts';
 
 const ledger = nodeId(103);
 const wallUs = Date.UTC(2026, 11) * 1_000;

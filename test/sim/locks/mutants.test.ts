@@ -3,7 +3,7 @@
  * switches. The faults must never explain an overlap that the mutant caused.
  */
 import { describe, expect, it } from 'vitest';
-import { lockNames } from '../../../shared/locks/index.ts';
+import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { FaultyLockRun, type LockRunSetup } from '../../swarm/lock-run.ts';
 import { withFirstMutant } from '../support/lock-mutants.ts';
 

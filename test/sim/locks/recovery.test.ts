@@ -3,8 +3,8 @@
  * a checker may explain a violation by the fault.
  */
 import { expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
 interface Outcome {

@@ -4,13 +4,13 @@
  */
 import { expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import type { Algorithm } from '../../../shared/elections/config.ts';
-import { uniformDelay } from '../../../shared/faults/delay.ts';
-import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { checkerOf, type Scenario, type TimelineEntry } from '../../../shared/scenario/scenario.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
-import { milliseconds, none, ppm, seconds } from '../../../shared/time.ts';
+import type { Algorithm } from '../../../shared/algorithms/elections/config.ts';
+import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { checkerOf, type Scenario, type TimelineEntry } from '../../../shared/simulation/scenario/scenario.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { milliseconds, none, ppm, seconds } from '../../../shared/core/time.ts';
 
 interface RegressionCase {
   readonly lock: MutexAlgorithm;

@@ -4,17 +4,17 @@
  */
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import type { Verdict } from '../../../shared/checkers/verdict.ts';
-import { defaults as berkeleyDefaults } from '../../../shared/clocks/berkeley/berkeley.ts';
-import { defaults as cristianDefaults } from '../../../shared/clocks/cristian/cristian.ts';
-import { defaults as marzulloDefaults } from '../../../shared/clocks/marzullo/marzullo.ts';
-import { type Delay, uniformDelay } from '../../../shared/faults/delay.ts';
-import type { LinkRule } from '../../../shared/faults/link-rules.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { type ClockAlgorithmName, type Node, type NodeConfig, node, type Role } from '../../../shared/node.ts';
-import type { ClockAt } from '../../../shared/oracle.ts';
-import { type NodeId, nodeId, type Protocol } from '../../../shared/protocol.ts';
-import { Simulator } from '../../../shared/sim/simulator.ts';
-import { type Duration, later, milliseconds, none, type Ppm, ppm, type TrueTime } from '../../../shared/time.ts';
+import { defaults as berkeleyDefaults } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristianDefaults } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
+import { defaults as marzulloDefaults } from '../../../shared/algorithms/clocks/marzullo/marzullo.ts';
+import { type Delay, uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import type { LinkRule } from '../../../shared/runtime/faults/link-rules.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { type ClockAlgorithmName, type Node, type NodeConfig, node, type Role } from '../../../shared/runtime/node/node.ts';
+import type { ClockAt } from '../../../shared/runtime/oracle.ts';
+import { type NodeId, nodeId, type Protocol } from '../../../shared/core/protocol.ts';
+import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
+import { type Duration, later, milliseconds, none, type Ppm, ppm, type TrueTime } from '../../../shared/core/time.ts';
 
 export interface Clock {
   readonly offset?: Duration;

@@ -1,10 +1,10 @@
 /** The message cost of every election in a random cluster under a nemesis, checked as the console checks it. */
 import type { FinishedElection } from '../../../shared/checkers/election/tracker.ts';
 import { ElectionChecker } from '../../../shared/checkers/election.ts';
-import type { Algorithm } from '../../../shared/elections/config.ts';
-import { randomCluster } from '../../../shared/sim/random-cluster.ts';
-import { createScenarioSimulator } from '../../../shared/sim/run-scenario.ts';
-import { electionConfigOf } from '../../../shared/tuning.ts';
+import type { Algorithm } from '../../../shared/algorithms/elections/config.ts';
+import { randomCluster } from '../../../shared/simulation/simulator/random-cluster.ts';
+import { createScenarioSimulator } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { electionConfigOf } from '../../../shared/runtime/tuning.ts';
 
 /** Returns `verdict: detail` for each election. Even seeds run the safe variant, if the algorithm has one. */
 export function electionCostVerdicts(algorithm: Algorithm, seed: number): readonly string[] {

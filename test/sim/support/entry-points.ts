@@ -2,13 +2,13 @@
  * Checks one scenario as `lockstep run` does, as `lockstep replay` does with the saved history, and as the web UI does
  * while it plays.
  */
-import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { writeHistory } from '../../../shared/formats/history.ts';
-import { scenarioRunRecord } from '../../../shared/formats/run-record.ts';
-import { release } from '../../../shared/release.ts';
-import { checkReplay, replayOf } from '../../../shared/replay/replay.ts';
-import { checkRun, type Scenario } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { writeHistory } from '../../../shared/simulation/formats/history.ts';
+import { scenarioRunRecord } from '../../../shared/simulation/formats/run-record.ts';
+import { release } from '../../../shared/core/release.ts';
+import { checkReplay, replayOf } from '../../../shared/simulation/replay/replay.ts';
+import { checkRun, type Scenario } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { parseHistory } from '../../released-history.ts';
 
 const kindsOf = (verdicts) => Object.fromEntries(verdicts.map(({ rule, verdict }) => [rule, verdict]));

@@ -4,9 +4,9 @@
  * restart.
  */
 import TinyQueue from 'tinyqueue';
-import { type MutexConfig, mutexDefaults, type Workload } from '../../../shared/locks/config.ts';
-import type { MutexEvent } from '../../../shared/locks/events.ts';
-import { type MutexProtocol, type MutexState, type MutexTypes, mutex } from '../../../shared/locks/mutex-protocol.ts';
+import { type MutexConfig, mutexDefaults, type Workload } from '../../../shared/algorithms/locks/config.ts';
+import type { MutexEvent } from '../../../shared/algorithms/locks/events.ts';
+import { type MutexProtocol, type MutexState, type MutexTypes, mutex } from '../../../shared/algorithms/locks/mutex-protocol.ts';
 import {
   type Effect,
   type Input,
@@ -15,9 +15,9 @@ import {
   nodeId,
   type Reading,
   type Term,
-} from '../../../shared/protocol.ts';
-import { between, type Random, stream } from '../../../shared/random.ts';
-import { type ClockTime, type MonoTime, milliseconds, none, ppm, type RawTime } from '../../../shared/time.ts';
+} from '../../../shared/core/protocol.ts';
+import { between, type Random, stream } from '../../../shared/core/random.ts';
+import { type ClockTime, type MonoTime, milliseconds, none, ppm, type RawTime } from '../../../shared/core/time.ts';
 
 type Message = MutexTypes['message'];
 /** The delay of a message in milliseconds, or `undefined` if it is lost. */

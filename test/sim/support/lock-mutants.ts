@@ -1,8 +1,8 @@
 /** For each lock, a mutant that violates mutual exclusion with or without faults. */
 
-import type { MutexAlgorithm } from '../../../shared/locks/config.ts';
-import { lockMutants, mutateLock } from '../../../shared/locks/mutants.ts';
-import type { LockMutator } from '../../../shared/locks/options.ts';
+import type { MutexAlgorithm } from '../../../shared/algorithms/locks/config.ts';
+import { lockMutants, mutateLock } from '../../../shared/algorithms/locks/mutants.ts';
+import type { LockMutator } from '../../../shared/algorithms/locks/options.ts';
 
 /** Applies the first mutant of each lock, including a lock that the cluster switches to. */
 export const withFirstMutant: LockMutator = (name, algorithm) => {

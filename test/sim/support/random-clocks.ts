@@ -1,12 +1,12 @@
 /** A random cluster with random faults. Everything derives from one seed, so the seed is enough to reproduce a run. */
-import type { Average } from '../../../shared/clocks/agreement.ts';
-import type { Estimator } from '../../../shared/clocks/cristian/estimators.ts';
-import { type Discipline, disciplineNames } from '../../../shared/clocks/disciplines/index.ts';
-import type { Delay } from '../../../shared/faults/delay.ts';
-import { partitionRulesOf } from '../../../shared/faults/link-rules.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { between, pick, type Random, stream } from '../../../shared/random.ts';
-import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../../shared/time.ts';
+import type { Average } from '../../../shared/algorithms/clocks/agreement.ts';
+import type { Estimator } from '../../../shared/algorithms/clocks/cristian/estimators.ts';
+import { type Discipline, disciplineNames } from '../../../shared/algorithms/clocks/disciplines/index.ts';
+import type { Delay } from '../../../shared/runtime/faults/delay.ts';
+import { partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { between, pick, type Random, stream } from '../../../shared/core/random.ts';
+import { type Duration, microseconds, milliseconds, ppm, seconds, sum } from '../../../shared/core/time.ts';
 import { type Clock, ClockCluster } from './clock-cluster.ts';
 
 const span = seconds(24);

@@ -1,7 +1,7 @@
 /** A switch reaches every member, and loses no request for the lock. */
 import { expect, it } from 'vitest';
-import { checkRun } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { checkRun } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 
 it.each([

@@ -2,11 +2,11 @@
  * A switch is requested during a partition. After it heals, all members run the same algorithms and follow one leader.
  */
 import { describe, expect, it } from 'vitest';
-import type { Algorithm, Mode } from '../../../shared/elections/config.ts';
-import { partitionRulesOf } from '../../../shared/faults/link-rules.ts';
-import type { Choice, MemberState } from '../../../shared/node.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { seconds } from '../../../shared/time.ts';
+import type { Algorithm, Mode } from '../../../shared/algorithms/elections/config.ts';
+import { partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import type { Choice, MemberState } from '../../../shared/runtime/node/node.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { seconds } from '../../../shared/core/time.ts';
 import { algorithms, ElectionCluster, links } from '../support/election-cluster.ts';
 
 const highest = nodeId(5);

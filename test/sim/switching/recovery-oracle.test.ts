@@ -1,6 +1,6 @@
 /** The recovery oracle notices each kind of failure. The runs are healthy, and events are removed from the history. */
 import { expect, it } from 'vitest';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
 import { observeRecovery } from '../../swarm/recovery-oracle.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 

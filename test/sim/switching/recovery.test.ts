@@ -1,10 +1,10 @@
 /** The cluster recovers from a switch that meets a partition or a restart. */
 import { describe, expect, it } from 'vitest';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { choices } from '../../../shared/node/switch-arguments.ts';
-import { type Run, verdictsOf } from '../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../shared/sim/run-scenario.ts';
-import { seconds } from '../../../shared/time.ts';
+import { choices } from '../../../shared/runtime/node/switch-arguments.ts';
+import { type Run, verdictsOf } from '../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../shared/simulation/simulator/run-scenario.ts';
+import { seconds } from '../../../shared/core/time.ts';
 import { observeRecovery } from '../../swarm/recovery-oracle.ts';
 import { scenarioOf } from '../support/scenario-of.ts';
 

@@ -2,17 +2,17 @@
 import { describe, expect, it } from 'vitest';
 import { ClockChecker } from '../../../shared/checkers/clock.ts';
 import { isFailure } from '../../../shared/checkers/verdict.ts';
-import { defaults as berkeley } from '../../../shared/clocks/berkeley/berkeley.ts';
-import { defaults as cristian } from '../../../shared/clocks/cristian/cristian.ts';
-import { electionDefaults } from '../../../shared/elections/config.ts';
-import { uniformDelay } from '../../../shared/faults/delay.ts';
-import { type LinkRule, partitionRulesOf } from '../../../shared/faults/link-rules.ts';
-import type { HistoryEvent } from '../../../shared/history.ts';
-import { mutexDefaults } from '../../../shared/locks/config.ts';
-import { type Choice, type MemberState, node, type Role } from '../../../shared/node.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { Simulator } from '../../../shared/sim/simulator.ts';
-import { milliseconds, ppm, seconds } from '../../../shared/time.ts';
+import { defaults as berkeley } from '../../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristian } from '../../../shared/algorithms/clocks/cristian/cristian.ts';
+import { electionDefaults } from '../../../shared/algorithms/elections/config.ts';
+import { uniformDelay } from '../../../shared/runtime/faults/delay.ts';
+import { type LinkRule, partitionRulesOf } from '../../../shared/runtime/faults/link-rules.ts';
+import type { HistoryEvent } from '../../../shared/runtime/history.ts';
+import { mutexDefaults } from '../../../shared/algorithms/locks/config.ts';
+import { type Choice, type MemberState, node, type Role } from '../../../shared/runtime/node/node.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { Simulator } from '../../../shared/simulation/simulator/simulator.ts';
+import { milliseconds, ppm, seconds } from '../../../shared/core/time.ts';
 
 const ledger = nodeId(103);
 const device = nodeId(101);

@@ -3,11 +3,11 @@ import { expect } from 'vitest';
 import { eventsForViewers } from '../../../services/console/monitor/viewer-data.ts';
 import { commandDelayUs } from '../../../services/web/lessons/clusters.ts';
 import { assignRoles, explainPart } from '../../../services/web/lessons/lesson.ts';
-import { parseEdit, prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
-import { readScenarioRun } from '../../../services/web/simulation/experiment/scenario-file-reader.ts';
-import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { createStore } from '../../../services/web/state/store.ts';
-import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { parseEdit, prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
+import { readScenarioRun } from '../../../services/web/data/simulation/experiment/scenario-file-reader.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../services/web/data/state/store.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { createSimulatedConsole } from '../../browser/simulated-console.ts';
 
 /** The cluster of a browser tab. As there, commands become edits, and each part sees the whole run. */

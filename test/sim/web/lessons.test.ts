@@ -6,8 +6,8 @@ import { discussions } from '../../../services/web/lessons/discussions.ts';
 import { lessons } from '../../../services/web/lessons/index.ts';
 import { obstacleOf } from '../../../services/web/lessons/lesson.ts';
 import { writeSheet } from '../../../services/web/lessons/sheet.ts';
-import { parseUrlState } from '../../../services/web/state/url-state.ts';
-import { happenedBefore } from '../../../shared/logical/vector.ts';
+import { parseUrlState } from '../../../services/web/data/state/url-state.ts';
+import { happenedBefore } from '../../../shared/algorithms/logical-clocks/vector.ts';
 import { answersOf, inTab, live, play } from './lesson-play.ts';
 
 const lessonOf = (wanted) => lessons.find(({ name }) => name === wanted);

@@ -4,15 +4,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import { eventsForViewers } from '../../../services/console/monitor/viewer-data.ts';
-import { leadersOf, shownActivityOf } from '../../../services/web/analysis/activity.ts';
-import { statusLineOf } from '../../../services/web/analysis/status-line.ts';
-import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
-import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { sceneOf } from '../../../services/web/spacetime/scene.ts';
-import { createStore, type Store } from '../../../services/web/state/store.ts';
+import { leadersOf, shownActivityOf } from '../../../services/web/data/analysis/activity.ts';
+import { statusLineOf } from '../../../services/web/data/analysis/status-line.ts';
+import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { sceneOf } from '../../../services/web/components/spacetime/scene.ts';
+import { createStore, type Store } from '../../../services/web/data/state/store.ts';
 import { families, familyOf } from '../../../services/web/styles/message-style.ts';
-import { between, pick, stream } from '../../../shared/random.ts';
-import { scenarios } from '../../../shared/scenario/catalog/index.ts';
+import { between, pick, stream } from '../../../shared/core/random.ts';
+import { scenarios } from '../../../shared/simulation/scenario/catalog/index.ts';
 import { createSimulatedConsole } from '../../browser/simulated-console.ts';
 
 const spanS = 9;

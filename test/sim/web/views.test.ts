@@ -1,23 +1,23 @@
 /** What the Clocks and Lock views show of simulated runs. */
 import { describe, expect, it } from 'vitest';
-import { findCorrection } from '../../../services/web/clocks/corrections.ts';
-import { explainCorrection } from '../../../services/web/clocks/explain.ts';
+import { findCorrection } from '../../../services/web/views/clocks/corrections.ts';
+import { explainCorrection } from '../../../services/web/views/clocks/explain.ts';
 import {
   describeEntry,
   describeRecovery,
   entryDiagramOf,
   knowsMessagesOf,
   messagesOf,
-} from '../../../services/web/lock/entry-diagram.ts';
-import { entriesUpTo, presentScene, recentScene } from '../../../services/web/lock/scene.ts';
-import { describeScene, lockProblemOf } from '../../../services/web/lock/sentences.ts';
-import { describeFaults, partStatusOf } from '../../../services/web/part-view/part-status.ts';
-import { prepareExperiment } from '../../../services/web/simulation/experiment/experiment.ts';
-import { homeScenario } from '../../../services/web/simulation/experiment/home.ts';
-import { SimulatedCluster } from '../../../services/web/simulation/worker/cluster.ts';
-import { createStore } from '../../../services/web/state/store.ts';
-import { layOutInOrder } from '../../../shared/diagram/in-order.ts';
-import { switchable } from '../../../shared/node/switch-arguments.ts';
+} from '../../../services/web/views/lock/entry-diagram.ts';
+import { entriesUpTo, presentScene, recentScene } from '../../../services/web/views/lock/scene.ts';
+import { describeScene, lockProblemOf } from '../../../services/web/views/lock/sentences.ts';
+import { describeFaults, partStatusOf } from '../../../services/web/views/part-view/part-status.ts';
+import { prepareExperiment } from '../../../services/web/data/simulation/experiment/experiment.ts';
+import { homeScenario } from '../../../services/web/data/simulation/experiment/home.ts';
+import { SimulatedCluster } from '../../../services/web/data/simulation/worker/cluster.ts';
+import { createStore } from '../../../services/web/data/state/store.ts';
+import { layOutInOrder } from '../../../shared/simulation/diagram/in-order.ts';
+import { switchable } from '../../../shared/runtime/node/switch-arguments.ts';
 
 const plain = (text) => text.replaceAll('\u00a0', ' ');
 

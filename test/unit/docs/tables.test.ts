@@ -2,9 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { clockAlgorithms } from '../../../shared/clocks/index.ts';
-import { electionNames } from '../../../shared/elections/index.ts';
-import { lockNames } from '../../../shared/locks/index.ts';
+import { clockAlgorithms } from '../../../shared/algorithms/clocks/index.ts';
+import { electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { lockNames } from '../../../shared/algorithms/locks/index.ts';
 import { generators, tableNamesIn, unwritten, updateTables } from '../../docs/tables.ts';
 
 const read = (path) => readFileSync(path, 'utf8');

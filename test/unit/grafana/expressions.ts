@@ -1,7 +1,7 @@
 /** Checks PromQL expressions against the metric registry and the recording rules. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { type Metric, metrics } from '../../../shared/metrics.ts';
+import { type Metric, metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { allValues } from './dashboards.ts';
 
 interface Rule {

@@ -16,10 +16,10 @@ import { parse } from 'yaml';
 import { maxInSyncSeconds } from '../../../grafana/build/expressions.ts';
 import { parseCluster } from '../../../services/common/cluster.ts';
 import { assignHues, ledgerHue } from '../../../services/web/styles/hues.ts';
-import { electionKinds, electionNames } from '../../../shared/elections/index.ts';
-import { kindsOf, lockNames } from '../../../shared/locks/index.ts';
-import { type Metric, metrics } from '../../../shared/metrics.ts';
-import { maxInSyncUs } from '../../../shared/report/sync-status.ts';
+import { electionKinds, electionNames } from '../../../shared/algorithms/elections/index.ts';
+import { kindsOf, lockNames } from '../../../shared/algorithms/locks/index.ts';
+import { type Metric, metrics } from '../../../shared/runtime/metrics/metrics.ts';
+import { maxInSyncUs } from '../../../shared/runtime/sentences/sync-status.ts';
 import { allValues, dashboards, fixedColourOf, panels } from './dashboards.ts';
 import { rangeSeconds, substituteVariables } from './expressions.ts';
 

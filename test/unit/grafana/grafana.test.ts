@@ -10,7 +10,7 @@ import { files } from '../../../grafana/build/files.ts';
 import { sideBySide } from '../../../grafana/build/layout.ts';
 import { timeSeries } from '../../../grafana/build/panels.ts';
 import { withTargetsFromFile } from '../../../services/lab/build-prometheus-config.ts';
-import { type MetricName, metrics } from '../../../shared/metrics.ts';
+import { type MetricName, metrics } from '../../../shared/runtime/metrics/metrics.ts';
 import { dashboards, panels, panelsOf } from './dashboards.ts';
 import { alerts, findErrors, metricsIn, recording } from './expressions.ts';
 

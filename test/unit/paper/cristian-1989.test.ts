@@ -10,9 +10,9 @@ import {
   estimateMinRtt,
   roundTrip,
   type Sample,
-} from '../../../shared/clocks/cristian/estimators.ts';
-import { between, stream } from '../../../shared/random.ts';
-import { type ClockTime, milliseconds, ppm, type RawTime } from '../../../shared/time.ts';
+} from '../../../shared/algorithms/clocks/cristian/estimators.ts';
+import { between, stream } from '../../../shared/core/random.ts';
+import { type ClockTime, milliseconds, ppm, type RawTime } from '../../../shared/core/time.ts';
 
 type Samples = readonly [Sample, ...Sample[]];
 const runs = 4_000;

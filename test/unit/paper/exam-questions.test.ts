@@ -6,7 +6,7 @@
  * https://github.com/InfiniteTree/ECE428-Distributed-System, under the given path.
  */
 import { describe, expect, it } from 'vitest';
-import { calculations } from '../../../shared/exercises/index.ts';
+import { calculations } from '../../../shared/teaching/exercises/index.ts';
 
 describe('NTP', () => {
   const solve = (times) => calculations.ntp.solve({ times });

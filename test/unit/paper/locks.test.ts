@@ -1,15 +1,15 @@
 /** The mutual exclusion algorithms, rule by rule, as their papers state them. */
 import { describe, expect, it } from 'vitest';
-import { lamport } from '../../../shared/locks/lamport/lamport.ts';
-import { type Context, noNodes } from '../../../shared/locks/lock.ts';
-import { handleRequest, idleArbiter } from '../../../shared/locks/maekawa/arbiter.ts';
-import { maekawa } from '../../../shared/locks/maekawa/maekawa.ts';
-import { ricartAgrawala } from '../../../shared/locks/ricart-agrawala/ricart-agrawala.ts';
-import { roucairolCarvalho } from '../../../shared/locks/roucairol-carvalho/roucairol-carvalho.ts';
-import { suzukiKasami } from '../../../shared/locks/suzuki-kasami/suzuki-kasami.ts';
-import { tokenRing } from '../../../shared/locks/token-ring/token-ring.ts';
-import type { NodeId } from '../../../shared/protocol.ts';
-import { type MonoTime, milliseconds } from '../../../shared/time.ts';
+import { lamport } from '../../../shared/algorithms/locks/lamport/lamport.ts';
+import { type Context, noNodes } from '../../../shared/algorithms/locks/lock.ts';
+import { handleRequest, idleArbiter } from '../../../shared/algorithms/locks/maekawa/arbiter.ts';
+import { maekawa } from '../../../shared/algorithms/locks/maekawa/maekawa.ts';
+import { ricartAgrawala } from '../../../shared/algorithms/locks/ricart-agrawala/ricart-agrawala.ts';
+import { roucairolCarvalho } from '../../../shared/algorithms/locks/roucairol-carvalho/roucairol-carvalho.ts';
+import { suzukiKasami } from '../../../shared/algorithms/locks/suzuki-kasami/suzuki-kasami.ts';
+import { tokenRing } from '../../../shared/algorithms/locks/token-ring/token-ring.ts';
+import type { NodeId } from '../../../shared/core/protocol.ts';
+import { type MonoTime, milliseconds } from '../../../shared/core/time.ts';
 import { one, three, two } from '../shared/bench.ts';
 
 const contextIn = (phase: Context['phase']): Context => ({

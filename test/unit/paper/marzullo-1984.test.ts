@@ -1,9 +1,9 @@
 /** Marzullo's selection of the smallest interval that most sources share, with the examples from the literature. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { selectInterval } from '../../../shared/clocks/marzullo/selection.ts';
-import { nodeId } from '../../../shared/protocol.ts';
-import { microseconds } from '../../../shared/time.ts';
+import { selectInterval } from '../../../shared/algorithms/clocks/marzullo/selection.ts';
+import { nodeId } from '../../../shared/core/protocol.ts';
+import { microseconds } from '../../../shared/core/time.ts';
 
 const select = (servers: number, ...intervals: readonly (readonly [number, number])[]) =>
   selectInterval(

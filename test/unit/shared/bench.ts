@@ -1,5 +1,5 @@
 /** Fixtures for protocol tests: node ids, terms, clock readings, and a bench that drives a protocol. */
-import type { SyncState } from '../../../shared/clocks/sync-state.ts';
+import type { SyncState } from '../../../shared/algorithms/clocks/sync-state.ts';
 import type {
   Effect,
   Input,
@@ -9,8 +9,8 @@ import type {
   ProtocolTypes,
   Reading,
   Term,
-} from '../../../shared/protocol.ts';
-import { incarnation, nodeId } from '../../../shared/protocol.ts';
+} from '../../../shared/core/protocol.ts';
+import { incarnation, nodeId } from '../../../shared/core/protocol.ts';
 import {
   type ClockTime,
   type Duration,
@@ -19,7 +19,7 @@ import {
   none,
   ppm,
   type RawTime,
-} from '../../../shared/time.ts';
+} from '../../../shared/core/time.ts';
 
 export const [one, two, three, four, five] = [1, 2, 3, 4, 5].map(nodeId) as [NodeId, NodeId, NodeId, NodeId, NodeId];
 export const us = microseconds;

@@ -1,7 +1,7 @@
 /** Turns the samples of two checkouts into figures: a median for each checkout, and their ratio. */
 
-import { median as exactMedian } from '../../../../shared/maths.ts';
-import { formatTable } from '../../../../shared/table.ts';
+import { median as exactMedian } from '../../../../shared/core/maths.ts';
+import { formatTable } from '../../../../shared/core/text/table.ts';
 
 export type Side = 'this' | 'other';
 

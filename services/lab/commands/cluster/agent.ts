@@ -8,7 +8,7 @@
  */
 import type { Command } from 'commander';
 import { WebSocket } from 'ws';
-import { backoffMs, clusterBackoff } from '../../../../shared/backoff.ts';
+import { backoffMs, clusterBackoff } from '../../../../shared/core/backoff.ts';
 import type { ActedMessage, ActMessage } from '../../../console/control/process-channel.ts';
 import { processCommands } from '../../../console/control/process-control.ts';
 import type { RunningCluster } from '../../client/find.ts';

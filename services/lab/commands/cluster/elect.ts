@@ -1,9 +1,9 @@
 /** `lockstep elect`: makes a member start an election, even if the leader is healthy, and prints the winner. */
 
 import type { Command } from 'commander';
-import { pluralise } from '../../../../shared/plural.ts';
-import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
-import { type Duration, formatOffset } from '../../../../shared/time.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
+import { type Duration, formatOffset } from '../../../../shared/core/time.ts';
 import type { ElectionView, StateView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';

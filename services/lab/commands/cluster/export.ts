@@ -6,19 +6,19 @@ import {
   eventsInSpan,
   isExported,
   type StartExportFold,
-} from '../../../../shared/exports/excerpt.ts';
+} from '../../../../shared/simulation/exports/excerpt.ts';
 import {
   type ExportFormat,
   type ExportFormatName,
   exportFormatNames,
   exportFormats,
-} from '../../../../shared/exports/formats.ts';
-import { MessageFilter } from '../../../../shared/exports/message-filter.ts';
-import { type HistoryHeader, headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/formats/history.ts';
-import { type HistoryEvent, isNote } from '../../../../shared/history.ts';
-import { nodesIn } from '../../../../shared/replay/guess.ts';
-import { checkedEntries } from '../../../../shared/replay/inferred-events.ts';
-import type { Duration } from '../../../../shared/time.ts';
+} from '../../../../shared/simulation/exports/formats.ts';
+import { MessageFilter } from '../../../../shared/simulation/exports/message-filter.ts';
+import { type HistoryHeader, headerOf, inTimeOrder, writeHistorySpan } from '../../../../shared/simulation/formats/history.ts';
+import { type HistoryEvent, isNote } from '../../../../shared/runtime/history.ts';
+import { nodesIn } from '../../../../shared/simulation/replay/guess.ts';
+import { checkedEntries } from '../../../../shared/simulation/replay/inferred-events.ts';
+import type { Duration } from '../../../../shared/core/time.ts';
 import { fetchHistory, fetchRunInfo, fetchState } from '../../client/console-client.ts';
 import { type ClusterFlags, openCluster } from '../../client/open.ts';
 import { Failure, usageFailure } from '../../failure.ts';

@@ -1,8 +1,8 @@
 /** `lockstep switch`: changes the election, clock or mutual exclusion algorithm of the running cluster. */
 import { type Command, Option } from 'commander';
-import type { Choice } from '../../../../shared/node/setup.ts';
-import { switchArguments, switchable } from '../../../../shared/node/switch-arguments.ts';
-import { parseClusterCommand } from '../../../../shared/scenario/command-parser.ts';
+import type { Choice } from '../../../../shared/runtime/node/setup.ts';
+import { switchArguments, switchable } from '../../../../shared/runtime/node/switch-arguments.ts';
+import { parseClusterCommand } from '../../../../shared/simulation/scenario/command-parser.ts';
 import type { SetupView } from '../../../console/protocol/live-frames.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { waitForResult } from '../../client/wait.ts';

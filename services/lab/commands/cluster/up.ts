@@ -6,7 +6,7 @@
  */
 
 import { type Command, Option } from 'commander';
-import { runnable } from '../../../../shared/node/switch-arguments.ts';
+import { runnable } from '../../../../shared/runtime/node/switch-arguments.ts';
 import { validateElection } from '../../../common/config/elections.ts';
 import {
   programConfig,

@@ -6,7 +6,7 @@
 import { extname } from 'node:path';
 import { Argument, type Command, Option } from 'commander';
 import { isFailure } from '../../../../shared/checkers/verdict.ts';
-import { columnFlags } from '../../../../shared/exercises/exchange-input.ts';
+import { columnFlags } from '../../../../shared/teaching/exercises/exchange-input.ts';
 import {
   type CalculationName,
   calculations,
@@ -14,15 +14,15 @@ import {
   exercises,
   formatCommand,
   isCalculation,
-} from '../../../../shared/exercises/index.ts';
-import { InputError, refuseLongRuns } from '../../../../shared/exercises/input.ts';
-import { writeReport } from '../../../../shared/exercises/report.ts';
-import type { Flag, Input, Solution, Task } from '../../../../shared/exercises/types.ts';
-import { listChoices } from '../../../../shared/names.ts';
-import { type Run, verdictsOf } from '../../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../../shared/sim/run-scenario.ts';
-import { formatTable } from '../../../../shared/table.ts';
-import { isTimeUnit } from '../../../../shared/time.ts';
+} from '../../../../shared/teaching/exercises/index.ts';
+import { InputError, refuseLongRuns } from '../../../../shared/teaching/exercises/input.ts';
+import { writeReport } from '../../../../shared/teaching/exercises/report.ts';
+import type { Flag, Input, Solution, Task } from '../../../../shared/teaching/exercises/types.ts';
+import { listChoices } from '../../../../shared/core/text/names.ts';
+import { type Run, verdictsOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
+import { formatTable } from '../../../../shared/core/text/table.ts';
+import { isTimeUnit } from '../../../../shared/core/time.ts';
 import { version } from '../../../common/package.ts';
 import { addProgramOptions, describeReport, type ProgramFlags, programOf } from '../../exercise/options.ts';
 import { exitCodes, Failure, usageFailure } from '../../failure.ts';

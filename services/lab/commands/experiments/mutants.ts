@@ -4,7 +4,7 @@
  */
 import type { Command } from 'commander';
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
-import { pluralise } from '../../../../shared/plural.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { runLongTask } from '../../long-task.ts';
 import { mutants } from '../../mutants/index.ts';

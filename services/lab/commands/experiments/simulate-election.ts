@@ -2,12 +2,12 @@
  * `lockstep simulate --election`: counts the messages of an election, and compares the counts with the theory. The user
  * chooses which members have crashed and which members start the election.
  */
-import type { Algorithm, Mode } from '../../../../shared/elections/config.ts';
-import { constantDelay, type Delay } from '../../../../shared/faults/delay.ts';
-import { estimateElectionSteps } from '../../../../shared/sim/experiment-size.ts';
-import { combineElectionBatches, type MeasuredElection } from '../../../../shared/sim/measure-election.ts';
-import { type Duration, milliseconds } from '../../../../shared/time.ts';
-import { isVariant, whichIsSafe } from '../../../../shared/wire.ts';
+import type { Algorithm, Mode } from '../../../../shared/algorithms/elections/config.ts';
+import { constantDelay, type Delay } from '../../../../shared/runtime/faults/delay.ts';
+import { estimateElectionSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
+import { combineElectionBatches, type MeasuredElection } from '../../../../shared/simulation/simulator/measure-election.ts';
+import { type Duration, milliseconds } from '../../../../shared/core/time.ts';
+import { isVariant, whichIsSafe } from '../../../../shared/runtime/wire/wire.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import { type RunFlags, simulateRuns } from './simulate-runs.ts';
 

@@ -1,8 +1,8 @@
 /** Runs the experiment of `lockstep simulate` on all cores, and prints its result, which is partial after Ctrl-C. */
 
 import type { Verdict } from '../../../../shared/checkers/verdict.ts';
-import { pluralise } from '../../../../shared/plural.ts';
-import { sumOf } from '../../../../shared/sim/batches.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { sumOf } from '../../../../shared/simulation/simulator/batches.ts';
 import { exitCodeOf, exitCodes, usageFailure } from '../../failure.ts';
 import { runLongTask } from '../../long-task.ts';
 import { runJob } from '../../parallel/run-job.ts';

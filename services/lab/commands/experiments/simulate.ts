@@ -1,15 +1,15 @@
 /** `lockstep simulate`: runs a parametrised experiment many times in the simulator, and prints its measurements. */
 
 import { type Command, Option } from 'commander';
-import type { Average } from '../../../../shared/clocks/agreement.ts';
-import type { Estimator } from '../../../../shared/clocks/cristian/estimators.ts';
-import { type Delay, uniformDelay } from '../../../../shared/faults/delay.ts';
-import { fifoLocks, locksWithTopology } from '../../../../shared/node/catalogue.ts';
-import type { ClockAlgorithmName } from '../../../../shared/node.ts';
-import { estimateClockSteps } from '../../../../shared/sim/experiment-size.ts';
-import { combineClockBatches, type MeasuredClocks } from '../../../../shared/sim/measure-clocks.ts';
-import { type Duration, formatDuration, milliseconds, none, ppm } from '../../../../shared/time.ts';
-import { choices } from '../../../../shared/wire.ts';
+import type { Average } from '../../../../shared/algorithms/clocks/agreement.ts';
+import type { Estimator } from '../../../../shared/algorithms/clocks/cristian/estimators.ts';
+import { type Delay, uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import { fifoLocks, locksWithTopology } from '../../../../shared/runtime/node/catalogue.ts';
+import type { ClockAlgorithmName } from '../../../../shared/runtime/node/node.ts';
+import { estimateClockSteps } from '../../../../shared/simulation/simulator/experiment-size.ts';
+import { combineClockBatches, type MeasuredClocks } from '../../../../shared/simulation/simulator/measure-clocks.ts';
+import { type Duration, formatDuration, milliseconds, none, ppm } from '../../../../shared/core/time.ts';
+import { choices } from '../../../../shared/runtime/wire/wire.ts';
 import { exitCodes, Failure } from '../../failure.ts';
 import {
   integerIn,

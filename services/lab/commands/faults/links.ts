@@ -3,12 +3,12 @@
  */
 
 import type { Command } from 'commander';
-import { describeLinkFault } from '../../../../shared/faults/descriptions.ts';
-import { formatLinkFaultArguments } from '../../../../shared/faults/link-fault-text.ts';
-import type { LinkCommandName, LinkFault } from '../../../../shared/faults/types.ts';
-import { programPartsOf } from '../../../../shared/model/program.ts';
-import { optionsOf } from '../../../../shared/scenario/command-names.ts';
-import { parseFaultCommand } from '../../../../shared/scenario/fault-commands.ts';
+import { describeLinkFault } from '../../../../shared/runtime/faults/descriptions.ts';
+import { formatLinkFaultArguments } from '../../../../shared/runtime/faults/link-fault-text.ts';
+import type { LinkCommandName, LinkFault } from '../../../../shared/runtime/faults/types.ts';
+import { programPartsOf } from '../../../../shared/core/program.ts';
+import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
+import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { usageFailure } from '../../failure.ts';
 import {
@@ -172,7 +172,7 @@ async function injectLinkFault(
   const words = [...start, ...values.map((value) => replaceLeader({ nodes }, value)), ...formatOptions(flags)];
   // The kinds of message come with all schemas and algorithms, which take longer to load than the command takes to run.
   const namesMessage = words.some((word) => /^drop$|message/i.test(word));
-  const messages = namesMessage ? (await import('../../../../shared/wire.ts')).messageKinds : [];
+  const messages = namesMessage ? (await import('../../../../shared/runtime/wire/wire.ts')).messageKinds : [];
   const parsed = parseFaultCommand(words, { nodes, seed: 0, messages, program: programPartsOf(setup)[0] });
   if (!parsed.ok) throw usageFailure(parsed.error);
   const fault = parsed.command as LinkFault<string>;

@@ -4,14 +4,14 @@
  */
 
 import { Argument, type Command, Option } from 'commander';
-import { describeLinkFault, describeNodeFault } from '../../../../shared/faults/descriptions.ts';
-import { nemesisKinds } from '../../../../shared/faults/nemesis.ts';
-import { profiles } from '../../../../shared/faults/profiles.ts';
-import { isLinkFault } from '../../../../shared/faults/types.ts';
-import { pluralise } from '../../../../shared/plural.ts';
-import type { FaultPlan } from '../../../../shared/scenario/command-parser.ts';
-import { isClusterRequest, type TimelineEntry } from '../../../../shared/scenario/scenario.ts';
-import { defaultPlanDuration, planFaults } from '../../../../shared/scenario/timeline.ts';
+import { describeLinkFault, describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
+import { nemesisKinds } from '../../../../shared/runtime/faults/nemesis.ts';
+import { profiles } from '../../../../shared/runtime/faults/profiles.ts';
+import { isLinkFault } from '../../../../shared/runtime/faults/types.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import type { FaultPlan } from '../../../../shared/simulation/scenario/command-parser.ts';
+import { isClusterRequest, type TimelineEntry } from '../../../../shared/simulation/scenario/scenario.ts';
+import { defaultPlanDuration, planFaults } from '../../../../shared/simulation/scenario/timeline.ts';
 import { trueNow } from '../../../common/clock.ts';
 import { fetchState } from '../../client/console-client.ts';
 import type { RunningCluster } from '../../client/find.ts';

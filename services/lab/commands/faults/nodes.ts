@@ -3,10 +3,10 @@
  * its CPU time.
  */
 import type { Command } from 'commander';
-import { describeNodeFault } from '../../../../shared/faults/descriptions.ts';
-import type { NodeFault } from '../../../../shared/faults/types.ts';
-import { optionsOf } from '../../../../shared/scenario/command-names.ts';
-import { parseFaultCommand } from '../../../../shared/scenario/fault-commands.ts';
+import { describeNodeFault } from '../../../../shared/runtime/faults/descriptions.ts';
+import type { NodeFault } from '../../../../shared/runtime/faults/types.ts';
+import { optionsOf } from '../../../../shared/simulation/scenario/command-names.ts';
+import { parseFaultCommand } from '../../../../shared/simulation/scenario/fault-commands.ts';
 import { type ConsoleEndpoint, fetchState } from '../../client/console-client.ts';
 import { usageFailure } from '../../failure.ts';
 import {

@@ -7,9 +7,9 @@ import {
   exampleNames,
   type Failure,
   type Stage,
-} from '../../../../shared/assignments/types.ts';
-import { didYouMean, matchName } from '../../../../shared/names.ts';
-import { printable } from '../../../../shared/printable.ts';
+} from '../../../../shared/teaching/assignments/types.ts';
+import { didYouMean, matchName } from '../../../../shared/core/text/names.ts';
+import { printable } from '../../../../shared/core/text/printable.ts';
 import { commandFromWords, formatCommand } from '../../../common/program/command.ts';
 import { programOf } from '../../../starter/kit.ts';
 import { type OpenedAssignment, openAssignment, openPackaged, readStarterFile } from '../../check/assignment.ts';

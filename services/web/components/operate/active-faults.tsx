@@ -1,9 +1,9 @@
 /** Lists the active faults. Each is a button that shows the remaining time and undoes the fault. */
 
 import type { FaultView } from '../../../console/protocol/live-frames.ts';
-import type { OperatorCommand } from '../../control/commands.ts';
-import { operatorCapabilities } from '../../control/operator.ts';
-import { store } from '../../state/model.ts';
+import type { OperatorCommand } from '../../data/control/commands.ts';
+import { operatorCapabilities } from '../../data/control/operator.ts';
+import { store } from '../../data/state/model.ts';
 import { describeFault } from '../../text/faults.ts';
 import { Menu } from '../widgets/menu.tsx';
 import { SendButton } from '../widgets/send-button.tsx';

@@ -1,10 +1,10 @@
 /** The dialog that switches the algorithms of a running cluster. The leader sends the change to all nodes. */
 
 import { useSignal } from '@preact/signals';
-import { programPartsOf } from '../../../../shared/model/program.ts';
-import { switchCommand } from '../../control/commands.ts';
-import { sendCommand } from '../../control/operator.ts';
-import { store } from '../../state/model.ts';
+import { programPartsOf } from '../../../../shared/core/program.ts';
+import { switchCommand } from '../../data/control/commands.ts';
+import { sendCommand } from '../../data/control/operator.ts';
+import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 
 const settingLabels = {

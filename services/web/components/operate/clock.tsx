@@ -3,9 +3,9 @@
  * notified.
  */
 import { useSignal } from '@preact/signals';
-import { driftCommand, freezeCommand, type OperatorCommand, stepCommand } from '../../control/commands.ts';
-import { requestCommand } from '../../control/operator.ts';
-import { store } from '../../state/model.ts';
+import { driftCommand, freezeCommand, type OperatorCommand, stepCommand } from '../../data/control/commands.ts';
+import { requestCommand } from '../../data/control/operator.ts';
+import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 
 const faults = {

@@ -2,7 +2,7 @@
  * Keyboard shortcuts that act on the cluster. They work only while the Operate switch is on, and not while the user
  * types or a dialog is open.
  */
-import { isOperating } from '../../control/operator.ts';
+import { isOperating } from '../../data/control/operator.ts';
 
 const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
 

@@ -1,8 +1,8 @@
 /** The dialog that injects a fault into one link or all links: delay, loss or duplication. */
 import { useSignal } from '@preact/signals';
-import { linkFaultCommand } from '../../control/commands.ts';
-import { requestCommand } from '../../control/operator.ts';
-import { store } from '../../state/model.ts';
+import { linkFaultCommand } from '../../data/control/commands.ts';
+import { requestCommand } from '../../data/control/operator.ts';
+import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 import { DurationSelect } from './partition.tsx';
 

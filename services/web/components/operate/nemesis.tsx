@@ -3,9 +3,9 @@
  * faults of a scenario.
  */
 import { useSignal } from '@preact/signals';
-import { nemesisCommand, scenarioCommand } from '../../control/commands.ts';
-import { sendCommand } from '../../control/operator.ts';
-import { store } from '../../state/model.ts';
+import { nemesisCommand, scenarioCommand } from '../../data/control/commands.ts';
+import { sendCommand } from '../../data/control/operator.ts';
+import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 import { DurationSelect } from './partition.tsx';
 

@@ -3,9 +3,9 @@
  * the page and covers nothing.
  */
 
-import { dismissNotice, type Notice, noticeLog, notices } from '../../control/notices.ts';
-import { operatorCapabilities } from '../../control/operator.ts';
-import { utcOffsetMinutes } from '../../state/model.ts';
+import { dismissNotice, type Notice, noticeLog, notices } from '../../data/control/notices.ts';
+import { operatorCapabilities } from '../../data/control/operator.ts';
+import { utcOffsetMinutes } from '../../data/state/model.ts';
 import { placeOf } from '../../text/commands.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 import { statusIcons } from '../widgets/icons.tsx';

@@ -15,8 +15,8 @@ import {
   restartCommand,
   resumeCommand,
   scrambleCommand,
-} from '../../control/commands.ts';
-import { findHostRestart } from '../../control/host-restart.ts';
+} from '../../data/control/commands.ts';
+import { findHostRestart } from '../../data/control/host-restart.ts';
 import {
   isOperating,
   openDialog,
@@ -24,9 +24,9 @@ import {
   pendingConfirmation,
   requestCommand,
   sendCommand,
-} from '../../control/operator.ts';
-import { isAnyWorking } from '../../control/working.ts';
-import { store, view } from '../../state/model.ts';
+} from '../../data/control/operator.ts';
+import { isAnyWorking } from '../../data/control/working.ts';
+import { store, view } from '../../data/state/model.ts';
 import { FormDialog } from '../widgets/form-dialog.tsx';
 import { Menu } from '../widgets/menu.tsx';
 import { SendButton } from '../widgets/send-button.tsx';

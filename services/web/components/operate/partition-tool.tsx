@@ -4,12 +4,12 @@
  */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import { partitionCommand } from '../../control/commands.ts';
-import { isOperating, openDialog, requestCommand } from '../../control/operator.ts';
-import { countLinksBetween } from '../../control/sides.ts';
-import { interpretStroke, type Stroke, type StrokeCut } from '../../control/stroke.ts';
-import { store } from '../../state/model.ts';
-import type { Layout, Point } from '../../topology/layout.ts';
+import { partitionCommand } from '../../data/control/commands.ts';
+import { isOperating, openDialog, requestCommand } from '../../data/control/operator.ts';
+import { countLinksBetween } from '../../data/control/sides.ts';
+import { interpretStroke, type Stroke, type StrokeCut } from './stroke.ts';
+import { store } from '../../data/state/model.ts';
+import type { Layout, Point } from '../network-graph/layout.ts';
 
 export function PartitionTool({ layout: { positions, radius } }: { readonly layout: Layout }) {
   const stroke = useSignal<Stroke | undefined>(undefined);

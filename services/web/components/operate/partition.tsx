@@ -1,9 +1,9 @@
 /** The partition dialog. Each node has a checkbox that moves it to the other side. */
 import { useSignal } from '@preact/signals';
-import { faultDurations, partitionCommand } from '../../control/commands.ts';
-import { requestCommand } from '../../control/operator.ts';
-import { countLinksBetween, defaultSecondSide } from '../../control/sides.ts';
-import { store } from '../../state/model.ts';
+import { faultDurations, partitionCommand } from '../../data/control/commands.ts';
+import { requestCommand } from '../../data/control/operator.ts';
+import { countLinksBetween, defaultSecondSide } from '../../data/control/sides.ts';
+import { store } from '../../data/state/model.ts';
 import { Field, FormDialog } from '../widgets/form-dialog.tsx';
 
 export function PartitionDialog({

@@ -7,7 +7,7 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { Notices } from '../operate/notices.tsx';
 
-/** On a narrower screen the column is below the nodes. The breakpoint must match services/web/styles/overview.css. */
+/** On a narrower screen the column is below the nodes. The breakpoint must match services/web/styles/cluster.css. */
 const wide = matchMedia('(min-width: 1101px)');
 const isWide = signal(wide.matches);
 wide.addEventListener('change', () => (isWide.value = wide.matches));

@@ -2,7 +2,7 @@
  * Shows why a file, a URL or an edit of a simulated run was refused. The message is above every view, because a file
  * can be dropped on any view.
  */
-import { labErrors } from '../../simulation/errors.ts';
+import { labErrors } from '../../data/simulation/errors.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 const maxShown = 3;

@@ -1,5 +1,5 @@
 /** Shows why a node stopped because of the user's program: the step, the cause and the program's last output. */
-import { store } from '../../state/model.ts';
+import { store } from '../../data/state/model.ts';
 import { statusIcons } from '../widgets/icons.tsx';
 
 export function ProgramFailures() {

@@ -1,8 +1,8 @@
 /** Lists the selected node's last events up to the displayed time, and explains the newest event. */
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
-import { explainEvent } from '../../analysis/explanations.ts';
-import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../state/model.ts';
-import { useInstant } from '../../state/use-playhead.ts';
+import { explainEvent } from '../../data/analysis/explanations.ts';
+import { nameOf, showsExplanations, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { useInstant } from '../../data/state/use-playhead.ts';
 import { toLogSentence } from '../../text/event-sentences.ts';
 import { formatTimeOfDay } from '../../text/format.ts';
 

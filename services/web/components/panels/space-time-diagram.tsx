@@ -8,16 +8,16 @@
 import { computed, type ReadonlySignal, type Signal, useSignal, useSignalEffect } from '@preact/signals';
 
 import { useEffect, useRef } from 'preact/hooks';
-import type { Cone } from '../../analysis/cone.ts';
-import type { Message } from '../../history/messages.ts';
-import { zoomToLastElection } from '../../input/actions.ts';
-import { useFocus } from '../../input/focus.ts';
-import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../../input/message-selection.ts';
-import { defaultUsPerPx, followPlayhead, instantAt, type TimeSpan, zoomViewport } from '../../playback/viewport.ts';
-import { DiagramCanvas, type Layers } from '../../spacetime/canvas.ts';
-import { everyFrame, requestRepaint } from '../../state/animation.ts';
-import { currentFocus, fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../state/diagram-span.ts';
-import { shownFamilies } from '../../state/display.ts';
+import type { Cone } from '../../data/analysis/cone.ts';
+import type { Message } from '../../data/history/messages.ts';
+import { zoomToLastElection } from '../input/actions.ts';
+import { useFocus } from '../input/focus.ts';
+import { isDrawnOnly, selectedCone, selectedMessage, selectMessage } from '../input/message-selection.ts';
+import { defaultUsPerPx, followPlayhead, instantAt, type TimeSpan, zoomViewport } from '../../data/playback/viewport.ts';
+import { DiagramCanvas, type Layers } from '../spacetime/canvas.ts';
+import { everyFrame, requestRepaint } from '../../data/state/animation.ts';
+import { currentFocus, fittedSpan, isDiagramFitted, releaseScale, rescaleViewport } from '../../data/state/diagram-span.ts';
+import { shownFamilies } from '../../data/state/display.ts';
 import {
   allNodes,
   diagram as diagramState,
@@ -25,8 +25,8 @@ import {
   store,
   utcOffsetMinutes,
   view,
-} from '../../state/model.ts';
-import { isSimulated } from '../../state/simulated.ts';
+} from '../../data/state/model.ts';
+import { isSimulated } from '../../data/state/simulated.ts';
 import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
 import { FutureMask } from '../widgets/future-mask.tsx';
@@ -35,7 +35,7 @@ import { MessageFilter } from '../widgets/message-filter.tsx';
 import { NodeId } from '../widgets/node-id.tsx';
 import { MessageFaultButtons } from './message-faults.tsx';
 
-/** On a phone, time runs downwards. The breakpoint must match services/web/styles/overview.css. */
+/** On a phone, time runs downwards. The breakpoint must match services/web/styles/cluster.css. */
 const phone = matchMedia('(max-width: 560px)');
 
 /**

@@ -3,11 +3,11 @@
  * faults are marked. If an algorithm uses a ring, only the ring is drawn, with an arrow to each successor.
  */
 import { computed } from '@preact/signals';
-import { store } from '../../state/model.ts';
-import { type FaultyLink, findFaultyLinks } from '../../topology/faulty-links.ts';
-import { hullPath } from '../../topology/hull.ts';
-import { type Layout, type Point, segmentBetween } from '../../topology/layout.ts';
-import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf } from '../../topology/structure.ts';
+import { store } from '../../data/state/model.ts';
+import { type FaultyLink, findFaultyLinks } from '../network-graph/faulty-links.ts';
+import { hullPath } from '../network-graph/hull.ts';
+import { type Layout, type Point, segmentBetween } from '../network-graph/layout.ts';
+import { everyPair, type Pair, quorumOf, ringLinks, ringsOf, starLinks, treeOf } from '../network-graph/structure.ts';
 
 /**
  * The parts of the snapshot that this component draws. Snapshots arrive four times a second, but this key rarely

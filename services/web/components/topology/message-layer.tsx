@@ -5,16 +5,16 @@
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { shownBetween } from '../../spacetime/scene.ts';
-import { everyFrame, isThrottled } from '../../state/animation.ts';
-import { fittedSpan } from '../../state/diagram-span.ts';
-import { shownFamilies } from '../../state/display.ts';
-import { prefersReducedMotion, store } from '../../state/model.ts';
+import { shownBetween } from '../spacetime/scene.ts';
+import { everyFrame, isThrottled } from '../../data/state/animation.ts';
+import { fittedSpan } from '../../data/state/diagram-span.ts';
+import { shownFamilies } from '../../data/state/display.ts';
+import { prefersReducedMotion, store } from '../../data/state/model.ts';
 import { messageNameOf } from '../../text/algorithms.ts';
 import { formatCount, formatTimeSpan } from '../../text/format.ts';
-import { flightAt } from '../../topology/flight.ts';
-import type { Layout } from '../../topology/layout.ts';
-import { type DrawnMessage, maxDrawnMessages, messagePathOf, paintFlights } from '../../topology/paint.ts';
+import { flightAt } from '../network-graph/flight.ts';
+import type { Layout } from '../network-graph/layout.ts';
+import { type DrawnMessage, maxDrawnMessages, messagePathOf, paintFlights } from '../network-graph/paint.ts';
 
 /** At this playback speed or slower, messages get labels. */
 const maxLabelledSpeed = 0.05;

@@ -2,19 +2,19 @@
  * The topology: the nodes, their links and the messages between them.
  *
  * Nodes are buttons, so that they can take the focus. Links are drawn below them. All layers, including the partition
- * tool, take their positions from services/web/topology/layout.ts.
+ * tool, take their positions from services/web/components/network-graph/layout.ts.
  */
 import { computed, useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { HelloFrame, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
-import { isLeading, type NodeActivity, shownActivityOf } from '../../analysis/activity.ts';
-import { showsClocks } from '../../state/display.ts';
-import { allNodes, store } from '../../state/model.ts';
-import { sectionsAt, usePlayhead } from '../../state/use-playhead.ts';
+import { isLeading, type NodeActivity, shownActivityOf } from '../../data/analysis/activity.ts';
+import { showsClocks } from '../../data/state/display.ts';
+import { allNodes, store } from '../../data/state/model.ts';
+import { sectionsAt, usePlayhead } from '../../data/state/use-playhead.ts';
 import { clockStateOf, stateWords } from '../../text/states.ts';
 import { definitions } from '../../text/terms.ts';
-import { computeLayout, type Layout } from '../../topology/layout.ts';
-import { ringsOf } from '../../topology/structure.ts';
+import { computeLayout, type Layout } from '../network-graph/layout.ts';
+import { ringsOf } from '../network-graph/structure.ts';
 import { PartitionTool } from '../operate/partition-tool.tsx';
 import { Crown, Padlock } from '../widgets/icons.tsx';
 import { tooltipProps } from '../widgets/tooltip.ts';

@@ -3,9 +3,9 @@
  * critical section, continue into the future. The user would also see the rest of a run that is already simulated.
  */
 import { useEffect, useRef } from 'preact/hooks';
-import { xOf } from '../../playback/viewport.ts';
-import { everyFrame } from '../../state/animation.ts';
-import { diagram, store } from '../../state/model.ts';
+import { xOf } from '../../data/playback/viewport.ts';
+import { everyFrame } from '../../data/state/animation.ts';
+import { diagram, store } from '../../data/state/model.ts';
 import './future-mask.css';
 
 export function FutureMask() {

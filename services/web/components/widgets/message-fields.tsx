@@ -1,9 +1,9 @@
 /** The fields of the selected message, if a user's program sent it. */
 
-import { printable } from '../../../../shared/printable.ts';
+import { printable } from '../../../../shared/core/text/printable.ts';
 import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
-import type { Message } from '../../history/messages.ts';
-import { selectedMessage } from '../../input/message-selection.ts';
+import type { Message } from '../../data/history/messages.ts';
+import { selectedMessage } from '../input/message-selection.ts';
 
 /**
  * The web UI stores only a message's name, so the fields come from the fetched history. Returns them as JSON, or

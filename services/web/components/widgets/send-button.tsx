@@ -1,8 +1,8 @@
 /** The button for every command. It shows that its commands are working, and keeps the focus when it goes off. */
 import type { ComponentProps } from 'preact';
-import type { OperatorCommand } from '../../control/commands.ts';
-import { requestCommand } from '../../control/operator.ts';
-import { isWorking } from '../../control/working.ts';
+import type { OperatorCommand } from '../../data/control/commands.ts';
+import { requestCommand } from '../../data/control/operator.ts';
+import { isWorking } from '../../data/control/working.ts';
 
 type Props = ComponentProps<'button'> & {
   /** Without a command, the button is off. */

@@ -3,9 +3,9 @@
  * names of the nodes.
  */
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { drawStepDiagram, namesWidthOf } from '../../../../shared/diagram/draw.ts';
-import { layOutInOrder } from '../../../../shared/diagram/in-order.ts';
-import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/diagram/types.ts';
+import { drawStepDiagram, namesWidthOf } from '../../../../shared/simulation/diagram/draw.ts';
+import { layOutInOrder } from '../../../../shared/simulation/diagram/in-order.ts';
+import type { StepDiagram as Diagram, Lane, Layout } from '../../../../shared/simulation/diagram/types.ts';
 import { useSize } from './use-size.ts';
 import './step-diagram.css';
 

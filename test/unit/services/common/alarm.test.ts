@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Alarms } from '../../../../services/common/alarm.ts';
 import { trueNow } from '../../../../services/common/clock.ts';
-import { later, microseconds, type TrueTime } from '../../../../shared/time.ts';
+import { later, microseconds, type TrueTime } from '../../../../shared/core/time.ts';
 
 const fromNow = (us: number): TrueTime => later(trueNow(), microseconds(us));
 

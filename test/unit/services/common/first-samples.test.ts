@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { parseCluster } from '../../../../services/common/cluster.ts';
 import { FirstSamples } from '../../../../services/common/first-samples.ts';
-import { nodeId } from '../../../../shared/protocol.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
 
 const { cluster } = parseCluster(
   '1=kmc@kmc:4100,2=mit@mit:4100,101=mobile:device@mobile:4100,103=ledger:ledger@ledger:4100',

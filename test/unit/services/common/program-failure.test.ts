@@ -6,7 +6,7 @@ import {
   toProgramFailure,
 } from '../../../../services/common/program-failure.ts';
 import { decodeNodeFrame } from '../../../../services/console/protocol/node-frames.ts';
-import { ProgramError } from '../../../../shared/program/process.ts';
+import { ProgramError } from '../../../../shared/runtime/program/process.ts';
 
 const failureOf = (output: string) =>
   toProgramFailure(new ProgramError('the program exited with code 1', output, { node: 1, step: 7, input: 'timer' }));

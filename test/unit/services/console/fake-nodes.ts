@@ -3,10 +3,10 @@
 import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import type { NodeRecord } from '../../../../services/console/monitor/node-record.ts';
 import type { ConsoleEvent } from '../../../../services/console/protocol/live-frames.ts';
-import { electionDefaults } from '../../../../shared/elections/config.ts';
-import type { ClockSegment } from '../../../../shared/oracle.ts';
-import { nodeId } from '../../../../shared/protocol.ts';
-import { ppm } from '../../../../shared/time.ts';
+import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import type { ClockSegment } from '../../../../shared/runtime/oracle.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import { ppm } from '../../../../shared/core/time.ts';
 
 export const cluster = [
   { id: nodeId(1), name: 'kmc', role: 'member' as const },

@@ -2,16 +2,16 @@
 import { expect } from 'vitest';
 import { Monitor } from '../../../../services/console/monitor/monitor.ts';
 import type { ConsoleEvent } from '../../../../services/console/protocol/live-frames.ts';
-import { defaults as berkeley } from '../../../../shared/clocks/berkeley/berkeley.ts';
-import { defaults as cristian } from '../../../../shared/clocks/cristian/cristian.ts';
-import { electionDefaults } from '../../../../shared/elections/config.ts';
-import { uniformDelay } from '../../../../shared/faults/delay.ts';
-import type { HistoryEvent } from '../../../../shared/history.ts';
-import { type MutexAlgorithm, mutexDefaults } from '../../../../shared/locks/config.ts';
-import { node } from '../../../../shared/node.ts';
-import { type Incarnation, nodeId } from '../../../../shared/protocol.ts';
-import { Simulator } from '../../../../shared/sim/simulator.ts';
-import { milliseconds, ppm } from '../../../../shared/time.ts';
+import { defaults as berkeley } from '../../../../shared/algorithms/clocks/berkeley/berkeley.ts';
+import { defaults as cristian } from '../../../../shared/algorithms/clocks/cristian/cristian.ts';
+import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { uniformDelay } from '../../../../shared/runtime/faults/delay.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import { type MutexAlgorithm, mutexDefaults } from '../../../../shared/algorithms/locks/config.ts';
+import { node } from '../../../../shared/runtime/node/node.ts';
+import { type Incarnation, nodeId } from '../../../../shared/core/protocol.ts';
+import { Simulator } from '../../../../shared/simulation/simulator/simulator.ts';
+import { milliseconds, ppm } from '../../../../shared/core/time.ts';
 import { isUnexplainedViolation } from '../../../verdicts.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];

@@ -5,7 +5,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { variables } from '../../../../services/common/config/variables.ts';
 import { runLab } from '../../../../services/lab/program.ts';
-import { readScenario } from '../../../../shared/scenario/file/reader.ts';
+import { readScenario } from '../../../../shared/simulation/scenario/file/reader.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

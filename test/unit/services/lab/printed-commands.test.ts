@@ -7,7 +7,7 @@ import { packageFolder } from '../../../../services/common/package.ts';
 import { formatCommand, formatProgramArguments } from '../../../../services/common/program/command.ts';
 import { summaries } from '../../../../services/lab/commands/summaries.ts';
 import { findInvocation } from '../../../../services/lab/invocation.ts';
-import { exerciseNames } from '../../../../shared/exercises/index.ts';
+import { exerciseNames } from '../../../../shared/teaching/exercises/index.ts';
 import { lockstep, temporaryFolder } from '../../../run-command.ts';
 
 /** A command ends at two spaces, after which the help may describe it. */

@@ -8,8 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type RestoredState, restoreState, type StartContext, StateError } from '../../../../services/node/state.ts';
-import { incarnation, nodeId } from '../../../../shared/protocol.ts';
-import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../../shared/time.ts';
+import { incarnation, nodeId } from '../../../../shared/core/protocol.ts';
+import { type MonoTime, microseconds, ppm, type TrueTime } from '../../../../shared/core/time.ts';
 
 let folder: string;
 beforeEach(() => {

@@ -8,7 +8,7 @@ import type {
   StateFrame,
   StateView,
 } from '../../../../services/console/protocol/live-frames.ts';
-import { catalogue } from '../../../../shared/node/catalogue.ts';
+import { catalogue } from '../../../../shared/runtime/node/catalogue.ts';
 
 const synchronised: ClockView = {
   errorUs: 1_000,

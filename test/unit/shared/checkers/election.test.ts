@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
-import type { ElectionConfig } from '../../../../shared/elections/config.ts';
-import { electionDefaults } from '../../../../shared/elections/config.ts';
-import type { HistoryEvent } from '../../../../shared/history.ts';
-import type { TrueTime } from '../../../../shared/time.ts';
+import type { ElectionConfig } from '../../../../shared/algorithms/elections/config.ts';
+import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
 
 const term = (number: number, node = 5) => ({ number, node, incarnation: 1 });
 

@@ -1,8 +1,8 @@
 /** Tests which faults explain a false suspicion or disturb a cluster, and for how long. */
 import { expect, it } from 'vitest';
 import { Dispatcher } from '../../../../shared/checkers/dispatcher.ts';
-import { checkerOf } from '../../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../../shared/sim/run-scenario.ts';
+import { checkerOf } from '../../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../../shared/simulation/simulator/run-scenario.ts';
 import { scenarioOf } from '../../../sim/support/scenario-of.ts';
 
 const scenarioWith = (fields: object) => scenarioOf({ nodes: 3, election: 'bully', span: '20s', ...fields });

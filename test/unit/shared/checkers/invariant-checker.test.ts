@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { dispatchTo } from '../../../../shared/checkers/invariant-checker.ts';
-import type { HistoryEvent } from '../../../../shared/history.ts';
+import type { HistoryEvent } from '../../../../shared/runtime/history.ts';
 
 it('`readsMessage` selects the sends and receipts of its own handlers, and hides nothing else', () => {
   const calls: string[] = [];

@@ -1,8 +1,8 @@
 /** Tests each lock invariant on histories in which it holds, is violated, or is violated with an explanation. */
 import { describe, expect, it } from 'vitest';
 import { MutexChecker, type MutexCheckerConfig } from '../../../../shared/checkers/mutex.ts';
-import { nodeId } from '../../../../shared/protocol.ts';
-import { microseconds, seconds } from '../../../../shared/time.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import { microseconds, seconds } from '../../../../shared/core/time.ts';
 import { MutexHistory, term, token } from './mutex-history.ts';
 
 const verdictOf = (history: MutexHistory, rule: string): string => history.verdict(rule).verdict;

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Dispatcher } from '../../../../shared/checkers/dispatcher.ts';
 import { ElectionChecker } from '../../../../shared/checkers/election.ts';
 import { Observer } from '../../../../shared/checkers/observer.ts';
-import { electionDefaults } from '../../../../shared/elections/config.ts';
-import { seconds } from '../../../../shared/time.ts';
+import { electionDefaults } from '../../../../shared/algorithms/elections/config.ts';
+import { seconds } from '../../../../shared/core/time.ts';
 import { MutexHistory } from './mutex-history.ts';
 
 const plan = { nodes: [], delay: null, loss: 0 };

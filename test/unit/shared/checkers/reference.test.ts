@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { invariantDescriptions } from '../../../../services/web/text/invariants.ts';
 import { clockAssumptions, detectorAssumptions } from '../../../../shared/checkers/invariant-assumptions.ts';
 import { invariants } from '../../../../shared/checkers/invariants.ts';
-import { locks } from '../../../../shared/locks/index.ts';
-import { assumptions } from '../../../../shared/model/assumptions.ts';
+import { locks } from '../../../../shared/algorithms/locks/index.ts';
+import { assumptions } from '../../../../shared/core/assumptions.ts';
 
 const page = readFileSync('docs/reference/invariants.md', 'utf8');
 const namesIn = (cell = ''): string[] => [...cell.matchAll(/`([\w.-]+)`/g)].map(([, name = '']) => name);

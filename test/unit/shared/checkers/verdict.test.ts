@@ -4,9 +4,9 @@ import { BrokenAssumptions, forever } from '../../../../shared/checkers/broken-a
 import { Findings, type Violation } from '../../../../shared/checkers/findings.ts';
 import { problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
 import { mergeVerdicts, pastViolations, type Verdict } from '../../../../shared/checkers/verdict.ts';
-import type { Assumption } from '../../../../shared/model/assumptions.ts';
-import { nodeId } from '../../../../shared/protocol.ts';
-import { seconds, type TrueTime } from '../../../../shared/time.ts';
+import type { Assumption } from '../../../../shared/core/assumptions.ts';
+import { nodeId } from '../../../../shared/core/protocol.ts';
+import { seconds, type TrueTime } from '../../../../shared/core/time.ts';
 
 const at = (s: number): TrueTime => (s * 1e6) as TrueTime;
 

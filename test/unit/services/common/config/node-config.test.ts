@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Config, readConfig } from '../../../../../services/common/config/node-config.ts';
-import { electionDefaults } from '../../../../../shared/elections/config.ts';
-import { mutexDefaults } from '../../../../../shared/locks/config.ts';
-import { milliseconds } from '../../../../../shared/time.ts';
+import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
+import { milliseconds } from '../../../../../shared/core/time.ts';
 
 let folder: string;
 let valid: Record<string, string>;

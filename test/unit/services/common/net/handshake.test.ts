@@ -7,7 +7,7 @@ import {
   type Identity,
   SeenNonces,
 } from '../../../../../services/common/net/handshake.ts';
-import { wireVersions } from '../../../../../shared/wire.ts';
+import { wireVersions } from '../../../../../shared/runtime/wire/wire.ts';
 
 const { most } = wireVersions;
 

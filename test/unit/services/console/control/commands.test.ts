@@ -9,7 +9,7 @@ import {
 } from '../../../../../services/console/control/process-control.ts';
 import { runnableScenarios } from '../../../../../services/console/control/timelines.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
-import { ppm } from '../../../../../shared/time.ts';
+import { ppm } from '../../../../../shared/core/time.ts';
 import { cluster, createMonitor, startNodes } from '../fake-nodes.ts';
 
 const sendFails: SendCommand = () => Promise.resolve({ ok: false, error: 'is down' });

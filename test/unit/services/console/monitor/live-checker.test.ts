@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import type { VerdictView } from '../../../../../services/console/protocol/live-frames.ts';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
 import { createMonitor, type FakeNode, startNodes } from '../fake-nodes.ts';
 
 const verdict = (monitor: Monitor, rule: string): VerdictView | undefined =>

@@ -5,10 +5,10 @@ import { expect, it } from 'vitest';
 import { HistoryRing } from '../../../../../services/console/monitor/history-ring.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { decodeNodeFrame } from '../../../../../services/console/protocol/node-frames.ts';
-import { electionDefaults } from '../../../../../shared/elections/config.ts';
-import { mutexDefaults } from '../../../../../shared/locks/config.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { ppm } from '../../../../../shared/time.ts';
+import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { ppm } from '../../../../../shared/core/time.ts';
 import { createMonitor, fakeNodeOf } from '../fake-nodes.ts';
 
 setFlagsFromString('--expose-gc');

@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { decodeNodeFrame } from '../../../../../services/console/protocol/node-frames.ts';
-import { electionDefaults } from '../../../../../shared/elections/config.ts';
-import { mutexDefaults } from '../../../../../shared/locks/config.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { ppm } from '../../../../../shared/time.ts';
-import { events } from '../../../../../shared/wire/events.ts';
+import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { ppm } from '../../../../../shared/core/time.ts';
+import { events } from '../../../../../shared/runtime/wire/events.ts';
 import { arbitrary } from '../../../../fuzz/arbitrary.ts';
 import { cluster as others } from '../fake-nodes.ts';
 

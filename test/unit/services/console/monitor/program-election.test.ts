@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { toElectionView } from '../../../../../services/console/monitor/last-election.ts';
 import { ElectionChecker } from '../../../../../shared/checkers/election.ts';
-import { runProgram } from '../../../../../shared/sim/run-program.ts';
-import { seconds } from '../../../../../shared/time.ts';
-import { electionConfigOf } from '../../../../../shared/tuning.ts';
-import { bully, launcher, scenarioOf } from '../../../shared/program/fake.ts';
+import { runProgram } from '../../../../../shared/simulation/simulator/run-program.ts';
+import { seconds } from '../../../../../shared/core/time.ts';
+import { electionConfigOf } from '../../../../../shared/runtime/tuning.ts';
+import { bully, launcher, scenarioOf } from '../../../shared/runtime/program/fake.ts';
 
 it("counts each of the program's types, and expects no particular number", () => {
   const killAt = seconds(20);

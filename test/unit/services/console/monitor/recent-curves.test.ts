@@ -4,7 +4,7 @@ import type { Monitor } from '../../../../../services/console/monitor/monitor.ts
 import { RecentCurves } from '../../../../../services/console/monitor/recent-curves.ts';
 import type { Snapshot } from '../../../../../services/console/monitor/snapshot.ts';
 import type { NodeView } from '../../../../../services/console/protocol/live-frames.ts';
-import type { TrueTime } from '../../../../../shared/time.ts';
+import type { TrueTime } from '../../../../../shared/core/time.ts';
 import { createMonitor, type FakeNode, startNodes } from '../fake-nodes.ts';
 
 function advance(monitor: Monitor, fakeNodes: Readonly<Record<string, FakeNode>>, at: number): void {

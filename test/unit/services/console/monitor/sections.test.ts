@@ -1,9 +1,9 @@
 /** The lock in a snapshot: the holders, whom each node waits for, and the state of the ledger. */
 import { describe, expect, it } from 'vitest';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
-import { mutexDefaults } from '../../../../../shared/locks/config.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { ppm } from '../../../../../shared/time.ts';
+import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { ppm } from '../../../../../shared/core/time.ts';
 import { cluster, type FakeNode, fakeNodeOf } from '../fake-nodes.ts';
 
 const token = (count: number) => ({ term: { number: 1, node: 5, incarnation: 7 }, count });

@@ -1,7 +1,7 @@
 /** A suspicion is classified by the signs of life around its instant. All instants are in milliseconds. */
 import { describe, expect, it } from 'vitest';
 import { Suspicions } from '../../../../../services/console/monitor/suspicions.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
 
 const MASTER = nodeId(5);
 const ms = 1_000;

@@ -3,9 +3,9 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { LiveChecker } from '../../../../../services/console/monitor/live-checker.ts';
 import { Monitor } from '../../../../../services/console/monitor/monitor.ts';
 import { consoleMetrics } from '../../../../../services/console/server/metrics.ts';
-import { electionDefaults } from '../../../../../shared/elections/config.ts';
-import { shownClockStates } from '../../../../../shared/metrics.ts';
-import { ppm } from '../../../../../shared/time.ts';
+import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import { shownClockStates } from '../../../../../shared/runtime/metrics/metrics.ts';
+import { ppm } from '../../../../../shared/core/time.ts';
 import { cluster, startNodes } from '../fake-nodes.ts';
 
 function setUp() {

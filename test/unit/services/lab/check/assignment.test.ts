@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadAssignment } from '../../../../../services/lab/check/assignment.ts';
-import { assignmentNames } from '../../../../../shared/assignments/types.ts';
+import { assignmentNames } from '../../../../../shared/teaching/assignments/types.ts';
 import { hasSymbolicLinks } from '../../../../platform.ts';
 import { lockstep, temporaryFolder } from '../../../../run-command.ts';
 

@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { checkStages } from '../../../../../services/lab/check/stages.ts';
-import { assignments } from '../../../../../shared/assignments/index.ts';
+import { assignments } from '../../../../../shared/teaching/assignments/index.ts';
 
 const { bully } = assignments;
 const [first, second, third] = bully.stages;

@@ -11,7 +11,7 @@ import { json } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeTokenFile } from '../../../../../services/console/server/token-file.ts';
 import { clusterOfService } from '../../../../../services/lab/client/compose-service.ts';
-import { seconds } from '../../../../../shared/time.ts';
+import { seconds } from '../../../../../shared/core/time.ts';
 import { hasFileModes } from '../../../../platform.ts';
 
 function environment(LOCKSTEP_CONSOLE) {

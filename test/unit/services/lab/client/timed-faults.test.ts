@@ -1,7 +1,7 @@
 /** Timed `kill`, `wipe` and `pause`: each is undone when it expires, and overlapping faults end with the last one. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createTimedFaults } from '../../../../../services/lab/client/timed-faults.ts';
-import { seconds } from '../../../../../shared/time.ts';
+import { seconds } from '../../../../../shared/core/time.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

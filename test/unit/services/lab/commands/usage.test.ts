@@ -6,7 +6,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { commandSources } from '../../../../../services/lab/commands/index.ts';
 import { helpTopics } from '../../../../../services/lab/help.ts';
 import { runLab } from '../../../../../services/lab/program.ts';
-import { linkCommandNames, nodeCommandNames } from '../../../../../shared/faults/types.ts';
+import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
 
 async function lockstep(
   args: readonly string[],

@@ -4,12 +4,12 @@
  */
 import { expect, it } from 'vitest';
 import { commonSpan } from '../../../../../services/lab/runner/collected-history.ts';
-import type { HistoryEvent } from '../../../../../shared/history.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { guessScenario } from '../../../../../shared/replay/guess.ts';
-import { scenarios } from '../../../../../shared/scenario/catalog/index.ts';
-import { checkRun } from '../../../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
+import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { guessScenario } from '../../../../../shared/simulation/replay/guess.ts';
+import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
+import { checkRun } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import { prepareHistory } from '../../../../prepare-history.ts';
 import { isFailureBeyondGaps } from '../../../../verdicts.ts';
 

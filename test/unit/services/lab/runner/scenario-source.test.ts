@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { readScenarioFile } from '../../../../../services/lab/runner/scenario-source.ts';
-import { checkRun } from '../../../../../shared/scenario/scenario.ts';
-import { toScenarioFile } from '../../../../../shared/scenario/text.ts';
+import { checkRun } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { toScenarioFile } from '../../../../../shared/simulation/scenario/text.ts';
 import { lockstep, temporaryFolder } from '../../../../run-command.ts';
 import { simulateWithinLimits } from '../../../../simulate-within-limits.ts';
 

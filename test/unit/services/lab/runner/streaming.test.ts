@@ -7,14 +7,14 @@ import { withHistoryStream } from '../../../../../services/lab/runner/history-st
 import { startPlayback } from '../../../../../services/lab/runner/play.ts';
 import { checkStream, planStream } from '../../../../../services/lab/runner/replay-stream.ts';
 import { loadScenario } from '../../../../../services/lab/runner/scenario-argument.ts';
-import { writeHistory } from '../../../../../shared/formats/history.ts';
-import { readHistory } from '../../../../../shared/formats/history-reader.ts';
-import { scenarioRunRecord } from '../../../../../shared/formats/run-record.ts';
-import { isNote } from '../../../../../shared/history.ts';
-import { checkReplay, replayOf } from '../../../../../shared/replay/replay.ts';
-import { figuresOf } from '../../../../../shared/report/figures.ts';
-import { checkRun, verdictsOf } from '../../../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
+import { writeHistory } from '../../../../../shared/simulation/formats/history.ts';
+import { readHistory } from '../../../../../shared/simulation/formats/history-reader.ts';
+import { scenarioRunRecord } from '../../../../../shared/simulation/formats/run-record.ts';
+import { isNote } from '../../../../../shared/runtime/history.ts';
+import { checkReplay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
+import { figuresOf } from '../../../../../shared/simulation/report/figures.ts';
+import { checkRun, verdictsOf } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 import { lockstep, temporaryFolder } from '../../../../run-command.ts';
 import { formatRunReport } from '../../../../run-report.ts';
 

@@ -1,7 +1,7 @@
 /** The history that a node retains: the newest events, numbered without gaps and read in batches of limited size. */
 import { describe, expect, it } from 'vitest';
 import { History } from '../../../../../services/node/control/history.ts';
-import type { HistoryEvent } from '../../../../../shared/history.ts';
+import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 
 const event = (seq: number): HistoryEvent => ({ seq }) as unknown as HistoryEvent;
 const seqs = (lines: readonly string[]): readonly number[] => lines.map((line) => JSON.parse(line).seq);

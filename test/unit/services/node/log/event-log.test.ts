@@ -2,10 +2,10 @@
 import pino from 'pino';
 import { describe, expect, it } from 'vitest';
 import { eventLogger } from '../../../../../services/node/log/event-log.ts';
-import { initialSyncState, withLeader } from '../../../../../shared/clocks/sync-state.ts';
-import { electionNames, isElectionKind } from '../../../../../shared/elections/index.ts';
-import { scenarios } from '../../../../../shared/scenario/catalog/index.ts';
-import { runScenario } from '../../../../../shared/sim/run-scenario.ts';
+import { initialSyncState, withLeader } from '../../../../../shared/algorithms/clocks/sync-state.ts';
+import { electionNames, isElectionKind } from '../../../../../shared/algorithms/elections/index.ts';
+import { scenarios } from '../../../../../shared/simulation/scenario/catalog/index.ts';
+import { runScenario } from '../../../../../shared/simulation/simulator/run-scenario.ts';
 
 const names = ['kmc', 'mit', 'tapmi', 'sols', 'master'];
 const nameOf = (id) => names[id - 1] ?? 'other';

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { Pacer } from '../../../../../services/node/mesh/pacer.ts';
 import { TokenBucket } from '../../../../../services/node/mesh/rate-limit.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import type { TrueTime } from '../../../../../shared/time.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import type { TrueTime } from '../../../../../shared/core/time.ts';
 
 const start = 1_000_000 as TrueTime;
 const peer = nodeId(2);

@@ -1,7 +1,7 @@
 /** Flood protection: a limit on frames per second from one socket, and on frames per turn of the event loop. */
 import { describe, expect, it } from 'vitest';
 import { Inbox, TokenBucket } from '../../../../../services/node/mesh/rate-limit.ts';
-import type { TrueTime } from '../../../../../shared/time.ts';
+import type { TrueTime } from '../../../../../shared/core/time.ts';
 
 const taken = (bucket: TokenBucket, at: number, tries: number): number =>
   Array.from({ length: tries }, () => bucket.tryTake(at as TrueTime)).filter(Boolean).length;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createMeters } from '../../../../../services/common/metrics.ts';
 import { ElectionMeter } from '../../../../../services/node/metrics/election-meter.ts';
-import type { HistoryEvent } from '../../../../../shared/history.ts';
+import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
 
 const at = (trueUs: number, kind: string, more: object = {}) =>
   ({ node: 2, trueUs, kind, ...more }) as unknown as HistoryEvent;

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { createMeters } from '../../../../../services/common/metrics.ts';
 import { MutexMeter } from '../../../../../services/node/metrics/mutex-meter.ts';
-import { labelsOf } from '../../../../../shared/metrics/kinds.ts';
+import { labelsOf } from '../../../../../shared/runtime/metrics/kinds.ts';
 
 it("shows the node's lock state, and counts entries under the current algorithm", async () => {
   const labels = labelsOf('member', { clock: 'berkeley', mutex: 'lamport' });

@@ -2,14 +2,14 @@
 import { expect, it } from 'vitest';
 import { createNodeMetrics } from '../../../../../services/node/metrics/node-metrics.ts';
 import type { LocalSnapshot } from '../../../../../services/node/runtime.ts';
-import { applyClockFault, createOscillator, wander } from '../../../../../shared/clocks/oscillator.ts';
-import { initialSyncState, type SyncState } from '../../../../../shared/clocks/sync-state.ts';
-import { electionDefaults } from '../../../../../shared/elections/config.ts';
-import type { HistoryEvent } from '../../../../../shared/history.ts';
-import { mutexDefaults } from '../../../../../shared/locks/config.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { stream } from '../../../../../shared/random.ts';
-import { microseconds, ppm, type TrueTime } from '../../../../../shared/time.ts';
+import { applyClockFault, createOscillator, wander } from '../../../../../shared/algorithms/clocks/oscillator.ts';
+import { initialSyncState, type SyncState } from '../../../../../shared/algorithms/clocks/sync-state.ts';
+import { electionDefaults } from '../../../../../shared/algorithms/elections/config.ts';
+import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
+import { mutexDefaults } from '../../../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { stream } from '../../../../../shared/core/random.ts';
+import { microseconds, ppm, type TrueTime } from '../../../../../shared/core/time.ts';
 
 const peer = (id: number, name: string, role: 'member' | 'device' | 'ledger' = 'member') => ({
   id: nodeId(id),

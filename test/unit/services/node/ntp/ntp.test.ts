@@ -11,7 +11,7 @@ import {
   toNtpTimestamp,
   toShortFormat,
 } from '../../../../../services/node/ntp/ntp-packet.ts';
-import { initialSyncState, type SyncState } from '../../../../../shared/clocks/sync-state.ts';
+import { initialSyncState, type SyncState } from '../../../../../shared/algorithms/clocks/sync-state.ts';
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const midnight = (year: number, month: number, day: number): number => Date.UTC(year, month - 1, day) * 1_000;

@@ -9,7 +9,7 @@ import {
 import { nameWithId } from '../../../../../services/web/text/nodes.ts';
 import { stateWords } from '../../../../../services/web/text/states.ts';
 import { definitions, markTerms } from '../../../../../services/web/text/terms.ts';
-import { catalogue } from '../../../../../shared/node/catalogue.ts';
+import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
 
 it('uses only terms and states of the glossary', () => {
   const rows = readFileSync('docs/reference/glossary.md', 'utf8').matchAll(/^\| (.+?) \|/gm);

@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import { MutexChecker } from '../../../../../shared/checkers/mutex.ts';
 import { isFailure } from '../../../../../shared/checkers/verdict.ts';
-import type { MutexAlgorithm } from '../../../../../shared/locks/config.ts';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { type Duration, seconds } from '../../../../../shared/time.ts';
+import type { MutexAlgorithm } from '../../../../../shared/algorithms/locks/config.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { type Duration, seconds } from '../../../../../shared/core/time.ts';
 import { MutexHistory, term, token } from '../mutex-history.ts';
 
 const under = (algorithm: MutexAlgorithm): MutexHistory<MutexChecker> =>

@@ -1,7 +1,7 @@
 /** Tests the checks of Maekawa's votes and of token uniqueness on synthetic histories. */
 import { describe, expect, it } from 'vitest';
-import { nodeId } from '../../../../../shared/protocol.ts';
-import { milliseconds } from '../../../../../shared/time.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { milliseconds } from '../../../../../shared/core/time.ts';
 import { MutexHistory, term, token } from '../mutex-history.ts';
 
 describe('mutex.votes', () => {

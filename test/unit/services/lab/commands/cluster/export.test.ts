@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runLab } from '../../../../../../services/lab/program.ts';
-import { formatShivizLog } from '../../../../../../shared/exports/shiviz.ts';
-import { readHistory } from '../../../../../../shared/formats/history-reader.ts';
-import { scenarios } from '../../../../../../shared/scenario/catalog/index.ts';
-import { namesOf } from '../../../../../../shared/scenario/scenario.ts';
-import { runScenario } from '../../../../../../shared/sim/run-scenario.ts';
+import { formatShivizLog } from '../../../../../../shared/simulation/exports/shiviz.ts';
+import { readHistory } from '../../../../../../shared/simulation/formats/history-reader.ts';
+import { scenarios } from '../../../../../../shared/simulation/scenario/catalog/index.ts';
+import { namesOf } from '../../../../../../shared/simulation/scenario/scenario.ts';
+import { runScenario } from '../../../../../../shared/simulation/simulator/run-scenario.ts';
 
 const scenario = scenarios.find(({ name }) => name === 'lab-sheet-average') ?? expect.fail();
 const { history } = runScenario(scenario);

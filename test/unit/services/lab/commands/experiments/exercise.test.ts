@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { calculations, exercises } from '../../../../../../shared/exercises/index.ts';
+import { calculations, exercises } from '../../../../../../shared/teaching/exercises/index.ts';
 import { lockstep, temporaryFolder } from '../../../../../run-command.ts';
 
 it.each([

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import { runLab } from '../../../../../../services/lab/program.ts';
-import { prepareExperiment } from '../../../../../../services/web/simulation/experiment/experiment.ts';
-import { search } from '../../../../../../services/web/simulation/experiment/search.ts';
-import { SimulatedCluster } from '../../../../../../services/web/simulation/worker/cluster.ts';
+import { prepareExperiment } from '../../../../../../services/web/data/simulation/experiment/experiment.ts';
+import { search } from '../../../../../../services/web/data/simulation/experiment/search.ts';
+import { SimulatedCluster } from '../../../../../../services/web/data/simulation/worker/cluster.ts';
 import { isFailure } from '../../../../../../shared/checkers/verdict.ts';
-import { canModelCheck } from '../../../../../../shared/model-check/locks.ts';
-import { checkRun } from '../../../../../../shared/scenario/scenario.ts';
-import { choices } from '../../../../../../shared/wire.ts';
+import { canModelCheck } from '../../../../../../shared/simulation/model-check/locks.ts';
+import { checkRun } from '../../../../../../shared/simulation/scenario/scenario.ts';
+import { choices } from '../../../../../../shared/runtime/wire/wire.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { quoteArgument } from '../../../../../../services/common/program/command.ts';
 import { languages, skeletonOf } from '../../../../../../services/starter/kit.ts';
-import { assignments } from '../../../../../../shared/assignments/index.ts';
-import { assignmentInvariants } from '../../../../../../shared/assignments/invariants.ts';
-import { assignmentNames, exampleNames } from '../../../../../../shared/assignments/types.ts';
+import { assignments } from '../../../../../../shared/teaching/assignments/index.ts';
+import { assignmentInvariants } from '../../../../../../shared/teaching/assignments/invariants.ts';
+import { assignmentNames, exampleNames } from '../../../../../../shared/teaching/assignments/types.ts';
 import { lockstep, temporaryFolder } from '../../../../../run-command.ts';
 
 const read = (...path) => readFileSync(join(...path), 'utf8');

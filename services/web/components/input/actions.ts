@@ -1,0 +1,67 @@
+/**
+ * The actions that keys and buttons share, to move the playhead (the displayed instant) and to zoom the space-time
+ * diagram.
+ */
+
+import { showNotice } from '../../data/control/notices.ts';
+import { replayOf } from '../../data/playback/replay.ts';
+import { xOf, zoomViewport } from '../../data/playback/viewport.ts';
+import { shownBetween } from '../spacetime/scene.ts';
+import { requestRepaint } from '../../data/state/animation.ts';
+import { fitDiagram, releaseScale } from '../../data/state/diagram-span.ts';
+import { shownFamilies } from '../../data/state/display.ts';
+import { diagram, openView, store } from '../../data/state/model.ts';
+import { isSimulated } from '../../data/state/simulated.ts';
+
+const { playback } = store;
+const now = (): number => performance.now();
+
+/** Moves the playhead to the previous or next event. It skips the messages that the filter hides. */
+export function stepToEvent(to: 'before' | 'after'): void {
+  const source = { messages: store.messages, families: shownFamilies.peek() };
+  const [before, after] = store.events.around(playback.at(now()), {
+    between: (fromUs, toUs) => shownBetween(source, fromUs, toUs),
+  });
+  const instant = to === 'before' ? before : after;
+  if (instant !== undefined && instant <= playback.live(now())) playback.seek(instant);
+}
+
+/** The span of time to move through if no space-time diagram has been shown. */
+const defaultSpanUs = 10_000_000;
+
+/** Moves the playhead by a fraction of the space-time diagram's width. */
+export function movePlayhead(fraction: number): void {
+  const { width, usPerPx } = diagram.view;
+  playback.seek(Math.min(playback.live(now()), playback.at(now()) + fraction * (width * usPerPx || defaultSpanUs)));
+}
+
+/** Multiplies the time span of the space-time diagram by `factor`. */
+export function zoomDiagram(factor: number): void {
+  releaseScale();
+  diagram.view = zoomViewport(diagram.view, factor, xOf(diagram.view, playback.at(now())));
+  requestRepaint();
+}
+
+/** Pauses at the end of the last election, fits the space-time diagram to it, and hides the other messages. */
+export function zoomToLastElection(): void {
+  const liveUs = playback.live(now());
+  const span = store.highlights.elections.at(playback.at(now())) ?? store.highlights.elections.at(liveUs);
+  if (span === undefined) {
+    showNotice({ ok: false, text: 'This page has seen no election yet. Kill the leader to start one.' });
+    return;
+  }
+  // A simulated run is computed in advance, so the end of an election in progress is already known. In a live cluster,
+  // that end is not known yet.
+  playback.seek(isSimulated ? span.toUs : Math.min(span.toUs, liveUs));
+  fitDiagram({ fromUs: span.fromUs, toUs: span.toUs }, ['election']);
+  const strip = document.querySelector('.strip');
+  if (strip === null) openView('room');
+  else strip.scrollIntoView({ block: 'nearest' });
+}
+
+/** Replays the events before `atUs` in slow motion, then returns to live mode. */
+export function replaySlowly(atUs: number): void {
+  const { fromUs, untilUs, speed } = replayOf(atUs, store.events.between(atUs - 3e6, atUs));
+  playback.play(fromUs, speed, now(), untilUs);
+  document.querySelector('main .strip')?.scrollIntoView({ block: 'nearest' });
+}

@@ -1,0 +1,59 @@
+/**
+ * A node's most important activity at one instant, and whether it is a leader. Both are read from the node's bars in
+ * services/web/data/history/lanes.ts. A bar is the time span of one activity, such as leading or holding the lock.
+ */
+import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import type { BarKind, Lanes } from '../history/lanes.ts';
+
+export interface NodeActivity {
+  readonly is: 'down' | 'electing' | 'inside' | 'wanting' | 'leading' | 'idle';
+  readonly leads: boolean;
+}
+
+/** Whether the node believes that it is the leader. In a partitioned network, several nodes may. */
+export const isLeading = (node: NodeView | undefined): boolean => node?.up === true && node.leader === node.name;
+
+export const leadersOf = (state: Pick<StateView, 'nodes'> | undefined): readonly NodeView[] =>
+  state?.nodes.filter(isLeading) ?? [];
+
+/**
+ * Limits how long a node is shown as electing. If the leader stays the same, the node that started the election records
+ * no event that ends it.
+ */
+const maxElectionUs = 3_000_000;
+
+/**
+ * Like `activityOf`, but `node` (from the displayed snapshot) decides whether the node is up and whether it leads. The
+ * page header uses the same snapshot, so the two agree.
+ */
+export function shownActivityOf(
+  node: NodeView | undefined,
+  lanes: Lanes,
+  atUs: number,
+  sectionsUs = atUs,
+): NodeActivity['is'] {
+  if (!node?.up) return 'down';
+  const { is } = activityOf(lanes, node.id, atUs, sectionsUs);
+  if (is === 'electing' || is === 'inside' || is === 'wanting') return is;
+  return isLeading(node) ? 'leading' : 'idle';
+}
+
+/** Whether the node wants or holds the lock is read at `sectionsUs`. Everything else is read at `atUs`. */
+export function activityOf(lanes: Lanes, node: number, atUs: number, sectionsUs = atUs): NodeActivity {
+  const hasBar = (kind: BarKind, us = atUs): boolean => lanes.at(node, kind, us) !== undefined;
+  if (!hasBar('up')) return { is: 'down', leads: false };
+  const leads = hasBar('leads');
+  const isElecting = atUs - (lanes.at(node, 'election', atUs)?.fromUs ?? Number.NEGATIVE_INFINITY) < maxElectionUs;
+  return {
+    is: isElecting
+      ? 'electing'
+      : hasBar('held', sectionsUs)
+        ? 'inside'
+        : hasBar('wanted', sectionsUs)
+          ? 'wanting'
+          : leads
+            ? 'leading'
+            : 'idle',
+    leads,
+  };
+}

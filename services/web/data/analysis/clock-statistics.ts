@@ -1,0 +1,165 @@
+/**
+ * Computes the data for the charts that show how one clock follows another: the exchanges around the fitted line, the
+ * distribution of the clock's error, and the stability of its rate.
+ *
+ * An exchange is one request and its reply. It gives an upper and a lower bound on the offset between two clocks. A
+ * node fits a straight line to these bounds over time, and the line's slope is the difference between the clocks'
+ * rates.
+ */
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+
+interface Exchange {
+  readonly at: number;
+  readonly high: number;
+  readonly low: number;
+}
+
+interface FitEvent extends ConsoleEvent {
+  readonly of: number;
+  readonly at: number;
+  readonly ahead: number;
+  readonly rate: number;
+  readonly margin: number;
+  readonly exchanges: number;
+  readonly heard: readonly Exchange[];
+}
+
+/** A point of a chart: seconds ago, and microseconds above or below the fitted line. */
+export type Dot = readonly [agoS: number, us: number];
+
+export interface FitResiduals {
+  /** The upper bounds on the offset, from requests. `below` holds the lower bounds, from replies. */
+  readonly above: readonly Dot[];
+  readonly below: readonly Dot[];
+  /** The distance from the fitted line to the nearest bound on each side, in microseconds. */
+  readonly marginUs: number;
+  /** The number of exchanges that the fit used, and the seconds that they span. */
+  readonly used: number;
+  readonly usedS: number;
+  /** How much faster the leader's raw clock runs than this one, in parts per million. */
+  readonly ratePpm: number;
+}
+
+const isFitEvent = (event: ConsoleEvent): event is FitEvent => event.kind === 'clock.fitted';
+const maxExchanges = 256;
+
+const fitsBetween = (events: readonly ConsoleEvent[], node: number, leader: number): readonly FitEvent[] =>
+  events.filter(isFitEvent).filter((e) => (e.node === node && e.of === leader) || (e.node === leader && e.of === node));
+
+/**
+ * Uses the newest fit between `node` and its leader, whichever of the two computed it. Returns `undefined` if there is
+ * none.
+ */
+export function fitResidualsOf(
+  events: readonly ConsoleEvent[],
+  node: number,
+  leader: number,
+): FitResiduals | undefined {
+  const fits = fitsBetween(events, node, leader);
+  const newest = fits.at(-1);
+  if (newest === undefined) return undefined;
+  const exchanges = fits
+    .filter((e) => e.node === newest.node && e.incarnation === newest.incarnation)
+    .flatMap((e) => e.heard)
+    .slice(-maxExchanges);
+  const dots = (of: 'high' | 'low'): readonly Dot[] =>
+    exchanges.map((e) => [(newest.at - e.at) / 1e6, e[of] - newest.ahead - (newest.rate * (e.at - newest.at)) / 1e6]);
+  const first = exchanges.at(-Math.min(newest.exchanges, exchanges.length)) ?? newest;
+  return {
+    above: dots('high'),
+    below: dots('low'),
+    marginUs: newest.margin,
+    used: newest.exchanges,
+    usedS: (newest.at - first.at) / 1e6,
+    ratePpm: newest.node === node ? newest.rate : -newest.rate,
+  };
+}
+
+/** How much faster the leader's raw clock runs than this one, in parts per million. */
+export interface Rates {
+  /**
+   * The rates that the fits estimated, as pairs of (seconds ago, rate). `true` holds the true rates in the same form.
+   */
+  readonly estimated: readonly Dot[];
+  readonly true: readonly Dot[];
+  /**
+   * Seconds since each breakpoint: a fit that used fewer exchanges than the previous one, because the rate had changed.
+   */
+  readonly breakpointsS: readonly number[];
+}
+
+/** `drifts` holds the true drift rates of both raw clocks, in time order. */
+export function ratesOf(
+  events: readonly ConsoleEvent[],
+  node: number,
+  leader: number,
+  drifts: readonly Drifts[],
+  nowUs: number,
+): Rates {
+  const fits = fitsBetween(events, node, leader);
+  const ago = (atUs: number): number => (nowUs - atUs) / 1e6;
+  return {
+    estimated: fits.map((e) => [ago(e.trueUs), e.node === node ? e.rate : -e.rate]),
+    true: drifts.map(({ atUs, own, leaders }) => [ago(atUs), leaders - own]),
+    breakpointsS: fits.flatMap((e, i) => (e.exchanges < (fits[i - 1]?.exchanges ?? 0) ? [ago(e.trueUs)] : [])),
+  };
+}
+
+export interface Drifts {
+  readonly atUs: number;
+  readonly own: number;
+  readonly leaders: number;
+}
+
+/** Returns the error that a clock accumulates without correction, from its rates at regular intervals. */
+export function uncorrectedErrors(ratesPpm: readonly number[], everyS: number): readonly number[] {
+  let errorUs = 0;
+  return ratesPpm.map((ppm) => {
+    errorUs += ppm * everyS;
+    return errorUs;
+  });
+}
+
+export interface Histogram {
+  /** The fraction of samples in each bin, lowest bin first. All bins have the same width. */
+  readonly shares: readonly number[];
+  readonly fromUs: number;
+  readonly widthUs: number;
+}
+
+/** Builds a histogram of a clock's signed errors, centred on zero. */
+export function histogramOf(errorsUs: readonly number[], bins: number): Histogram | undefined {
+  if (errorsUs.length === 0) return undefined;
+  const maxErrorUs = Math.max(1, ...errorsUs.map(Math.abs));
+  const widthUs = (2 * maxErrorUs) / bins;
+  const counts = new Array<number>(bins).fill(0);
+  for (const error of errorsUs) {
+    const bin = Math.min(bins - 1, Math.floor((error + maxErrorUs) / widthUs));
+    counts[bin] = (counts[bin] ?? 0) + 1;
+  }
+  return { shares: counts.map((count) => count / errorsUs.length), fromUs: -maxErrorUs, widthUs };
+}
+
+/** The typical change of a clock's mean rate from one interval of `tauS` seconds to the next, in parts per million. */
+export interface Deviation {
+  readonly tauS: number;
+  readonly ppm: number;
+}
+
+/**
+ * Computes the overlapping Allan deviation (D. Allan 1966, Proc. IEEE 54(2):221-230) of errors sampled every `everyS`
+ * seconds. The intervals are 1, 2, 4, 8 and so on times `everyS`. An interval is used only if it fits into the data at
+ * least four times.
+ */
+export function allanDeviationOf(errorsUs: readonly number[], everyS: number): readonly Deviation[] {
+  const found: Deviation[] = [];
+  for (let m = 1; 4 * m <= errorsUs.length; m *= 2) {
+    let sum = 0;
+    const terms = errorsUs.length - 2 * m;
+    for (let k = 0; k < terms; k += 1)
+      sum += ((errorsUs[k + 2 * m] ?? 0) - 2 * (errorsUs[k + m] ?? 0) + (errorsUs[k] ?? 0)) ** 2;
+    const tauS = m * everyS;
+    found.push({ tauS, ppm: Math.sqrt(sum / (2 * terms)) / tauS });
+  }
+  return found;
+}

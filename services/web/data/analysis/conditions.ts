@@ -1,0 +1,51 @@
+/**
+ * What is visibly wrong with the cluster now, as clauses. An invariant may still hold, because a checker gives the
+ * algorithm time to recover.
+ */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { formatRoughDuration } from '../../text/format.ts';
+import { leadersOf } from './activity.ts';
+import { deadlockedNodes } from './waits.ts';
+
+/** One clause for each state of the nodes that are not running, such as `kmc and mit are down`. */
+export const describeAbsent = ({ nodes }: Pick<StateView, 'nodes'>): readonly string[] =>
+  [
+    ...Map.groupBy(
+      nodes.filter(({ up }) => !up),
+      ({ state }) => state,
+    ),
+  ].map(
+    ([state, group]) => `${formatAll(group.map(({ name }) => name))} ${group.length === 1 ? 'is' : 'are'} ${state}`,
+  );
+
+export function findLeaderProblem(state: Pick<StateView, 'nodes'>): string | undefined {
+  const leaders = leadersOf(state).map(({ name }) => name);
+  if (leaders.length === 1) return undefined;
+  return leaders.length === 0 ? 'there is no leader' : `${formatAll(leaders)} lead at the same time`;
+}
+
+export function findOverlap({ nodes }: Pick<StateView, 'nodes'>): string | undefined {
+  const holders = nodes.flatMap(({ name, mutex }) => (mutex?.state === 'held' ? [name] : []));
+  return holders.length > 1 ? `${formatAll(holders)} hold the lock at the same time` : undefined;
+}
+
+/** Critical sections last a fraction of a second, so a wait this long is not a queue. */
+const longWaitUs = 10_000_000;
+
+/** Returns the time at which a node began to wait for the lock, if it waits. */
+export type WaitingSince = (id: number) => number | undefined;
+
+export function findDeadlock({ nodes, faults }: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {
+  // Across a faulty link, nodes wait for each other only because their messages are lost.
+  const names = faults.length > 0 ? [] : [...deadlockedNodes(nodes, sinceUs, atUs)];
+  return names.length === 0 ? undefined : `${formatAll(names)} wait for each other, which is a deadlock`;
+}
+
+export function findLongWait({ nodes }: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {
+  const [longest] = nodes
+    .map(({ id, name }) => ({ name, us: atUs - (sinceUs(id) ?? atUs) }))
+    .sort((a, b) => b.us - a.us);
+  if (longest === undefined || longest.us <= longWaitUs) return undefined;
+  return `${longest.name} has waited for the lock for ${formatRoughDuration(longest.us)}`;
+}

@@ -1,0 +1,97 @@
+/**
+ * The status line: one sentence about the most serious condition of the cluster now, such as a bug, several holders of
+ * the lock, a missing leader, an active fault or a long wait for the lock. An earlier violation that no fault explains
+ * follows in a second sentence.
+ */
+
+import { type Problem, problemsOf, type Severity, worstOf } from '../../../../shared/checkers/standing.ts';
+import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { LogEntry } from '../history/log.ts';
+import { describeFault } from '../../text/faults.ts';
+import { formatTimeSpan } from '../../text/format.ts';
+import { describeUnexplained } from '../../text/problems.ts';
+import {
+  describeAbsent,
+  findDeadlock,
+  findLeaderProblem,
+  findLongWait,
+  findOverlap,
+  type WaitingSince,
+} from './conditions.ts';
+import { convergenceOf } from './spread.ts';
+
+export interface StatusLine {
+  readonly text: string;
+  readonly tone: Severity;
+}
+
+export function statusLineOf(state: StateView, sinceUs: WaitingSince, atUs: number, showsClocks = true): StatusLine {
+  const problems = problemsOf(state.verdicts);
+  const wrong = problems.find(({ when }) => when === 'now');
+  const { text, tone } = describePresent(state, wrong, describeCondition(state, sinceUs, atUs), showsClocks);
+  return {
+    text: `${text} ${describeUnexplained(problems)}`.trimEnd(),
+    tone: worstOf([tone, ...problems.map(({ severity }) => severity)]),
+  };
+}
+
+function describePresent(
+  state: StateView,
+  wrong: Problem | undefined,
+  condition: string | undefined,
+  showsClocks: boolean,
+): StatusLine {
+  if (wrong?.verdict === 'bug')
+    return { text: `The invariant ${wrong.of.rule} is violated: ${wrong.finding}.`, tone: wrong.severity };
+  const overlap = findOverlap(state);
+  // The other condition is often the cause of the overlap.
+  if (overlap !== undefined) return { text: `${overlap}. ${condition ?? ''}`.trimEnd(), tone: 'bad' };
+  if (condition !== undefined) return { text: condition, tone: 'warn' };
+  const { leader, spreadUs } = state;
+  // The finding is left out: it may be a second older than the rest of the state, and could contradict it.
+  if (wrong !== undefined)
+    return { text: `${leader} is the leader, but ${wrong.of.rule} does not hold now.`, tone: wrong.severity };
+  if (!showsClocks) return { text: `${leader} is the leader.`, tone: 'good' };
+  if (convergenceOf(state) !== 'calm')
+    return { text: `${leader} is the leader, and the clocks are converging.`, tone: 'plain' };
+  const spread = formatTimeSpan(spreadUs);
+  // Slow links give error bounds so wide that clocks can stay far apart within them.
+  if ((spreadUs ?? 0) > maxInSyncUs)
+    return { text: `${leader} is the leader, and the clocks are ${spread} apart.`, tone: 'plain' };
+  return {
+    text: `All is well: ${leader} is the leader, and the members’ clocks agree within ${spread}.`,
+    tone: 'good',
+  };
+}
+
+/**
+ * The most serious condition that violates no invariant by itself. If the result is `undefined`, there is exactly one
+ * leader.
+ */
+function describeCondition(state: StateView, sinceUs: WaitingSince, atUs: number): string | undefined {
+  const { leader, faults } = state;
+  const unavailable = describeAbsent(state).join(', ');
+  if (leader === null) return unavailable === '' ? 'There is no leader.' : `${unavailable}, and there is no leader.`;
+  const leaders = findLeaderProblem(state);
+  if (leaders !== undefined) return `${leaders}.`;
+  if (unavailable !== '') return `${unavailable}. ${leader} is the leader.`;
+  // A fault's start is known only to a tenth of a second, so a kill or a pause may be listed while its node is still
+  // up.
+  const fault = faults.findLast(({ verb }) => verb !== 'kill' && verb !== 'pause');
+  if (fault !== undefined)
+    return `${leader} is the leader. ${fault.verb === 'partition' ? 'Nodes' : 'Active fault:'} ${describeFault(fault, leader)}.`;
+  const wait = findDeadlock(state, sinceUs, atUs) ?? findLongWait(state, sinceUs, atUs);
+  return wait && `${wait}.`;
+}
+
+/**
+ * Log topics that the list of recent changes omits, because they occur at every start, with every new leader and on any
+ * busy machine. A new leader is logged twice: from the leader's own event, and from a snapshot of the cluster. Only the
+ * event is listed, because its time is exact.
+ */
+const commonTopics =
+  /^change\..* leads$|\.(?:clock\.status|cristian\.read|berkeley\.adjusted|marzullo\.selected|node\.started|command\.result|mutex\.blocked|heartbeat\.stalled)$/;
+/** Returns the log entries that are not marked as routine and do not match `commonTopics`. */
+export const notableEntries = (log: readonly LogEntry[]): readonly LogEntry[] =>
+  log.filter(({ routine, topic }) => !routine && !commonTopics.test(topic));

@@ -1,0 +1,77 @@
+/** The web UI's HTTP requests to the console. */
+import { type HistoryHeader, headerOf } from '../../../../shared/simulation/formats/history.ts';
+import type { RunInfo } from '../../../../shared/simulation/formats/run-record.ts';
+import type { ConsoleEvent, HistoryResponse } from '../../../console/protocol/live-frames.ts';
+import { takeToken } from './token.ts';
+
+const pageSize = 1_000;
+
+export interface FetchedHistory {
+  readonly events: readonly ConsoleEvent[];
+  /** The header for a history file of these events. */
+  readonly header: HistoryHeader<RunInfo>;
+  /** After this time, the console has the events of only some nodes. */
+  readonly completeUntilUs?: number | undefined;
+}
+
+export interface CommandResponse {
+  readonly ok: boolean;
+  readonly error?: string;
+  /** The number of the injected fault. Pass it to the `heal` command to undo the fault. */
+  readonly fault?: number;
+}
+
+/**
+ * Handlers that replace the console if the cluster is simulated in the browser. The static site's build omits the code
+ * that calls a console.
+ */
+export const simulatorApi: {
+  history?: (fromUs: number, toUs: number) => Promise<FetchedHistory>;
+  command?: (command: {
+    readonly verb: string;
+    readonly args: readonly (string | number)[];
+    readonly atUs?: number;
+  }) => CommandResponse;
+  /** Plays the run from its start, without the user's faults. */
+  restart?: () => void;
+  /** Whether a command at the end of the run, which is at `endUs`, would make the run longer. */
+  canContinue?: (endUs: number) => boolean;
+} = {};
+
+/**
+ * Fetches all retained events in a span of true time, in time order. They include individual messages and clock
+ * segments.
+ */
+export async function fetchHistorySpan(fromUs: number, toUs: number): Promise<FetchedHistory> {
+  const { events, ...rest } = await (import.meta.env.MODE === 'site' || simulatorApi.history !== undefined
+    ? fetchFromWorker
+    : fetchFromConsole)(fromUs, toUs);
+  return { events: events.toSorted((a, b) => a.trueUs - b.trueUs), ...rest };
+}
+
+const fetchFromWorker = async (fromUs: number, toUs: number): Promise<FetchedHistory> =>
+  simulatorApi.history?.(fromUs, toUs) ?? { events: [], header: headerOf(undefined) };
+
+async function fetchFromConsole(fromUs: number, toUs: number): Promise<FetchedHistory> {
+  const token = takeToken();
+  const headers: Record<string, string> = token === undefined ? {} : { authorization: `Bearer ${token}` };
+  const events: ConsoleEvent[] = [];
+  let first: HistoryResponse | undefined;
+  for (let since = 0; ; ) {
+    const query = new URLSearchParams({
+      from: `${Math.max(0, Math.floor(fromUs))}`,
+      to: `${Math.ceil(toUs)}`,
+      since: `${since}`,
+      limit: `${pageSize}`,
+    });
+    const response = await fetch(`api/history?${query}`, { headers });
+    if (!response.ok) throw new Error(`the console responded with status ${response.status}`);
+    const page = (await response.json()) as HistoryResponse;
+    events.push(...page.events);
+    first ??= page;
+    // A short page is not the end: a page of large events has fewer events than requested.
+    if (page.events.length === 0 || page.next === since)
+      return { events, header: headerOf(first.run), completeUntilUs: first.completeUntilUs };
+    since = page.next;
+  }
+}

@@ -1,0 +1,196 @@
+/**
+ * Builds the commands that an operator can send from the web UI, each with its success message and the command that
+ * undoes it.
+ *
+ * This file has no view code and sends nothing.
+ */
+import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+
+export interface OperatorCommand {
+  readonly verb: string;
+  readonly args: readonly (string | number)[];
+  /** The text shown after the command succeeds, such as `master crashed`. */
+  readonly summary: string;
+  /**
+   * Makes the console refuse the command if the current term is not the one that the operator saw. With `always`, the
+   * console always checks this. With `leader`, it checks only if the command targets the leader.
+   */
+  readonly guarded?: 'always' | 'leader';
+  readonly undo?: UndoAction | undefined;
+}
+
+/** The command that undoes another command, and the label of its button. */
+interface UndoAction {
+  readonly label: string;
+  readonly command: OperatorCommand;
+}
+
+/** The fault durations that the user can choose, in the console's syntax. Ten minutes is the console's maximum. */
+export const faultDurations = [
+  { value: '5s', text: '5 s' },
+  { value: '10s', text: '10 s' },
+  { value: '30s', text: '30 s' },
+  { value: '2min', text: '2 min' },
+  { value: '10min', text: '10 min' },
+] as const;
+
+export const restartCommand = (node: string): OperatorCommand => ({
+  verb: 'restart',
+  args: [node],
+  summary: `${node} was restarted`,
+});
+export const resumeCommand = (node: string): OperatorCommand => ({
+  verb: 'resume',
+  args: [node],
+  summary: `${node} was resumed`,
+});
+
+export const killCommand = (node: string): OperatorCommand => ({
+  verb: 'kill',
+  args: [node],
+  summary: `${node} crashed`,
+  guarded: 'leader',
+  undo: { label: 'Restart', command: restartCommand(node) },
+});
+
+/** `resumable` is true if the console can end the pause early. */
+export const pauseCommand = (node: string, duration: string, resumable: boolean): OperatorCommand => ({
+  verb: 'pause',
+  args: [node, duration],
+  summary: `${node} is paused for ${formatDuration(duration)}`,
+  guarded: 'leader',
+  undo: resumable ? { label: 'Resume', command: resumeCommand(node) } : undefined,
+});
+
+export const electCommand = (node: string): OperatorCommand => ({
+  verb: 'elect',
+  args: [node],
+  summary: `${node} starts an election`,
+  guarded: 'always',
+});
+export const enterCommand = (node: string): OperatorCommand => ({
+  verb: 'enter',
+  args: [node],
+  summary: `${node} requests the lock`,
+});
+
+export const partitionCommand = (
+  sides: readonly [readonly string[], readonly string[]],
+  duration: string,
+  oneWay: boolean,
+): OperatorCommand => ({
+  verb: 'partition',
+  args: [sides.map((side) => side.join()).join(oneWay ? ':' : '/'), duration],
+  summary: `${sides[0].join(', ')} cut off from ${sides[1].join(', ')}`,
+});
+
+/** `value` is in milliseconds for `delay`, and in percent for `lose` and `duplicate`. */
+export function linkFaultCommand(
+  verb: 'delay' | 'lose' | 'duplicate',
+  link: string,
+  value: number,
+  duration: string,
+): OperatorCommand {
+  const effect = { delay: `take ${value} ms`, lose: `have ${value} % loss`, duplicate: `have ${value} % duplication` }[
+    verb
+  ];
+  return {
+    verb,
+    args: [link, verb === 'delay' ? `constant:${value}ms` : `${value / 100}`, duration],
+    summary: `Messages over ${link} ${effect}`,
+  };
+}
+
+export const stepCommand = (node: string, ms: number): OperatorCommand => ({
+  verb: 'step',
+  args: [node, `${ms}ms`],
+  summary: `The raw clock of ${node} jumped by ${ms} ms`,
+  undo: {
+    label: 'Undo',
+    command: { verb: 'step', args: [node, `${-ms}ms`], summary: `The raw clock of ${node} jumped back` },
+  },
+});
+
+export const scrambleCommand: OperatorCommand = {
+  verb: 'scramble',
+  args: [],
+  summary: 'The clocks now disagree. This is a clock fault, so clock.bound shows expected-violation.',
+};
+
+export const driftCommand = ({ name, clock }: NodeView, ppm: number): OperatorCommand => ({
+  verb: 'drift',
+  args: [name, `${ppm}ppm`],
+  summary: `The raw clock of ${name} now drifts by ${ppm} ppm`,
+  undo:
+    clock.driftPpm === null
+      ? undefined
+      : {
+          label: 'Undo',
+          command: {
+            verb: 'drift',
+            args: [name, `${Math.round(clock.driftPpm)}ppm`],
+            summary: `${name} drifts as before`,
+          },
+        },
+});
+
+export const freezeCommand = (node: string): OperatorCommand => ({
+  verb: 'freeze',
+  args: [node],
+  summary: `The raw clock of ${node} is frozen`,
+  undo: { label: 'Unfreeze', command: { verb: 'thaw', args: [node], summary: `The raw clock of ${node} runs again` } },
+});
+
+/** `choice` maps each setting to its new value, such as `{ election: 'ring', mutex: 'off' }`. */
+export function switchCommand(
+  choice: Readonly<Record<string, string>>,
+  { setup }: Pick<StateView, 'setup'>,
+): OperatorCommand {
+  const args = Object.entries(choice).map(([setting, name]) => `${setting}=${name}`);
+  const current: Readonly<Record<string, string | number | null>> = { ...setup };
+  const before = Object.keys(choice).map((setting) => `${setting}=${current[setting] ?? 'off'}`);
+  const undo: OperatorCommand['undo'] =
+    setup === null
+      ? undefined
+      : { label: 'Undo', command: { verb: 'switch', args: before, summary: `Switched back to ${before.join(', ')}` } };
+  return { verb: 'switch', args, summary: `Switched to ${args.join(', ')}`, guarded: 'always', undo };
+}
+
+const undoAllFaults: OperatorCommand['undo'] = {
+  label: 'Undo all',
+  command: { verb: 'calm', args: [], summary: 'All faults were undone' },
+};
+
+/** Injects random faults. The same seed gives the same faults. */
+export const nemesisCommand = (seed: number, duration: string): OperatorCommand => ({
+  verb: 'nemesis',
+  args: [seed, duration],
+  summary: `Injecting random faults with seed ${seed}, for ${formatDuration(duration)}`,
+  undo: undoAllFaults,
+});
+
+export const scenarioCommand = (name: string): OperatorCommand => ({
+  verb: 'scenario',
+  args: [name],
+  summary: `Injecting the faults of ${name}`,
+  undo: undoAllFaults,
+});
+
+/** Returns a warning if the command is disruptive enough to need confirmation. */
+export function warningFor(
+  { verb, args: [node] }: OperatorCommand,
+  { nodes, setup }: Pick<StateView, 'nodes' | 'setup'>,
+): string | undefined {
+  if (verb === 'switch') return 'This changes the algorithms of every node, for all viewers.';
+  const members = nodes.filter(({ role }) => role === 'member');
+  const remaining = members.filter(({ up, name }) => up && name !== node).length;
+  if ((verb !== 'kill' && verb !== 'pause') || members.every(({ name }) => name !== node)) return undefined;
+  if (remaining === 0)
+    return `${node} is the last running member. Without it there is no leader and no clock synchronisation.`;
+  if (setup?.mode === 'safe' && remaining * 2 <= members.length)
+    return `Without ${node} there is no majority, so safe mode cannot elect a leader.`;
+  return undefined;
+}
+
+const formatDuration = (duration: string): string =>
+  faultDurations.find(({ value }) => value === duration)?.text ?? duration;

@@ -1,0 +1,54 @@
+/**
+ * The clocks' values over time, for charts. They come from the snapshots, so they exist for every instant that the
+ * playhead can show, however far ahead a simulated run has been computed. The console's backlog adds the minute before
+ * the page connected.
+ */
+import { type CurvePoints, pointsOf } from '../../../console/protocol/curves.ts';
+import type { PastFrame } from '../../../console/protocol/live-frames.ts';
+import { retentionUs } from './series.ts';
+import type { SnapshotHistory } from './snapshots.ts';
+
+export interface CurveSample {
+  readonly atUs: number;
+  /** In the order of the cluster's nodes. */
+  readonly points: readonly CurvePoints[];
+}
+
+export class Curves {
+  readonly #snapshots: SnapshotHistory;
+  #backlog: readonly CurveSample[] = [];
+
+  constructor(snapshots: SnapshotHistory) {
+    this.#snapshots = snapshots;
+  }
+
+  /** The console sends a backlog after each reconnection too, which fills the gap in the snapshots. */
+  addBacklog({ atUs: times, nodes }: PastFrame): void {
+    const added = times.map((atUs, i) => ({
+      atUs,
+      points: nodes.map(({ errorUs, deviationUs, boundUs }) => ({
+        errorUs: errorUs[i] ?? null,
+        deviationUs: deviationUs[i] ?? null,
+        boundUs: boundUs[i] ?? null,
+      })),
+    }));
+    const [firstUs = Number.POSITIVE_INFINITY] = times;
+    const oldestUs = (times.at(-1) ?? 0) - retentionUs;
+    this.#backlog = [...this.#backlog.filter(({ atUs }) => atUs < firstUs && atUs > oldestUs), ...added];
+  }
+
+  clearBacklog(): void {
+    this.#backlog = [];
+  }
+
+  /** Oldest first. Both limits are included. */
+  between(fromUs: number, toUs: number): readonly CurveSample[] {
+    const own = this.#snapshots
+      .between(fromUs, toUs)
+      .map(({ atUs, state }) => ({ atUs, points: state.nodes.map(pointsOf) }));
+    return [...this.#backlog, ...own]
+      .filter(({ atUs }) => atUs >= fromUs && atUs <= toUs)
+      .sort((a, b) => a.atUs - b.atUs)
+      .filter(({ atUs }, i, all) => atUs !== all[i - 1]?.atUs);
+  }
+}

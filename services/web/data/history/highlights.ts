@@ -1,0 +1,56 @@
+/**
+ * The highlights that the console has sent. Earlier ones are retained too, so that each instant has its own last
+ * election.
+ */
+import type { ChangeView, ConvergenceView, ElectionSteps, Highlights } from '../../../console/protocol/highlights.ts';
+
+const maxRetained = 100;
+
+class Timeline<T extends { readonly fromUs: number }> {
+  #items: readonly T[] = [];
+
+  /**
+   * A highlight is sent again whenever it grows. The new one replaces all that began no earlier. `null` comes from a
+   * console that knows none, so the last one here may no longer be the last.
+   */
+  add(item: T | null | undefined): void {
+    if (item === null) this.clear();
+    else if (item !== undefined)
+      this.#items = [...this.#items.filter(({ fromUs }) => fromUs < item.fromUs).slice(-maxRetained), item];
+  }
+
+  /** Returns the last one that began by `atUs`. It may include what happens after `atUs`. */
+  at(atUs: number): T | undefined {
+    return this.#items.findLast(({ fromUs }) => fromUs <= atUs);
+  }
+
+  clear(): void {
+    this.#items = [];
+  }
+}
+
+export class HighlightHistory {
+  readonly convergences = new Timeline<ConvergenceView>();
+  readonly elections = new Timeline<ElectionSteps>();
+  readonly changes = new Timeline<ChangeView>();
+  timeoutUs: Highlights['timeoutUs'] = null;
+  overdue: Highlights['overdue'] = [];
+
+  addFrame({
+    convergence,
+    election,
+    change,
+    timeoutUs = this.timeoutUs,
+    overdue = this.overdue,
+  }: Partial<Highlights>): void {
+    this.convergences.add(convergence);
+    this.elections.add(election);
+    this.changes.add(change);
+    this.timeoutUs = timeoutUs;
+    this.overdue = overdue;
+  }
+
+  clear(): void {
+    for (const timeline of [this.convergences, this.elections, this.changes]) timeline.clear();
+  }
+}

@@ -1,0 +1,106 @@
+/** The individual messages of the last minutes with their outcomes, in order of sending. */
+
+import type { MessagesFrame } from '../../../console/protocol/live-frames.ts';
+import { type MessageRowOutcome, messageColumns, messageRowOutcomes } from '../../../console/protocol/message-outcomes.ts';
+import { retentionUs, Series } from './series.ts';
+
+export interface Message {
+  /** The number of the message's event in the console's history. */
+  readonly id: number;
+  readonly kind: string;
+  readonly from: number;
+  readonly to: number;
+  readonly sentUs: number;
+  /** Zero if the message has not arrived. */
+  readonly delayUs: number;
+  readonly outcome: MessageRowOutcome;
+}
+
+/** This limit shortens the usual retention time only if the cluster sends more than 100 messages a second. */
+const maxMessages = 60_000;
+/** How far `between` looks back for messages that are still in transit. It can miss a slower message. */
+const maxDelayUs = 2_000_000;
+
+export class Messages {
+  readonly all = new Series<Message>(({ sentUs }) => sentUs, 500);
+  #uptoUs = 0;
+  /** Increases with every frame (batch of messages) from the console, so that cached drawings can be invalidated. */
+  version = 0;
+  /** Increases when the messages are cleared for another run. */
+  runs = 0;
+  /** The number of messages that each frame omitted, with the frame's end time. */
+  #omitted: readonly (readonly [uptoUs: number, n: number])[] = [];
+
+  /** The send time of the oldest message, or 0 if there is none. */
+  get firstUs(): number {
+    return this.all.firstUs ?? 0;
+  }
+
+  /** All messages up to this time have been reported. */
+  get uptoUs(): number {
+    return this.#uptoUs;
+  }
+
+  addFrame({ uptoUs, kinds, rows, more }: Pick<MessagesFrame, 'uptoUs' | 'kinds' | 'rows' | 'more'>): void {
+    for (let i = 0; i < rows.length; i += messageColumns.length) {
+      const [id = 0, kind = 0, from = 0, to = 0, sent = 0, delayUs = 0, outcomeIndex = 0] = rows.slice(
+        i,
+        i + messageColumns.length,
+      );
+      this.#add({
+        id,
+        kind: kinds[kind] ?? '',
+        from,
+        to,
+        sentUs: sent,
+        delayUs,
+        outcome: messageRowOutcomes[outcomeIndex] ?? 'flying',
+      });
+    }
+    this.#uptoUs = uptoUs;
+    this.version += 1;
+    const omitted = more.reduce((sum, n, i) => (i % 3 === 2 ? sum + n : sum), 0);
+    if (omitted > 0)
+      this.#omitted = [...this.#omitted.filter(([atUs]) => atUs > uptoUs - retentionUs), [uptoUs, omitted]];
+    this.all.prune(uptoUs - retentionUs, maxMessages);
+  }
+
+  /** Returns the number of omitted messages in the second before `atUs`. */
+  omittedBefore(atUs: number): number {
+    return this.#omitted.reduce((sum, [uptoUs, n]) => (uptoUs > atUs - 1e6 && uptoUs <= atUs ? sum + n : sum), 0);
+  }
+
+  clear(): void {
+    this.runs += 1;
+    this.all.clear();
+    this.#omitted = [];
+    this.#uptoUs = 0;
+  }
+
+  /** Adds a message. If the same message was reported earlier as still in transit, that report is replaced. */
+  #add(message: Message): void {
+    for (let i = this.all.countUpTo(message.sentUs) - 1; this.all.get(i)?.sentUs === message.sentUs; i -= 1) {
+      const same = this.all.get(i) as Message;
+      if (
+        same.outcome !== 'flying' ||
+        same.from !== message.from ||
+        same.to !== message.to ||
+        same.kind !== message.kind
+      )
+        continue;
+      this.all.remove(i);
+      break;
+    }
+    this.all.insert(message);
+  }
+
+  /** Returns the number of messages sent between two instants. */
+  countBetween(fromUs: number, toUs: number): number {
+    return this.all.countUpTo(toUs) - this.all.countUpTo(fromUs);
+  }
+
+  /** Returns the messages that may be in transit between two instants, in order of sending. */
+  between(fromUs: number, toUs: number): readonly Message[] {
+    return this.all.between(fromUs - maxDelayUs, toUs);
+  }
+}

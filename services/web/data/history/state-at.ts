@@ -1,0 +1,92 @@
+/**
+ * The state of the cluster at any instant, from which the header, the status line and the picture of the nodes are
+ * drawn.
+ *
+ * Snapshots are a tenth of a second or more apart, and they show a crash late. The space-time diagram is drawn from
+ * bars (the time spans of each node's activities), which are exact. So this file corrects the last snapshot: it takes
+ * the running nodes, the leaders and the active faults from the bars at that instant.
+ */
+import { type NodeState, notedState } from '../../../../shared/core/node-state.ts';
+import { formatTerm, type Term } from '../../../../shared/core/protocol.ts';
+import { newestLeaderOf } from '../../../console/protocol/leaders.ts';
+import type { ClockView, ConsoleEvent, FaultView, NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import { type BarSource, drawnBarAt } from './drawn-bars.ts';
+import type { Events } from './events.ts';
+import type { TimedState } from './snapshots.ts';
+
+export interface StateSource extends BarSource {
+  readonly events: Events;
+}
+
+const unknownClock: ClockView = {
+  errorUs: null,
+  offsetUs: null,
+  trueOffsetUs: null,
+  boundUs: null,
+  status: 'unknown',
+  why: null,
+  driftPpm: null,
+  slewing: false,
+  clockUs: null,
+};
+
+/** Returns the snapshot's own state object if it needs no correction. */
+export function stateAt(source: StateSource, { atUs: snapshotUs, state }: TimedState, atUs: number): StateView {
+  if (source.lanes.isCatchingUp) return state;
+  const elected = source.events.between(snapshotUs + 1, atUs).filter(({ kind }) => kind === 'election.elected');
+  const nodes = state.nodes.map((node) => nodeAt(source, withNewLeader(node, elected, state), atUs));
+  const highest = newestLeaderOf({ nodes });
+  const [leader, term] = [highest?.name ?? null, highest?.term ?? null];
+  const faults = faultsAt(source, state.faults, atUs);
+  const hasSameNodes = nodes.every((node, i) => node === state.nodes[i]);
+  if (hasSameNodes && leader === state.leader && faults === state.faults) return state;
+  return { ...state, nodes, leader, term, faults };
+}
+
+/** Applies the last election result that the node accepted after the snapshot. */
+function withNewLeader(node: NodeView, elected: readonly ConsoleEvent[], { nodes }: StateView): NodeView {
+  const event = elected.findLast((one) => one.node === node.id);
+  if (event === undefined) return node;
+  return {
+    ...node,
+    leader: nodes.find(({ id }) => id === event.leader)?.name ?? null,
+    term: formatTerm(event.term as Term),
+  };
+}
+
+function nodeAt(source: StateSource, node: NodeView, atUs: number): NodeView {
+  if (drawnBarAt(source, node.id, 'up', atUs) === undefined)
+    return node.up || node.leader !== null
+      ? {
+          ...node,
+          state: node.up ? stateAfterStop(source, node, atUs) : node.state,
+          up: false,
+          leader: null,
+          term: null,
+          clock: unknownClock,
+          mutex: null,
+        }
+      : node;
+  const running = node.up ? node : { ...node, state: 'running' as const, up: true };
+  const leads = drawnBarAt(source, node.id, 'leads', atUs);
+  if ((leads !== undefined) === (node.leader === node.name)) return running;
+  return { ...running, leader: leads === undefined ? null : node.name, term: leads?.term ?? null };
+}
+
+/** A snapshot shows a stop or a silence within this time. */
+const noticedWithinUs = 3_000_000;
+
+function stateAfterStop({ events }: StateSource, { id }: NodeView, atUs: number): NodeState {
+  const note = events
+    .between(atUs - noticedWithinUs, atUs)
+    .findLast(({ node, kind }) => node === id && kind === 'node.silent');
+  return (note && notedState(note)) ?? 'down';
+}
+
+/** The list of faults arrives only once a second, so a snapshot can lack a fault that has begun. */
+function faultsAt({ lanes }: BarSource, listed: readonly FaultView[], atUs: number): readonly FaultView[] {
+  const missing = [...lanes.faults.values()].flatMap(({ fault, fromUs, toUs }) =>
+    fromUs <= atUs && atUs < toUs && !listed.some(({ id }) => id === fault.id) ? [fault] : [],
+  );
+  return missing.length === 0 ? listed : [...listed, ...missing];
+}

@@ -1,0 +1,50 @@
+/** The run on the site's home page: the default cluster of `docker compose up`. */
+import { uniformDelay } from '../../../../../shared/runtime/faults/delay.ts';
+import { nodeId } from '../../../../../shared/core/protocol.ts';
+import { defaultNodes } from '../../../../../shared/simulation/scenario/default-cluster.ts';
+import type { Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { type Duration, milliseconds, ppm, seconds } from '../../../../../shared/core/time.ts';
+import type { Experiment } from './experiment.ts';
+
+/** Shared URLs name this scenario, so a change here changes their runs. */
+export const homeScenario: Scenario = {
+  name: 'default-cluster',
+  title: 'The cluster of docker compose up, without faults.',
+  seed: 1,
+  nodes: defaultNodes.map(({ id, name, role, offsetMs, driftPpm }) => ({
+    id: nodeId(id),
+    name,
+    role,
+    offset: milliseconds(offsetMs),
+    drift: ppm(driftPpm),
+  })),
+  clock: 'berkeley',
+  election: {},
+  mutex: { workload: { think: seconds(2), shortest: milliseconds(50), longest: milliseconds(200) } },
+  delay: uniformDelay(milliseconds(2), milliseconds(8)),
+  loss: 0,
+  // The first correction waits, so that a visitor sees the clocks apart.
+  tuning: { berkeley: { settle: seconds(3), firstRound: 'mean' }, cristian: { settle: seconds(3.5) } },
+  span: seconds(120),
+  timeline: [],
+  expectations: [],
+};
+
+/** A tab keeps the whole run, and receives all of it again after each command. */
+const maxSpan = seconds(600);
+/** The clocks and the election have settled this long after any command. */
+const aftermath = seconds(60);
+
+/** The span of a scenario with a command at `atUs`. Only the home page's run grows, so that its buttons stay on. */
+export const spanWithCommandAt = ({ name, span }: Scenario, atUs: number): Duration =>
+  name === homeScenario.name ? (Math.max(span, Math.min(maxSpan, atUs + aftermath)) as Duration) : span;
+
+/** Whether a command at the end of a run, which is at `endUs`, would make it longer. */
+export const canContinue = ({ scenario }: Experiment, endUs: number): boolean =>
+  scenario === homeScenario.name && endUs < maxSpan;
+
+export const homeExperiment: Experiment = { scenario: homeScenario.name, edits: [] };
+
+/** Whether an experiment is the home page's, apart from the visitor's faults. */
+export const isHomeRun = ({ scenario, seed, instead }: Experiment): boolean =>
+  scenario === homeScenario.name && seed === undefined && instead === undefined;

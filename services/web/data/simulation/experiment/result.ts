@@ -1,0 +1,30 @@
+/** The result of a finished run. */
+
+import { type Figures, figuresOf } from '../../../../../shared/simulation/report/figures.ts';
+import type { CheckResult } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { digestOf } from '../../../../../shared/simulation/simulator/digest.ts';
+import type { RunSource } from './run-source.ts';
+
+export interface RunResult extends CheckResult {
+  readonly title: string;
+  readonly spanUs: number;
+  /** A hash of the whole history. Equal digests mean equal runs. */
+  readonly digest: string;
+  readonly figures: Figures;
+  /** Present if the run ended early. The result then covers the run so far. */
+  readonly stopReason?: string;
+}
+
+export function resultOf(source: Pick<RunSource, 'run' | 'check' | 'stopReason'>): RunResult {
+  const { run, stopReason } = source;
+  const checked = source.check();
+  const { title, span } = run.scenario;
+  return {
+    title,
+    spanUs: span,
+    digest: digestOf(run.history),
+    figures: figuresOf(run, checked),
+    ...checked,
+    ...(stopReason !== undefined && { stopReason }),
+  };
+}

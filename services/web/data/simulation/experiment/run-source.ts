@@ -1,0 +1,22 @@
+/** A source of frames (the updates that the web UI displays): a simulation in the worker, or a recorded history. */
+import type { HistoryHeader } from '../../../../../shared/simulation/formats/history.ts';
+import type { RunInfo } from '../../../../../shared/simulation/formats/run-record.ts';
+import type { CheckResult, Run } from '../../../../../shared/simulation/scenario/scenario.ts';
+import type { ConsoleEvent, ServerFrame } from '../../../../console/protocol/live-frames.ts';
+
+export interface RunSource {
+  readonly uptoUs: number;
+  readonly isOver: boolean;
+  /** Why the run ended early, as a sentence for the user. */
+  readonly stopReason?: string | undefined;
+  /** The input for the checkers, complete when `isOver` is true. */
+  readonly run: Run;
+  /** The header of a history that is saved from this run. */
+  readonly header: HistoryHeader<RunInfo>;
+  check(): CheckResult;
+  hello(epoch: number, eastMinutes: number): ServerFrame;
+  /** Advances by up to 100 ms and returns the frames for the web UI. */
+  tick(): readonly ServerFrame[];
+  /** Returns all events in a span of true time. */
+  between(fromUs: number, toUs: number): readonly ConsoleEvent[];
+}

@@ -1,0 +1,208 @@
+/** A simulated cluster with its monitor (the part of the console that collects and checks events). */
+import { overlapOf } from '../../../../../shared/runtime/faults/overlap.ts';
+import { linkCommandNames, nodeCommandNames } from '../../../../../shared/runtime/faults/types.ts';
+import { headerOf } from '../../../../../shared/simulation/formats/history.ts';
+import type { HistoryEvent } from '../../../../../shared/runtime/history.ts';
+import type { NodeId } from '../../../../../shared/core/protocol.ts';
+import {
+  type CheckResult,
+  checkRun,
+  configOf,
+  isClusterRequest,
+  type Run,
+  type Scenario,
+  type TimelineEntry,
+} from '../../../../../shared/simulation/scenario/scenario.ts';
+import { commandOf, shortenDurations } from '../../../../../shared/simulation/scenario/text.ts';
+import { createScenarioSimulator, labSheetEpoch, scheduleEntries } from '../../../../../shared/simulation/simulator/run-scenario.ts';
+import type { Simulator } from '../../../../../shared/simulation/simulator/simulator.ts';
+import { EndlessRunError } from '../../../../../shared/simulation/simulator/work-limit.ts';
+import { elapsed, later, none, type TrueTime } from '../../../../../shared/core/time.ts';
+import { mutexConfigOf } from '../../../../../shared/runtime/tuning.ts';
+import { awaitedBy } from '../../../../../shared/runtime/view.ts';
+import { processCommands, recordProcessFault } from '../../../../console/control/process-control.ts';
+import type { CommandExecutor, ServerFrame, SetupView } from '../../../../console/protocol/live-frames.ts';
+import {
+  createMessageHook,
+  type Edit,
+  type MessageFault,
+  type PreparedExperiment,
+  startTimeOf,
+} from '../experiment/experiment.ts';
+import { spanWithCommandAt } from '../experiment/home.ts';
+import type { RunSource } from '../experiment/run-source.ts';
+import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
+
+const commandNames = [
+  ...linkCommandNames,
+  ...nodeCommandNames,
+  'elect',
+  'enter',
+  'commit',
+  'switch',
+  'scramble',
+  'nemesis',
+  'calm',
+];
+/** The commands that the simulated cluster supports. */
+const simulatedCommands: Readonly<Record<string, CommandExecutor>> = Object.fromEntries(
+  commandNames.map((name) => [name, 'inside'] as const),
+);
+
+/**
+ * A tab keeps the whole history, so it has this limit besides the simulator's. One tick (up to 100 ms) normally has
+ * fewer steps, even with 100 nodes.
+ */
+const maxStepsPerTick = 200_000;
+
+export class SimulatedCluster implements RunSource {
+  readonly history: HistoryEvent[] = [];
+  #scenario: Scenario;
+  readonly #feed: MonitorFeed;
+  readonly #sim: Simulator;
+  readonly #awaits: ReturnType<typeof awaitedBy>;
+  readonly #messageFaults: MessageFault[] = [];
+  /** The timeline entries of the edits. */
+  readonly #added: TimelineEntry[] = [];
+  #deliveredCount = 0;
+  /** Whether an event needs a snapshot before the next regular tick. */
+  #needsSnapshot = false;
+  #stopReason: string | undefined;
+
+  constructor({ scenario, edits }: Pick<PreparedExperiment, 'scenario' | 'edits'>) {
+    const { seed, timeline } = scenario;
+    this.#scenario = scenario;
+    this.#awaits = awaitedBy(mutexConfigOf(configOf(scenario, 'member').mutex ?? {}));
+    this.#feed = new MonitorFeed({ scenario, from: 0 as TrueTime, jitter: none });
+    const observe = (event: HistoryEvent): void => {
+      this.history.push(event);
+      this.#needsSnapshot ||= needsSnapshot(event);
+    };
+    this.#sim = createScenarioSimulator(scenario, {
+      seed,
+      vectors: true,
+      intervene: createMessageHook(this.#messageFaults),
+      observe,
+    });
+    this.#trackFaults(timeline);
+    for (const edit of edits) this.applyEdit(edit);
+  }
+
+  /**
+   * Schedules an edit. Its time must be in the future; the result is then the same as if it had been there from the
+   * start.
+   */
+  applyEdit(edit: Edit): void {
+    this.#scenario = { ...this.#scenario, span: spanWithCommandAt(this.#scenario, startTimeOf(edit)) };
+    if ('messageFault' in edit) this.#messageFaults.push(edit.messageFault);
+    else if ('entries' in edit) {
+      scheduleEntries(this.#sim, this.#scenario, edit.entries);
+      this.#trackFaults(edit.entries);
+      this.#feed.monitor.schedule(edit.entries);
+      this.#added.push(...edit.entries);
+    } else {
+      const { at, command } = edit.leaderCommand;
+      this.#sim.scheduleFirst(at, () => {
+        const leader = this.#scenario.nodes.find(({ name }) => name === this.#feed.monitor.snapshot.state.leader);
+        if (leader !== undefined) this.#sim.process(leader.id).deliver({ kind: 'command', command });
+      });
+    }
+  }
+
+  #trackFaults(entries: readonly TimelineEntry[]): void {
+    for (const entry of entries) this.#sim.scheduleFirst(later(0 as TrueTime, entry.at), () => this.#trackFault(entry));
+  }
+
+  get uptoUs(): number {
+    return this.#sim.now();
+  }
+
+  get isOver(): boolean {
+    return this.#stopReason !== undefined || this.#sim.now() >= this.#scenario.span;
+  }
+
+  get stopReason(): string | undefined {
+    return this.#stopReason;
+  }
+
+  get run(): Run {
+    // Expectations describe the whole run, so they do not apply to a run that was stopped.
+    const span = elapsed(0 as TrueTime, this.#sim.now());
+    const scenario = this.#stopReason === undefined ? this.#scenario : { ...this.#scenario, span, expectations: [] };
+    return { scenario, history: this.history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
+  }
+
+  get header(): RunSource['header'] {
+    return headerOf(this.#feed.monitor.runInfo);
+  }
+
+  check(): CheckResult {
+    const { run } = this;
+    const result = checkRun({
+      ...run,
+      scenario: { ...run.scenario, timeline: [...run.scenario.timeline, ...this.#added] },
+    });
+    return this.#stopReason === undefined ? result : { ...result, held: false };
+  }
+
+  hello(epoch: number, eastMinutes: number): ServerFrame {
+    return this.#feed.hello(epoch, eastMinutes, simulatedCommands);
+  }
+
+  between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
+    return this.#feed.between(fromUs, toUs);
+  }
+
+  tick(): readonly ServerFrame[] {
+    const sim = this.#sim;
+    this.#needsSnapshot = false;
+    this.#advance();
+    for (; this.#deliveredCount < this.history.length; this.#deliveredCount += 1) {
+      const event = this.history[this.#deliveredCount] as HistoryEvent;
+      this.#feed.deliver(event, event.kind === 'node.started' ? this.#setupOf(event.node) : undefined);
+    }
+    for (const node of this.#feed.monitor.nodes) {
+      const { up, paused, state } = sim.process(node.id);
+      if (up && !paused) this.#feed.reportWatermark(node, sim.now(), state && this.#awaits(state));
+    }
+    return this.#feed.frames(sim.now(), sim.counts, sim.now() >= this.#scenario.span);
+  }
+
+  #advance(): void {
+    const sim = this.#sim;
+    let steps = 0;
+    const isTooBusy = (): boolean => ++steps > maxStepsPerTick;
+    try {
+      sim.run(elapsed(sim.now(), nextTickTime(sim.now())), () => isTooBusy() || this.#needsSnapshot);
+      // Finish the remaining events of this instant.
+      sim.run(none, isTooBusy);
+    } catch (error) {
+      if (!(error instanceof EndlessRunError)) throw error;
+      this.#stopReason = error.message;
+    }
+    if (steps > maxStepsPerTick)
+      this.#stopReason = `The run was stopped at ${sim.now() / 1e6} s, because it has too many steps for a browser: use longer delays, or lockstep run.`;
+  }
+
+  #setupOf(id: NodeId): SetupView | undefined {
+    const state = this.#sim.process(id).state;
+    if (state?.role !== 'member') return undefined;
+    const { number, election, mode, clock, discipline, mutex } = state.setup;
+    return { number, election, mode, clock, discipline, mutex };
+  }
+
+  /** Records a fault in the monitor's list of active faults. */
+  #trackFault(entry: TimelineEntry): void {
+    const { monitor } = this.#feed;
+    const { verb, args } = commandOf(entry);
+    const shownArgs = (untilUs: number | null) =>
+      (untilUs === null ? args : args.filter((arg) => !/^\d+us$/.test(arg))).map(shortenDurations);
+    const untilUs = 'lasts' in entry && entry.lasts !== undefined ? later(this.#sim.now(), entry.lasts) : null;
+    const processCommand = processCommands.find((name) => name === verb);
+    if (processCommand !== undefined && !isClusterRequest(entry) && 'node' in entry)
+      recordProcessFault(monitor, processCommand, entry.node, untilUs);
+    else if (verb === 'heal') monitor.activeFaults.end(({ undo }) => undo.verb === 'heal');
+    else if (!isClusterRequest(entry) && !('node' in entry) && verb !== 'break')
+      monitor.activeFaults.begin({ verb, args: shownArgs(untilUs), untilUs }, overlapOf(entry));
+  }
+}

@@ -1,0 +1,191 @@
+/**
+ * Feeds a history into a monitor (the part of the console that collects and checks events), as real nodes would. It
+ * then builds the same frames (updates) that the live console sends to the web UI.
+ *
+ * A node's watermark is the time up to which it has sent all its events.
+ */
+import { scenarioConfigOf } from '../../../../../shared/simulation/formats/run-record.ts';
+import { type HistoryEvent, isNote, type MessageCount, type Note } from '../../../../../shared/runtime/history.ts';
+import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
+import { switchable } from '../../../../../shared/runtime/node/switch-arguments.ts';
+import { notedState } from '../../../../../shared/core/node-state.ts';
+import { release } from '../../../../../shared/core/release.ts';
+import { checkedClusterOf, type RunStart, type Scenario } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { type Duration, later, milliseconds, type TrueTime } from '../../../../../shared/core/time.ts';
+import { structureOf } from '../../../../../shared/runtime/view.ts';
+import { Monitor } from '../../../../console/monitor/monitor.ts';
+import type { NodeRecord } from '../../../../console/monitor/node-record.ts';
+import { changedHighlights, eventsForViewers, splitState } from '../../../../console/monitor/viewer-data.ts';
+import type { Highlights } from '../../../../console/protocol/highlights.ts';
+import type {
+  ConsoleEvent,
+  HelloFrame,
+  ServerFrame,
+  SetupView,
+  VerdictView,
+} from '../../../../console/protocol/live-frames.ts';
+import { WholeHistory } from './whole-history.ts';
+
+/** The longest time between two snapshots. */
+const tickUs = milliseconds(100);
+export const nextTickTime = (now: TrueTime): TrueTime => later(now, (tickUs - (now % tickUs)) as Duration);
+
+/** Events that get a snapshot of their own, so that slow or stepwise playback shows each change at its exact time. */
+const snapshotKinds = new Set<HistoryEvent['kind']>([
+  'node.started',
+  'node.stopped',
+  'election.elected',
+  'election.stepped-down',
+  'mutex.entered',
+  'mutex.exited',
+  'link.shaped',
+  'clock.status',
+  'clock.fault',
+  'heartbeat.stalled',
+]);
+export const needsSnapshot = (event: HistoryEvent): boolean =>
+  snapshotKinds.has(event.kind) && (event.kind !== 'election.elected' || event.leader === event.node);
+
+/** Every tenth frame carries the full state, including the parts that change slowly. */
+const fullStateInterval = 10;
+/**
+ * The monitor treats a node as silent if no watermark has arrived for a little longer than this. A simulated node is
+ * never late, so that wait is not needed. The arrival time of each watermark is therefore set back by this much, and
+ * the monitor detects a paused node at once.
+ */
+const backdateUs = 1_450_000;
+const maxEvents = 10_000;
+/** The run starts at midnight in the user's time zone. */
+const midnight = 86_400_000_000;
+
+type Qualify = (verdicts: readonly VerdictView[]) => readonly VerdictView[];
+
+export class MonitorFeed {
+  readonly monitor: Monitor;
+  readonly #scenario: Scenario;
+  readonly #qualify: Qualify;
+  /** How far the web UI has been updated: the position in the monitor's history, and the time of the last message. */
+  #sentSeq = 0;
+  #messagesUs = 0;
+  #sentHighlights: Partial<Highlights> = {};
+  #frameCount = 0;
+  #lastSummary = '';
+
+  /** `qualify` weakens the verdicts that a recorded history cannot prove. */
+  constructor(run: RunStart, qualify: Qualify = (verdicts) => verdicts) {
+    const { scenario } = run;
+    const { clocks, election, mutex, faults } = checkedClusterOf(run);
+    this.#scenario = scenario;
+    this.#qualify = qualify;
+    const origin = { release, config: scenarioConfigOf(scenario) };
+    this.monitor = new Monitor(scenario.nodes, 'browser', clocks, election, mutex ?? undefined, {
+      history: new WholeHistory(),
+      origin,
+      faults,
+      isOrdered: true,
+    });
+  }
+
+  /** `setup` holds the node's algorithms, for a `node.started` event. */
+  deliver(event: HistoryEvent, setup?: SetupView): void {
+    const { monitor } = this;
+    const node = monitor.nodes.find(({ id }) => id === event.node);
+    if (node === undefined) return;
+    const { incarnation, trueUs } = event;
+    if (isNote(event.kind)) {
+      if (notedState(event) === undefined) monitor.recordNote(node, event.kind as Note, { ...event }, trueUs);
+      else monitor.replayNote(node, event);
+      return;
+    }
+    if (event.kind === 'node.started') {
+      const { name, role } = node;
+      monitor.handleFrame(
+        node,
+        { type: 'hello', bootId: 'browser', name, role, incarnation, trueUs, ...(setup && { setup }) },
+        trueUs,
+      );
+    }
+    // The simulator numbers events across all nodes, but the monitor expects each node to number its own.
+    monitor.handleFrame(node, { type: 'events', events: [{ ...event, seq: node.seq + 1 }] }, trueUs);
+    if (event.kind !== 'node.stopped') return;
+    this.reportWatermark(node, trueUs);
+    monitor.handleDisconnect(node);
+  }
+
+  /**
+   * Reports that all events of the node up to `trueUs` have been delivered. `awaits` are the nodes whose replies it
+   * waits for.
+   */
+  reportWatermark(node: NodeRecord, trueUs: TrueTime, awaits: readonly number[] = []): void {
+    this.monitor.handleFrame(node, { type: 'upto', trueUs, messages: {}, awaits }, trueUs - backdateUs);
+  }
+
+  hello(epoch: number, eastMinutes: number, can: HelloFrame['can'], hasIdleClocks = false): ServerFrame {
+    const cluster = this.#scenario.nodes.map(({ id, name, role }) => ({ id, name, role }));
+    const wallUs = midnight - eastMinutes * 60_000_000;
+    const structure = structureOf(
+      this.monitor.lock,
+      this.#scenario.nodes.flatMap(({ id, role }) => (role === 'member' ? [id] : [])),
+    );
+    const fields = {
+      cluster,
+      world: 'browser',
+      wallUs,
+      grafana: null,
+      epoch,
+      can,
+      choices: switchable,
+      catalogue,
+      scenarios: [],
+      structure,
+      ring: this.monitor.ring,
+      hasFixedLeader: this.#scenario.election === undefined,
+      hasIdleClocks,
+    } as const;
+    return this.#frame({ type: 'hello', ...fields });
+  }
+
+  /** Returns the snapshot at `now` and the events since the last call. `counts` are the message totals up to `now`. */
+  frames(
+    now: TrueTime,
+    counts: ReadonlyMap<string, MessageCount>,
+    isLast = now >= this.#scenario.span,
+  ): readonly ServerFrame[] {
+    const { monitor } = this;
+    const { atUs, state: snapshotState } = monitor.tick(now);
+    const state = {
+      ...snapshotState,
+      verdicts: this.#qualify(snapshotState.verdicts),
+      messages: Object.fromEntries(counts),
+    };
+    const summary = JSON.stringify([state.nodes.map(({ state }) => state), state.faults.length]);
+    const isFullState = summary !== this.#lastSummary || this.#frameCount % fullStateInterval === 0 || isLast;
+    this.#lastSummary = summary;
+    const { events, next } = monitor.history.after(this.#sentSeq, maxEvents);
+    this.#sentSeq = next;
+    const messages = monitor.messages.after(this.#messagesUs);
+    this.#messagesUs = messages?.uptoUs ?? this.#messagesUs;
+    const highlights = changedHighlights(monitor.highlights, this.#sentHighlights);
+    this.#sentHighlights = monitor.highlights;
+    return [
+      this.#frame(
+        isFullState ? { type: 'state', atUs, state } : { type: 'tick', atUs, state: splitState(state).moment },
+      ),
+      this.#frame({ type: 'events', events: eventsForViewers(events) }),
+      ...(messages === undefined ? [] : [this.#frame({ type: 'messages', ...messages })]),
+      ...(highlights === undefined ? [] : [this.#frame({ type: 'highlights', ...highlights })]),
+    ];
+  }
+
+  /** Returns all events in a span of true time, including messages and clock segments. */
+  between(fromUs: number, toUs: number): readonly ConsoleEvent[] {
+    return this.monitor.history.between(fromUs, toUs, 0, Number.POSITIVE_INFINITY).events;
+  }
+
+  #frame(frame: Unnumbered): ServerFrame {
+    this.#frameCount += 1;
+    return { v: 1, seq: this.#frameCount, ...frame };
+  }
+}
+
+type Unnumbered = ServerFrame extends infer F ? (F extends ServerFrame ? Omit<F, 'v' | 'seq'> : never) : never;

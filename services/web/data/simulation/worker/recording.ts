@@ -1,0 +1,151 @@
+/**
+ * Replays a recorded history, from a real or a simulated cluster, into a monitor (the part of the console that collects
+ * and checks events).
+ */
+
+import type { HistoryFile } from '../../../../../shared/simulation/formats/history.ts';
+import { addSwitch, type Switch, switchesIn } from '../../../../../shared/simulation/formats/run-record.ts';
+import type { HistoryEvent, MessageCount } from '../../../../../shared/runtime/history.ts';
+import { countedNameOf, fullNameOf } from '../../../../../shared/core/message-names.ts';
+import { catalogue } from '../../../../../shared/runtime/node/catalogue.ts';
+import { settingsOf } from '../../../../../shared/runtime/node/setup.ts';
+import { notedState } from '../../../../../shared/core/node-state.ts';
+import { checkReplay, qualifyVerdicts, type Replay, replayOf } from '../../../../../shared/simulation/replay/replay.ts';
+import { type CheckResult, configOf, type Run } from '../../../../../shared/simulation/scenario/scenario.ts';
+import { type Duration, elapsed, later, type TrueTime } from '../../../../../shared/core/time.ts';
+import { electionConfigOf } from '../../../../../shared/runtime/tuning.ts';
+import type { ServerFrame, SetupView } from '../../../../console/protocol/live-frames.ts';
+import type { RunSource } from '../experiment/run-source.ts';
+import { MonitorFeed, needsSnapshot, nextTickTime } from './monitor-feed.ts';
+
+export class Recording implements RunSource {
+  readonly run: Run;
+  readonly #file: HistoryFile;
+  readonly #replay: Replay;
+  readonly #switches: readonly Switch[];
+  readonly #events: readonly HistoryEvent[];
+  readonly #endUs: number;
+  /** The algorithms that a member runs when it starts. */
+  readonly #setup: SetupView;
+  readonly #feed: MonitorFeed;
+  readonly #counts = new Map<string, { -readonly [K in keyof MessageCount]: number }>();
+  readonly #running = new Set<number>();
+  #deliveredCount = 0;
+  #now = 0 as TrueTime;
+
+  constructor(file: HistoryFile) {
+    const replay = replayOf(file);
+    const { scenario, history, from } = replay.run;
+    // Time in the web UI starts at zero, but a real cluster's time starts at the uptime of its host.
+    const originUs = Math.min(from, history[0]?.trueUs ?? from) as TrueTime;
+    const shiftTime = (trueUs: TrueTime): TrueTime => elapsed(originUs, trueUs) as number as TrueTime;
+    const shift = (event: HistoryEvent): HistoryEvent => ({ ...event, trueUs: shiftTime(event.trueUs) });
+    this.run = { ...replay.run, history: history.map(shift), from: shiftTime(from) };
+    this.#replay = { ...replay, run: this.run };
+    this.#file = file;
+    // A switch (change of algorithms) before the first event gets time 0, because a stored time cannot be negative.
+    const recorded = (file.run?.switches ?? []).map((change) => ({
+      ...change,
+      trueUs: Math.max(0, shiftTime(change.trueUs)) as TrueTime,
+    }));
+    this.#switches = switchesIn(this.run.history).reduce(addSwitch, recorded);
+    const { algorithm: election, mode } = electionConfigOf(scenario);
+    const { clock, mutex, ...settings } = configOf(scenario, 'member');
+    const discipline = file.version === 1 ? 'offset' : settings[settingsOf(clock)].discipline;
+    this.#setup = { number: 0, election, mode, clock, discipline, mutex: mutex?.algorithm ?? null };
+    const commands = file.events.filter(({ kind }) => (kind as string) === 'command.result');
+    this.#events = [...this.run.history, ...commands.map(shift)].sort((a, b) => a.trueUs - b.trueUs);
+    this.#endUs = Math.max(later(this.run.from, scenario.span), this.#events.at(-1)?.trueUs ?? 0);
+    this.#feed = new MonitorFeed(
+      { ...this.run, scenario: { ...scenario, span: this.#endUs as Duration } },
+      (verdicts) => qualifyVerdicts(verdicts, replay),
+    );
+  }
+
+  get header(): RunSource['header'] {
+    const { version, run } = this.#file;
+    if (run === undefined) return { version };
+    const { release, runtime, config } = run;
+    return { version, run: { release, runtime, config, switches: this.#switches, caveats: this.#replay.caveats } };
+  }
+
+  check(): CheckResult {
+    return checkReplay(this.#replay);
+  }
+
+  get uptoUs(): number {
+    return this.#now;
+  }
+
+  get isOver(): boolean {
+    return this.#now >= this.#endUs;
+  }
+
+  /** A recording accepts no commands. */
+  hello(epoch: number, eastMinutes: number): ServerFrame {
+    return this.#feed.hello(epoch, eastMinutes, null, hasIdleClocks(this.run));
+  }
+
+  between(fromUs: number, toUs: number): ReturnType<RunSource['between']> {
+    // The monitor gives every event a new number. But `seq` 0 marks a start event that was inferred, not recorded. Such
+    // an event gets 0 again, so that a saved copy does not present it as recorded.
+    const inferred = new Set(
+      this.run.history.flatMap(({ kind, seq, node, trueUs }) =>
+        kind === 'node.started' && seq === 0 ? [`${node} ${trueUs}`] : [],
+      ),
+    );
+    const events = this.#feed.between(fromUs, toUs);
+    return events.map((event) =>
+      event.kind === 'node.started' && inferred.has(`${event.node} ${event.trueUs}`) ? { ...event, seq: 0 } : event,
+    );
+  }
+
+  tick(): readonly ServerFrame[] {
+    this.#now = Math.min(nextTickTime(this.#now), this.#endUs) as TrueTime;
+    const history = this.#events;
+    for (
+      ;
+      (history[this.#deliveredCount]?.trueUs ?? Number.POSITIVE_INFINITY) <= this.#now;
+      this.#deliveredCount += 1
+    ) {
+      const event = history[this.#deliveredCount] as HistoryEvent;
+      if (needsSnapshot(event)) this.#now = event.trueUs;
+      this.#feed.deliver(event, event.kind === 'node.started' && event.role === 'member' ? this.#setup : undefined);
+      this.#count(event);
+      const state = notedState(event);
+      if (event.kind === 'node.started' || state === 'running') this.#running.add(event.node);
+      else if (event.kind === 'node.stopped' || state !== undefined) this.#running.delete(event.node);
+    }
+    for (const node of this.#feed.monitor.nodes)
+      if (this.#running.has(node.id)) this.#feed.reportWatermark(node, this.#now);
+    return this.#feed.frames(this.#now, this.#counts);
+  }
+
+  #count(event: HistoryEvent): void {
+    const outcome = outcomes[event.kind as keyof typeof outcomes];
+    if (outcome === undefined || !('message' in event) || typeof event.message !== 'object') return;
+    const kind = countedNameOf(fullNameOf(event.message), this.#counts.keys());
+    const counted = this.#counts.get(kind) ?? { attempted: 0, delivered: 0, dropped: 0, unanswered: 0 };
+    counted[outcome] += 1;
+    this.#counts.set(kind, counted);
+  }
+}
+
+/**
+ * Whether the history has messages, but none of a clock algorithm. This is never true if a user's program is the clock
+ * algorithm: the clocks then matter even if the program sends nothing.
+ */
+function hasIdleClocks({ scenario, history }: Run): boolean {
+  const clockKinds = new Set(
+    Object.values(catalogue).flatMap(({ family, purposes }) => (family === 'clock' ? Object.keys(purposes) : [])),
+  );
+  const sent = history.filter((event) => event.kind === 'message.sent');
+  return scenario.clock !== 'program' && sent.length > 0 && !sent.some(({ message }) => clockKinds.has(message.kind));
+}
+
+const outcomes = {
+  'message.sent': 'attempted',
+  'message.received': 'delivered',
+  'message.dropped': 'dropped',
+  'message.unanswered': 'unanswered',
+} as const;

@@ -1,0 +1,115 @@
+/** The web UI's store, and the state that it takes from the browser and the URL. */
+
+import { batch, computed, effect, signal } from '@preact/signals';
+import { createSimulationPlayback } from '../playback/playhead.ts';
+import { runProgress } from '../playback/run-progress.ts';
+import type { Viewport } from '../playback/viewport.ts';
+import { assignHues, ledgerHue } from '../../styles/hues.ts';
+import { onNavigation, pushFragment, replaceFragment } from './navigation.ts';
+import { isSimulated } from './simulated.ts';
+import { createStore } from './store.ts';
+import { formatUrlState, parseUrlState, type UrlState, type View } from './url-state.ts';
+
+export const store = createStore(isSimulated ? () => createSimulationPlayback(runProgress) : undefined);
+/** The run that is simulated in the browser, as encoded in the URL. */
+export const runText = signal(parseUrlState(location.hash).run);
+
+/** The nodes that have a clock to show, members first, each with its colour number. */
+export const clocks = computed(() => assignHues(store.hello.value?.cluster ?? []));
+
+/** All nodes including the ledger, in the order in which the space-time diagram shows them. */
+export const allNodes = computed(() => [
+  ...clocks.value,
+  ...(store.hello.value?.cluster ?? [])
+    .filter(({ role }) => role === 'ledger')
+    .map((node) => ({ ...node, hue: ledgerHue })),
+]);
+
+/** Returns how many minutes the viewer's local time is ahead of UTC. */
+export const utcOffsetMinutes = (): number => -new Date().getTimezoneOffset();
+
+const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+export const prefersReducedMotion = (): boolean => reducedMotion.matches;
+
+export const view = signal<View>('home');
+/** Lecture mode shows less content at a larger size, for a projector. */
+export const isLecture = signal(false);
+/** The name of the current lesson. It is part of the URL, so a copied URL opens the same lesson. */
+export const lessonName = signal<string | undefined>(undefined);
+/** The assignment in the Code view, as the URL names it. */
+export const assignment = signal<string | undefined>(undefined);
+
+/** Shows a view, or a lesson in front of it, as a new entry in the browser's history. */
+export function openView(name: View, lesson?: string): void {
+  if (name === view.peek() && lesson === lessonName.peek()) return;
+  replaceFragment(currentFragment());
+  batch(() => {
+    view.value = name;
+    lessonName.value = lesson;
+  });
+  pushFragment(currentFragment());
+}
+
+/** The span of true time that the space-time diagram shows. */
+export const diagram: { view: Viewport } = { view: { fromUs: 0, usPerPx: 0, width: 0 } };
+
+/** Returns the state to store in the URL. It includes the instant only while playback is paused. */
+export function currentUrlState(run = runText.value): UrlState {
+  const { motion, speed, moved } = store.playback;
+  moved.value;
+  const atUs = motion.value === 'still' ? store.playback.at(performance.now()) : undefined;
+  return {
+    view: view.value,
+    node: store.chosen.value,
+    speed: speed.value,
+    run,
+    lesson: lessonName.value,
+    assignment: assignment.value,
+    atUs,
+  };
+}
+
+/**
+ * The URL is updated this long after the last change. Otherwise dragging in the space-time diagram would rewrite the
+ * URL hundreds of times.
+ */
+const urlDebounceMs = 300;
+
+let isRunOmitted = (): boolean => false;
+const currentFragment = (): string =>
+  formatUrlState({ ...currentUrlState(), ...(isRunOmitted() && { run: undefined }) });
+
+/**
+ * Applies the URL now and whenever the user edits it, and keeps the URL up to date. While `omitsRun` is true, the URL
+ * names no run.
+ */
+export function syncWithUrl(omitsRun: () => boolean = () => false): void {
+  isRunOmitted = omitsRun;
+  const applyFragment = (fragment: string, isSameVisit = false): void => {
+    const urlState = parseUrlState(fragment);
+    view.value = urlState.view;
+    lessonName.value = urlState.lesson;
+    if (urlState.assignment !== undefined) assignment.value = urlState.assignment;
+    if (isSameVisit) return;
+    if (urlState.node !== undefined) store.chosen.value = urlState.node;
+    if (urlState.atUs !== undefined) store.playback.seek(urlState.atUs);
+    // A URL with an instant but no speed was copied at normal speed.
+    if (urlState.speed !== undefined || urlState.atUs !== undefined)
+      store.playback.setSpeed(urlState.speed ?? 1, performance.now());
+  };
+  applyFragment(location.hash);
+  onNavigation(applyFragment);
+
+  let writeTimer = 0;
+  effect(() => {
+    const fragment = currentFragment();
+    clearTimeout(writeTimer);
+    writeTimer = window.setTimeout(() => replaceFragment(fragment), urlDebounceMs);
+  });
+}
+
+/** Whether events are shown with their explanations. */
+export const showsExplanations = signal(true);
+
+export const nameOf = (id: unknown): string =>
+  store.hello.peek()?.cluster.find((node) => node.id === id)?.name ?? `node ${String(id)}`;

@@ -1,0 +1,286 @@
+/**
+ * The web UI's state, and how each frame (message from the console) changes it. This file has no view code and no
+ * clock.
+ *
+ * Frames arrive ten times a second, which is too fast to read. The charts' curves use every frame. The displayed
+ * numbers are those at the playhead (the displayed instant), and are updated up to four times a second in live mode.
+ */
+
+import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import type { ConsoleEvent, HelloFrame, ServerFrame, StateView } from '../../../console/protocol/live-frames.ts';
+import { Curves } from '../history/curves.ts';
+import { Events } from '../history/events.ts';
+import { HighlightHistory } from '../history/highlights.ts';
+import { Lanes } from '../history/lanes.ts';
+import { type LogEntry, LogHistory } from '../history/log.ts';
+import { Messages } from '../history/messages.ts';
+import { SnapshotHistory, type TimedState } from '../history/snapshots.ts';
+import { stateAt } from '../history/state-at.ts';
+import { shareStructure } from '../history/structural-sharing.ts';
+import { Switches } from '../history/switches.ts';
+import { createPlayback, type Playback } from '../playback/playback.ts';
+import { createTrueTimeEstimator, type TrueTimeEstimator } from '../playback/true-time.ts';
+import { setCatalogue } from '../../text/algorithms.ts';
+import { type Change, changesBetween } from '../../text/changes.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
+
+export type Connection =
+  | { readonly is: 'connecting' | 'live' | 'refused' }
+  | { readonly is: 'reconnecting'; readonly attempt: number };
+
+/** The minimum interval between updates of the displayed numbers, for each playback mode. */
+const updateIntervalMs = { live: 240, playing: 100, still: 0 } as const;
+/**
+ * Two consoles share the same true time if their values of `wallUs` (the wall clock minus true time) differ by less
+ * than this.
+ */
+const sameClockUs = 1_000_000;
+
+export interface Store {
+  readonly hello: ReadonlySignal<HelloFrame | undefined>;
+  /**
+   * The displayed state, at the playhead's instant; `undefined` before the first frame. Its numbers are those of the
+   * last snapshot.
+   */
+  readonly shown: ReadonlySignal<StateView | undefined>;
+  /** The instant of the displayed numbers. */
+  readonly shownUs: () => number;
+  readonly log: ReadonlySignal<readonly LogEntry[]>;
+  /** The newest rare event, for screen readers. */
+  readonly announcement: ReadonlySignal<string>;
+  readonly connection: Signal<Connection>;
+  readonly playback: Playback;
+  /** Individual messages. They are requested only once `wantsMessages` is set. */
+  readonly messages: Messages;
+  readonly wantsMessages: Signal<boolean>;
+  /** Whether the browser tab is visible. */
+  readonly isVisible: Signal<boolean>;
+  /** Each node's activities over time. */
+  readonly lanes: Lanes;
+  readonly events: Events;
+  readonly highlights: HighlightHistory;
+  readonly switches: Switches;
+  /**
+   * The node that the viewer chose. `selected` is that node. Until the viewer chooses, `selected` is a member that is
+   * not the leader.
+   */
+  readonly chosen: Signal<string | undefined>;
+  readonly selected: ReadonlySignal<string | undefined>;
+  readonly time: TrueTimeEstimator;
+  readonly snapshots: SnapshotHistory;
+  readonly curves: Curves;
+  /** The number of the newest event received, from which the stream resumes. */
+  readonly lastSeq: () => number;
+  apply(frame: ServerFrame, nowMs: number): void;
+  /**
+   * Updates the display to the playhead's instant. Call this as time passes. In live mode, changing numbers stay for at
+   * least `minIntervalMs`.
+   */
+  updateDisplay(nowMs: number, minIntervalMs?: number): void;
+}
+
+/** A run that is simulated in the browser passes its own playback factory. */
+export function createStore(playbackFactory: (time: TrueTimeEstimator) => Playback = createPlayback): Store {
+  const hello = signal<HelloFrame | undefined>(undefined);
+  const shown = signal<StateView | undefined>(undefined);
+  const log = signal<readonly LogEntry[]>([]);
+  const announcement = signal('');
+  const connection = signal<Connection>({ is: 'connecting' });
+  const chosen = signal<string | undefined>(undefined);
+  const follower = signal<string | undefined>(undefined);
+  const selected = computed(() => chosen.value ?? follower.value);
+  const time = createTrueTimeEstimator();
+  const playback = playbackFactory(time);
+  const snapshots = new SnapshotHistory();
+  const curves = new Curves(snapshots);
+  const messages = new Messages();
+  const lanes = new Lanes();
+  const events = new Events();
+  const highlights = new HighlightHistory();
+  const switches = new Switches();
+  const wantsMessages = signal(false);
+  const isVisible = signal(true);
+  let logHistory = new LogHistory();
+
+  let latest: StateView | undefined;
+  let updatedMs = Number.NEGATIVE_INFINITY;
+  let displayed: TimedState | undefined;
+  let moved = 0;
+  /** The number of the newest event from this console. `lastEventUs` holds the time of each node's newest event. */
+  let lastSeq = 0;
+  const lastEventUs = new Map<number, number>();
+  /** The time of each node's newest event from the previous console. */
+  let previousConsoleUs: ReadonlyMap<number, number> = new Map();
+  let names: readonly string[] = [];
+
+  const nameOf = (id: unknown): string => hello.peek()?.cluster.find((n) => n.id === id)?.name ?? `node ${String(id)}`;
+
+  const isSimulatedRun = (): boolean => hello.peek()?.world === 'browser';
+
+  function handleHello(frame: HelloFrame): void {
+    const before = hello.peek();
+    hello.value = frame;
+    setCatalogue(frame.catalogue);
+    if (before !== undefined && frame.epoch !== before.epoch)
+      handleNewConsole(frame.world !== 'browser' && Math.abs(frame.wallUs - before.wallUs) < sameClockUs);
+    const now = frame.cluster.map((n) => n.name);
+    if (now.join() === names.join()) return;
+    names = now;
+    follower.value = undefined;
+    curves.clearBacklog();
+    snapshots.clear();
+  }
+
+  /**
+   * Handles a restarted console. The new console numbers its events from one again. It also collects the events that
+   * the nodes still retain, and the web UI already has most of those. On another machine, or after a reboot, true time
+   * restarts too.
+   */
+  function handleNewConsole(sameClock: boolean): void {
+    lastSeq = 0;
+    latest = undefined;
+    // The messages' ids are event numbers of the previous console.
+    messages.clear();
+    if (!sameClock) {
+      lastEventUs.clear();
+      snapshots.clear();
+      lanes.clear();
+      highlights.clear();
+      switches.clear();
+      events.all.clear();
+      logHistory = new LogHistory();
+      curves.clearBacklog();
+    }
+    previousConsoleUs = new Map(lastEventUs);
+  }
+
+  function addState(received: StateView, atUs: number, nowMs: number): void {
+    // A simulated run is short and is recomputed after every edit, so sharing equal parts between its states would only
+    // cost time.
+    const state = isSimulatedRun() ? received : shareStructure(latest, received);
+    time.addTick(atUs, nowMs);
+    for (const change of latest === undefined ? [] : changesBetween(latest, state)) reportChange(change, atUs);
+    latest = state;
+    follower.value ??= (
+      state.nodes.find((n) => n.role === 'member' && n.name !== state.leader) ?? state.nodes[0]
+    )?.name;
+    snapshots.push({ atUs, state });
+    switches.add(state.setup, atUs);
+    lanes.addSnapshot(state, atUs, hello.peek()?.wallUs ?? 0);
+    // In live mode the next animation frame shows this state, so do not render twice. Do not render for a simulated run
+    // either, because it delivers hundreds of snapshots at a time.
+    if (isVisible.peek() && !isSimulatedRun() && (displayed === undefined || playback.motion.peek() !== 'live'))
+      updateDisplay(nowMs);
+  }
+
+  function reportChange({ text, tone, label }: Change, atUs: number): void {
+    logHistory.add({ atUs, topic: `change.${label}`, text, tone });
+    // A simulated run is computed ahead, so its changes are announced only when they are shown.
+    if (!isSimulatedRun()) announcement.value = text;
+  }
+
+  function addEvent(event: ConsoleEvent): void {
+    const { seq, node, trueUs, kind } = event;
+    if (seq <= lastSeq) return;
+    lastSeq = seq;
+    if (trueUs <= (previousConsoleUs.get(node) ?? Number.NEGATIVE_INFINITY)) return;
+    lastEventUs.set(node, Math.max(trueUs, lastEventUs.get(node) ?? trueUs));
+    lanes.addEvent(event);
+    events.add(event);
+    const sentence = toLogSentence(event, nameOf);
+    if (sentence === undefined) return;
+    logHistory.add({ ...sentence, atUs: trueUs, topic: `${node}.${kind}` });
+  }
+
+  /** Rare changes and playhead jumps are shown at once. Other numbers change only after there was time to read them. */
+  function updateDisplay(nowMs: number, minIntervalMs = 0): void {
+    playback.settle(nowMs);
+    const atUs = playback.at(nowMs);
+    const snapshot = snapshots.at(atUs);
+    if (snapshot === undefined) return;
+    const motion = playback.motion.peek();
+    // Just after the page opens, live mode is at an instant before the first snapshot. There may be no events for that
+    // instant, so use the snapshot's time.
+    const state = stateAt(
+      { lanes, messages, events },
+      snapshot,
+      motion === 'live' ? Math.max(atUs, snapshot.atUs) : atUs,
+    );
+    const before = displayed?.state ?? state;
+    const stateChanges = changesBetween(before, state);
+    const isRare = moved !== playback.moved.peek() || stateChanges.length > 0 || outlineOf(before) !== outlineOf(state);
+    if (
+      displayed !== undefined &&
+      !isRare &&
+      nowMs - updatedMs < Math.max(updateIntervalMs[motion], motion === 'live' ? minIntervalMs : 0)
+    )
+      return;
+    updatedMs = nowMs;
+    moved = playback.moved.peek();
+    displayed = { atUs: snapshot.atUs, state };
+    batch(() => {
+      shown.value = state;
+      log.value = logHistory.at(atUs);
+      if (isSimulatedRun()) announcement.value = stateChanges.at(-1)?.text ?? announcement.peek();
+    });
+  }
+
+  return {
+    hello,
+    shown,
+    log,
+    announcement,
+    connection,
+    playback,
+    messages,
+    wantsMessages,
+    isVisible,
+    lanes,
+    events,
+    highlights,
+    switches,
+    shownUs: () => displayed?.atUs ?? 0,
+    chosen,
+    selected,
+    time,
+    snapshots,
+    curves,
+    lastSeq: () => lastSeq,
+    apply(frame, nowMs) {
+      batch(() => {
+        switch (frame.type) {
+          case 'hello':
+            handleHello(frame);
+            break;
+          case 'past':
+            curves.addBacklog(frame);
+            break;
+          case 'state':
+            addState(frame.state, frame.atUs, nowMs);
+            break;
+          case 'tick':
+            // A `tick` frame has only a part of the state, so it is ignored until a full state has arrived.
+            if (latest !== undefined) addState({ ...latest, ...frame.state }, frame.atUs, nowMs);
+            break;
+          case 'totals':
+            if (latest !== undefined) latest = { ...latest, ...frame.state };
+            break;
+          case 'events':
+            frame.events.forEach(addEvent);
+            break;
+          case 'messages':
+            messages.addFrame(frame);
+            break;
+          case 'highlights':
+            highlights.addFrame(frame);
+            break;
+        }
+      });
+    },
+    updateDisplay,
+  };
+}
+
+/** The leaders and the faults, which the display must not show late. */
+const outlineOf = ({ nodes, faults }: StateView): string =>
+  [nodes.map(({ name, leader }) => name === leader), faults.map(({ id }) => id)].join();

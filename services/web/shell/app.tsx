@@ -1,0 +1,105 @@
+/** The root of the web UI: the header, the current view, and the playback controls that the detailed views share. */
+
+import type { RefObject } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { caveatsOf } from '../../console/protocol/caveats.ts';
+import { listenToKeys } from './keys.ts';
+import { clocks, isLecture, lessonName, store, view } from '../data/state/model.ts';
+import { isSimulated } from '../data/state/simulated.ts';
+import { Header } from './header.tsx';
+import { Operate } from '../components/operate/operate.tsx';
+import { FooterNotices } from '../components/panels/aside-notes.tsx';
+import { LabErrors } from '../components/panels/lab-errors.tsx';
+import { PlaybackControls } from '../components/panels/playback-controls.tsx';
+import { ProgramFailures } from '../components/panels/program-failures.tsx';
+import { SpaceTimeDiagram } from '../components/panels/space-time-diagram.tsx';
+import { viewDefinitions, waitingText } from './views.tsx';
+import { statusIcons } from '../components/widgets/icons.tsx';
+import { lazy } from '../components/widgets/lazy.tsx';
+
+/** Shows the warnings that apply to all displayed data, if there are any. */
+function Caveats() {
+  const state = store.shown.value;
+  const caveats = state === undefined ? [] : caveatsOf(state);
+  if (caveats.length === 0) return null;
+  return (
+    <div class="caveats">
+      {caveats.map((text) => (
+        <p key={text} class="caveat">
+          <statusIcons.warn />
+          {text}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+const Legend = lazy(async () => (await import('./prefetched.tsx')).Legend, true);
+
+/** The help dialog. Its content is loaded right after the first render. */
+const Help = ({ dialog }: { readonly dialog: RefObject<HTMLDialogElement | null> }) => (
+  <dialog ref={dialog} class="help" aria-labelledby="help-title">
+    <form method="dialog">
+      <h2 id="help-title">How to read this page</h2>
+      <Legend />
+      <button type="submit">Close</button>
+    </form>
+  </dialog>
+);
+
+const LessonScreen = lazy(async () => (await import('./prefetched.tsx')).LessonScreen);
+const LessonDialog = lazy(async () => (await import('./prefetched.tsx')).LessonDialog, true);
+
+export function App() {
+  const help = useRef<HTMLDialogElement>(null);
+  const openHelp = (): void => {
+    help.current?.showModal();
+    // The browser scrolls to the focused Close button at the end of the dialog. Scroll back to the top.
+    help.current?.scrollTo(0, 0);
+  };
+  useEffect(() => listenToKeys(openHelp), []);
+
+  const isInLesson = lessonName.value !== undefined;
+  const Content = isInLesson ? LessonScreen : viewDefinitions[view.value].Content;
+  // A lesson shows only what its step needs. The Code view does not show the cluster, and works without it.
+  if (isInLesson || view.value === 'code')
+    return (
+      <div class={`room view-${isInLesson ? 'lesson' : 'code'}`}>
+        <Header openHelp={openHelp} />
+        <main>
+          <Content />
+        </main>
+        <Help dialog={help} />
+        <LessonDialog />
+      </div>
+    );
+  // Verdicts are about the present. They need the controls only to return to it.
+  const hidesPlayback =
+    view.value === 'verdicts' && store.playback.motion.value === 'live' && store.playback.speed.value === 1;
+  return (
+    <div
+      class={`room view-${view.value} ${store.connection.value.is === 'live' ? '' : 'stale'} ${isLecture.value ? 'lecture' : ''}`}
+    >
+      <Header openHelp={openHelp} />
+      <LabErrors />
+      <ProgramFailures />
+      <Operate />
+      <Caveats />
+      <main>{clocks.value.length === 0 ? <p class="waiting">{waitingText()}</p> : <Content />}</main>
+      {view.value !== 'home' && (
+        <footer>
+          <FooterNotices />
+          {!hidesPlayback && <PlaybackControls />}
+        </footer>
+      )}
+      {(view.value === 'room' || (view.value === 'lab' && isSimulated)) && clocks.value.length > 0 && (
+        <SpaceTimeDiagram />
+      )}
+      <p class="unseen" role="status">
+        {store.announcement}
+      </p>
+      <Help dialog={help} />
+      <LessonDialog />
+    </div>
+  );
+}

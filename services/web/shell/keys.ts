@@ -1,0 +1,76 @@
+/** Keyboard shortcuts. Every shortcut also has a button. Shortcuts are off while the user types or a dialog is open. */
+
+import { isLessonListOpen } from '../lessons/progress.ts';
+import { speeds } from '../data/playback/playback.ts';
+import { clocks, isLecture, lessonName, openView, showsExplanations, store, view } from '../data/state/model.ts';
+import { views } from '../data/state/url-state.ts';
+import { movePlayhead, stepToEvent, zoomDiagram, zoomToLastElection } from '../components/input/actions.ts';
+import { selectMessage } from '../components/input/message-selection.ts';
+
+const inputSelector = 'input, textarea, select, [contenteditable], dialog[open] *';
+/** Elements that handle the space bar themselves. */
+const pressable = 'button, a, summary, [role="button"]';
+
+/** Elements that handle the arrow keys, Home and End themselves. */
+const scrollable = '[tabindex="0"]:not(.term)';
+
+/** Returns the item `by` positions from `current`, clamped to the ends of the list. */
+const neighbourOf = <T>(list: readonly T[], current: T, by: number): T =>
+  list[Math.min(list.length - 1, Math.max(0, list.indexOf(current) + by))] ?? current;
+
+const { playback } = store;
+const now = (): number => performance.now();
+
+const loadLessonPlayer = () => import('../lessons/player.ts');
+/** Page Up and Page Down scroll as usual if no lesson is running and the page is taller than the window. */
+const shouldScroll = (): boolean =>
+  lessonName.peek() === undefined && document.documentElement.scrollHeight > innerHeight + 1;
+const startWorstCase = (): void => {
+  openView(view.peek(), view.peek() === 'lock' ? 'crowd' : 'worst');
+};
+
+/** A handler returns `false` to leave the key to the browser. */
+const handlers: Readonly<Record<string, () => unknown>> = {
+  ' ': () => playback.toggle(now()),
+  '.': () => playback.toggle(now()),
+  ',': () => stepToEvent('before'),
+  '/': () => stepToEvent('after'),
+  ArrowLeft: () => movePlayhead(-0.01),
+  ArrowRight: () => movePlayhead(0.01),
+  'Shift+ArrowLeft': () => movePlayhead(-0.1),
+  'Shift+ArrowRight': () => movePlayhead(0.1),
+  '+': () => zoomDiagram(0.5),
+  '-': () => zoomDiagram(2),
+  z: zoomToLastElection,
+  Escape: () => void selectMessage(undefined),
+  l: () => (isLecture.value = !isLecture.peek()),
+  q: () => (isLessonListOpen.value = true),
+  w: startWorstCase,
+  PageDown: () => (shouldScroll() ? false : void loadLessonPlayer().then((player) => player.nextStep())),
+  PageUp: () => (shouldScroll() ? false : void loadLessonPlayer().then((player) => player.previousStep())),
+  y: () => (showsExplanations.value = !showsExplanations.peek()),
+  End: () => playback.toLive(),
+  Home: () => playback.seek(store.snapshots.sinceUs),
+  '<': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), -1), now()),
+  '>': () => playback.setSpeed(neighbourOf(speeds, playback.speed.peek(), 1), now()),
+  '[': () => openView(neighbourOf(views, view.peek(), -1)),
+  ']': () => openView(neighbourOf(views, view.peek(), 1)),
+};
+
+export function listenToKeys(openHelp: () => void): () => void {
+  const onKey = (event: KeyboardEvent): void => {
+    // A button of a dialog that has just closed keeps the focus for one more frame.
+    const target = event.target instanceof Element && event.target.checkVisibility() ? event.target : document.body;
+    if (event.ctrlKey || event.metaKey || event.altKey || target.closest(inputSelector) !== null) return;
+    if (event.key === ' ' && target.closest(pressable) !== null) return;
+    if (event.key.length > 1 && target.closest(scrollable) !== null) return;
+    const key = event.shiftKey && event.key.startsWith('Arrow') ? `Shift+${event.key}` : event.key;
+    if (event.key === '?') openHelp();
+    else if (/^[1-9]$/.test(event.key)) {
+      const chosen = clocks.peek()[Number(event.key) - 1];
+      if (chosen !== undefined) store.chosen.value = chosen.name;
+    } else if (Object.hasOwn(handlers, key) && handlers[key]?.() !== false) event.preventDefault();
+  };
+  document.addEventListener('keydown', onKey);
+  return () => document.removeEventListener('keydown', onKey);
+}

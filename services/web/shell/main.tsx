@@ -1,0 +1,34 @@
+/**
+ * The entry point of the web UI. A WebSocket to the console, or a simulation in the browser, fills the store that the
+ * views display.
+ */
+
+import { render } from 'preact';
+import { onNavigation } from '../data/state/navigation.ts';
+import '../styles/all.css';
+import { App } from './app.tsx';
+import { openCompressedSocket } from '../data/connection/compressed-socket.ts';
+import { connectLive } from '../data/connection/live.ts';
+import { storedToken, takeToken } from '../data/connection/token.ts';
+import { store, syncWithUrl } from '../data/state/model.ts';
+import { isSimulated } from '../data/state/simulated.ts';
+import '../data/simulation/workers.ts';
+
+const app = document.getElementById('app') as HTMLElement;
+
+if (isSimulated) void import('./start-simulation.tsx').then(({ start }) => start(app));
+else {
+  connectLive(store, takeToken(), {
+    connect: () => openCompressedSocket(new URL(new URL('live', location.href).href.replace(/^http/, 'ws'))),
+    nowMs: () => performance.now(),
+    random: Math.random,
+    after: (ms, run) => void setTimeout(run, ms),
+  });
+  // A URL that differs only in its fragment does not load the page again, but a new token needs a new connection.
+  onNavigation(() => {
+    const previous = storedToken();
+    if (takeToken() !== previous) location.reload();
+  });
+  syncWithUrl();
+  render(<App />, app);
+}

@@ -1,0 +1,5 @@
+/** The components that are downloaded together, as one file, right after the first render. */
+
+export { LessonDialog } from '../views/lessons/list.tsx';
+export { LessonScreen } from '../views/lessons/screen.tsx';
+export { Legend } from './legend.tsx';

@@ -1,0 +1,55 @@
+/**
+ * Starts the web UI with a simulated cluster: as the full application, or as the iframe that shows the second run of a
+ * comparison.
+ */
+import { render } from 'preact';
+import { App } from './app.tsx';
+import { setOperating } from '../data/control/operator.ts';
+import { OtherRun } from '../views/scenarios/other-run.tsx';
+import { homeExperiment, isHomeRun } from '../data/simulation/experiment/home.ts';
+import { withoutFaults } from '../data/simulation/experiment/presets.ts';
+import { experiment, loadHistoryReader, openFile, syncRunWithUrl } from '../data/simulation/source.ts';
+import { syncWithUrl, view } from '../data/state/model.ts';
+import { hasServedHistory } from '../data/state/simulated.ts';
+import { parseUrlState } from '../data/state/url-state.ts';
+
+/** The remaining views are prefetched after this delay. From then on the web UI needs no network. */
+const prefetchDelayMs = 3_000;
+function prefetchViews(): void {
+  void import('./lazy-views.tsx');
+  if (location.search !== '?beside') void loadHistoryReader();
+}
+
+export function start(app: HTMLElement): void {
+  setTimeout(prefetchViews, prefetchDelayMs);
+  const opensHome = !hasServedHistory && parseUrlState(location.hash).view === 'home';
+  // If the URL's fragment has a run, the user chose that run after opening the history that `lockstep replay --web`
+  // serves. So that run is shown.
+  const opensHistory = hasServedHistory && parseUrlState(location.hash).run === undefined;
+  void syncRunWithUrl(opensHome ? homeExperiment : withoutFaults).then(async () => {
+    if (opensHistory)
+      await (await import('../data/simulation/served-history.ts')).openServedHistory(new URLSearchParams(location.search));
+  });
+  if (location.search === '?beside') {
+    // The iframe has no tabs. It uses the Scenarios view's message filter.
+    view.value = 'lab';
+    render(<OtherRun />, app);
+  } else showApp(app);
+}
+
+/** Shows the full application with the Operate switch on, and opens any file that is dropped on the page. */
+function showApp(app: HTMLElement): void {
+  document.addEventListener('dragover', (event) => event.preventDefault());
+  document.addEventListener('drop', (event) => {
+    event.preventDefault();
+    const [file] = event.dataTransfer?.files ?? [];
+    if (file !== undefined) void openFile(file);
+  });
+  setOperating(true);
+  const hasNoFragment = location.hash === '';
+  // The home page names no run, so that a reload begins again with the clocks apart, and does not repeat the visitor's
+  // faults.
+  syncWithUrl(() => view.value === 'home' && isHomeRun(experiment.value));
+  if (hasNoFragment && hasServedHistory) view.value = 'room';
+  render(<App />, app);
+}

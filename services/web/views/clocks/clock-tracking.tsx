@@ -1,0 +1,321 @@
+/**
+ * Five figures that show how well the selected node's clock follows its leader's clock.
+ *
+ * The first shows the node's error bound as a band, in which its true offset minus its estimated offset must stay. A
+ * node fits a straight line to its exchanges (requests and replies) with the leader. The other figures show the last
+ * minute's exchanges around that line, the estimated rate, a histogram of the estimation error, and the Allan deviation
+ * (how much a clock's rate varies over a given time).
+ */
+
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import { describeClockReason } from '../../../../shared/core/offset.ts';
+import type { CurvePoints } from '../../../console/protocol/curves.ts';
+import type { NodeView } from '../../../console/protocol/live-frames.ts';
+import { isLeading } from '../../data/analysis/activity.ts';
+import {
+  allanDeviationOf,
+  type Deviation,
+  type Dot,
+  type Drifts,
+  type FitResiduals,
+  fitResidualsOf,
+  type Histogram,
+  histogramOf,
+  type Rates,
+  ratesOf,
+  uncorrectedErrors,
+} from '../../data/analysis/clock-statistics.ts';
+import { everyInterval } from '../../data/state/animation.ts';
+import { clocks, store } from '../../data/state/model.ts';
+import * as format from '../../text/format.ts';
+import { stateWords } from '../../text/states.ts';
+
+const refreshMs = 2_000;
+const bins = 41;
+const minuteUs = 60e6;
+/** The size of each figure, in SVG units. */
+const [figureWidth, figureHeight] = [320, 150];
+
+type Sample = CurvePoints & { readonly agoUs: number };
+
+interface FigureData {
+  readonly samples: readonly Sample[];
+  readonly residuals: FitResiduals | undefined;
+  readonly rates: Rates | undefined;
+  readonly histogram: Histogram | undefined;
+  /** The Allan deviation of the corrected clock (`allan`) and of its oscillator alone (`raw`). */
+  readonly allan: readonly Deviation[];
+  readonly raw: readonly Deviation[];
+}
+const noData: FigureData = {
+  samples: [],
+  residuals: undefined,
+  rates: undefined,
+  histogram: undefined,
+  allan: [],
+  raw: [],
+};
+
+/**
+ * Computes the figures' data for the displayed time. Nodes fit a new line every two seconds, so the figures are
+ * refreshed every two seconds too.
+ */
+function computeFigures(): FigureData {
+  const name = store.selected.peek();
+  const state = store.shown.peek();
+  const node = state?.nodes.find((n) => n.name === name);
+  const leader = state?.nodes.find((n) => n.name === node?.leader);
+  const atUs = store.shownUs();
+  const events = store.events.between(atUs - 2 * minuteUs, atUs);
+  const drifts = driftsOf(name, node?.leader ?? undefined, atUs);
+  const column = state?.nodes.findIndex((n) => n.name === name) ?? -1;
+  const samples = store.curves.between(atUs - minuteUs, atUs).flatMap(({ atUs: sampleUs, points }) => {
+    const own = points[column];
+    return own === undefined ? [] : [{ ...own, agoUs: atUs - sampleUs }];
+  });
+  const deviations = samples.flatMap(({ deviationUs }) => deviationUs ?? []);
+  const errors = samples.flatMap(({ errorUs }) => errorUs ?? []);
+  const sampleIntervalS = (samples[0]?.agoUs ?? 0) / 1e6 / Math.max(1, samples.length - 1);
+  return {
+    samples,
+    residuals: node && leader && fitResidualsOf(events, node.id, leader.id),
+    rates: node && leader && ratesOf(events, node.id, leader.id, drifts, atUs),
+    histogram: histogramOf(deviations, bins),
+    allan: sampleIntervalS > 0 ? allanDeviationOf(errors, sampleIntervalS) : [],
+    raw: allanDeviationOf(
+      uncorrectedErrors(lastMinuteDrifts(drifts, atUs), sampleIntervalOf(drifts)),
+      sampleIntervalOf(drifts),
+    ),
+  };
+}
+
+/** Returns the true drift of the node and of its leader, for each snapshot in which both were up. */
+function driftsOf(name: string | undefined, leader: string | undefined, atUs: number): readonly Drifts[] {
+  return store.snapshots.between(atUs - 2 * minuteUs, atUs).flatMap(({ atUs, state: { nodes } }) => {
+    const [own, leaders] = [name, leader].map(
+      (each) => nodes.find((n) => n.name === each)?.clock.driftPpm ?? undefined,
+    );
+    return own === undefined || leaders === undefined ? [] : [{ atUs, own, leaders }];
+  });
+}
+const lastMinuteDrifts = (drifts: readonly Drifts[], atUs: number): readonly number[] =>
+  drifts.filter((each) => each.atUs >= atUs - minuteUs).map(({ own }) => own);
+const sampleIntervalOf = (drifts: readonly Drifts[]): number =>
+  ((drifts.at(-1)?.atUs ?? 0) - (drifts[0]?.atUs ?? 0)) / 1e6 / Math.max(1, drifts.length - 1);
+
+export function ClockTracking() {
+  const shown = useSignal<FigureData>(noData);
+  const selected = store.selected.value;
+  useEffect(() => {
+    const refresh = (): void => {
+      shown.value = computeFigures();
+    };
+    refresh();
+    return everyInterval(refreshMs, refresh);
+  }, [selected, store.playback.moved.value]);
+
+  const { samples, residuals, rates, histogram, allan, raw } = shown.value;
+  const hue = clocks.value.find((n) => n.name === selected)?.hue ?? 1;
+  const node = store.shown.value?.nodes.find((n) => n.name === selected);
+  return (
+    <section class={`panel following hue-${hue}`} aria-labelledby="following-title">
+      <div class="panel-head">
+        <h2 id="following-title">
+          How {selected ?? '–'} tracks the leader{' '}
+          <span class="soft">{isLeading(node) ? 'this node is the leader' : 'the last minute'}</span>
+        </h2>
+      </div>
+      <div class="figures">
+        {node && <BoundFigure node={node} samples={samples} />}
+        <FitFigure residuals={residuals} />
+        <RatesFigure rates={rates} />
+        <HistogramFigure histogram={histogram} boundUs={node?.clock.boundUs ?? null} />
+        <AllanFigure allan={allan} raw={raw} />
+      </div>
+    </section>
+  );
+}
+
+function describeBound(node: NodeView): string {
+  const { offsetUs, trueOffsetUs, boundUs, steadyUs, status, why } = node.clock;
+  if (!node.up) return `The node is ${stateWords[node.state]} and has no error bound.`;
+  if (boundUs === null || offsetUs === null)
+    return why === null || status === 'synchronized'
+      ? 'The node has no error bound now.'
+      : `The node has no error bound now: ${describeClockReason(why)}.`;
+  if (trueOffsetUs === null)
+    return `The node still reports ${format.formatErrorBound(boundUs)}, but its leader is gone.`;
+  if (isLeading(node)) return 'The leader’s clock is the reference, so its bound is 0.';
+  const deviation = offsetUs - trueOffsetUs;
+  const narrower =
+    steadyUs === undefined || steadyUs >= boundUs ? '' : ` (${format.formatErrorBound(steadyUs)} if drift is constant)`;
+  return `The estimate is ${format.formatTimeSpan(deviation)} off, ${Math.abs(deviation) <= boundUs ? 'within' : 'which violates'} its bound of ${format.formatErrorBound(boundUs)}${narrower}.`;
+}
+
+function BoundFigure({ node, samples }: { readonly node: NodeView; readonly samples: readonly Sample[] }) {
+  const caption = describeBound(node);
+  const bounds = samples.flatMap(({ boundUs }) => boundUs || []).toSorted((a, b) => a - b);
+  // A scale for the widest bound would hide the usual ones.
+  const halfRange = 2 * (bounds[Math.floor(bounds.length / 2)] ?? 0);
+  if (halfRange === 0) return <EmptyFigure caption={caption} />;
+  const x = (i: number): string => (figureWidth * (1 - (samples[i]?.agoUs ?? 0) / minuteUs)).toFixed(1);
+  const y = (us: number): string => ((figureHeight / 2) * (1 - Math.max(-1, Math.min(1, us / halfRange)))).toFixed(1);
+  const edge = (sign: number): readonly string[] =>
+    samples.map(({ boundUs }, i) => `${x(i)},${y(sign * (boundUs ?? 0))}`);
+  const line = samples.map(({ deviationUs }, i) =>
+    deviationUs === null ? '' : `${samples[i - 1]?.deviationUs == null ? 'M' : 'L'}${x(i)} ${y(deviationUs)}`,
+  );
+  return (
+    <figure class="bound">
+      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
+        <polygon class="free" points={[...edge(1), ...edge(-1).toReversed()].join(' ')} />
+        <path class="line" d={line.join('')} />
+      </svg>
+      <figcaption>{caption} The line is the true minus the estimated offset, and the band is the bound.</figcaption>
+    </figure>
+  );
+}
+
+function FitFigure({ residuals }: { readonly residuals: FitResiduals | undefined }) {
+  if (residuals === undefined) return <EmptyFigure caption="This node has not fitted a line to the leader’s clock." />;
+  const { above, below, marginUs, used, usedS, ratePpm } = residuals;
+  const distances = [...above, ...below].map(([, us]) => Math.abs(us)).toSorted((a, b) => a - b);
+  const halfRange = Math.max(20, 1.5 * marginUs, 1.1 * (distances[Math.floor(distances.length * 0.95)] ?? 0));
+  const longest = Math.max(10, ...above.map(([agoS]) => agoS));
+  const x = (agoS: number): number => figureWidth * (1 - agoS / longest);
+  const y = (us: number): number => figureHeight * (0.5 - Math.max(-0.5, Math.min(0.5, us / (2 * halfRange))));
+  const marks = (dots: readonly Dot[]): string =>
+    dots.map(([agoS, us]) => `M${x(agoS).toFixed(1)} ${y(us).toFixed(1)}h0`).join('');
+  const caption = `A line fitted to ${used} exchanges over ${usedS.toFixed(0)} s, with a margin of ${format.formatTimeSpan(marginUs)} on each side. The leader’s oscillator gains ${ratePpm.toFixed(1)} ppm.`;
+  return (
+    <figure>
+      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
+        <rect
+          class="free"
+          x={x(usedS)}
+          width={figureWidth - x(usedS)}
+          y={y(marginUs)}
+          height={y(-marginUs) - y(marginUs)}
+        />
+        <path class="line" d={`M${x(usedS)} ${y(0)}H${figureWidth}`} />
+        <path class="request" d={marks(above)} />
+        <path class="reply" d={marks(below)} />
+      </svg>
+      <figcaption>{caption} Requests lie above the line by their delay, and replies below it.</figcaption>
+    </figure>
+  );
+}
+
+function RatesFigure({ rates }: { readonly rates: Rates | undefined }) {
+  const newest = rates?.estimated.at(-1);
+  if (rates === undefined || newest === undefined)
+    return <EmptyFigure caption="This node has no estimate of the leader’s clock rate." />;
+  const all = [...rates.estimated, ...rates.true];
+  const [min, max] = [Math.min(...all.map(([, ppm]) => ppm)), Math.max(...all.map(([, ppm]) => ppm))];
+  const [middle, halfRange] = [(min + max) / 2, Math.max(5, 0.6 * (max - min))];
+  const longest = Math.max(10, ...all.map(([agoS]) => agoS));
+  const x = (agoS: number): string => (figureWidth * (1 - agoS / longest)).toFixed(1);
+  const y = (ppm: number): string => (figureHeight * (0.5 - (ppm - middle) / (2 * halfRange))).toFixed(1);
+  const path = (dots: readonly Dot[]): string =>
+    dots.map(([agoS, ppm], i) => `${i === 0 ? 'M' : 'L'}${x(agoS)} ${y(ppm)}`).join('');
+  const truth = rates.true.at(-1)?.[1];
+  const rateChanges =
+    rates.breakpointsS.length === 0
+      ? ''
+      : ` The fit detected a rate change ${rates.breakpointsS.length === 1 ? 'once' : `${rates.breakpointsS.length} times`}.`;
+  const caption = `The leader’s oscillator gains an estimated ${newest[1].toFixed(1)} ppm${truth === undefined ? '' : ` (true value: ${truth.toFixed(1)})`}.${rateChanges}`;
+  return (
+    <figure>
+      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
+        {rates.breakpointsS.map((agoS) => (
+          <path key={agoS} class="guide" d={`M${x(agoS)} 0V${figureHeight}`} />
+        ))}
+        <path class="true" d={path(rates.true)} />
+        <path class="line" d={path(rates.estimated)} />
+      </svg>
+      <figcaption>{caption} Dashed: the true rate.</figcaption>
+    </figure>
+  );
+}
+
+function HistogramFigure({
+  histogram,
+  boundUs,
+}: {
+  readonly histogram: Histogram | undefined;
+  readonly boundUs: number | null;
+}) {
+  if (histogram === undefined)
+    return <EmptyFigure caption="This node has no offset estimate to compare with the true offset." />;
+  const { shares, fromUs } = histogram;
+  const max = Math.max(...shares);
+  const boundText =
+    boundUs === null
+      ? ''
+      : ` The error bound is ${format.formatErrorBound(boundUs)}, ${Math.max(1, Math.round(boundUs / -fromUs))} times as wide.`;
+  const caption = `The offset estimate was wrong by up to ${format.formatTimeSpan(-fromUs)} in either direction.${boundText}`;
+  return (
+    <figure>
+      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
+        {shares.map((share, i) => (
+          <rect
+            key={i}
+            class="share"
+            x={(i * figureWidth) / shares.length + 0.5}
+            width={figureWidth / shares.length - 1}
+            y={figureHeight * (1 - share / max)}
+            height={(figureHeight * share) / max}
+          />
+        ))}
+        <path class="line" d={`M${figureWidth / 2} 0V${figureHeight}`} />
+      </svg>
+      <figcaption>{caption}</figcaption>
+    </figure>
+  );
+}
+
+/** The ranges of the logarithmic axes: 0.001 to 1000 ppm, and averaging times of 0.1 to 60 s. */
+const axes = { fromPpm: 1e-3, toPpm: 1e3, fromS: 0.1, toS: 60 };
+/**
+ * Reference lines: an oscillator whose rate changes randomly by 1 ppm in a second, and a clock with ±10 µs of noise in
+ * each reading.
+ */
+const referenceLines: readonly (readonly [name: string, ppmAt: (tauS: number) => number])[] = [
+  ['the rising line is a wander of 1 ppm', (tauS) => Math.sqrt(tauS / 3)],
+  ['the falling line is a reading noise of 10 µs', (tauS) => (Math.sqrt(3) * 10) / tauS],
+];
+
+function AllanFigure({ allan, raw }: { readonly allan: readonly Deviation[]; readonly raw: readonly Deviation[] }) {
+  const last = allan.at(-1);
+  if (last === undefined)
+    return <EmptyFigure caption="There is not enough data yet to measure this clock’s stability." />;
+  const logFraction = (value: number, from: number, to: number): number =>
+    Math.max(0, Math.min(1, Math.log(value / from) / Math.log(to / from)));
+  const x = (tauS: number): string => (figureWidth * logFraction(tauS, axes.fromS, axes.toS)).toFixed(1);
+  const y = (ppm: number): string =>
+    (figureHeight * (1 - logFraction(Math.max(ppm, axes.fromPpm), axes.fromPpm, axes.toPpm))).toFixed(1);
+  const path = (all: readonly Deviation[]): string =>
+    all.map(({ tauS, ppm }, i) => `${i === 0 ? 'M' : 'L'}${x(tauS)} ${y(ppm)}`).join('');
+  const caption = `Allan deviation: over ${last.tauS.toFixed(0)} s, the clock’s rate changes by ${last.ppm.toFixed(last.ppm < 1 ? 2 : 0)} ppm.`;
+  return (
+    <figure>
+      <svg viewBox={`0 0 ${figureWidth} ${figureHeight}`} role="img" aria-label={caption}>
+        {referenceLines.map(([name, ppmAt]) => (
+          <path key={name} class="guide" d={path([axes.fromS, axes.toS].map((tauS) => ({ tauS, ppm: ppmAt(tauS) })))} />
+        ))}
+        <path class="true" d={path(raw)} />
+        <path class="line" d={path(allan)} />
+      </svg>
+      <figcaption>
+        {caption} Dashed: the oscillator alone. For comparison, {referenceLines.map(([name]) => name).join(', and ')}.
+      </figcaption>
+    </figure>
+  );
+}
+
+const EmptyFigure = ({ caption }: { readonly caption: string }) => (
+  <figure>
+    <figcaption>{caption}</figcaption>
+  </figure>
+);

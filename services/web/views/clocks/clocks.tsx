@@ -1,0 +1,147 @@
+/** The Clocks view: the clocks' errors over time, beside a round or an exchange with its arithmetic. */
+import { useSignal } from '@preact/signals';
+import { maxInSyncUs } from '../../../../shared/runtime/sentences/sync-status.ts';
+import { spreadOf } from '../../../console/protocol/highlights.ts';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { leadersOf } from '../../data/analysis/activity.ts';
+import { LessonPicture } from '../../components/panels/lesson-picture.tsx';
+import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
+import { useSize } from '../../components/widgets/use-size.ts';
+import { ClockPicture } from '../overview/clocks.tsx';
+import { formatAge, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { MessageCounts } from '../part-view/message-counts.tsx';
+import { PartView } from '../part-view/part-view.tsx';
+import { useSteady } from '../part-view/use-steady.ts';
+import { clocks, store } from '../../data/state/model.ts';
+import { titleOf } from '../../text/algorithms.ts';
+import { formatShortDuration } from '../../text/format.ts';
+import { ClockTable } from './clock-table.tsx';
+import { ClockTracking } from './clock-tracking.tsx';
+import { type Correction, findCorrection, isLarge, isRefusal, lastApartUs } from './corrections.ts';
+import { explainCorrection, explainOffsets } from './explain.ts';
+import './clocks.css';
+
+/** Whether a clock is on its way to a large adjustment that it has received. */
+const isSlewing = ({ nodes }: StateView): boolean =>
+  nodes.some(({ clock }) => clock.slewing && Math.abs(clock.offsetUs ?? 0) > maxInSyncUs / 2);
+
+function problemOf(state: StateView): string | undefined {
+  if (store.hello.value?.hasIdleClocks) return undefined;
+  const spreadUs = spreadOf(state.nodes.map(({ role, clock }) => (role === 'ledger' ? null : clock.errorUs)));
+  if (spreadUs > maxInSyncUs)
+    return `the clocks are ${formatShortDuration(spreadUs)} apart${isSlewing(state) ? ', but they are being corrected' : ''}`;
+  const { length } = leadersOf(state);
+  if (length === 1) return undefined;
+  return length === 0
+    ? 'there is no leader, so nobody corrects the clocks'
+    : `${length} leaders each correct their own followers, so the groups can drift apart`;
+}
+
+export function Clocks() {
+  const state = store.shown.value;
+  if (state === undefined) return null;
+  const details = (
+    <>
+      <ClockTable />
+      <ClockTracking />
+      <MessageCounts families={['clock']} />
+    </>
+  );
+  return (
+    <PartView
+      part="clock"
+      problem={problemOf(state)}
+      summary="each clock’s numbers and error bound, messages and events"
+      details={details}
+    >
+      <ClockPicture />
+      <LastCorrection state={state} />
+    </PartView>
+  );
+}
+
+/** Relates a correction to the clocks as they are now. They last moved apart at `apartUs`. */
+function describeContext(correction: Correction, state: StateView, apartUs: number): string {
+  if (isRefusal(correction)) return '';
+  if (correction.event.trueUs < apartUs) return 'This was before the clocks moved apart.';
+  if (isLarge(correction))
+    return `This was the last large correction.${isSlewing(state) ? ' The clocks are still slewing: they run a little fast or slow until it is complete.' : ''}`;
+  const then = store.snapshots.at(correction.event.trueUs)?.state ?? state;
+  if (isSlewing(then))
+    return 'A clock was still slewing. A node counts its unfinished slew as done, so little was left to correct.';
+  if ([then, state].some(({ spreadUs }) => (spreadUs ?? 0) > maxInSyncUs)) return '';
+  return 'The clocks are in sync, so there is almost nothing to correct. Scramble the clocks to see a large correction.';
+}
+
+/** Several periods of every algorithm. */
+const recentUs = 15_000_000;
+
+function LastCorrection({ state }: { readonly state: StateView }) {
+  const atUs = useCoarseInstant();
+  const [box, { width }] = useSize<HTMLDivElement>();
+  // Devices use Cristian's or Marzullo's algorithm, whichever the members run. Only their events say which.
+  const usesMarzullo = store.events.between(atUs - recentUs, atUs).some(({ kind }) => kind === 'marzullo.sampled');
+  const ofMembers = state.setup?.clock ?? '';
+  const ofDevices = usesMarzullo
+    ? 'marzullo'
+    : state.nodes.some(({ role }) => role === 'device')
+      ? 'cristian'
+      : ofMembers;
+  const wantsDevices = useSignal<boolean | undefined>(undefined);
+  const showsDevices =
+    wantsDevices.value ?? (usesMarzullo || state.nodes.filter(({ role }) => role === 'member').length < 2);
+  const [algorithm, other] = showsDevices ? [ofDevices, ofMembers] : [ofMembers, ofDevices];
+  const preferred = state.nodes.find(({ name }) => name === store.selected.value)?.id;
+  const apartUs = lastApartUs(store, atUs);
+  const { correction } = useSteady(
+    atUs,
+    (isLast) => ({
+      choice: `${algorithm} ${preferred} ${apartUs} ${state.leader}`,
+      correction: findCorrection(store, state, algorithm, atUs, { preferred, isLast }),
+    }),
+    (next, shown) =>
+      store.lanes.isCatchingUp ||
+      next.choice !== shown.choice ||
+      shown.correction === undefined ||
+      shown.correction.event.trueUs < apartUs ||
+      isRefusal(shown.correction) ||
+      (next.correction !== undefined && isRefusal(next.correction)) ||
+      (isLarge(next.correction) && (next.correction?.sizeUs ?? 0) > 2 * shown.correction.sizeUs),
+  );
+  const all = clocks.value.flatMap(({ id, hue }) =>
+    state.nodes.filter((node) => node.id === id).map((node) => ({ ...node, hue })),
+  );
+  const { subject, outcome, picture, working, key } =
+    (correction && explainCorrection(correction, all)) ??
+    explainOffsets('', `No clock has been corrected ${algorithm && `by ${titleOf(algorithm)} `}lately`, all);
+  const title =
+    correction === undefined ? outcome : `${subject}, ${formatAge(atUs - correction.event.trueUs)}: ${outcome}`;
+  return (
+    <Picture
+      name="round"
+      title={title}
+      sentence={correction && describeContext(correction, state, apartUs)}
+      button={
+        other !== algorithm && (
+          <button type="button" onClick={() => (wantsDevices.value = !showsDevices)}>
+            Show {titleOf(other)}
+          </button>
+        )
+      }
+    >
+      <div class="drawing" ref={box}>
+        {picture.kind === 'diagram' ? (
+          <StepDiagram diagram={picture} label={title} fontSize={width > 500 ? 20 : 13} />
+        ) : (
+          <LessonPicture picture={picture} label={title} />
+        )}
+      </div>
+      <p class={`arithmetic of-${picture.kind}`}>
+        {working.map((line) => (
+          <span key={line}>{line}</span>
+        ))}
+      </p>
+      <p class="key">{key}</p>
+    </Picture>
+  );
+}

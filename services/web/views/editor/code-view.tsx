@@ -1,0 +1,229 @@
+/** The Code view: the user writes an algorithm, and checks it against an assignment. */
+import { signal, useSignal, useSignalEffect } from '@preact/signals';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { download } from '../../components/input/download.ts';
+import { assignment as assignmentInUrl } from '../../data/state/model.ts';
+import { keyNames } from '../../text/platform.ts';
+import { argumentOf, writeArchive } from './archive.ts';
+import type { Opened } from './assignment/opened.ts';
+import { createChoice } from './assignment-choice.ts';
+import { AssignmentSelect, OpenButtons, Sharing } from './assignment-controls.tsx';
+import { createChecker, isRunning } from './checker.ts';
+import { createDrafts } from './drafts.ts';
+import styles from './editor.css?inline';
+import { errorLineOf } from './error-line.ts';
+import { Markdown } from './markdown.tsx';
+import { Result } from './result.tsx';
+import { openPackaged, packagedNames, starterProgram, starterTask } from './starter-files.ts';
+import { type EditorControls, TextEditor } from './text-editor.tsx';
+import { type Language, languages } from './worker/messages.ts';
+
+// The styles are added here, because the build would put an imported style sheet into the one CSS file that every
+// visitor loads at the start.
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(styles);
+document.adoptedStyleSheets.push(sheet);
+
+const drafts = createDrafts(() => localStorage);
+const checker = createChecker(
+  () => new Worker(new URL('./worker/program-worker.ts', import.meta.url), { type: 'module' }),
+);
+const language = signal<Language>(languages.find((name) => name === drafts.read('language')) ?? 'python');
+const languageTitles: Readonly<Record<Language, string>> = { python: 'Python', javascript: 'JavaScript' };
+
+const choice = createChoice(drafts, assignmentInUrl, openPackaged);
+
+export function CodeView() {
+  const shown = choice.shown.value;
+  const error = choice.error.value;
+  useEffect(() => void choice.show(assignmentInUrl.value), [assignmentInUrl.value]);
+  useEffect(() => void drafts.write('language', language.value), [language.value]);
+  if (shown === undefined) return null;
+  const { opened } = shown;
+  return (
+    <>
+      {error !== undefined && (
+        <div class="error-box warn folder-error" role="alert">
+          <div tabIndex={0}>
+            {error.split('\n').map((line, i) => (
+              <p key={i}>{line}</p>
+            ))}
+            <p>The editor shows “{opened.assignment.name}” instead.</p>
+          </div>
+          <button type="button" onClick={() => void choice.show(shown.value)}>
+            Close
+          </button>
+        </div>
+      )}
+      <div class="code-choices">
+        <AssignmentSelect
+          value={shown.value}
+          names={packagedNames}
+          entries={choice.entries.value}
+          onChoose={(value) => void choice.show(value)}
+        />
+        <label>
+          Language
+          <select
+            value={language.value}
+            onChange={({ currentTarget }) => (language.value = currentTarget.value as Language)}
+          >
+            {languages.map((option) => (
+              <option key={option} value={option}>
+                {languageTitles[option]}
+              </option>
+            ))}
+          </select>
+        </label>
+        <p class="soft">{opened.assignment.description}</p>
+        <div class="code-actions">
+          <OpenButtons onOpen={(files) => void choice.openFiles(files)} />
+        </div>
+      </div>
+      {opened.studentsCopy !== undefined && <Sharing key={shown.serial} shown={shown} />}
+      <Workspace key={`${shown.serial}.${language.value}`} opened={opened} language={language.value} />
+    </>
+  );
+}
+
+/** The editor, the task and the result, for one assignment in one language. */
+function Workspace({ opened, language }: { readonly opened: Opened; readonly language: Language }) {
+  const { assignment } = opened;
+  const key = `${opened.key}.${language}`;
+  const starter = useMemo(() => starterProgram(assignment, language), []);
+  const task = useMemo(() => <Markdown text={starterTask(assignment, language)} />, []);
+  const { main, library } = starter;
+  const text = useSignal(drafts.read(key) ?? main.text);
+  const earlierText = useMemo(() => drafts.readNamesake(assignment.name, language, key), []);
+  const isSaved = useSignal(true);
+  const editor = useRef<EditorControls | null>(null);
+
+  const ownCheck = () => {
+    const { value } = checker.check;
+    return value?.request.assignment === assignment && value.request.program.language === language ? value : undefined;
+  };
+  const check = ownCheck();
+  const showsResult = useSignal(check !== undefined);
+  const isBusy = check !== undefined && isRunning(check);
+
+  const currentProgram = () => ({ ...starter, main: { ...main, text: text.peek() } });
+  const startCheck = (): void => {
+    showsResult.value = true;
+    checker.start({ assignment, program: currentProgram() });
+  };
+  const save = (changed: string): void => {
+    text.value = changed;
+    isSaved.value = drafts.write(key, changed);
+    drafts.recordNamesake(assignment.name, language, key);
+  };
+  const reset = (): void => {
+    if (
+      confirm(
+        `Replace your ${main.name} with the skeleton? Until you leave the editor, ${keyNames.modifier}+Z in it brings your text back.`,
+      )
+    )
+      editor.current?.replaceText(main.text);
+  };
+
+  useSignalEffect(() => {
+    const { status, request } = ownCheck() ?? {};
+    const line = status?.is === 'failed' ? errorLineOf(status.failure.output, main.name) : undefined;
+    if (line !== undefined && request?.program.main.text === text.peek()) editor.current?.markLine(line);
+  });
+  // Without this, the next key press here would overwrite what the user wrote in another tab.
+  useEffect(() => {
+    const adoptDraft = (): void => {
+      const stored = drafts.read(key);
+      if (stored !== undefined && stored !== text.peek() && !document.hasFocus()) editor.current?.replaceText(stored);
+    };
+    addEventListener('storage', adoptDraft);
+    return () => removeEventListener('storage', adoptDraft);
+  }, []);
+
+  return (
+    <div class="workspace">
+      <section class="panel" aria-label="Your program">
+        <div class="code-actions">
+          <button
+            type="button"
+            class="primary"
+            // The second click of a double click would stop the check that the first has started.
+            onClick={({ detail }) => detail <= 1 && (isBusy ? checker.stop() : startCheck())}
+            title={isBusy ? undefined : `${keyNames.modifier}+Enter`}
+          >
+            {isBusy ? 'Stop' : 'Check'}
+          </button>
+          <button type="button" onClick={reset} disabled={text.value === main.text}>
+            Reset
+          </button>
+          <button
+            type="button"
+            class="download"
+            title={`One zip file with ${main.name} and ${library.name}`}
+            onClick={() =>
+              download(writeArchive(opened, currentProgram()), `${assignment.name}.zip`, 'application/zip')
+            }
+          >
+            Download
+          </button>
+        </div>
+        {earlierText !== undefined && earlierText !== main.text && text.value === main.text && (
+          <p class="error-box plain">
+            <span>You have a text for another assignment named “{assignment.name}”, or for an earlier version.</span>
+            <button type="button" onClick={() => editor.current?.replaceText(earlierText)}>
+              Copy it here
+            </button>
+          </p>
+        )}
+        {assignment.skeletons.length > 0 && !assignment.skeletons.some(({ name }) => name === main.name) && (
+          <p class="code-note">
+            This is a general skeleton. The assignment has its own only in another language:{' '}
+            {assignment.skeletons.map(({ name }) => name).join(', ')}.
+          </p>
+        )}
+        <TextEditor
+          language={language}
+          initialText={text.peek()}
+          label={main.name}
+          controls={editor}
+          onChange={save}
+          onCheck={startCheck}
+        />
+        {isSaved.value ? (
+          <p class="code-note">
+            Your text is saved in this browser. {keyNames.modifier}+Enter checks it. Escape and then Tab leaves the
+            editor.
+          </p>
+        ) : (
+          <p class="error-box warn" role="alert">
+            This browser does not save your text. Download it before you close or reload the page.
+          </p>
+        )}
+      </section>
+      <section class="panel" aria-label="Instructions and result">
+        <div class="code-actions">
+          <button type="button" aria-pressed={!showsResult.value} onClick={() => (showsResult.value = false)}>
+            Instructions (TASK.md)
+          </button>
+          <button type="button" aria-pressed={showsResult.value} onClick={() => (showsResult.value = true)}>
+            Result
+          </button>
+          {check !== undefined && check.request.program.main.text !== text.value && (
+            <span class="soft">You have changed the text since this check.</span>
+          )}
+        </div>
+        <section class="code-pane task" tabIndex={0} aria-label="Instructions" hidden={showsResult.value}>
+          {task}
+        </section>
+        <section class="code-pane" tabIndex={0} aria-label="Result" hidden={!showsResult.value}>
+          <Result
+            assignment={assignment}
+            argument={argumentOf(opened)}
+            check={check}
+            goToLine={(line) => editor.current?.goToLine(line)}
+          />
+        </section>
+      </section>
+    </div>
+  );
+}

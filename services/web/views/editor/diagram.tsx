@@ -1,0 +1,78 @@
+/** The diagram of a run in the Code view. */
+import { useMemo } from 'preact/hooks';
+import { columnsOf } from '../../../../shared/teaching/assignments/columns.ts';
+import { diagramKey, fontSize, heightOf, lanesOf, layOutFailure } from '../../../../shared/teaching/assignments/diagram.ts';
+import type { Failure, ShownRun } from '../../../../shared/teaching/assignments/types.ts';
+import type { Lane } from '../../../../shared/simulation/diagram/types.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
+import { StepDrawing } from '../../components/widgets/step-diagram.tsx';
+
+const maxColumns = 120;
+/** Space for a scroll bar below the lanes, in pixels. */
+const scrollBarHeight = 12;
+
+const styleOf = (lanes: readonly Lane[]) => ({ height: `${heightOf(lanes) + scrollBarHeight}px` });
+
+export function FailureDiagram({ failure }: { readonly failure: Failure }) {
+  const layOut = useMemo(() => (width: number) => layOutFailure(failure, width, maxColumns), [failure]);
+  const lanes = lanesOf(failure);
+  return (
+    <figure class="run-diagram">
+      <div style={styleOf(lanes)}>
+        <StepDrawing
+          lanes={lanes}
+          layOut={layOut}
+          fontSize={fontSize}
+          label="Space-time diagram of the failing run. The trace lists the same steps."
+        />
+      </div>
+      <figcaption>{diagramKey} Earlier steps are to the left.</figcaption>
+    </figure>
+  );
+}
+
+/** Chooses at most `maxColumns` columns, which include the time `focusUs`. */
+function planDiagram(whole: ShownRun, focusUs: number) {
+  const { columns } = columnsOf(whole);
+  const focus = Math.max(
+    0,
+    columns.findIndex((atUs) => atUs >= focusUs),
+  );
+  const first = Math.max(0, Math.min(focus, columns.length - maxColumns));
+  const [fromUs = 0, nextUs] = [columns[first], columns[first + maxColumns]];
+  const shown = nextUs === undefined ? whole : { ...whole, at: Math.max(fromUs, nextUs - 1) as TrueTime };
+  const count = Math.min(maxColumns, columnsOf(shown).columns.length - first);
+  return {
+    firstTime: focus - first,
+    extent:
+      count < columns.length ? `from ${(fromUs / 1e6).toFixed(1)} s to ${(shown.at / 1e6).toFixed(1)} s` : undefined,
+    layOut(width: number) {
+      const layout = layOutFailure(shown, width, count);
+      return { ...layout, times: (layout.times ?? []).filter(({ isViolation }) => isViolation !== true) };
+    },
+  };
+}
+
+/** The diagram opens at `focusUs`. */
+export function PassedDiagram({ shown, focusUs }: { readonly shown: ShownRun; readonly focusUs: number }) {
+  const { layOut, firstTime, extent } = useMemo(() => planDiagram(shown, focusUs), [shown, focusUs]);
+  const lanes = lanesOf(shown);
+  return (
+    <figure class="run-diagram">
+      <div style={styleOf(lanes)}>
+        <StepDrawing
+          lanes={lanes}
+          layOut={layOut}
+          fontSize={fontSize}
+          showsEnd={false}
+          firstTime={firstTime}
+          label="Space-time diagram of the run"
+        />
+      </div>
+      <figcaption>
+        Time runs to the right, not to scale. A dashed arrow was not delivered. Scroll sideways for the other steps.
+        {extent !== undefined && ` The run is long, so this is only the part ${extent}.`}
+      </figcaption>
+    </figure>
+  );
+}

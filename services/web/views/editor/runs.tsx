@@ -1,0 +1,141 @@
+/** Shows a run of the user's program: the one that failed, or one of each stage if all have passed. */
+import { useSignal } from '@preact/signals';
+import { useMemo } from 'preact/hooks';
+import { diagramSpan } from '../../../../shared/teaching/assignments/diagram-span.ts';
+import { shorten } from '../../../../shared/teaching/assignments/trace.ts';
+import type { Failure, ShownRun, Trial } from '../../../../shared/teaching/assignments/types.ts';
+import { writeHistory } from '../../../../shared/simulation/formats/history.ts';
+import { scenarioRunRecord } from '../../../../shared/simulation/formats/run-record.ts';
+import { release } from '../../../../shared/core/release.ts';
+import type { TrueTime } from '../../../../shared/core/time.ts';
+import { download } from '../../components/input/download.ts';
+import { fitDiagram } from '../../data/state/diagram-span.ts';
+import { openView, store } from '../../data/state/model.ts';
+import { isSimulated } from '../../data/state/simulated.ts';
+import { FailureDiagram, PassedDiagram } from './diagram.tsx';
+import type { PassedRun } from './worker/messages.ts';
+
+export function FailureDetails({ failure }: { readonly failure: Failure }) {
+  const { output, trace, steps, trial } = failure;
+  return (
+    <>
+      {output !== '' && (
+        <pre tabIndex={0} class="output">
+          {output}
+        </pre>
+      )}
+      {steps.length > 0 && <FailureDiagram failure={failure} />}
+      {trace.length > 0 && (
+        <>
+          <div class="code-actions">
+            <h2>Trace</h2>
+            <OpenRun shown={failure} trial={trial} name="failure" />
+          </div>
+          <pre tabIndex={0} class="trace">
+            {trace.join('\n')}
+          </pre>
+        </>
+      )}
+    </>
+  );
+}
+
+export function PassedRuns({ runs }: { readonly runs: readonly PassedRun[] }) {
+  const stage = useSignal<string | undefined>(undefined);
+  const passed = runs.find(({ trial }) => trial.stage === stage.value) ?? runs[0];
+  if (passed === undefined) return null;
+  return (
+    <>
+      <label class="code-actions">
+        <b>Watch a run of the stage</b>
+        <select value={passed.trial.stage} onChange={({ currentTarget }) => (stage.value = currentTarget.value)}>
+          {runs.map(({ trial }) => (
+            <option key={trial.stage}>{trial.stage}</option>
+          ))}
+        </select>
+      </label>
+      <PassedDetails key={passed.trial.stage} passed={passed} />
+    </>
+  );
+}
+
+const maxPrintedLines = 200;
+/** The Cluster view opens at the last steps within this time after the first fault or request. */
+const reactionUs = 3_000_000;
+
+function PassedDetails({ passed }: { readonly passed: PassedRun }) {
+  const { trial, run } = passed;
+  const { scenario } = run;
+  const shown = useMemo((): ShownRun => {
+    const steps = passed.steps.filter(({ input, actions }) => input.type !== 'trust' || actions.length > 0);
+    return { run, scenario, steps, at: scenario.span as number as TrueTime, inputs: [], nodes: [] };
+  }, [passed]);
+  // The start is the same in most stages. What a stage is about begins with its first fault or request.
+  const [focusUs = shown.steps.find(({ actions }) => actions.some(({ type }) => type === 'send'))?.at ?? 0] =
+    scenario.timeline.flatMap(({ at }): number[] => (at > 0 ? [at] : [])).toSorted((a, b) => a - b);
+  const printed = shown.steps.flatMap(({ at, node, actions }) =>
+    actions.flatMap((action) =>
+      action.type === 'log' ? [`${(at / 1e6).toFixed(3).padStart(7)} s  n${node}  ${shorten(action.text, 200)}`] : [],
+    ),
+  );
+  const more = printed.length > maxPrintedLines ? [`... ${printed.length - maxPrintedLines} more`] : [];
+  return (
+    <>
+      <p class="soft">
+        Seed {trial.seed}. {trial.description}
+      </p>
+      <PassedDiagram shown={shown} focusUs={focusUs} />
+      <div class="code-actions">
+        <h2>Output</h2>
+        <OpenRun
+          shown={{ ...shown, at: Math.min(shown.at, focusUs + reactionUs) as TrueTime }}
+          trial={trial}
+          name={trial.stage}
+        />
+      </div>
+      {printed.length === 0 ? (
+        <p class="soft">Your program printed nothing in this run.</p>
+      ) : (
+        <pre tabIndex={0} class="trace">
+          {[...printed.slice(0, maxPrintedLines), ...more].join('\n')}
+        </pre>
+      )}
+    </>
+  );
+}
+
+interface OpenProps {
+  readonly shown: ShownRun;
+  readonly trial: Trial;
+  /** Follows the name of the assignment in the name of the file. */
+  readonly name: string;
+}
+
+const OpenRun = (props: OpenProps) => (
+  <button type="button" onClick={() => void openRun(props)}>
+    {isSimulated ? 'Open this run in the Cluster view' : 'Download this run'}
+  </button>
+);
+
+const layers = { clock: 'clock', logical: 'clock', election: 'election', mutex: 'lock' } as const;
+
+/** A page that shows a live cluster cannot play another run, but the Scenarios view opens the file. */
+async function openRun({ shown, trial, name }: OpenProps): Promise<void> {
+  const { run } = shown;
+  const record = scenarioRunRecord(
+    run,
+    { expectations: [] },
+    { release, runtime: 'simulator', seed: run.scenario.seed },
+  );
+  const text = writeHistory({ version: 3, run: record }, run.history);
+  const fileName = `${trial.assignment}-${name}.jsonl`;
+  if (!isSimulated) return download(text, fileName, 'application/jsonl');
+  const { fromUs, untilUs: toUs } = diagramSpan(shown);
+  const { workload } = trial.rules;
+  const { openFile } = await import('../../data/simulation/source.ts');
+  await openFile(new File([text], fileName), () => {
+    store.playback.seek(toUs);
+    fitDiagram({ fromUs, toUs }, [layers[workload]]);
+  });
+  openView('room');
+}

@@ -1,0 +1,142 @@
+/** The Elections view: the last election step by step, the leaders over time, and the messages compared with theory. */
+import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { leadersOf } from '../../data/analysis/activity.ts';
+import { findLeaderProblem } from '../../data/analysis/conditions.ts';
+import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
+import { Term } from '../../components/widgets/term.tsx';
+import { killCommand } from '../../data/control/commands.ts';
+import { replaySlowly } from '../../components/input/actions.ts';
+import { LastElection } from '../overview/last-election.tsx';
+import { describeLeaders } from '../overview/leader-layout.ts';
+import { CommandButton, Picture, useCoarseInstant } from '../overview/picture.tsx';
+import { BarTimeline } from '../part-view/bar-timeline.tsx';
+import { PartView } from '../part-view/part-view.tsx';
+import { nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { useInstant } from '../../data/state/use-playhead.ts';
+import { messageNameOf, withMessageNames } from '../../text/algorithms.ts';
+import { formatCount, formatLimits, formatTermNumber, formatTimeOfDay } from '../../text/format.ts';
+import './elections.css';
+
+const maxElections = 10;
+
+export function Elections() {
+  const state = store.shown.value;
+  if (state === undefined) return null;
+  const leaders = leadersOf(state);
+  const details = (
+    <>
+      <SpaceTimeDiagram />
+      <RecentElections />
+    </>
+  );
+  return (
+    <PartView
+      part="election"
+      problem={findLeaderProblem(state)}
+      summary="messages to scale, earlier elections and events"
+      details={details}
+    >
+      <LastElection />
+      <Picture
+        name="leaders"
+        title={`${describeLeaders(leaders)}${leaders.length === 1 ? `, in term ${formatTermNumber(state.term)}` : ''}`}
+        sentence="A bar shows who led. It is red while two nodes led at once. A paused or unreachable leader still believes that it leads."
+        button={
+          <CommandButton commands={state.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
+            Kill the leader
+          </CommandButton>
+        }
+      >
+        <BarTimeline kinds={['leads']} exclusive="leads" />
+      </Picture>
+      <Counts state={state} />
+    </PartView>
+  );
+}
+
+/** The last election's messages, beside the formula's. */
+function Counts({ state }: { readonly state: StateView }) {
+  const atUs = useCoarseInstant();
+  const { last, next } = state.elections;
+  // The totals arrive only once a second, so the diagram can show a newer election.
+  if (last === null || next !== null || (store.highlights.elections.at(atUs)?.fromUs ?? 0) > last.beganUs)
+    return (
+      <Picture name="counts" title="No count of messages yet" sentence="They are counted when an election is over.">
+        {null}
+      </Picture>
+    );
+  const { cause, isViolated } = last.verdict;
+  const hasTheory = last.algorithm !== 'program' && !(isViolated && cause);
+  const sentences = [
+    `Started by ${formatAll(last.initiators)}.`,
+    last.late > 0 && `Not counted: ${pluralise(last.late, 'late message')} of an earlier election.`,
+    isViolated && cause && `The formula does not apply, because ${withMessageNames(cause.description)}.`,
+  ];
+  const delivered = `${formatCount(last.delivered)} ${last.delivered === 1 ? 'message was' : 'messages were'} delivered`;
+  return (
+    <Picture
+      name="counts"
+      title={hasTheory ? `${delivered}; theory says ${formatLimits(last.expected)}` : delivered}
+      sentence={sentences.filter(Boolean).join(' ')}
+    >
+      <div class="drawing messages">
+        <table>
+          <thead>
+            <tr>
+              {['message', 'sent', 'delivered', ...(hasTheory ? ['theory'] : [])].map((heading) => (
+                <th key={heading} scope="col">
+                  {heading}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {Object.entries(last.messages).map(([kind, counts]) => (
+              <tr key={kind}>
+                <th scope="row">{messageNameOf(kind)}</th>
+                <td>{formatCount(counts.attempted)}</td>
+                <td>{formatCount(counts.delivered)}</td>
+                {hasTheory && <td>{formatLimits(counts.expected.delivered)}</td>}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </Picture>
+  );
+}
+
+/** Lists the last elections. Each event in which a node becomes leader counts as one finished election. */
+function RecentElections() {
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  const wins = store.events
+    .between(0, useInstant())
+    .filter(({ kind, leader, node }) => kind === 'election.elected' && leader === node);
+  return (
+    <section class="panel" aria-labelledby="held-title">
+      <h2 id="held-title">Recent elections</h2>
+      <ul class="moments">
+        {wins
+          .slice(-maxElections)
+          .reverse()
+          .map((event) => (
+            <li key={event.seq}>
+              <time>{formatTimeOfDay(wallUs + event.trueUs, utcOffsetMinutes())}</time>
+              <span class="text">
+                {nameOf(event.node)} won, <Term name="term" /> {(event.term as { readonly number: number }).number}
+              </span>
+              <button
+                type="button"
+                onClick={() => replaySlowly(event.trueUs)}
+                aria-label={`Replay slowly: ${nameOf(event.node)} won`}
+              >
+                Replay
+              </button>
+            </li>
+          ))}
+        {wins.length === 0 && <li class="soft">None in the last minutes.</li>}
+      </ul>
+    </section>
+  );
+}

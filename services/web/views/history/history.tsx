@@ -1,0 +1,157 @@
+/**
+ * The History view: a table of the events up to the playhead (the displayed instant), with filters and a menu to save them.
+ */
+
+import { useSignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import { explainEvent } from '../../data/analysis/explanations.ts';
+import { explainWithCause } from '../../components/panels/recent-events.tsx';
+import { SelectedMessageFields } from '../../components/widgets/message-fields.tsx';
+import { selectMessage } from '../../components/input/message-selection.ts';
+import { everyInterval } from '../../data/state/animation.ts';
+import { allNodes, nameOf, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
+import { formatTimeOfDay, formatTimeSpan } from '../../text/format.ts';
+import type { Message } from '../../data/history/messages.ts';
+import { type Row, rowsOf } from '../../data/history/rows.ts';
+import { SaveHistory } from './save-history.tsx';
+
+const rowHeights = { phone: 44, desktop: 26 };
+/** The number of extra rows rendered above and below the visible ones. */
+const overscanRows = 6;
+const refreshMs = 1_000;
+
+const formatters = {
+  event: (event: ConsoleEvent): string =>
+    toLogSentence(event, nameOf)?.text ?? explainEvent(event, { nameOf, cause: undefined, setup: null }) ?? '',
+  message: ({ kind, to, delayUs, outcome }: Message): string =>
+    `to ${nameOf(to)}, ${outcome === 'received' ? `arrived after ${formatTimeSpan(delayUs)}` : outcome} (${kind})`,
+};
+
+/** Rows are rebuilt whenever the playhead moves, so they are compared by key. */
+const keyOf = ({ event, message }: Row): string => (event ? `e${event.seq}` : `m${message?.id} ${message?.outcome}`);
+
+export function History() {
+  const text = useSignal('');
+  const node = useSignal('');
+  const withMessages = useSignal(true);
+  const rows = useSignal<readonly Row[]>([]);
+  const selectedRow = useSignal<Row | undefined>(undefined);
+  const scrolled = useSignal({ top: 0, height: 600 });
+  const host = useRef<HTMLElement>(null);
+
+  function refreshRows(): void {
+    const query = text.peek().toLowerCase();
+    const matchesFilter = (row: Row): boolean =>
+      (node.peek() === '' || `${row.node}` === node.peek()) &&
+      (query === '' || `${nameOf(row.node)} ${row.kind} ${row.text}`.toLowerCase().includes(query));
+    const messages = withMessages.peek() ? store.messages.all : undefined;
+    rows.value = rowsOf(store.events.all, messages, store.playback.at(performance.now()), formatters, matchesFilter);
+  }
+  useEffect(() => {
+    store.wantsMessages.value = true;
+    return everyInterval(refreshMs, () => store.playback.motion.peek() !== 'still' && refreshRows());
+  }, []);
+  // Update at once if the playhead or a filter changes.
+  useEffect(refreshRows, [text.value, node.value, withMessages.value, store.playback.moved.value]);
+
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  const { top, height } = scrolled.value;
+  const rowHeight = innerWidth <= 560 ? rowHeights.phone : rowHeights.desktop;
+  const first = Math.max(0, Math.floor(top / rowHeight) - overscanRows);
+  const last = Math.min(rows.value.length, Math.ceil((top + height) / rowHeight) + overscanRows);
+  const hueOf = (id: number): number => allNodes.value.find((one) => one.id === id)?.hue ?? 0;
+  const selectRow = (row: Row): void => {
+    selectedRow.value = row;
+    store.chosen.value = nameOf(row.node);
+    store.playback.seek(row.atUs);
+    // Select the message too, so that the space-time diagram shows its causal past and future.
+    void selectMessage(row.message);
+  };
+  return (
+    <section class="panel history" aria-labelledby="history-title">
+      <div class="panel-head">
+        <h2 id="history-title">
+          History <span class="soft">up to the playhead, newest first</span>
+        </h2>
+        <input
+          type="search"
+          placeholder="Filter"
+          aria-label="Filter"
+          value={text.value}
+          onInput={(e) => (text.value = e.currentTarget.value)}
+        />
+        <select aria-label="Node" value={node.value} onChange={(e) => (node.value = e.currentTarget.value)}>
+          <option value="">all nodes</option>
+          {allNodes.value.map(({ id, name }) => (
+            <option key={name} value={id}>
+              {name}
+            </option>
+          ))}
+        </select>
+        <label>
+          <input
+            type="checkbox"
+            checked={withMessages.value}
+            onChange={(e) => (withMessages.value = e.currentTarget.checked)}
+          />{' '}
+          messages
+        </label>
+        <SaveHistory />
+      </div>
+      <section
+        ref={host}
+        class="rows"
+        tabIndex={0}
+        aria-labelledby="history-title"
+        onScroll={({ currentTarget }) =>
+          (scrolled.value = { top: currentTarget.scrollTop, height: currentTarget.clientHeight })
+        }
+      >
+        <table aria-rowcount={rows.value.length}>
+          <thead>
+            <tr>
+              <th scope="col">time</th>
+              <th scope="col">node</th>
+              <th scope="col">kind</th>
+              <th scope="col">description</th>
+            </tr>
+          </thead>
+          <tbody>
+            <tr class="spacer" style={{ height: `${first * rowHeight}px` }} />
+            {rows.value.slice(first, last).map((row) => (
+              <tr
+                key={keyOf(row)}
+                class={selectedRow.value !== undefined && keyOf(row) === keyOf(selectedRow.value) ? 'chosen' : ''}
+              >
+                <td>
+                  <button type="button" onClick={() => selectRow(row)} title="Move the playhead here">
+                    {formatTimeOfDay(wallUs + row.atUs, utcOffsetMinutes())}
+                  </button>
+                </td>
+                <td class={`hue-${hueOf(row.node)}`}>{nameOf(row.node)}</td>
+                <td>{row.kind}</td>
+                <td>{row.text}</td>
+              </tr>
+            ))}
+            <tr class="spacer" style={{ height: `${(rows.value.length - last) * rowHeight}px` }} />
+          </tbody>
+        </table>
+        {rows.value.length === 0 && <p class="soft">No retained event matches.</p>}
+      </section>
+      {selectedRow.value !== undefined && <Details row={selectedRow.value} />}
+    </section>
+  );
+}
+
+function Details({ row: { event, message } }: { readonly row: Row }) {
+  const reason = event === undefined ? undefined : explainWithCause(event);
+  return (
+    <aside class="details" aria-label="Selected event">
+      {reason !== undefined && <p>{reason}</p>}
+      <code>{JSON.stringify(event ?? message)}</code>
+      {message !== undefined && <SelectedMessageFields />}
+    </aside>
+  );
+}

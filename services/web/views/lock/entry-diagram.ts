@@ -1,0 +1,199 @@
+/**
+ * Turns one entry into a textbook diagram. It knows only the purposes of a lock's messages, so it works for every lock.
+ * Times are in microseconds.
+ */
+
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
+import { programFamilyOf } from '../../../../shared/core/message-names.ts';
+import { formatAll, pluralise } from '../../../../shared/core/text/plural.ts';
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import type { Message } from '../../data/history/messages.ts';
+import { arrowsOf } from '../../lessons/pictures.ts';
+import type { Store } from '../../data/state/store.ts';
+import { familyOf } from '../../styles/message-style.ts';
+import { messageNameOf, purposeOf, senderOf } from '../../text/algorithms.ts';
+import { formatShortDuration } from '../../text/format.ts';
+import { type Entry, hasEnded, hasEntered, type Scene } from './scene.ts';
+
+type Source = Pick<Store, 'messages' | 'lanes' | 'events' | 'shown'>;
+
+/** A node's step and the messages that it sends are recorded within this time. */
+const sameStepUs = 1_000;
+/** With more messages of other entries than this, only those that hand the lock on are drawn. */
+const maxOtherMessages = 8;
+const maxArrows = 60;
+
+const endOf = (entry: Entry, nowUs: number): number => Math.min(nowUs, entry.endUs + sameStepUs);
+
+/** Includes a token that was on its way at `fromUs`. */
+const lockMessagesBetween = ({ messages }: Source, fromUs: number, toUs: number): readonly Message[] =>
+  messages
+    .between(fromUs, toUs)
+    .filter(
+      ({ kind, from, to, sentUs, delayUs }) =>
+        familyOf(kind) === 'lock' && from !== to && sentUs + (purposeOf(kind) === 'token' ? delayUs : 0) >= fromUs,
+    );
+
+/** On a ring, a node can hold the token for this long without wanting the lock. */
+const maxRestUs = 300_000;
+
+/** The time that is drawn. On a ring, it includes the token's way once round before the entry, and its next pass. */
+function spanOf(source: Source, entry: Entry, members: number, nowUs: number): readonly [fromUs: number, toUs: number] {
+  const endUs = endOf(entry, nowUs);
+  const passes = lockMessagesBetween(
+    source,
+    entry.requestUs - members * maxRestUs,
+    Math.min(nowUs, endUs + maxRestUs),
+  ).filter(({ kind }) => senderOf(kind)?.topology === 'ring');
+  const [first] = passes.filter(({ sentUs }) => sentUs < entry.enterUs).slice(1 - members);
+  const next = passes.find(({ from, sentUs }) => from === entry.node && sentUs >= entry.endUs);
+  return [Math.min(entry.requestUs, first?.sentUs ?? endUs), Math.max(endUs, next?.sentUs ?? 0)];
+}
+
+/** A request or a release serves its sender's entry, an answer its receiver's, and a token that of a waiting node. */
+function serves(
+  { kind, from, to, sentUs, delayUs }: Message,
+  entry: Entry,
+  { entries }: Pick<Scene, 'entries'>,
+): boolean {
+  const isWaiting = (one: Entry): boolean =>
+    one.requestUs <= sentUs + sameStepUs && sentUs < Math.min(one.enterUs, one.endUs);
+  const isForOther = (node: number): boolean =>
+    entries.some((one) => one !== entry && one.node === node && isWaiting(one));
+  // The purposes of a program's messages are unknown.
+  if (programFamilyOf(kind) !== undefined) return from === entry.node || to === entry.node;
+  const purpose = purposeOf(kind);
+  if (purpose === 'token') return sentUs < entry.enterUs && sentUs + delayUs >= entry.requestUs && !isForOther(to);
+  if (purpose === 'request' && senderOf(kind)?.topology === 'tree')
+    return isWaiting(entry) && (from === entry.node || !isForOther(from));
+  return (['request', 'release', 'renewal'].includes(purpose) ? from : to) === entry.node;
+}
+
+export const messagesOf = (
+  source: Source,
+  entry: Entry,
+  scene: Pick<Scene, 'entries'>,
+  nowUs: number,
+): readonly Message[] =>
+  lockMessagesBetween(source, entry.requestUs, endOf(entry, nowUs)).filter((message) => serves(message, entry, scene));
+
+/** Messages reach the page later than events, above all when the view has just opened. */
+export const knowsMessagesOf = ({ messages }: Source, { requestUs, endUs }: Entry): boolean =>
+  messages.firstUs <= requestUs && endUs < messages.uptoUs;
+
+/** `3 messages: REQUEST, GRANT and RELEASE`, or `8 messages: 4 REQUEST and 4 REPLY`. Only delivered ones count. */
+function describeMessages(messages: readonly Message[]): string {
+  const delivered = messages.filter(({ outcome }) => outcome === 'received');
+  const kinds = [...Map.groupBy(delivered, ({ kind }) => messageNameOf(kind))];
+  if (delivered.length === 0) return 'no message';
+  const names = kinds.map(([name, { length }]) => (kinds.length === delivered.length ? name : `${length} ${name}`));
+  return kinds.length === 1 && delivered.length > 1
+    ? `${names[0]} messages`
+    : `${pluralise(delivered.length, 'message')}: ${formatAll(names)}`;
+}
+
+const eventTexts: Readonly<Record<string, string>> = {
+  'mutex.regenerated': 'creates a token',
+  'mutex.reclaimed': 'takes the lock back',
+  'mutex.lapsed': 'lease expires',
+  'mutex.skipped': 'stops waiting for a suspect',
+  'mutex.fenced': 'write refused',
+};
+
+export function entryDiagramOf(
+  source: Source,
+  scene: Scene,
+  subject: Entry,
+  lanes: readonly Lane[],
+  nowUs: number,
+): StepDiagram {
+  const [fromUs, toUs] = spanOf(source, subject, lanes.length, nowUs);
+  const isDuring = (us: number): boolean => us >= fromUs && us <= toUs;
+  const entries = scene.entries.filter(({ requestUs, endUs }) => requestUs <= toUs && endUs > fromUs);
+
+  // A lock repeats a message that gets no answer. Only the first attempt is drawn.
+  const seen = new Set<string>();
+  const messages = lockMessagesBetween(source, fromUs, toUs).filter(({ kind, from, to, outcome }) => {
+    const key = `${kind} ${from} ${to}`;
+    return outcome === 'received' || (!seen.has(key) && seen.add(key));
+  });
+  const others = messages.filter((message) => !serves(message, subject, scene));
+  const handsOn = ({ from, sentUs }: Message): boolean =>
+    entries.some(({ node, endUs }) => node === from && Math.abs(sentUs - endUs) < sameStepUs);
+  const arrows: readonly Arrow[] = [
+    ...arrowsOf(messages.filter((message) => !others.includes(message))),
+    ...arrowsOf(others.length > Math.max(maxOtherMessages, lanes.length) ? others.filter(handsOn) : others).map(
+      (arrow) => ({
+        ...arrow,
+        isFaint: true,
+      }),
+    ),
+  ].slice(0, maxArrows);
+
+  const until = (us: number): number | undefined => (us > toUs ? undefined : us);
+  const bars = entries.flatMap((entry): readonly Bar[] => {
+    const { node, requestUs, enterUs, endUs } = entry;
+    const text = entry === subject && scene.inside.length > 1 ? '' : 'inside';
+    const wait = { node, kind: 'waits', fromUs: requestUs, untilUs: until(Math.min(enterUs, endUs)) } as const;
+    return [
+      ...(enterUs > Math.max(requestUs, fromUs) ? [wait] : []),
+      ...(enterUs <= toUs ? [{ node, kind: 'inside', fromUs: enterUs, untilUs: until(endUs), text } as const] : []),
+    ];
+  });
+  const absences = lanes.flatMap(({ id }): readonly Bar[] => {
+    if (source.lanes.at(id, 'up', toUs) !== undefined) return [];
+    const node = source.shown.peek()?.nodes.find((one) => one.id === id);
+    const text = node === undefined ? '' : source.lanes.stateAt(node, toUs);
+    const stoppedUs = source.lanes.bars(id, 'up').findLast((bar) => bar.toUs <= toUs)?.toUs ?? 0;
+    return [{ node: id, kind: 'down', fromUs: isDuring(stoppedUs) ? stoppedUs : Number.NEGATIVE_INFINITY, text }];
+  });
+  const marks: readonly Mark[] = [
+    { node: subject.node, atUs: subject.requestUs, kind: 'step', text: 'asks' },
+    ...source.events.between(fromUs, toUs).flatMap(({ node, kind, trueUs }): readonly Mark[] => {
+      const text = eventTexts[kind];
+      return text === undefined ? [] : [{ node, atUs: trueUs, kind: 'step', text }];
+    }),
+    // Without a step of its own, an overlap could have no width.
+    ...(scene.inside.length > 1
+      ? [{ node: subject.node, atUs: scene.atUs, kind: 'wait', text: 'inside, but not alone' } as const]
+      : []),
+  ];
+  const hasLane = (node: number): boolean => lanes.some(({ id }) => id === node);
+  return {
+    lanes,
+    arrows: arrows.filter(({ from, to }) => hasLane(from) && hasLane(to)),
+    marks: marks.filter(({ node }) => hasLane(node)),
+    bars: [...bars, ...absences],
+  };
+}
+
+/** The title of the diagram. `messages` are those of the entry, if they are known. */
+export function describeEntry(
+  entry: Entry,
+  name: string,
+  messages: readonly Message[] | undefined,
+  nowUs: number,
+): string {
+  const wait = formatShortDuration(Math.min(entry.enterUs, entry.endUs, nowUs) - entry.requestUs);
+  if (!hasEntered(entry)) return `${name} asked for the lock ${wait} ago, and still waits`;
+  const entered = entry.enterUs === entry.requestUs ? `${name} entered at once` : `${name} entered after ${wait}`;
+  if (!hasEnded(entry)) return `${entered}, and is still inside`;
+  if (entry.isCutShort) return `${entered}, and went down while it was inside`;
+  if (messages === undefined) return entered;
+  // Some of a program's messages may serve other entries.
+  const isOwn = messages.every(({ kind }) => programFamilyOf(kind) === undefined);
+  return `${entered}. ${isOwn ? 'Its entry took' : 'Until it left, it sent or received'} ${describeMessages(messages)}`;
+}
+
+/** Gives the cause of a `mutex.regenerated` or a `mutex.reclaimed`. `age` is a text such as `3 s ago`. */
+export function describeRecovery(
+  { kind, node, instead, from, why }: ConsoleEvent,
+  nameOf: (id: unknown) => string,
+  age: string,
+): string {
+  if (kind === 'mutex.reclaimed')
+    return `${nameOf(node)} took the lock back from ${nameOf(from)} ${age}, because ${why === 'lapsed' ? 'the lease had expired' : 'it suspected a crash'}.`;
+  return instead === null
+    ? `The lock began without a token, so ${nameOf(node)} created the first one ${age}.`
+    : `No node that answered had the token, so ${nameOf(node)} created a new one ${age}.`;
+}

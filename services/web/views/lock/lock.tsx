@@ -1,0 +1,235 @@
+/** The Lock view: who is inside, who waits and in which order, and one entry with its messages. */
+import { useEffect, useMemo } from 'preact/hooks';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { SpaceTimeDiagram } from '../../components/panels/space-time-diagram.tsx';
+import { StepDiagram } from '../../components/widgets/step-diagram.tsx';
+import { Explained, Term } from '../../components/widgets/term.tsx';
+import { enterCommand } from '../../data/control/commands.ts';
+import { CommandButton, formatAge, Picture } from '../overview/picture.tsx';
+import { BarTimeline } from '../part-view/bar-timeline.tsx';
+import { MessageCounts } from '../part-view/message-counts.tsx';
+import { PartView } from '../part-view/part-view.tsx';
+import { steadyUs, useSteady } from '../part-view/use-steady.ts';
+import { clocks, nameOf, store } from '../../data/state/model.ts';
+import { useInstant } from '../../data/state/use-playhead.ts';
+import { describeRule, findAlgorithm } from '../../text/algorithms.ts';
+import { formatCount } from '../../text/format.ts';
+import { usesTopology } from '../../components/network-graph/structure.ts';
+import { describeEntry, describeRecovery, entryDiagramOf, knowsMessagesOf, messagesOf } from './entry-diagram.ts';
+import { Queue } from './queue.tsx';
+import {
+  type Entry,
+  entriesUpTo,
+  isStalled,
+  isWorthInterrupting,
+  presentScene,
+  recentScene,
+  type Scene,
+} from './scene.ts';
+import { describeScene, hasCoordinator, lockProblemOf } from './sentences.ts';
+import './lock.css';
+
+export function Lock() {
+  useEffect(() => {
+    store.wantsMessages.value = true;
+  }, []);
+  const state = store.shown.value;
+  if (state?.mutex == null) return <p class="waiting">This cluster runs no lock.</p>;
+  return <RunningLock state={state} algorithm={state.mutex.algorithm} />;
+}
+
+interface LockProps {
+  readonly state: StateView;
+  readonly algorithm: string;
+}
+
+/** Only the pictures wait for the backlog, so that open details stay open. */
+function RunningLock({ state, algorithm }: LockProps) {
+  const nowUs = useInstant();
+  const entries = store.lanes.isCatchingUp ? undefined : entriesUpTo(store, state, nowUs);
+  const details = (
+    <>
+      <SpaceTimeDiagram />
+      <section class="panel" aria-labelledby="sections-title">
+        <h2 id="sections-title">
+          Critical sections <span class="soft">pale while a node waits, red for a violation</span>
+        </h2>
+        <BarTimeline kinds={['wanted', 'held', 'lapsed']} exclusive="held" />
+        <Ledger state={state} />
+      </section>
+      <MessageCounts families={['lock', 'ledger']} />
+      <Quorums />
+    </>
+  );
+  return (
+    <PartView
+      part="lock"
+      problem={entries && lockProblemOf(state, entries, nowUs, nameOf)}
+      summary="all entries to scale, the ledger, messages and events"
+      details={details}
+    >
+      {entries === undefined ? (
+        <p class="waiting">Loading the last entries…</p>
+      ) : (
+        <LockPictures state={state} algorithm={algorithm} entries={entries} nowUs={nowUs} />
+      )}
+    </PartView>
+  );
+}
+
+function LockPictures({
+  state,
+  algorithm,
+  entries: allEntries,
+  nowUs,
+}: LockProps & { readonly entries: readonly Entry[]; readonly nowUs: number }) {
+  // Only a lock that serves requests by their timestamps has this invariant.
+  const isByTimestamp = state.verdicts.some(({ rule, under }) => rule === 'mutex.order' && under === undefined);
+  const switchUs = store.switches.lastUs('mutex', nowUs);
+  const entries = allEntries.filter(({ endUs }) => endUs > switchUs);
+  // After a crash or a partition, an earlier entry would show a cluster that no longer exists.
+  const changeUs = Math.max(switchUs, store.highlights.changes.at(nowUs)?.fromUs ?? 0);
+  const hasMessages = (entry: Entry): boolean =>
+    entry.requestUs > switchUs && messagesOf(store, entry, { entries }, nowUs).length > 0;
+  const scene = useSteady(
+    nowUs,
+    (isExact) =>
+      (isExact || isStalled(entries, nowUs)
+        ? undefined
+        : recentScene(entries, Math.max(changeUs, nowUs - steadyUs), nowUs, isByTimestamp, hasMessages)) ??
+      presentScene(entries, nowUs, isByTimestamp),
+    (next, shown) => shown.atUs < changeUs || isWorthInterrupting(next, shown),
+  );
+  const members = state.nodes.filter(({ role }) => role === 'member');
+  const coordinators = members
+    .map(({ id }) => id)
+    .filter((id) => hasCoordinator(algorithm) && store.lanes.at(id, 'leads', scene.atUs) !== undefined);
+  const title = describeScene(scene, nameOf);
+  return (
+    <>
+      <Picture
+        name="queue"
+        title={scene.isPresent ? title : `${formatAge(Math.max(1e6, nowUs - scene.atUs))}: ${title}`}
+        sentence={
+          nowUs - switchUs < maxNewsAgeUs
+            ? `Now the cluster runs ${describeRule(algorithm)} Press “Let all ask at once” to see it.`
+            : describeRule(algorithm)
+        }
+        button={
+          <CommandButton
+            commands={members.filter(({ up }) => up).map(({ name }) => enterCommand(name))}
+            whyOff="No member is running."
+          >
+            Let all ask at once
+          </CommandButton>
+        }
+      >
+        <Queue scene={scene} state={state} isByTimestamp={isByTimestamp} coordinators={coordinators} />
+      </Picture>
+      {scene.subject === undefined || scene.subject.requestUs < switchUs ? (
+        <Picture
+          name="entry"
+          title={
+            scene.subject === undefined && nowUs - switchUs > maxNewsAgeUs
+              ? 'No node has asked for the lock lately'
+              : 'Waiting for a whole entry with the new lock'
+          }
+        >
+          <p class="waiting">When a node asks, its messages are drawn here.</p>
+        </Picture>
+      ) : (
+        <EntryPicture
+          scene={scene}
+          subject={scene.subject}
+          coordinators={coordinators}
+          nowUs={scene.isPresent ? scene.atUs : nowUs}
+        />
+      )}
+    </>
+  );
+}
+
+/** A switch and a recovery are mentioned for this long. */
+const maxNewsAgeUs = 60_000_000;
+
+/** Where the token came from, or how the lock recovered from a crash, is rarely part of the entry that is drawn. */
+function describeLastRecovery(nowUs: number): string | undefined {
+  const algorithm = store.shown.value?.mutex?.algorithm;
+  const hasToken = Object.values(findAlgorithm(algorithm)?.purposes ?? {}).includes('token');
+  const kind = hasToken ? 'mutex.regenerated' : hasCoordinator(algorithm) ? 'mutex.reclaimed' : undefined;
+  const last = store.events.between(nowUs - maxNewsAgeUs, nowUs).findLast((event) => event.kind === kind);
+  return last && describeRecovery(last, nameOf, formatAge(nowUs - last.trueUs));
+}
+
+interface EntryProps {
+  readonly scene: Scene;
+  readonly subject: Entry;
+  readonly coordinators: readonly number[];
+  readonly nowUs: number;
+}
+
+function EntryPicture({ scene, subject, coordinators, nowUs }: EntryProps) {
+  const lanes = clocks.value
+    .filter(({ role }) => role === 'member')
+    .map(({ id, name, hue }) => ({ id, hue, label: `${id} ${name}` }));
+  const current = entryDiagramOf(store, scene, subject, lanes, nowUs);
+  // A new object would draw the diagram again, and reset its scrolling.
+  const diagram = useMemo(() => current, [JSON.stringify(current)]);
+  const messages = knowsMessagesOf(store, subject) ? messagesOf(store, subject, scene, nowUs) : undefined;
+  const title = describeEntry(subject, nameOf(subject.node), messages, nowUs);
+  return (
+    <Picture
+      name="entry"
+      title={title}
+      sentence={
+        [
+          describeLastRecovery(nowUs),
+          coordinators.includes(subject.node) && 'The coordinator needs no message to ask itself.',
+        ]
+          .filter(Boolean)
+          .join(' ') || undefined
+      }
+    >
+      <div class="drawing" style={{ '--lanes': lanes.length }}>
+        <StepDiagram diagram={diagram} label={title} fontSize={lanes.length > 7 ? 11 : 14} showsEnd={false} />
+      </div>
+      <p class="key">
+        Time runs to the right, not to scale. A pale bar is a wait. An arrow has its sender’s colour, or is grey if it
+        serves another node. A dashed arrow did not arrive, and is not counted.
+      </p>
+    </Picture>
+  );
+}
+
+function Ledger({ state: { ledger } }: { readonly state: StateView }) {
+  if (ledger === null) return null;
+  const { value, accepted, refused, stale, overlaps } = ledger;
+  const staleText = stale === 0 ? '' : ` (${formatCount(stale)} of them stale)`;
+  return (
+    <p class="soft ledger">
+      <Explained
+        text={`The ledger holds ${value === null ? 'nothing yet' : formatCount(value)}: ${formatCount(accepted)} writes accepted${staleText}, ${formatCount(refused)} rejected. Overlaps: ${formatCount(overlaps)}.`}
+      />
+    </p>
+  );
+}
+
+/** Lists each member's quorum, if Maekawa's algorithm is running. */
+function Quorums() {
+  const { quorums = {} } = store.hello.value?.structure ?? {};
+  if (!usesTopology('quorums', store.shown.value)) return null;
+  return (
+    <section class="panel" aria-labelledby="quorums-title">
+      <h2 id="quorums-title">
+        <Term name="quorum">Quorums</Term> <span class="soft">any two share a member</span>
+      </h2>
+      <ul>
+        {Object.entries(quorums).map(([member, quorum]) => (
+          <li key={member}>
+            {nameOf(Number(member))} asks {quorum.map(nameOf).join(', ')}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

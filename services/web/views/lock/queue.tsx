@@ -1,0 +1,91 @@
+/** The picture of the members at the lock: inside, in the queue, or not asking. */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { Padlock } from '../../components/widgets/icons.tsx';
+import { clocks, store } from '../../data/state/model.ts';
+import type { Entry, Scene } from './scene.ts';
+
+const orders = {
+  entry: 'in the order in which they then entered',
+  timestamp: 'lowest timestamp first',
+  request: 'longest wait first',
+} as const;
+
+const suffixes: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
+const ordinals = new Intl.PluralRules('en', { type: 'ordinal' });
+const formatPlace = (place: number): string => `${place}${suffixes[ordinals.select(place)] ?? 'th'}`;
+
+interface Props {
+  readonly scene: Scene;
+  readonly state: StateView;
+  readonly isByTimestamp: boolean;
+  readonly coordinators: readonly number[];
+}
+
+export function Queue({
+  scene: { atUs, isPresent, inside, waiting, order, entries },
+  state,
+  isByTimestamp,
+  coordinators,
+}: Props) {
+  const members = clocks.value.filter(({ role }) => role === 'member');
+  const isUp = (id: number): boolean => store.lanes.at(id, 'up', atUs) !== undefined;
+
+  function absence(id: number): string | false {
+    const node = state.nodes.find((one) => one.id === id);
+    if (node === undefined || isUp(id)) return false;
+    const last = entries.findLast(({ node, requestUs }) => node === id && requestUs <= atUs);
+    return last?.isCutShort && last.enterUs <= atUs ? 'went down while inside' : store.lanes.stateAt(node, atUs);
+  }
+
+  function member(id: number, notes: readonly (string | false | undefined)[], place?: number) {
+    const { name = '', hue = 0 } = members.find((one) => one.id === id) ?? {};
+    return (
+      <li key={id} class={`hue-${hue} ${isUp(id) ? '' : 'gone'}`}>
+        <b>{id}</b>
+        <strong>{place === undefined ? name : `${formatPlace(place)}: ${name}`}</strong>
+        {[coordinators.includes(id) && 'coordinator', ...notes, absence(id)].map(
+          (note) => note && <span key={note}>{note}</span>,
+        )}
+      </li>
+    );
+  }
+  const timestampOf = ({ timestamp }: Entry): string | false =>
+    isByTimestamp && timestamp !== undefined && `timestamp ${timestamp}`;
+  /** A snapshot can be older than a message, so it says whom a node waits for only in the present. */
+  function needsOf({ node }: Entry): string | false {
+    const names = state.nodes.find(({ id }) => id === node)?.mutex?.waitingFor ?? [];
+    return (
+      isPresent && names.length > 0 && `waits for ${names.length > 4 ? `${names.length} nodes` : formatAll(names)}`
+    );
+  }
+  const others = members.filter(({ id }) => [...inside, ...waiting].every(({ node }) => node !== id));
+  return (
+    <div class={`drawing queue ${members.length > 7 ? 'many' : ''}`}>
+      <div class={`inside ${inside.length > 1 ? 'bad' : ''}`}>
+        <h3>
+          <Padlock /> Critical section
+        </h3>
+        <ul>
+          {inside.map((entry) =>
+            member(entry.node, [timestampOf(entry) || (entry.token && `fencing token ${entry.token}`)]),
+          )}
+          {inside.length === 0 && <li class="soft">empty</li>}
+        </ul>
+      </div>
+      <div class="in-line">
+        <h3>Waiting{waiting.length > 1 && <span class="soft">, {orders[order]}</span>}</h3>
+        <ol>
+          {waiting.map((entry, i) => member(entry.node, [timestampOf(entry), needsOf(entry)], i + 1))}
+          {waiting.length === 0 && <li class="soft">nobody</li>}
+        </ol>
+      </div>
+      {others.length > 0 && (
+        <div class="others">
+          <h3>Not asking</h3>
+          <ul>{others.map(({ id }) => member(id, []))}</ul>
+        </div>
+      )}
+    </div>
+  );
+}

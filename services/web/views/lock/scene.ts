@@ -1,0 +1,180 @@
+/** Who is inside the critical section at one instant, who waits, and which entry is drawn. Times are in microseconds. */
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import type { Bar } from '../../data/history/lanes.ts';
+import type { Store } from '../../data/state/store.ts';
+
+const never = Number.POSITIVE_INFINITY;
+
+/** One request for the lock. A time is infinite if it had not come when the entry was read. */
+export interface Entry {
+  readonly node: number;
+  readonly requestUs: number;
+  readonly enterUs: number;
+  /** When the node left, or stopped waiting. */
+  readonly endUs: number;
+  /** Whether it ended because the node crashed. */
+  readonly isCutShort: boolean;
+  /** The Lamport time of the request. */
+  readonly timestamp: number | undefined;
+  readonly token: string;
+}
+
+export interface Scene {
+  readonly atUs: number;
+  /** Whether `atUs` is the playhead's instant, and not a chosen one of the last seconds. */
+  readonly isPresent: boolean;
+  readonly inside: readonly Entry[];
+  readonly waiting: readonly Entry[];
+  /** What sorts `waiting`: the later entries, the Lamport times, or the true times of the requests. */
+  readonly order: 'entry' | 'timestamp' | 'request';
+  /** The entry to draw, and all entries that may overlap it. */
+  readonly subject: Entry | undefined;
+  readonly entries: readonly Entry[];
+}
+
+export const hasEntered = ({ enterUs }: Entry): boolean => enterUs !== never;
+export const hasEnded = ({ endUs }: Entry): boolean => endUs !== never;
+
+const lookBackUs = 30_000_000;
+/** A busy lock has hundreds of entries a second. These limit the entries read for a node, and those compared. */
+const [maxEntries, maxCandidates] = [40, 20];
+
+/** A pause ends a node's bars, and new ones begin when it resumes. But the node still waits, or is still inside. */
+function acrossPauses(bars: readonly Bar[], ups: readonly Bar[], isPausedNow: boolean): readonly Bar[] {
+  const joined: Bar[] = [];
+  for (const bar of bars) {
+    const last = joined.at(-1);
+    const resumes = ups.some(
+      (up, i) => up.label !== 'started' && up.fromUs === bar.fromUs && ups[i - 1]?.toUs === last?.toUs,
+    );
+    const toUs = isPausedNow && bar.toUs === ups.at(-1)?.toUs ? never : bar.toUs;
+    if (last !== undefined && resumes) last.toUs = toUs;
+    else joined.push({ ...bar, toUs });
+  }
+  return joined;
+}
+
+/** The entries of the last half minute as they are known at `nowUs`, oldest request first. */
+export function entriesUpTo(
+  { lanes, events }: Pick<Store, 'lanes' | 'events'>,
+  state: StateView,
+  nowUs: number,
+): readonly Entry[] {
+  const known = (us: number): number => (us > nowUs ? never : us);
+  const entries = state.nodes.flatMap(({ id, state: nodeState, mutex }) => {
+    // An unreachable node may be paused too, and has not left.
+    const isPausedNow = nodeState === 'paused' || nodeState === 'unreachable';
+    const [waits, holds] = (['wanted', 'held'] as const).map((kind) =>
+      acrossPauses(
+        lanes.between(id, kind, nowUs - lookBackUs, nowUs).slice(-maxEntries),
+        lanes.between(id, 'up', 0, nowUs),
+        isPausedNow,
+      ),
+    );
+    const entry = (requestUs: number, enterUs: number, endUs: number, token = ''): Entry => {
+      const request = events
+        .between(requestUs, requestUs)
+        .find(({ node, kind }) => node === id && kind === 'mutex.requested');
+      return {
+        node: id,
+        requestUs,
+        enterUs,
+        endUs: known(endUs),
+        isCutShort: endUs <= nowUs && lanes.bars(id, 'up').some(({ toUs }) => toUs === endUs),
+        timestamp: request && Number(request.timestamp),
+        token,
+      };
+    };
+    const own = [
+      ...(holds ?? []).map(({ fromUs, toUs, label }) =>
+        entry(waits?.find((wait) => wait.toUs === fromUs)?.fromUs ?? fromUs, fromUs, toUs, label),
+      ),
+      ...(waits ?? [])
+        .filter(({ toUs }) => !holds?.some(({ fromUs }) => fromUs === toUs))
+        .map(({ fromUs, toUs }) => entry(fromUs, never, toUs)),
+    ];
+    // A request can be older than all events that the console still has.
+    const isUnrecorded = mutex?.state === 'wanted' && !lanes.isCatchingUp && lanes.bars(id, 'wanted').length === 0;
+    return isUnrecorded ? [entry(events.all.firstUs ?? nowUs, never, never)] : own;
+  });
+  return entries.sort((a, b) => a.requestUs - b.requestUs);
+}
+
+const isInside = ({ enterUs, endUs }: Entry, atUs: number): boolean => enterUs <= atUs && atUs < endUs;
+
+function sceneOf(entries: readonly Entry[], atUs: number, subject: Entry | undefined, isByTimestamp: boolean): Scene {
+  const waiting = entries.filter(
+    ({ requestUs, enterUs, endUs }) => requestUs <= atUs && atUs < Math.min(enterUs, endUs),
+  );
+  const order = waiting.every(hasEntered) ? 'entry' : isByTimestamp ? 'timestamp' : 'request';
+  if (order === 'entry') waiting.sort((a, b) => a.enterUs - b.enterUs);
+  if (order === 'timestamp') waiting.sort((a, b) => (a.timestamp ?? 0) - (b.timestamp ?? 0) || a.node - b.node);
+  const inside = entries.filter((entry) => isInside(entry, atUs));
+  const last = entries
+    .filter(hasEntered)
+    .toSorted((a, b) => a.enterUs - b.enterUs)
+    .at(-1);
+  return {
+    atUs,
+    isPresent: subject === undefined,
+    inside,
+    waiting,
+    order,
+    subject: subject ?? inside.at(-1) ?? waiting[0] ?? last,
+    entries,
+  };
+}
+
+export const presentScene = (entries: readonly Entry[], nowUs: number, isByTimestamp: boolean): Scene =>
+  sceneOf(entries, nowUs, undefined, isByTimestamp);
+
+/** Critical sections follow each other much faster than this. */
+const stallUs = 1_500_000;
+
+/** Whether a node has been waiting or inside for a while, and nobody has entered or left meanwhile. */
+export const isStalled = (entries: readonly Entry[], nowUs: number): boolean =>
+  entries.some((entry) => !hasEnded(entry) && entry.requestUs < nowUs - stallUs) &&
+  entries.every(({ enterUs, endUs }) => [enterUs, endUs].every((us) => us === never || us < nowUs - stallUs));
+
+/** The time that the messages after an exit need to arrive and to be reported. */
+const settleUs = 300_000;
+
+/** Two holders at once matter most. Then comes an entry that needed messages, and then a long queue in a known order. */
+function interestOf({ inside, waiting, order, entries }: Scene, subject: Entry, hasMessages: boolean): number {
+  const hadToWait = entries.some(({ endUs }) => endUs > subject.requestUs && endUs <= subject.enterUs);
+  const queue = Math.min(4, waiting.length) * (order === 'entry' ? 2 : 1);
+  return 100 * Number(inside.length > 1) + 10 * Number(hasMessages) + queue + Number(hadToWait);
+}
+
+/**
+ * The most instructive instant of the entries that ended since `sinceUs`, or else of the last entry. That is just
+ * before an exit, when the queue is longest.
+ */
+export function recentScene(
+  entries: readonly Entry[],
+  sinceUs: number,
+  nowUs: number,
+  isByTimestamp: boolean,
+  hasMessages: (entry: Entry) => boolean,
+): Scene | undefined {
+  return entries
+    .filter((entry) => hasEntered(entry) && entry.endUs < nowUs - settleUs)
+    .sort((a, b) => a.endUs - b.endUs)
+    .filter(({ endUs }, i, all) => endUs >= sinceUs || i === all.length - 1)
+    .slice(-maxCandidates)
+    .map((entry) => {
+      const scene = sceneOf(entries, entry.endUs - 1, entry, isByTimestamp);
+      return { scene, interest: interestOf(scene, entry, hasMessages(entry)) };
+    })
+    .sort((a, b) => a.interest - b.interest)
+    .at(-1)?.scene;
+}
+
+/** The present, an overlap and a long queue do not wait until the scene that is shown has been read. */
+export const isWorthInterrupting = (next: Scene, shown: Scene): boolean =>
+  next.isPresent ||
+  shown.isPresent ||
+  next.inside.length > shown.inside.length ||
+  (next.inside.length === shown.inside.length &&
+    next.order === 'entry' &&
+    next.waiting.length > Math.max(2, shown.waiting.length));

@@ -1,0 +1,71 @@
+/** The Lock view's title, and what it finds wrong with the lock. */
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { StateView } from '../../../console/protocol/live-frames.ts';
+import { leadersOf } from '../../data/analysis/activity.ts';
+import { describeAbsent, findDeadlock, findLongWait } from '../../data/analysis/conditions.ts';
+import { findAlgorithm } from '../../text/algorithms.ts';
+import { formatRoughDuration } from '../../text/format.ts';
+import { type Entry, hasEnded, hasEntered, isStalled, presentScene, type Scene } from './scene.ts';
+
+type NameOf = (id: number) => string;
+
+/** Whether the leader grants the lock. In Maekawa's algorithm, the members of a quorum do. */
+export function hasCoordinator(algorithm: string | undefined): boolean {
+  const { purposes = {}, topology } = findAlgorithm(algorithm) ?? {};
+  return (
+    topology === undefined && Object.values(purposes).some((purpose) => purpose === 'grant' || purpose === 'lease')
+  );
+}
+
+const maxNames = 4;
+const namesOf = (entries: readonly Entry[], nameOf: NameOf): string =>
+  entries.length > maxNames ? `${entries.length} nodes` : formatAll(entries.map(({ node }) => nameOf(node)));
+
+export function describeScene({ inside, waiting, isPresent }: Scene, nameOf: NameOf): string {
+  const verb = (count: number, one: string, several: string, past: string): string =>
+    !isPresent ? past : count > 1 ? several : one;
+  const holders = `${namesOf(inside, nameOf) || 'Nobody'} ${verb(inside.length, 'holds', 'hold', 'held')} the lock`;
+  const queue = `${namesOf(waiting, nameOf) || 'nobody'} ${verb(waiting.length, 'waits', 'wait', 'waited')}`;
+  return inside.length > 1 ? `${holders} at the same time` : `${holders}, and ${queue}`;
+}
+
+/** What is wrong with the lock at `nowUs`, as a clause. */
+export function lockProblemOf(
+  state: StateView,
+  entries: readonly Entry[],
+  nowUs: number,
+  nameOf: NameOf,
+): string | undefined {
+  const { inside, waiting } = presentScene(entries, nowUs, false);
+  const leaders = leadersOf(state).map(({ name }) => name);
+  if (leaders.length > 1 && hasCoordinator(state.mutex?.algorithm))
+    return `${formatAll(leaders)} each grant the lock, so two nodes can be inside at once`;
+  // Each overlap is short, but the next one comes for as long as a partition lasts.
+  const faultUs = Math.min(...state.faults.filter(({ verb }) => verb === 'partition').map(({ sinceUs }) => sinceUs));
+  const overlaps = (a: Entry): boolean =>
+    entries.some((b) => b.node !== a.node && b.enterUs < a.enterUs && a.enterUs < b.endUs);
+  if (entries.some((entry) => hasEntered(entry) && entry.enterUs > faultUs && overlaps(entry)))
+    return 'both sides of the partition enter, and two nodes have been inside at once';
+  if (inside.length > 1) return `${namesOf(inside, nameOf)} hold the lock at the same time`;
+  const [absent] = describeAbsent({ nodes: state.nodes.filter(({ id }) => inside.some(({ node }) => node === id)) });
+  if (absent !== undefined) return `${absent} inside the critical section`;
+  const sinceUs = (id: number): number | undefined => waiting.find(({ node }) => node === id)?.requestUs;
+  if (inside.length === 0 && isStalled(entries, nowUs)) {
+    const needed = state.nodes.filter(
+      ({ name, up }) => !up && state.nodes.some(({ mutex }) => mutex?.waitingFor.includes(name)),
+    );
+    if (needed.length > 0)
+      return `nobody can enter without an answer from ${formatAll(needed.map(({ name }) => name))}`;
+    const deadlock = findDeadlock(state, sinceUs, nowUs);
+    if (deadlock !== undefined) return deadlock;
+    const lastUs = Math.max(
+      waiting[0]?.requestUs ?? 0,
+      ...entries
+        .filter(hasEntered)
+        .filter(hasEnded)
+        .map(({ endUs }) => endUs),
+    );
+    return `nodes wait, but nobody has entered for ${formatRoughDuration(nowUs - lastUs)}`;
+  }
+  return findLongWait(state, sinceUs, nowUs);
+}

@@ -1,0 +1,253 @@
+/**
+ * Turns the steps of an election into a textbook diagram and its sentences. It knows no algorithm, so it works for a
+ * user's program too.
+ */
+
+import type { Step } from '../../../../shared/simulation/diagram/in-groups.ts';
+import type { Arrow, Bar, Lane, Mark, StepDiagram } from '../../../../shared/simulation/diagram/types.ts';
+import { isSilent } from '../../../../shared/core/node-state.ts';
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { ElectionMessage, ElectionStart, ElectionSteps } from '../../../console/protocol/highlights.ts';
+import { describeWinners } from '../../../console/protocol/leaders.ts';
+import { findAlgorithm, messageNameOf, purposeOf } from '../../text/algorithms.ts';
+import { formatCount, formatShortDuration } from '../../text/format.ts';
+
+type NameOf = (id: number) => string;
+
+/** A node's step and the message that caused it are recorded within this time. */
+const sameStepUs = 1_000;
+/** A shorter pause is not marked as a wait. */
+const minWaitUs = 20_000;
+const maxNameLength = 14;
+const maxNamedLists = 5;
+/** With more messages, the arrows of an election hide each other. */
+const maxArrows = 50;
+
+function labelOf(kind: string): string {
+  const name = messageNameOf(kind);
+  return name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
+}
+
+/**
+ * Leaves out what happens after `atUs`. A simulated run is computed in advance, so its whole election is known from the
+ * start.
+ */
+export const electionUpTo = (election: ElectionSteps, atUs: number): ElectionSteps =>
+  atUs >= election.toUs
+    ? election
+    : {
+        ...election,
+        starts: election.starts.filter((start) => start.atUs <= atUs),
+        results: election.results.filter((result) => result.atUs <= atUs),
+        late: election.late.filter((arrival) => arrival.atUs <= atUs),
+        messages: election.messages.filter(({ sentUs }) => sentUs <= atUs),
+      };
+
+/** When each winner won. A leader that only confirmed its term has no such instant. */
+export const winsOf = ({ winners, results }: ElectionSteps): ElectionSteps['results'] =>
+  winners.flatMap((winner) => results.findLast(({ node, leader }) => node === winner && leader === winner) ?? []);
+
+/** Whether a message arrived at the node, or turned out to be undeliverable, in its step at `atUs`. */
+const reactsToMessage = (messages: readonly ElectionMessage[], node: number, atUs: number): boolean =>
+  messages.some(
+    ({ from, to, sentUs, delayUs, outcome }) =>
+      (outcome === 'received' ? to : outcome === 'unanswered' ? from : undefined) === node &&
+      Math.abs(atUs - sentUs - delayUs) < sameStepUs,
+  );
+
+/** Whether this is the election with which the cluster started. */
+export function isStartUp({ absences, starts: [first] }: ElectionSteps): boolean {
+  const hasStarted = absences.filter(({ isBeforeStart, toUs }) => isBeforeStart && toUs !== null);
+  const reason = first?.reason.kind;
+  return (
+    hasStarted.length > 1 &&
+    !absences.some(({ isCrash }) => isCrash) &&
+    (reason === 'no-leader' || reason === 'lower-leader')
+  );
+}
+
+/** `sols won in 120 ms; 20 messages sent, 15 delivered`. Formulas count the delivered ones. */
+export function describeOutcome(election: ElectionSteps, nameOf: NameOf): string {
+  const { fromUs, durationUs, winners, starts, messageCount, delivered } = election;
+  const waitedUs = Math.max(0, ...starts.map(({ suspicion }) => fromUs - (suspicion?.atUs ?? fromUs)));
+  // An election's duration leaves out the wait before its start, which the diagram shows.
+  const duration = winners.length > 0 && durationUs > waitedUs ? ` in ${formatShortDuration(durationUs)}` : '';
+  const count = `${formatCount(messageCount)} ${messageCount === 1 ? 'message' : 'messages'}`;
+  const cost = delivered === messageCount ? `${count} delivered` : `${count} sent, ${formatCount(delivered)} delivered`;
+  return `${describeWinners(winners.map(nameOf))}${duration}; ${cost}`;
+}
+
+function causeOf({ reason: { kind }, suspicion }: ElectionStart): string {
+  if (suspicion !== undefined) return suspicion.why === 'missed' ? 'no heartbeat' : 'no connection';
+  return kind === 'no-leader' ? 'no leader' : kind === 'lower-leader' ? 'lower leader' : 'begins';
+}
+
+/** A node that sends or wins without a cause at that instant has waited for a timer. */
+function waitsOf({ messages, results, starts, algorithm }: ElectionSteps, causes: readonly Mark[]): readonly Mark[] {
+  const actions = [
+    ...messages.map(({ from, sentUs }) => ({ node: from, atUs: sentUs })),
+    ...results.filter(({ node, leader }) => node === leader),
+  ].toSorted((a, b) => a.atUs - b.atUs);
+  const reply = Object.entries(findAlgorithm(algorithm)?.purposes ?? {}).find(
+    ([, purpose]) => purpose === 'reply',
+  )?.[0];
+  return actions.flatMap(({ node, atUs }, i): readonly Mark[] => {
+    const isRepeat = actions.some((other, j) => j < i && other.node === node && atUs - other.atUs < sameStepUs);
+    const hasCause = causes.some((mark) => mark.node === node && Math.abs(atUs - mark.atUs) < sameStepUs);
+    if (isRepeat || hasCause || reactsToMessage(messages, node, atUs)) return [];
+    const sent = messages.filter(({ from, sentUs }) => from === node && sentUs < atUs - sameStepUs);
+    // The timer was most likely set with the node's last request. The purposes of a program's messages are unknown.
+    const request =
+      algorithm === 'program'
+        ? (sent.findLast(({ outcome }) => outcome !== 'received') ?? sent.at(-1))
+        : sent.findLast(({ kind }) => purposeOf(kind) === 'request');
+    if (request === undefined && sent.length > 0) return [];
+    const start = starts.findLast((one) => one.node === node && one.atUs <= atUs);
+    const sinceUs = request?.sentUs ?? start?.suspicion?.atUs ?? start?.atUs ?? atUs;
+    if (atUs - sinceUs < minWaitUs) return [];
+    const isAnswered = messages.some(
+      ({ kind, to, sentUs }) => kind === reply && to === node && sentUs > sinceUs && sentUs < atUs,
+    );
+    const missing = reply === undefined || request === undefined || isAnswered ? '' : `: no ${labelOf(reply)}`;
+    return [{ node, atUs, kind: 'wait', text: `waits ${formatShortDuration(atUs - sinceUs)}${missing}` }];
+  });
+}
+
+/** The diagram has the messages in `shown`, and the causes of these. */
+export function electionDiagramOf(
+  election: ElectionSteps,
+  lanes: readonly Lane[],
+  nameOf: NameOf,
+  shown = election.messages,
+): StepDiagram {
+  const { messages, starts, absences } = election;
+  const late = election.late.map((arrival): Mark => ({ ...arrival, kind: 'step', text: 'late message' }));
+  const causes = starts
+    .filter(({ node, atUs }) => !reactsToMessage(messages, node, atUs))
+    .filter(({ node, atUs }) => !late.some((mark) => mark.node === node && mark.atUs === atUs))
+    .map(
+      (start): Mark => ({
+        node: start.node,
+        atUs: start.suspicion?.atUs ?? start.atUs,
+        kind: 'step',
+        text: causeOf(start),
+      }),
+    );
+  const presence = absences.flatMap(({ node, fromUs, toUs, state }): readonly Mark[] => [
+    ...(fromUs === null ? [] : [{ node, atUs: fromUs, kind: 'crash', text: state } as const]),
+    ...(toUs === null
+      ? []
+      : [{ node, atUs: toUs, kind: 'step', text: isSilent(state) ? 'resumes' : 'starts' } as const]),
+  ]);
+  const hasOneList = shown.every(({ list }) => list?.[0] === shown[0]?.list?.[0]);
+  const arrows = shown.map(({ kind, from, to, sentUs, delayUs, outcome, list }): Arrow => {
+    const ids = hasOneList && purposeOf(kind) === 'request' ? list : undefined;
+    // A large ring has space for the name only beside the first list.
+    const isShort = ids !== undefined && ids.length > 1 && lanes.length > maxNamedLists;
+    return {
+      from,
+      to,
+      sentUs,
+      endUs: sentUs + delayUs,
+      label: isShort ? `[${ids.join()}]` : `${labelOf(kind)}${ids ? ` [${ids.join(', ')}]` : ''}`,
+      outcome: outcome === 'received' ? 'received' : 'lost',
+    };
+  });
+  const bars: readonly Bar[] = [
+    ...absences.map(({ node, fromUs, toUs, state }): Bar => {
+      const text = toUs === null && fromUs === null ? (state === 'starting' ? 'down' : state) : '';
+      return { node, kind: 'down', fromUs: fromUs ?? Number.NEGATIVE_INFINITY, untilUs: toUs ?? undefined, text };
+    }),
+    ...winsOf(election).map(
+      ({ node, atUs }): Bar => ({ node, kind: 'leads', fromUs: atUs, text: `${nameOf(node)} wins` }),
+    ),
+  ];
+  const isOmitted = ({ node, atUs }: Mark): boolean => {
+    const next = messages.find(({ from, sentUs }) => from === node && sentUs >= atUs);
+    const isOfThatStep = ({ from, sentUs }: ElectionMessage): boolean =>
+      from === node && Math.abs(sentUs - Number(next?.sentUs)) < sameStepUs;
+    return next !== undefined && !shown.some(isOfThatStep);
+  };
+  const marks = [...causes, ...late, ...waitsOf(election, [...causes, ...late])].filter((mark) => !isOmitted(mark));
+  return { lanes, arrows, marks: [...presence, ...marks], bars };
+}
+
+/** The messages to draw, and a sentence if those are not all. */
+export interface Selection {
+  readonly messages: readonly ElectionMessage[];
+  readonly note: string;
+}
+
+/**
+ * Chooses the messages that a reader can follow: of a ring election the two laps of one initiator, and of another large
+ * election the messages of its winner. `fits` says whether a diagram of some messages needs no scrolling.
+ */
+export function selectMessages(
+  election: ElectionSteps,
+  nameOf: NameOf,
+  fits: (messages: readonly ElectionMessage[]) => boolean,
+): Selection {
+  const { messages, messageCount, algorithm, winners } = election;
+  const initiators = new Set(messages.flatMap(({ list }) => list?.[0] ?? []));
+  const initiator = (messages.find(({ kind }) => purposeOf(kind) === 'announcement') ?? messages[0])?.list?.[0];
+  if (initiator !== undefined && initiators.size > 1)
+    return {
+      messages: messages.filter(({ list }) => list?.[0] === initiator),
+      note: `${initiators.size} nodes sent a list each. Only that of ${nameOf(initiator)} is drawn.`,
+    };
+  const entry = findAlgorithm(algorithm);
+  // A forwarded message makes no sense without its other hops, and a user's program may forward too.
+  const canSelect = entry !== undefined && entry.topology !== 'ring' && winners.length > 0;
+  if (canSelect && (messages.length > maxArrows || !fits(messages)))
+    return {
+      messages: messages.filter(({ from, to }) => winners.includes(from) || winners.includes(to)),
+      note: `Only the messages to and from ${formatAll(winners.map(nameOf))} are drawn.`,
+    };
+  return { messages, note: messages.length < messageCount ? `The first ${messages.length} messages are drawn.` : '' };
+}
+
+/** The predicates for one node and for several, by the text of their mark. */
+const markPhrases: Readonly<Record<string, readonly [one: string, several: string]>> = {
+  down: ['goes down', 'go down'],
+  paused: ['is paused', 'are paused'],
+  unreachable: ['becomes unreachable', 'become unreachable'],
+  'late message': ['gets a message of an earlier election', 'get a message of an earlier election'],
+  starts: ['is switched on', 'are switched on'],
+  resumes: ['answers again', 'answer again'],
+  'no heartbeat': ['gets no heartbeat from the leader', 'get no heartbeat from the leader'],
+  'no connection': ['cannot connect to the leader', 'cannot connect to the leader'],
+  'no leader': ['knows no leader', 'know no leader'],
+  'lower leader': ['has a higher id than the leader', 'have a higher id than the leader'],
+  begins: ['begins an election', 'begin an election'],
+};
+
+/** The marks whose text is too short for a new reader. */
+const explainedMarks = [
+  'no heartbeat',
+  'no connection',
+  'no leader',
+  'lower leader',
+  'begins',
+  'late message',
+  'starts',
+];
+
+/** Explains the marks that a diagram has, such as `“no leader”: the node knows no leader.` */
+export const keyOf = ({ marks }: StepDiagram): string =>
+  explainedMarks
+    .filter((label) => marks.some(({ text }) => text === label))
+    .map((label) => `“${label}”: the node ${markPhrases[label]?.[0]}.`)
+    .join(' ');
+
+/** One sentence, such as `kmc sends ELECTION to mit and master.`, and another if a message does not arrive. */
+export function describeStep({ kind, label, arrows, marks }: Step, nameOf: NameOf): string {
+  const namesOf = (ids: readonly number[]): readonly string[] =>
+    [...new Set(ids.toSorted((a, b) => a - b))].map(nameOf);
+  const subjects = namesOf(kind === 'send' ? arrows.map(({ from }) => from) : marks.map(({ node }) => node));
+  const isOne = subjects.length === 1;
+  if (kind !== 'send')
+    return `${formatAll(subjects)} ${markPhrases[label]?.[isOne ? 0 : 1] ?? (isOne ? label : label.replace(/^waits/, 'wait'))}.`;
+  const unreached = namesOf(arrows.filter(({ outcome }) => outcome !== 'received').map(({ to }) => to));
+  const sentence = `${formatAll(subjects)} ${isOne ? 'sends' : 'send'} ${label} to ${formatAll(namesOf(arrows.map(({ to }) => to)))}.`;
+  return unreached.length === 0 ? sentence : `${sentence} It does not reach ${formatAll(unreached)}.`;
+}

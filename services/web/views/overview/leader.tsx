@@ -1,0 +1,148 @@
+/** The Overview's picture of the members: who leads, who follows whom, and who is down. */
+import type { NodeView, StateView } from '../../../console/protocol/live-frames.ts';
+import { isLeading, leadersOf } from '../../data/analysis/activity.ts';
+import { Crown, statusIcons } from '../../components/widgets/icons.tsx';
+import { useSize } from '../../components/widgets/use-size.ts';
+import { killCommand, type OperatorCommand, restartCommand, resumeCommand } from '../../data/control/commands.ts';
+import { findHostRestart } from '../../data/control/host-restart.ts';
+import { operatorCapabilities } from '../../data/control/operator.ts';
+import { clocks, store } from '../../data/state/model.ts';
+import { usePlayhead } from '../../data/state/use-playhead.ts';
+import { describeChange, describeLeaders, layOutMembers, type Place, sidesOf } from './leader-layout.ts';
+import { CommandButton, formatAge, Picture, useCoarseInstant } from './picture.tsx';
+import { timeLeft } from './timeouts.ts';
+
+/** If more members are down, they share one button. The names of many members leave space for only one. */
+const maxRestartButtons = { few: 2, many: 1 };
+
+const revive = ({ name, state }: NodeView): OperatorCommand =>
+  state === 'paused' ? resumeCommand(name) : restartCommand(name);
+
+export function LeaderPicture() {
+  const atUs = useCoarseInstant();
+  const [box, { width, height }] = useSize<HTMLDivElement>();
+  const state = store.shown.value;
+  const leaders = leadersOf(state);
+  const change = store.highlights.changes.at(atUs);
+  return (
+    <Picture
+      name="leader"
+      title={describeLeaders(leaders)}
+      sentence={change && `${describeChange(change, state?.nodes ?? [])} ${formatAge(atUs - change.fromUs)}.`}
+      button={
+        <CommandButton commands={state?.leader ? [killCommand(state.leader)] : []} whyOff="There is no leader now.">
+          Kill the leader
+        </CommandButton>
+      }
+    >
+      <div class="drawing" ref={box}>
+        {state !== undefined && width > 0 && <Members state={state} width={width} height={height} />}
+      </div>
+    </Picture>
+  );
+}
+
+function Members({
+  state,
+  width,
+  height,
+}: {
+  readonly state: StateView;
+  readonly width: number;
+  readonly height: number;
+}) {
+  const sides = sidesOf(state);
+  const { places, cuts, isOneRow } = layOutMembers(sides, width, height);
+  const placeOf = (name: string | null): Place | undefined => places.find(({ node }) => node.name === name);
+  // One number for each member, in hundredths, or -1. As a string, the list renders the picture again only while a
+  // time-out runs.
+  const timeouts = usePlayhead(
+    (atUs) =>
+      places
+        .map(({ node }) => {
+          const leader = placeOf(node.leader)?.node;
+          return Math.round(100 * ((leader && timeLeft(store, node, leader, atUs)) ?? -0.01));
+        })
+        .join(),
+    [state],
+  )
+    .split(',')
+    .map(Number);
+  const hostCommands = places.map(({ node }) =>
+    findHostRestart(state, node, store.hello.value, operatorCapabilities.value?.restart),
+  );
+  const [hostCommand] = hostCommands.filter((command) => command !== undefined);
+  const down = places
+    .filter(({ node }, i) => !node.up && node.state !== 'starting' && hostCommands[i] === undefined)
+    .map(({ node }) => node);
+  const size = places.length > 7 ? 'many' : 'few';
+  const hasOwnButtons = isOneRow && down.length <= maxRestartButtons[size];
+  return (
+    <>
+      <svg width={width} height={height} aria-hidden="true">
+        {cuts.map((x) => (
+          <path key={x} class="cut" d={`M${x} 0V${height}`} />
+        ))}
+        {isOneRow &&
+          places.map((place) => {
+            const leader = placeOf(place.node.leader);
+            const isHeard = leader !== undefined && leader !== place && isLeading(leader.node);
+            return (
+              isHeard && (
+                <path key={place.node.id} class="follows" d={`M${place.x} ${place.y}L${leader.x} ${leader.y}`} />
+              )
+            );
+          })}
+      </svg>
+      <ul aria-label="Members" class={size}>
+        {places.map(({ node, x, y, radius }, i) => {
+          const left = timeouts[i] ?? -1;
+          const role = !node.up ? node.state : isLeading(node) ? 'leader' : 'follower';
+          const hue = clocks.value.find(({ id }) => id === node.id)?.hue ?? 0;
+          return (
+            <li
+              key={node.id}
+              class={`member is-${role} hue-${hue}`}
+              title={isOneRow ? undefined : node.name}
+              style={{ translate: `${Math.round(x)}px ${Math.round(y)}px`, '--radius': `${Math.round(radius)}px` }}
+            >
+              {left >= 0 && (
+                <svg class="timeout" viewBox="-10 -10 20 20" aria-hidden="true">
+                  <circle r={9} pathLength={100} stroke-dasharray={`${left} 100`} />
+                </svg>
+              )}
+              <b>{node.id}</b>
+              {role === 'down' && <statusIcons.gone />}
+              <span class={isOneRow || role === 'leader' ? 'caption' : 'unseen'}>
+                {role === 'leader' && <Crown />}
+                <strong>{node.name}</strong>
+                <span class={role === 'follower' ? 'unseen' : 'role'}>
+                  {role === 'follower' ? `follows ${node.leader ?? 'nobody'}` : role}
+                </span>
+                {down.includes(node) && hasOwnButtons && (
+                  <CommandButton
+                    commands={[revive(node)]}
+                    label={`${role === 'paused' ? 'Resume' : 'Restart'} ${node.name}`}
+                  >
+                    {role === 'paused' ? 'Resume' : 'Restart'}
+                  </CommandButton>
+                )}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+      {timeouts.some((left) => left >= 0) && <p class="timeouts-note">No heartbeat: the time-outs run down.</p>}
+      {hostCommand !== undefined && (down.length === 0 || hasOwnButtons) && (
+        <p class="restart-all">
+          To bring it back, type <code>{hostCommand}</code>
+        </p>
+      )}
+      {down.length > 0 && !hasOwnButtons && (
+        <p class="restart-all">
+          <CommandButton commands={down.map(revive)}>Restart all</CommandButton>
+        </p>
+      )}
+    </>
+  );
+}

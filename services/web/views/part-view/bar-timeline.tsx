@@ -1,0 +1,83 @@
+/**
+ * A timeline of the last minute with a row for each member that has bars, for leadership or critical sections. Overlaps are red.
+ */
+
+import { isSilent } from '../../../../shared/core/node-state.ts';
+import { overlapsOf } from '../../data/analysis/overlaps.ts';
+import { NodeId } from '../../components/widgets/node-id.tsx';
+import type { Bar, BarKind } from '../../data/history/lanes.ts';
+import { allNodes, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { useInstant } from '../../data/state/use-playhead.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+
+const windowUs = 60_000_000;
+
+interface BarTimelineProps {
+  readonly kinds: readonly BarKind[];
+  /** The kind of bar that only one member may have at a time. */
+  readonly exclusive: BarKind;
+}
+
+/** A silent node keeps its leadership and its critical section, as it does for the checkers. */
+function barsOf(node: number, kind: BarKind, fromUs: number, toUs: number): readonly Bar[] {
+  const runs = store.lanes.bars(node, 'up');
+  const whileSilent = runs.flatMap((run, i): readonly Bar[] => {
+    const bar = isSilent(run.stateAfter) ? store.lanes.at(node, kind, run.toUs - 1) : undefined;
+    const endUs = runs[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
+    return bar === undefined || endUs < fromUs || run.toUs > toUs ? [] : [{ ...bar, fromUs: run.toUs, toUs: endUs }];
+  });
+  return [...store.lanes.between(node, kind, fromUs, toUs), ...whileSilent];
+}
+
+export function BarTimeline({ kinds, exclusive }: BarTimelineProps) {
+  const toUs = useInstant();
+  const fromUs = toUs - windowUs;
+  const toPercent = (us: number): number => (100 * (Math.min(toUs, Math.max(fromUs, us)) - fromUs)) / windowUs;
+  const rectOf = (bar: { readonly fromUs: number; readonly toUs: number }) => ({
+    x: toPercent(bar.fromUs),
+    y: 1,
+    width: Math.max(0.12, toPercent(bar.toUs) - toPercent(bar.fromUs)),
+    height: 8,
+  });
+  const wallUs = store.hello.value?.wallUs ?? 0;
+  const members = allNodes.value.filter(({ role }) => role === 'member');
+  const lanes = members.map(({ id }) => kinds.flatMap((kind) => barsOf(id, kind, fromUs, toUs)));
+  const exclusiveBars = lanes.flat().filter(({ kind }) => kind === exclusive);
+  return (
+    <figure class="ribbons" aria-label="The last minute">
+      {members.map(
+        ({ id, name, hue }, i) =>
+          lanes[i]?.length !== 0 && (
+            <div key={name} class={`ribbon hue-${hue}`}>
+              <span>
+                <NodeId id={id} /> {name}
+              </span>
+              <svg
+                viewBox="0 0 100 10"
+                preserveAspectRatio="none"
+                role="img"
+                aria-label={`${name}: ${lanes[i]?.length} in the last minute`}
+              >
+                {lanes[i]?.map((bar) => (
+                  <g key={`${bar.kind} ${bar.fromUs}`}>
+                    <rect class={bar.kind} {...rectOf(bar)}>
+                      <title>{`${formatTimeOfDay(wallUs + bar.fromUs, utcOffsetMinutes())} ${bar.label}`}</title>
+                    </rect>
+                    {bar.kind === exclusive &&
+                      overlapsOf(bar, exclusiveBars).map((overlap) => (
+                        <rect key={overlap.fromUs} class="overlap" {...rectOf(overlap)} />
+                      ))}
+                  </g>
+                ))}
+              </svg>
+            </div>
+          ),
+      )}
+      <figcaption>
+        <span>60 s ago</span>
+        <span>30 s ago</span>
+        <span>now</span>
+      </figcaption>
+    </figure>
+  );
+}

@@ -1,0 +1,174 @@
+/**
+ * The name of a simulated run, and the form that sets its cluster and its algorithms. Every change
+ * restarts the run.
+ */
+import type { ComponentChildren } from 'preact';
+import { Field } from '../../components/widgets/form-dialog.tsx';
+import { recording } from '../../data/playback/run-progress.ts';
+import type { CustomCluster } from '../../data/simulation/experiment/custom-cluster.ts';
+import type { Experiment } from '../../data/simulation/experiment/experiment.ts';
+import { isFileScenario } from '../../data/simulation/experiment/file-scenario.ts';
+import { homeScenario } from '../../data/simulation/experiment/home.ts';
+import { experiment, isScenarioListOpen, openFile, openRun } from '../../data/simulation/source.ts';
+import { store } from '../../data/state/model.ts';
+import { scenarioTopics } from './built-in.ts';
+
+const settingLabels = { election: 'Elections', mode: 'Mode', clock: 'Clocks', mutex: 'Lock' } as const;
+type Setting = keyof typeof settingLabels;
+
+export function SetUp() {
+  const current = experiment.value;
+  const { scenario, instead = {} } = current;
+  const change = (changed: Partial<Experiment>): void => openRun({ ...current, ...changed });
+  const { name, title } =
+    recording.value === undefined ? describeScenario(scenario) : { name: recording.value, title: '' };
+  const running = store.shown.value?.setup;
+  return (
+    <section aria-label="Set-up">
+      <h3>
+        {name}
+        <button type="button" class="switches-list" onClick={() => (isScenarioListOpen.value = true)}>
+          All scenarios
+        </button>
+      </h3>
+      {title && <p>{title}</p>}
+      <details>
+        <summary>Settings</summary>
+        <FileField />
+        {typeof scenario === 'object' && !isFileScenario(scenario) && (
+          <CustomClusterFields setup={scenario} change={(next) => change({ scenario: next })} />
+        )}
+        {(Object.entries(settingLabels) as [Setting, string][]).map(([setting, text]) => (
+          <Field key={setting} label={text}>
+            <select
+              value={instead[setting] ?? running?.[setting] ?? 'off'}
+              onChange={({ currentTarget: { value } }) =>
+                change({ instead: { ...instead, [setting]: value === 'off' ? null : value } })
+              }
+            >
+              {(store.hello.value?.choices[setting] ?? []).map((name) => (
+                <option key={name}>{name}</option>
+              ))}
+            </select>
+          </Field>
+        ))}
+        <Field label="Fencing">
+          <input
+            type="checkbox"
+            checked={instead.fencing ?? true}
+            onChange={({ currentTarget: { checked } }) => change({ instead: { ...instead, fencing: checked } })}
+          />
+        </Field>
+        <NumberField label="Seed" value={current.seed ?? 1} min={0} max={999_999} change={(seed) => change({ seed })} />
+      </details>
+    </section>
+  );
+}
+
+function describeScenario(scenario: Experiment['scenario']): { readonly name: string; readonly title: string } {
+  const found =
+    typeof scenario === 'string'
+      ? [homeScenario, ...scenarioTopics.flatMap(({ scenarios }) => scenarios)].find(({ name }) => name === scenario)
+      : isFileScenario(scenario)
+        ? scenario.parsed?.scenario
+        : undefined;
+  return found ?? { name: 'A cluster of your own', title: '' };
+}
+
+export const FileField = () => (
+  <Field label="Open a file">
+    <input
+      type="file"
+      accept=".jsonl,.json,.yaml,.yml"
+      title="A scenario file, a recorded history or a saved run. You can also drop the file anywhere on the page."
+      // Choosing the same file again, after an edit, must count as a change.
+      onClick={({ currentTarget }) => (currentTarget.value = '')}
+      onChange={({ currentTarget: { files } }) => files?.[0] && void openFile(files[0])}
+    />
+  </Field>
+);
+
+const delays = {
+  'constant:1ms': 'constant 1 ms',
+  'uniform:2ms:8ms': '2 to 8 ms',
+  'exponential:20ms': '20 ms on average',
+  'pareto:10ms:2': 'heavy-tailed',
+};
+
+function CustomClusterFields({
+  setup,
+  change,
+}: {
+  readonly setup: CustomCluster;
+  readonly change: (setup: CustomCluster) => void;
+}): ComponentChildren {
+  const { nodes, delay = 'uniform:2ms:8ms', thinkMs, loss = 0 } = setup;
+  return (
+    <>
+      {typeof nodes === 'number' && (
+        <NumberField
+          label="Members"
+          value={nodes}
+          min={2}
+          max={12}
+          change={(count) => change({ ...setup, nodes: count })}
+        />
+      )}
+      {typeof nodes === 'number' && (
+        <Field label="Clock error">
+          <select
+            value={setup.apart ?? 1}
+            onChange={({ currentTarget: { value } }) => change({ ...setup, apart: +value })}
+          >
+            <option value="0">none</option>
+            <option value="1">up to 0.5 s and 90 ppm</option>
+            <option value="2">up to 1 s and 180 ppm</option>
+          </select>
+        </Field>
+      )}
+      <Field label="Link delay">
+        <select value={delay} onChange={({ currentTarget: { value } }) => change({ ...setup, delay: value })}>
+          {Object.entries(delays).map(([value, text]) => (
+            <option key={value} value={value}>
+              {text}
+            </option>
+          ))}
+        </select>
+      </Field>
+      <NumberField
+        label="Message loss, %"
+        value={Math.round(loss * 100)}
+        min={0}
+        max={50}
+        change={(percent) => change({ ...setup, loss: percent / 100 })}
+      />
+      <NumberField
+        label="Think time, ms"
+        value={thinkMs ?? 1_500}
+        min={50}
+        max={60_000}
+        change={(ms) => change({ ...setup, thinkMs: ms })}
+      />
+    </>
+  );
+}
+
+interface NumberFieldProps {
+  readonly label: string;
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+  readonly change: (value: number) => void;
+}
+
+const NumberField = ({ label, value, min, max, change }: NumberFieldProps) => (
+  <Field label={label}>
+    <input
+      type="number"
+      min={min}
+      max={max}
+      value={value}
+      onChange={({ currentTarget }) => currentTarget.reportValidity() && change(currentTarget.valueAsNumber)}
+    />
+  </Field>
+);

@@ -1,0 +1,144 @@
+/**
+ * The faults, switches and changes of leader, as a short list that explains the verdicts. The event log cannot serve
+ * here: it has a line for each node, and during a partition the lock's events push the partition itself out of it.
+ */
+import { notedState } from '../../../../shared/core/node-state.ts';
+import { formatAll } from '../../../../shared/core/text/plural.ts';
+import type { Term } from '../../../../shared/core/protocol.ts';
+import { switchedParts } from '../../../../shared/runtime/sentences/events.ts';
+import type { ConsoleEvent } from '../../../console/protocol/live-frames.ts';
+import { type Tone, toWebSentence } from '../../text/event-sentences.ts';
+
+export interface Incident {
+  readonly atUs: number;
+  readonly text: string;
+  readonly tone: Tone;
+}
+
+type NameOf = (id: unknown) => string;
+/** Events that tell the same news about several nodes. */
+type Group = readonly [ConsoleEvent, ...ConsoleEvent[]];
+
+/** The events of one command reach their nodes within this time. */
+const groupSpanUs = 500_000;
+const incidentKinds: ReadonlySet<string> = new Set([
+  'node.started',
+  'node.stopped',
+  'node.silent',
+  'node.heard',
+  'node.lies',
+  'node.switched',
+  'clock.fault',
+  'link.shaped',
+]);
+const isIncident = ({ kind, leader, node }: ConsoleEvent): boolean =>
+  incidentKinds.has(kind) || (kind === 'election.elected' && leader === node);
+
+/** Whether a note of the console only repeats the stop or the start that the node has recorded itself. */
+function isImplied(note: ConsoleEvent, events: readonly ConsoleEvent[]): boolean {
+  const isRecorded = (kind: string, untilUs = Number.POSITIVE_INFINITY): boolean =>
+    events.some(
+      (e) => e.kind === kind && e.node === note.node && e.incarnation === note.incarnation && e.trueUs <= untilUs,
+    );
+  const state = notedState(note);
+  if (state === 'running') return isRecorded('node.started') && !isRecorded('node.silent', note.trueUs);
+  return state === 'down' && isRecorded('node.stopped');
+}
+
+/** A link fault with a duration ends without an event. Returns one, unless the node's links were healed before. */
+function expiryOf(fault: ConsoleEvent, events: readonly ConsoleEvent[]): readonly ConsoleEvent[] {
+  if (fault.kind !== 'link.shaped' || typeof fault.lasts !== 'number') return [];
+  const endUs = fault.trueUs + fault.lasts;
+  const isHealed = events.some(
+    ({ node, verb, trueUs }) => node === fault.node && verb === 'heal' && trueUs > fault.trueUs && trueUs <= endUs,
+  );
+  return isHealed ? [] : [{ ...fault, trueUs: endUs, hasExpired: true }];
+}
+
+const topicOf = (event: ConsoleEvent): string =>
+  JSON.stringify([
+    ...['kind', 'verb', 'fault', 'how', 'hasExpired', 'state', 'term', 'number', ...switchedParts].map(
+      (key) => event[key],
+    ),
+    event.kind === 'node.lies' && event.node,
+  ]);
+
+/** Only a link fault can leave several events on one node. Otherwise a node's second event is a second incident. */
+const belongsTo = (group: Group, event: ConsoleEvent): boolean =>
+  event.trueUs - group[0].trueUs <= groupSpanUs &&
+  (event.kind === 'link.shaped' || group.every(({ node }) => node !== event.node));
+
+/** The incidents up to `atUs`, oldest first. `events` are in order of true time. */
+export function incidentsOf(events: readonly ConsoleEvent[], atUs: number, nameOf: NameOf): readonly Incident[] {
+  const all = events.filter(isIncident);
+  const found = all.filter((event) => !isImplied(event, all));
+  const groups: Group[] = [];
+  const latest = new Map<string, [ConsoleEvent, ...ConsoleEvent[]]>();
+  let lastSwitch: ConsoleEvent | undefined;
+  for (const event of [...found, ...found.flatMap((one) => expiryOf(one, found))].sort((a, b) => a.trueUs - b.trueUs)) {
+    if (event.trueUs > atUs) break;
+    const topic = topicOf(event);
+    const group = latest.get(topic);
+    const isSwitch = event.kind === 'node.switched';
+    // A leader takes up its term again after a short stall, and a node adopts the last switch again after a restart.
+    const isRepeated = isSwitch
+      ? lastSwitch !== undefined && topicOf(lastSwitch) === topic
+      : event.kind === 'election.elected';
+    if (group !== undefined && (isRepeated || belongsTo(group, event))) group.push(event);
+    else {
+      const next: [ConsoleEvent] = [isSwitch ? withoutUnchanged(event, lastSwitch) : event];
+      latest.set(topic, next);
+      groups.push(next);
+      if (isSwitch) lastSwitch = event;
+    }
+  }
+  return groups.map((group) => {
+    const { text, tone } = describe(group, nameOf);
+    return { atUs: group[0].trueUs, text: `${text}${explainEqualNumber(group[0], found, nameOf)}`, tone };
+  });
+}
+
+/** Two terms can have one number, which would look like two leaders in one term. */
+function explainEqualNumber(event: ConsoleEvent, incidents: readonly ConsoleEvent[], nameOf: NameOf): string {
+  const numberOf = ({ term }: ConsoleEvent): number | undefined => (term as Term | undefined)?.number;
+  const number = numberOf(event);
+  const first = number === undefined ? undefined : incidents.find((other) => numberOf(other) === number);
+  if (first === undefined || first.node === event.node) return '';
+  return `. This is not ${nameOf(first.node)}’s term ${number}: a term also includes its leader’s id`;
+}
+
+function withoutUnchanged(event: ConsoleEvent, before: ConsoleEvent | undefined): ConsoleEvent {
+  const unchanged = switchedParts.filter((part) => event[part] === before?.[part]);
+  return { ...event, ...Object.fromEntries(unchanged.map((part) => [part, undefined])) };
+}
+
+function describe(group: Group, nameOf: NameOf): Omit<Incident, 'atUs'> {
+  const [first] = group;
+  const nodes = [...new Set(group.map(({ node }) => node))].sort((a, b) => a - b);
+  const names = formatAll(nodes.map(nameOf));
+  if (first.kind === 'link.shaped') return describeLinks(group, names, nameOf);
+  const { brief = '', tone = 'plain' } =
+    (first.kind === 'node.switched'
+      ? toWebSentence(first, () => 'The cluster')
+      : toWebSentence(first, nameOf, nodes)) ?? {};
+  if (first.kind !== 'clock.fault' || nodes.length === 1) return { text: brief, tone };
+  return { text: `The clocks of ${names} ${first.fault === 'step' ? 'jumped' : 'were changed'}`, tone };
+}
+
+function describeLinks(group: Group, senders: string, nameOf: NameOf): Omit<Incident, 'atUs'> {
+  const [{ verb, how, to, hasExpired }] = group;
+  if (verb === 'heal') return { text: 'The links were restored', tone: 'good' };
+  if (hasExpired)
+    return { text: verb === 'partition' ? 'The partition ended' : `The link fault ended: ${verb}`, tone: 'good' };
+  if (verb !== 'partition')
+    return { text: `A fault began on the links from ${senders}: ${verb} ${how}`.trimEnd(), tone: 'bad' };
+  // In a partition, each node cuts its links to the other side.
+  const side = group.filter((event) => `${event.to}` === `${to}`).map(({ node }) => nameOf(node));
+  const others = Array.isArray(to) && to.length > 0 ? formatAll(to.map(nameOf)) : 'all other nodes';
+  return side.length === group.length
+    ? { text: `The links from ${senders} to ${others} were cut`, tone: 'bad' }
+    : {
+        text: `The network was partitioned: ${formatAll(side)} ${side.length === 1 ? 'was' : 'were'} cut off from ${others}`,
+        tone: 'bad',
+      };
+}

@@ -1,0 +1,158 @@
+/** One invariant in the Verdicts view. Its statement, its assumption and its evidence open on a click. */
+import type { ComponentChildren } from 'preact';
+import type { Problem } from '../../../../shared/checkers/standing.ts';
+import type { Evidence, Judgement, Verdict } from '../../../../shared/checkers/verdict.ts';
+import { assumptions } from '../../../../shared/core/assumptions.ts';
+import { verdictStyles } from '../../components/widgets/verdict-styles.ts';
+import { formatAge } from '../overview/picture.tsx';
+import { nameOf, openView, store, utcOffsetMinutes } from '../../data/state/model.ts';
+import { titleOf, withMessageNames } from '../../text/algorithms.ts';
+import { toLogSentence } from '../../text/event-sentences.ts';
+import { formatTimeOfDay } from '../../text/format.ts';
+import { invariantDescriptions } from '../../text/invariants.ts';
+import { violationTitleOf } from './titles.ts';
+
+/** A checker's clause as a sentence. It gets no capital letter, because it often starts with the name of a node. */
+export const toSentence = (clause: string): string => `${withMessageNames(clause)}.`;
+
+export const ageOf = (atUs: number): string => formatAge(store.shownUs() - atUs);
+
+/** Pauses at an instant, in the view that shows its messages. */
+export function showInstant(atUs: number, node?: number): void {
+  if (node !== undefined) store.chosen.value = nameOf(node);
+  store.playback.seek(atUs);
+  openView('room');
+}
+
+/** An invariant that is violated now, or was violated earlier. */
+export function Violation({ problem }: { readonly problem: Problem }) {
+  const { verdict, finding, atUs, severity, when, of } = problem;
+  const { rule, under, summary } = of;
+  const { shape: Icon, text } = verdictStyles[verdict];
+  const isPast = when === 'earlier';
+  return (
+    <Item
+      verdict={of}
+      judgement={problem}
+      className={`violation ${severity === 'good' ? '' : 'is-urgent'}`}
+      summary={
+        <>
+          <span class="line-1">
+            <Icon />
+            <strong>{violationTitleOf(rule)}</strong> <code>{rule}</code>{' '}
+            <span class="when">
+              {verdict === 'expected-violation' ? 'expected after a fault' : text}
+              {isPast && under !== undefined && `, under ${titleOf(under)}`}
+              {isPast && of.lastUs !== undefined && `, last seen ${ageOf(of.lastUs)}`}
+            </span>
+          </span>{' '}
+          <span>
+            {isPast && atUs !== undefined && `${ageOf(atUs)}: `}
+            {toSentence(finding)}
+          </span>{' '}
+          <Cause {...problem} isPast={isPast} />
+        </>
+      }
+    >
+      <p>{statementOf(rule)}</p>
+      {summary && <p>In all, {toSentence(summary)}</p>}
+    </Item>
+  );
+}
+
+/** An invariant for which no violation was seen. */
+export function Invariant({ verdict }: { readonly verdict: Verdict }) {
+  const { shape: Icon } = verdictStyles[verdict.verdict];
+  return (
+    <Item
+      verdict={verdict}
+      judgement={verdict}
+      className="invariant"
+      summary={
+        <span class="line-1">
+          <Icon />
+          <span>
+            {statementOf(verdict.rule)} <code>{verdict.rule}</code>
+          </span>
+        </span>
+      }
+    >
+      <p>
+        {verdict.finding !== '' && `So far, ${toSentence(verdict.finding)}`} <Cause {...verdict} />
+      </p>
+    </Item>
+  );
+}
+
+const statementOf = (rule: string): string => invariantDescriptions[rule]?.statement ?? '';
+
+export function Cause({ verdict, cause, isPast }: Judgement & { readonly isPast?: boolean }) {
+  if (cause === undefined)
+    return verdict === 'bug' ? <span>No fault explains this: every assumption held.</span> : null;
+  const label =
+    verdict === 'inconclusive'
+      ? 'Undecided, because'
+      : verdict === 'at-risk'
+        ? 'But'
+        : isPast
+          ? 'Cause at that time:'
+          : 'Cause:';
+  return (
+    <span class="soft">
+      {label} {toSentence(cause.description)}
+    </span>
+  );
+}
+
+interface ItemProps {
+  readonly verdict: Verdict;
+  readonly judgement: Judgement;
+  readonly className: string;
+  readonly summary: ComponentChildren;
+  readonly children: ComponentChildren;
+}
+
+function Item({
+  verdict: { rule, evidence = [] },
+  judgement: { verdict, cause },
+  className,
+  summary,
+  children,
+}: ItemProps) {
+  const source = invariantDescriptions[rule]?.source;
+  return (
+    <details class={`${className} ${verdictStyles[verdict].tone}`}>
+      <summary>{summary}</summary>
+      <div>
+        {children}
+        {cause !== undefined && <p>The check assumes that {assumptions[cause.assumption]}.</p>}
+        {evidence.map((item) => (
+          <EvidenceLine key={`${item.node} ${item.incarnation} ${item.seq} ${item.kind}`} {...item} />
+        ))}
+        {source !== undefined && <p class="soft">Source: {source}</p>}
+      </div>
+    </details>
+  );
+}
+
+/** Evidence names only an event's kind. Its sentence needs the event itself, which the page may not have. */
+function describeEvidence({ node, kind, trueUs }: Evidence): string {
+  const event = store.events.between(trueUs, trueUs).find((one) => one.node === node && one.kind === kind);
+  const text = event && toLogSentence(event, nameOf)?.text;
+  return text ?? `${nameOf(node)}: ${kind.replaceAll(/[.-]/g, ' ')}`;
+}
+
+function EvidenceLine(evidence: Evidence) {
+  const time = formatTimeOfDay((store.hello.value?.wallUs ?? 0) + evidence.trueUs, utcOffsetMinutes());
+  return (
+    <p>
+      <button
+        type="button"
+        title="Show this instant in the Cluster view"
+        onClick={() => showInstant(evidence.trueUs, evidence.node)}
+      >
+        <time>{time}</time> {describeEvidence(evidence)}
+      </button>
+    </p>
+  );
+}

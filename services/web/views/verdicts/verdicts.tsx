@@ -1,0 +1,123 @@
+/** The Verdicts view: what is wrong now, what went wrong earlier and what holds, beside the faults that led to it. */
+
+import { type Problem, problemsOf, splitByStanding } from '../../../../shared/checkers/standing.ts';
+import type { Verdict } from '../../../../shared/checkers/verdict.ts';
+import { pluralise } from '../../../../shared/core/text/plural.ts';
+import { describeCheckDelay } from '../../../console/protocol/caveats.ts';
+import { currentStatusSentence } from '../../components/panels/status-panel.tsx';
+import { statusIcons } from '../../components/widgets/icons.tsx';
+import { useCoarseInstant } from '../overview/picture.tsx';
+import { verdictLineOf } from '../overview/summary-lines.ts';
+import { nameOf, store } from '../../data/state/model.ts';
+import type { Tone } from '../../text/event-sentences.ts';
+import { incidentsOf } from './incidents.ts';
+import { ageOf, Invariant, showInstant, Violation } from './verdict-item.tsx';
+import './verdicts.css';
+
+export function Verdicts() {
+  const { verdicts = [], checkDelayUs = 0 } = store.shown.value ?? {};
+  const { undecided, atRisk, held } = splitByStanding(verdicts);
+  const problems = problemsOf(verdicts);
+  const { text, tone } = verdictLineOf({ verdicts });
+  const Icon = statusIcons[tone];
+  const other = held.length < verdicts.length ? 'other ' : '';
+  return (
+    <div class="verdicts-view">
+      <section class="panel" aria-labelledby="verdicts-title">
+        <h2 id="verdicts-title" class={tone}>
+          <Icon /> {text}
+        </h2>
+        <p class="soft">
+          An invariant is a promise of an algorithm. It depends on assumptions, which a fault can break.{' '}
+          {describeCheckDelay({ checkDelayUs })}
+        </p>
+        <Violations title="Wrong now" problems={problems.filter(({ when }) => when === 'now')} />
+        <Violations title="Wrong earlier" problems={problems.filter(({ when }) => when === 'earlier')} />
+        {problems.some(({ when, of }) => when === 'earlier' && of.rule.startsWith('election.')) && (
+          <p class="soft">Every election interrupts election.agreement, so it is listed only while it does not hold.</p>
+        )}
+        <Invariants
+          tone="plain"
+          verdicts={undecided}
+          text={`${pluralise(undecided.length, 'invariant')} cannot be decided, because ${undecided[0]?.cause?.description}`}
+        />
+        <Invariants
+          tone="warn"
+          verdicts={atRisk}
+          text={`${pluralise(atRisk.length, 'invariant holds, but is', 'invariants hold, but are')} at risk: an assumption is broken now`}
+        />
+        <Invariants
+          tone="good"
+          verdicts={held}
+          isOpen={problems.every(({ when }) => when === 'undecided')}
+          text={`${pluralise(held.length, `${other}invariant`)} ${held.length === 1 ? 'holds' : 'hold'}`}
+        />
+      </section>
+      <Incidents />
+    </div>
+  );
+}
+
+const Violations = ({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) =>
+  problems.length === 0 ? null : (
+    <section aria-label={title}>
+      <h3>{title}</h3>
+      {problems.map((problem) => (
+        <Violation key={problem.of.rule} problem={problem} />
+      ))}
+    </section>
+  );
+
+interface InvariantsProps {
+  readonly tone: Tone;
+  readonly text: string;
+  readonly verdicts: readonly Verdict[];
+  readonly isOpen?: boolean;
+}
+
+/** One line that opens a list of invariants. */
+function Invariants({ tone, text, verdicts, isOpen = false }: InvariantsProps) {
+  const Icon = statusIcons[tone];
+  return verdicts.length === 0 ? null : (
+    <details class={`invariants ${tone}`} open={isOpen}>
+      <summary>
+        <span class="line-1">
+          <Icon />
+          {text}
+        </span>
+      </summary>
+      {verdicts.map((verdict) => (
+        <Invariant key={verdict.rule} verdict={verdict} />
+      ))}
+    </details>
+  );
+}
+
+const maxIncidents = 10;
+
+function Incidents() {
+  const status = currentStatusSentence();
+  // This hook also keeps the displayed state up to date, which no playback control does in this view.
+  const atUs = useCoarseInstant();
+  const incidents = incidentsOf(store.events.between(0, atUs), atUs, nameOf).slice(-maxIncidents);
+  return (
+    <section class="panel incidents" aria-labelledby="incidents-title">
+      <h2 id="incidents-title">What happened</h2>
+      {incidents.length === 0 && <p class="soft">This page has seen no fault and no change of leader lately.</p>}
+      <ol>
+        {incidents.map(({ atUs, text, tone }) => (
+          <li key={`${atUs} ${text}`} class={tone}>
+            <button type="button" title="Show this instant in the Cluster view" onClick={() => showInstant(atUs)}>
+              {ageOf(atUs)}
+            </button>
+            {text}
+          </li>
+        ))}
+        <li class="present">
+          <span>Now</span>
+          {status?.text}
+        </li>
+      </ol>
+    </section>
+  );
+}

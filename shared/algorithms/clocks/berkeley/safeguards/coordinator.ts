@@ -1,0 +1,164 @@
+/**
+ * The coordinator's records of a round, and the limits on its own correction, on which the error bounds of its peers
+ * rely.
+ */
+import { including, withEntry } from '../../../../core/sets.ts';
+import { type Adjustment, type NodeId, peers, type Reading, type Step } from '../../../../core/protocol.ts';
+import { type Duration, elapsed, magnitude, minus, none, type Ppm, ppm, sum } from '../../../../core/time.ts';
+import { planCorrection } from '../../correction.ts';
+import { hastenSlew, limitLeaderSlew, raiseLimit } from '../../leader-slew.ts';
+import { asReference, recordCorrection, statusChange, targetOf } from '../../sync-state.ts';
+import type { Adjust, CoordinatorClock, Report } from '../messages.ts';
+import type { Measurement, Rates } from '../method.ts';
+import {
+  type Agreed,
+  type Berkeley,
+  type Config,
+  type Gathering,
+  noPeerAnswered,
+  type PeerReading,
+  type State,
+  typicalError,
+} from '../types.ts';
+import { updateTrusts } from './outliers.ts';
+
+/** Records what a report says about its sender, apart from the time. */
+export const noteReport = (config: Config, gathering: Gathering, from: NodeId, report: Report): Gathering => ({
+  ...gathering,
+  incarnations: withEntry(gathering.incarnations, from, report.incarnation),
+  correctedPeers: showsCorrection(config, report)
+    ? including(gathering.correctedPeers, from)
+    : gathering.correctedPeers,
+});
+
+/**
+ * Whether a peer's clock has been corrected since its start. A peer of an earlier release does not always say so, so the
+ * sum of its corrections counts too. A small sum proves nothing: a node restores its frequency correction when it starts.
+ */
+const showsCorrection = ({ gamma }: Config, { inStep, corrected }: Report): boolean =>
+  inStep !== null || magnitude(corrected) > gamma;
+
+/** A new coordinator allows for its own misreading of the group's time during this many rounds. */
+const settlingRounds = 32;
+
+/** A restarted coordinator refuses at most this many rounds for their imprecision, because links may stay slow. */
+const maxImpreciseRounds = 2;
+
+/** The reason why the readings of this round must not be averaged, if there is one. */
+export function findReadingFault(
+  { gamma }: Config,
+  { member, sync, round }: State,
+  gathering: Gathering,
+  readings: readonly PeerReading[],
+): string | undefined {
+  if (readings.length === 0 && peers(member).length > 0) return noPeerAnswered;
+  // Peers that were read only before a jump of the coordinator's clock still seem to agree with it.
+  const { heardSinceJump, probed } = gathering;
+  if (heardSinceJump !== undefined && heardSinceJump.size < probed.size)
+    return 'a clock jumped at the end of the round';
+  // The group keeps its time meanwhile. Devices would follow a coordinator that had misread it.
+  const isJoining = sync.updates === 0 && gathering.correctedPeers.size > 0 && round <= maxImpreciseRounds;
+  return isJoining && typicalError(readings) > gamma ? "the replies were too slow to read the group's time" : undefined;
+}
+
+interface OwnCorrection {
+  readonly adjustment: Adjustment;
+  readonly clock: CoordinatorClock;
+  readonly unapplied: Duration;
+}
+
+/**
+ * How the coordinator corrects its own clock by `by`, and its clock afterwards. Beyond the panic limit it corrects only
+ * its rate. It then reports `by` as pending, so that its peers know how far its clock is from theirs.
+ */
+export function planOwnCorrection(
+  config: Config,
+  state: State,
+  readings: readonly PeerReading[],
+  by: Duration,
+  frequency: Ppm,
+  now: Reading,
+): OwnCorrection {
+  const { sync, round, completed, gathering } = state;
+  const planned = planCorrection(sync, by, config.policy) ?? { how: 'slew', by: none, rate: config.policy.leader };
+  // Clocks that were never corrected have no common time that could be misread.
+  const isColdStart = completed === undefined && gathering?.correctedPeers.size === 0;
+  const uncertainty = isColdStart || round > settlingRounds ? none : typicalError(readings);
+  const { adjustment, limit } = limitLeaderSlew(config, sync, planned, { frequency, uncertainty }, now);
+  const toSlew = planned.how === 'slew' ? sum(now.pending, planned.by) : now.pending;
+  // A fast slew puts the followers' bounds at risk, so a clock that still agrees does without, unless it has jumped.
+  const hasJumped = 2 * readings.filter(({ of }) => state.followed.get(of)?.jumped).length > readings.length;
+  const tolerance = sum(typicalError(readings), hasJumped ? none : config.gamma);
+  const unapplied = minus(by, planned.by);
+  return {
+    adjustment,
+    unapplied,
+    clock: {
+      corrected: sum((targetOf(now) - now.raw) as Duration, by),
+      pending: sum(toSlew, unapplied),
+      limit: raiseLimit(config, limit, toSlew, tolerance),
+    },
+  };
+}
+
+/** The message that adjusts a peer by `by`. Its other fields give the peer its rate and its error bound. */
+export function buildAdjust(
+  { sync: { term }, round, gathering }: State,
+  peer: PeerReading,
+  by: Duration,
+  rates: Rates,
+  own: CoordinatorClock,
+): Adjust {
+  const { of, error, asOf } = peer;
+  const incarnation = gathering?.incarnations.get(of);
+  if (term === undefined || incarnation === undefined)
+    throw new Error('the coordinator needs a term and a report from each peer that it adjusts');
+  const { frequency, steady, limit } = rates.forPeer(peer, own.limit);
+  return { kind: 'berkeley.adjust', term, round, incarnation, by, frequency, error, asOf, steady, ...own, limit };
+}
+
+/** The coordinator's state after a round that has a result. */
+export function recordRound(
+  { gamma }: Config,
+  state: State,
+  { readings, followed }: Measurement,
+  { rule, agreement }: Agreed,
+  { clock, unapplied }: OwnCorrection,
+  now: Reading,
+): State {
+  const { gathering, trusts, completed, round } = state;
+  const sync = asReference(recordCorrection(state.sync, { error: typicalError(readings), asOf: now.raw }, round));
+  // The mean of all clocks has no outliers.
+  const assessed = rule === 'mean' ? [] : readings.filter(({ of }) => gathering?.correctedPeers.has(of));
+  const since = completed === undefined ? undefined : elapsed(completed, now.raw);
+  return {
+    ...state,
+    sync: { ...sync, slewLimit: clock.limit },
+    gathering: undefined,
+    trusts: updateTrusts(trusts, assessed, agreement.average, gamma, since),
+    completed: now.raw,
+    hasRefused: false,
+    unapplied,
+    followed,
+  };
+}
+
+/**
+ * Ends the round without a correction. A coordinator that was corrected under an earlier leader still lets other nodes
+ * follow its clock, because there is no better clock.
+ */
+export function refuseRound(config: Config, state: State, reason: string, now: Reading): Step<Berkeley> {
+  const serving = state.sync.updates > 0 && state.sync.status !== 'synchronized' ? asReference(state.sync) : state.sync;
+  // A coordinator that stays alone has nothing to correct, and must not keep the bounds of its devices wide.
+  const lowersLimit = reason === noPeerAnswered && state.round > settlingRounds && serving.slewLimit > 0;
+  const sync = lowersLimit ? { ...serving, slewLimit: ppm(0) } : serving;
+  return {
+    state: { ...state, sync, gathering: undefined, hasRefused: true },
+    effects: [
+      { kind: 'clear-timer', timer: 'berkeley.gather' },
+      { kind: 'emit', event: { kind: 'berkeley.round-refused', round: state.round, reason } },
+      ...hastenSlew(config, state.sync.slewLimit, now),
+      ...statusChange(state.sync, sync),
+    ],
+  };
+}

@@ -1,0 +1,66 @@
+/**
+ * Decides whether a clock correction is slewed (applied gradually), stepped (applied at once) or refused.
+ *
+ * Programs should never see time jump, so corrections are slewed. The exception is shortly after the start, when the
+ * clock may be far off and no program relies on it yet. A leader that may have followers is never stepped, because that
+ * would invalidate their error bounds.
+ */
+import type { Adjustment, Reading } from '../../core/protocol.ts';
+import { type Duration, magnitude, milliseconds, none, type Ppm, ppm, seconds } from '../../core/time.ts';
+import type { SyncState } from './sync-state.ts';
+
+/** The slew rates, and the conditions for a step. */
+export interface CorrectionPolicy {
+  readonly follower: Ppm;
+  /** The leader usually slews slowly, so that the error bounds of its followers grow slowly. */
+  readonly leader: Ppm;
+  readonly stepAbove: Duration;
+  /** Only this many initial corrections may be steps. After them, the clock never jumps. */
+  readonly stepsWithin: number;
+}
+
+export const defaultPolicy: CorrectionPolicy = {
+  follower: ppm(50_000),
+  leader: ppm(500),
+  stepAbove: milliseconds(100),
+  stepsWithin: 3,
+};
+
+/** After the first few corrections, a correction that is larger than this is refused. */
+export const panicLimit = seconds(1000);
+/** The limit for the first few corrections. Clocks in Lockstep start at most two hours apart. */
+const earlyPanicLimit = seconds(24 * 3_600);
+
+export const beyondPanicLimit = 'a correction beyond the panic limit was refused';
+
+/** Chooses how to apply a correction of `by`. Returns `undefined` if it exceeds the panic limit. */
+export function planCorrection(s: SyncState, by: Duration, policy: CorrectionPolicy): Adjustment | undefined {
+  const isEarly = s.updates < policy.stepsWithin;
+  if (magnitude(by) > earlyPanicLimit) return undefined;
+  if (s.leading) {
+    // A leader has no followers until it completes its first round. After that it must slew, so that they can track it.
+    if (s.status !== 'synchronized' && isEarly) return { how: 'step', by };
+    return magnitude(by) > panicLimit ? undefined : { how: 'slew', by, rate: policy.leader };
+  }
+  if (isEarly && magnitude(by) > policy.stepAbove) return { how: 'step', by };
+  if (!isEarly && magnitude(by) > panicLimit) return undefined;
+  return { how: 'slew', by, rate: policy.follower };
+}
+
+/** Adds a new frequency correction to the adjustment, unless the clock already has that frequency. */
+export const withFrequency = (adjustment: Adjustment, frequency: Ppm, now: Pick<Reading, 'frequency'>): Adjustment =>
+  frequency === now.frequency ? adjustment : { ...adjustment, frequency };
+
+/**
+ * The effects that clear a frequency correction, for a method that corrects only the time. An earlier discipline may
+ * have left such a correction.
+ */
+export const resetFrequency = (now: Pick<Reading, 'frequency'>) =>
+  now.frequency === 0
+    ? []
+    : [
+        {
+          kind: 'adjust-clock',
+          adjustment: { how: 'slew', by: none, rate: defaultPolicy.follower, frequency: ppm(0) },
+        } as const,
+      ];

@@ -1,0 +1,37 @@
+/** The client's state after a reading: a new error bound, or the reason for a failure. */
+import type { NodeId, Step } from '../../../../core/protocol.ts';
+import { acceptSample, markDisrupted, recordCorrection, statusChange } from '../../sync-state.ts';
+import type { Cristian, Event, State } from '../types.ts';
+import type { AcceptedReading, Contradiction } from './reading.ts';
+
+/** A client that is on probation corrects its clock, but reports no error bound yet. */
+export function recordReading(state: State, { errorBound, sample, line, steady }: AcceptedReading): State {
+  const { sync, track } = state;
+  const isOnProbation = track !== undefined && track.probation > 0;
+  const corrected = isOnProbation ? recordCorrection(sync, errorBound) : acceptSample(sync, errorBound, sample);
+  return { ...state, sync: corrected, track: track && { ...track, line, steady } };
+}
+
+/** Fails the reading and withdraws the error bound, which the failure has disproved. */
+export function withdrawBound(
+  state: State,
+  reason: 'panic' | 'contradiction',
+  of: NodeId,
+  { why, sample }: Omit<Contradiction, 'kind'>,
+): Step<Cristian> {
+  const sync = markDisrupted(state.sync, why, sample);
+  const { effects } = failReading(state, reason, of);
+  return { state: { ...state, sync }, effects: [...effects, ...statusChange(state.sync, sync)] };
+}
+
+export const failReading = (
+  state: State,
+  reason: Extract<Event, { kind: 'cristian.failed' }>['reason'],
+  of: NodeId,
+): Step<Cristian> => ({
+  state,
+  effects: [
+    { kind: 'clear-timer', timer: 'cristian.attempt' },
+    { kind: 'emit', event: { kind: 'cristian.failed', reason, of } },
+  ],
+});

@@ -1,0 +1,57 @@
+/**
+ * Estimates another node's raw clock from a line fitted to the exchanges (requests with their replies) with that node.
+ */
+import type { Ppm, RawTime } from '../../../core/time.ts';
+import type { DisciplineDescriptor, FittedLine } from '../disciplines/descriptor.ts';
+import { aheadAt, type Prediction, withHoldover } from '../holdover.ts';
+import { ageBounds, type OffsetBounds } from './offset-bounds.ts';
+import { targetAt } from './remote-target.ts';
+import { type SteadyOffsetBounds, steadyOffsetBounds } from './steady-rates.ts';
+import type { Track } from './track.ts';
+
+interface FitEstimate {
+  readonly line: FittedLine;
+  /**
+   * Bounds from the same exchanges that assume that the rates of the raw clocks change only slowly. They are narrower
+   * than `bounds`.
+   */
+  readonly steady: SteadyOffsetBounds | undefined;
+  /** The guaranteed bounds on the offset of the other raw clock, as of now. */
+  readonly bounds: OffsetBounds;
+  /** The estimated offset of the other raw clock as of now, in microseconds. */
+  readonly ahead: number;
+}
+
+/** Fits a line to the recent exchanges. Returns `undefined` before the first exchange. */
+export function fitLine(discipline: DisciplineDescriptor, { exchanges, expected }: Track): FittedLine | undefined {
+  return isNonEmpty(exchanges) ? discipline.fit(exchanges, expected) : undefined;
+}
+const isNonEmpty = <T>(list: readonly T[]): list is readonly [T, ...T[]] => list.length > 0;
+
+/**
+ * Evaluates `measured`, a result of `fitLine`, at `now`. Just after a change of leader (holdover), the line is first
+ * combined with the `prediction`, which comes from the time under the old leader.
+ */
+export function evaluateFit(
+  discipline: DisciplineDescriptor,
+  measured: FittedLine,
+  track: Track,
+  now: RawTime,
+  rho: Ppm,
+  prediction?: Prediction,
+): FitEstimate {
+  const line = prediction === undefined ? measured : withHoldover(discipline, measured, track, prediction);
+  const bounds = ageBounds(track.bounds, now, rho);
+  const fittedOffset = aheadAt(line, now);
+  // Clamp the estimate to the guaranteed bounds. A new leader that is still learning the group's time may be wrong while
+  // the prediction is right, so the estimate may then also lie between those bounds and the prediction.
+  const isSettling = prediction?.maxWeight !== undefined && prediction.maxWeight < track.exchanges.length;
+  const predicted = isSettling
+    ? [fittedOffset + aheadAt(prediction.group, now) - targetAt(prediction.remote, now, fittedOffset)]
+    : [];
+  const ahead = Math.min(
+    Math.max(fittedOffset, Math.min(bounds.low, ...predicted)),
+    Math.max(bounds.high, ...predicted),
+  );
+  return { line, bounds, ahead, steady: steadyOffsetBounds(track.exchanges, rho) };
+}

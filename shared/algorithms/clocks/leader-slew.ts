@@ -1,0 +1,69 @@
+/**
+ * How fast a leader may slew its own clock.
+ *
+ * Each of its messages announces a limit, and a follower's error bound grows at that rate. The limit is usually low, so
+ * that the bounds stay narrow. A Berkeley leader that is far from the group's time announces a higher limit, and uses it
+ * one round later. A follower that misses this announcement has a wrong bound. So that this is rare, a new leader starts
+ * with a high limit, and lowers it as it becomes sure of the group's time.
+ */
+import type { Adjustment, Reading } from '../../core/protocol.ts';
+import { type Duration, driftOver, magnitude, none, type Ppm, ppm, sum } from '../../core/time.ts';
+import type { CorrectionPolicy } from './correction.ts';
+import type { SyncState } from './sync-state.ts';
+
+interface Settings {
+  readonly policy: CorrectionPolicy;
+  readonly period: Duration;
+}
+
+/** A leader should complete any correction within this many periods. */
+const periodsToCatchUp = 5;
+
+/** The fastest slew that the bounds of all followers allow for. Nobody follows a leader that is not synchronised. */
+const allowedSlewRate = ({ policy }: Settings, sync: SyncState, now: Pick<Reading, 'slewing'>): Ppm =>
+  ppm(
+    Math.max(policy.leader, sync.status === 'synchronized' ? Math.max(sync.slewLimit, now.slewing) : policy.follower),
+  );
+
+const isTimely = ({ period }: Settings, pending: Duration, rate: Ppm): boolean =>
+  magnitude(pending) <= driftOver((periodsToCatchUp * period) as Duration, rate);
+
+/**
+ * The limit that a leader announces while it has `pending` to slew: that of a follower if the leader is far off. It is
+ * not far off if `limit` is fast enough, or if the distance is within `tolerance`.
+ */
+export const raiseLimit = (settings: Settings, limit: Ppm, pending: Duration, tolerance: Duration): Ppm =>
+  magnitude(pending) <= tolerance || isTimely(settings, pending, limit)
+    ? limit
+    : ppm(Math.max(limit, settings.policy.follower));
+
+/** The effects that raise a slow slew to the `announced` rate, for a leader that has no new correction to do so. */
+export function hastenSlew(settings: Settings, announced: Ppm, now: Reading) {
+  const rate = ppm(announced - Math.abs(now.frequency));
+  return announced < settings.policy.follower || rate <= now.slewing || isTimely(settings, now.pending, now.slewing)
+    ? []
+    : [{ kind: 'adjust-clock', adjustment: { how: 'slew', by: none, rate } } as const];
+}
+
+/**
+ * Sets the rate of the leader's `planned` correction, and returns the limit to announce from now on. The slew shares
+ * that limit with the `frequency` correction. The leader may have misread the group's time by up to `uncertainty`, so
+ * the limit leaves room to correct that later.
+ */
+export function limitLeaderSlew(
+  settings: Settings,
+  sync: SyncState,
+  planned: Adjustment,
+  { frequency, uncertainty }: { readonly frequency: Ppm; readonly uncertainty: Duration },
+  now: Pick<Reading, 'pending' | 'slewing'>,
+): { readonly adjustment: Adjustment; readonly limit: Ppm } {
+  const rateFor = (correction: Duration, periods: number): number => {
+    const needed = Math.ceil((magnitude(correction) * 1e6) / (periods * settings.period));
+    return Math.min(Math.max(needed, settings.policy.leader), allowedSlewRate(settings, sync, now));
+  };
+  const reserve = rateFor(uncertainty, periodsToCatchUp);
+  // After a step, a slew that is in progress continues at its old rate.
+  if (planned.how === 'step') return { adjustment: planned, limit: ppm(Math.max(now.slewing, reserve)) };
+  const rate = rateFor(sum(planned.by, now.pending), 1);
+  return { adjustment: { ...planned, rate: ppm(rate - Math.abs(frequency)) }, limit: ppm(Math.max(rate, reserve)) };
+}

@@ -1,0 +1,55 @@
+/** The descriptor of the Hirschberg-Sinclair election: publication, assumptions and message cost. */
+import type { Duration } from '../../../core/time.ts';
+import { forwardedCount } from '../cost.ts';
+import { type ElectionDescriptor, ringTimeouts, synchronousModel } from '../descriptor.ts';
+import { onRing, timeoutOfHighest, withShorterWait } from '../on-ring.ts';
+import { applyMutant } from '../options.ts';
+import { classic } from '../variant.ts';
+import { hirschbergSinclair as createAlgorithm } from './hirschberg-sinclair.ts';
+
+export const hirschbergSinclair = {
+  name: 'hirschberg-sinclair',
+  title: 'Hirschberg and Sinclair',
+  rule: 'a node sends PROBE both ways, twice as far each time. Only the highest node’s PROBE goes all the way round.',
+  source: 'D. Hirschberg and J. Sinclair 1980, CACM 23(11):627-628',
+  purposes: {
+    'hirschberg-sinclair.probe': 'request',
+    'hirschberg-sinclair.reply': 'reply',
+    'hirschberg-sinclair.elected': 'announcement',
+  },
+  timers: ['hirschberg-sinclair.lap'],
+  forwards: true,
+  joinKind: 'hirschberg-sinclair.probe',
+  safety: synchronousModel,
+  liveness: synchronousModel,
+  /**
+   * Upper bounds for probes and replies, from the paper's O(n log n) analysis. A probe that is discarded early costs
+   * less.
+   */
+  cost(_conditions, { alive }) {
+    const n = alive.length;
+    const maxPerKind = n === 1 ? 0 : 4 * n * (1 + (32 - Math.clz32(n - 1)));
+    const limited = {
+      attempted: { least: 0, most: Number.POSITIVE_INFINITY },
+      delivered: { least: 0, most: maxPerKind },
+    };
+    return {
+      'hirschberg-sinclair.probe': limited,
+      'hirschberg-sinclair.reply': limited,
+      'hirschberg-sinclair.elected': forwardedCount(n === 1 ? 0 : n),
+    };
+  },
+  worst: { calls: 'all', form: '8n(1 + ⌈log₂ n⌉) + n' },
+  timeouts: ringTimeouts,
+  laps: 9,
+  variant(options) {
+    const hopsWithin = timeoutOfHighest(options);
+    const algorithm = createAlgorithm((members) => (8 * options.answerWithin * members) as Duration, hopsWithin);
+    return classic(
+      withShorterWait(onRing(options.ring, applyMutant(options, algorithm)), hopsWithin, {
+        timer: 'hirschberg-sinclair.lap',
+        laps: 2,
+      }),
+    );
+  },
+} as const satisfies ElectionDescriptor;

@@ -1,0 +1,50 @@
+/** The options that all election algorithms share: timeouts, and when an election starts. */
+import { type DetectorConfig, detectorDefaults } from '../failure-detector/heartbeat.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, milliseconds, type Ppm, ppm, seconds } from '../../core/time.ts';
+
+export interface ElectionOptions {
+  /**
+   * `by-itself` (auto): nodes start elections when needed. `when-told` (manual): the highest node leads from the start,
+   * and only a command starts an election, as on the lab sheet, where one node detects the crash. In safe mode (Bully
+   * with majority votes), no node leads without votes, even at the start.
+   */
+  readonly begins: 'by-itself' | 'when-told';
+  readonly detector: DetectorConfig;
+  /** How long a node listens for a leader after a start or a pause, before it starts an election. */
+  readonly listen: Duration;
+  /** T_ok: how long a node waits for an answer to ELECTION. Must be longer than a round trip. */
+  readonly answerWithin: Duration;
+  /**
+   * T_coord: how long a node waits for the winner's announcement, from the start of the election. Must be longer than
+   * T_ok plus a round trip.
+   */
+  readonly coordinatorWithin: Duration;
+  /** In safe mode: how long a vote stays valid. The leader gives up its lease earlier than that, by `leaseMargin`. */
+  readonly lease: Duration;
+  readonly leaseMargin: Duration;
+  /**
+   * The maximum drift that leases assume. It is larger than the drift that clock error bounds assume, because an
+   * invalid lease does more harm than a wrong error bound.
+   */
+  readonly leaseRho: Ppm;
+  /** The ring order. The default is ascending ids. */
+  readonly ring?: readonly NodeId[];
+  /** Adds a deliberate bug, which turns the algorithm into a mutant (`shared/algorithms/elections/mutant.ts`). */
+  readonly plant?: (algorithm: never) => unknown;
+}
+
+/** Applies the configured mutant, if any, to the algorithm. */
+export const applyMutant = <P>({ plant }: ElectionOptions, algorithm: P): P =>
+  plant === undefined ? algorithm : (plant(algorithm as never) as P);
+
+export const optionDefaults: ElectionOptions = {
+  begins: 'by-itself',
+  detector: detectorDefaults,
+  listen: milliseconds(500),
+  answerWithin: milliseconds(100),
+  coordinatorWithin: milliseconds(300),
+  lease: seconds(1),
+  leaseMargin: milliseconds(10),
+  leaseRho: ppm(500),
+};

@@ -1,0 +1,46 @@
+/** The descriptor of the ring election with a list: publication, assumptions and message cost. */
+import type { Duration } from '../../../core/time.ts';
+import { exactly } from '../cost.ts';
+import { type ElectionDescriptor, ringTimeouts, synchronousModel } from '../descriptor.ts';
+import { onRing } from '../on-ring.ts';
+import { applyMutant } from '../options.ts';
+import { classic } from '../variant.ts';
+import { ring as createAlgorithm } from './ring.ts';
+
+export const ring = {
+  name: 'ring',
+  title: 'Ring',
+  rule: 'ELECTION goes round the ring and collects the numbers. COORDINATOR then goes round with the highest.',
+  source: "G. Le Lann 1977, IFIP Congress, pages 155-160, in Tanenbaum's form",
+  purposes: { 'ring.election': 'request', 'ring.coordinator': 'announcement' },
+  timers: ['ring.lap'],
+  forwards: true,
+  safety: synchronousModel,
+  liveness: synchronousModel,
+  /**
+   * Each initiator sends ELECTION once around the ring, and then COORDINATOR. Both messages are also sent to every
+   * crashed node that is not yet suspected.
+   */
+  cost({ down, suspected = [] }, { alive, initiators }) {
+    const delivered = alive.length === 1 ? 0 : alive.length * initiators;
+    const attempted = {
+      least: delivered + (down.length - suspected.length) * initiators,
+      most: delivered + down.length * initiators,
+    };
+    const lap = { attempted, delivered: exactly(delivered) };
+    return { 'ring.election': lap, 'ring.coordinator': lap };
+  },
+  worst: { calls: 'all', form: '2n²' },
+  timeouts: ringTimeouts,
+  laps: 2,
+  variant: (options) =>
+    classic(
+      onRing(
+        options.ring,
+        applyMutant(
+          options,
+          createAlgorithm((members) => (options.answerWithin * members) as Duration),
+        ),
+      ),
+    ),
+} as const satisfies ElectionDescriptor;

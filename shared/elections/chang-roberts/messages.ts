@@ -1,8 +1,0 @@
-/** The messages of the Chang-Roberts election. */
-import { count, id, incarnation, type MessageOf, term } from '../../model/schema.ts';
-
-export const messages = {
-  'chang-roberts.election': { candidate: id, incarnation, number: count, hops: count },
-  'chang-roberts.elected': { term, hops: count },
-};
-export type Message = MessageOf<typeof messages>;

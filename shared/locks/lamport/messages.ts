@@ -1,5 +1,0 @@
-/** The messages of Lamport's lock. */
-import { count, type MessageOf } from '../../model/schema.ts';
-
-export const messages = { 'lamport.request': { time: count }, 'lamport.ack': {}, 'lamport.release': {} };
-export type Message = MessageOf<typeof messages>;

@@ -1,7 +1,0 @@
-/** The messages of Raymond's lock. */
-import { type MessageOf, withEpochField } from '../../model/schema.ts';
-import { tokenFields } from '../token/messages.ts';
-
-const shapes = { 'raymond.request': {}, 'raymond.token': {} };
-export type Message = MessageOf<typeof shapes>;
-export const messages = withEpochField({ ...shapes, 'raymond.token': tokenFields });

@@ -1,5 +1,0 @@
-/** The messages of Ricart and Agrawala's lock. */
-import { count, type MessageOf } from '../../model/schema.ts';
-
-export const messages = { 'ricart-agrawala.request': { time: count }, 'ricart-agrawala.reply': {} };
-export type Message = MessageOf<typeof messages>;

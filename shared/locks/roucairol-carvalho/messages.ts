@@ -1,5 +1,0 @@
-/** The messages of Carvalho and Roucairol's lock. */
-import { count, type MessageOf } from '../../model/schema.ts';
-
-export const messages = { 'roucairol-carvalho.request': { time: count }, 'roucairol-carvalho.reply': {} };
-export type Message = MessageOf<typeof messages>;

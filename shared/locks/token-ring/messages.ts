@@ -1,7 +1,0 @@
-/** The messages of the token ring. */
-import { type MessageOf, withEpochField } from '../../model/schema.ts';
-import { tokenFields } from '../token/messages.ts';
-
-const shapes = { 'token-ring.token': {} };
-export type Message = MessageOf<typeof shapes>;
-export const messages = withEpochField({ 'token-ring.token': tokenFields });

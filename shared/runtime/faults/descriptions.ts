@@ -1,0 +1,132 @@
+/** Describes a fault in a sentence for the user, with the unit of every number. */
+import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
+import { type Duration, formatDuration, formatOffset } from '../../core/time.ts';
+import { formatDelay } from './delay.ts';
+import type { LinkEnds, LinkFault, NodeFault, Partition, ShapingFault } from './types.ts';
+
+/** A running cluster ends every fault after this time. A scenario does not. */
+const liveLimit = ', for ten minutes at most';
+
+/** `untimed` ends the sentence of a fault that has no duration. */
+export function describeLinkFault(fault: LinkFault<string>, untimed = liveLimit): string {
+  switch (fault.verb) {
+    case 'heal':
+      return 'all links are back to their configuration';
+    case 'partition':
+      return `${describePartition(fault)}${describeDuration(fault.lasts, untimed)}`;
+    case 'break':
+      return `the connections ${describeLinks(fault.links)} broke: messages in flight are lost`;
+    case 'hold':
+      return `${describeTraffic(fault)} is held back for ${formatDuration(fault.lasts, 's')}, and then delivered at once`;
+    default:
+      return `${describeShaping(fault)}${fault.nth === undefined ? describeDuration(fault.lasts, untimed) : ''}`;
+  }
+}
+
+function describePartition({ sides: [first = [], ...others], oneWay = false }: Partition<string>): string {
+  const rest = others.map(listNodes).join(', and from ');
+  return oneWay
+    ? `traffic from ${listNodes(first)} to ${rest} is cut`
+    : `${listNodes(first)} ${first.length === 1 ? 'is' : 'are'} cut off from ${rest}`;
+}
+
+function describeShaping(fault: Exclude<ShapingFault<string>, { verb: 'hold' }>): string {
+  const traffic = describeTraffic(fault);
+  switch (fault.verb) {
+    case 'delay':
+      return `${traffic} is delayed by ${formatDelay(fault.delay)}`;
+    case 'burst':
+      return `${traffic} is lost in bursts: one message in ${formatReciprocal(fault.begins)} starts a burst, and the mean burst length is ${formatReciprocal(fault.ends)}`;
+    default:
+      return `${fault.probability === 1 && fault.nth !== undefined ? '' : `${formatPercent(fault.probability)} of `}${traffic} ${effects[fault.verb]}`;
+  }
+}
+
+const effects = {
+  lose: 'is lost',
+  duplicate: 'arrives twice',
+  reorder: 'is reordered by an extra delay of up to 100 ms',
+  corrupt: 'is corrupted, and the receiver rejects it',
+} as const;
+
+function describeTraffic({ links, message, nth }: Pick<ShapingFault<string>, 'links' | 'message' | 'nth'>): string {
+  if (message === undefined) return `traffic ${describeLinks(links)}`;
+  return nth === undefined
+    ? `every ${message} ${describeLinks(links)}`
+    : `${nth === 1 ? 'the next' : `number ${nth} of the next`} ${message} ${describeLinks(links)}`;
+}
+
+function describeLinks({ from, to, both = false }: LinkEnds<string>): string {
+  if (from === undefined && to === undefined) return 'between all nodes';
+  return `${both ? 'between' : 'from'} ${listNodes(from)} ${both ? 'and' : 'to'} ${listNodes(to)}`;
+}
+
+const describeDuration = (lasts: Duration | undefined, untimed: string): string =>
+  lasts === undefined ? untimed : `, for ${formatDuration(lasts, 's')}`;
+const formatPercent = (fraction: number): string => `${Math.round(fraction * 1e4) / 100} %`;
+/** `50` for a probability of 0.02. */
+const formatReciprocal = (probability: number): string =>
+  probability === 0 ? 'infinitely many' : `${Math.round(10 / probability) / 10}`;
+const listNodes = (side: readonly string[] | undefined): string =>
+  side === undefined
+    ? 'all nodes'
+    : [side.slice(0, -1).join(', '), side.at(-1)].filter((part) => part !== '').join(' and ');
+
+/** Describes a node fault. The caller puts the node's name in front. */
+export function describeNodeFault(fault: NodeFault<string>, untimed = liveLimit): string {
+  const duration =
+    'lasts' in fault && fault.lasts !== undefined && fault.verb !== 'stall'
+      ? `, for ${formatDuration(fault.lasts, 's')}`
+      : '';
+  switch (fault.verb) {
+    case 'kill':
+      return `is down${duration}`;
+    case 'wipe':
+      return `is down, and its disk is lost${duration}`;
+    case 'restart':
+      return 'runs again';
+    case 'pause':
+      return `is paused${duration}`;
+    case 'resume':
+      return 'resumes';
+    case 'crash':
+      return 'crashes';
+    case 'stop':
+      return 'stopped gracefully';
+    case 'stall':
+      return `stalls for ${formatDuration(fault.lasts, 's')}`;
+    case 'slow':
+      return fault.factor === 1 ? 'runs at normal speed' : `runs ${fault.factor} times slower${duration || untimed}`;
+    case 'lie':
+      return fault.by === 0
+        ? 'reports its real clock'
+        : `sends ${listReceivers(fault.to)}a clock reading that is ahead by ${formatOffset(fault.by)}`;
+    case 'clock':
+      return `${describeClockFault(fault.fault)}${duration}`;
+  }
+}
+
+const listReceivers = (to: readonly string[] | undefined): string => (to === undefined ? '' : `${listNodes(to)} `);
+
+function describeClockFault(fault: ClockFault): string {
+  switch (fault.fault) {
+    case 'step':
+      return `its raw clock jumped by ${formatOffset(fault.by)}`;
+    case 'strobe':
+      return `its raw clock jumps by ${formatOffset(fault.by)} and back`;
+    case 'drift':
+      return `its raw clock drifts by ${fault.rate} ppm`;
+    case 'wander':
+      return `the rate of its raw clock wanders by ${fault.deviation} ppm per second`;
+    case 'sine':
+      return `the rate of its raw clock oscillates by ${fault.amplitude} ppm, with a period of ${formatDuration(fault.period, 's')}`;
+    case 'flip':
+      return `bit ${fault.bit} of its raw clock was flipped, a jump of ${formatOffset((2 ** fault.bit) as Duration).slice(1)}`;
+    case 'freeze':
+      return 'its raw clock is frozen';
+    case 'thaw':
+      return 'its raw clock runs again';
+    case 'steady':
+      return 'its raw clock runs at its steady rate';
+  }
+}

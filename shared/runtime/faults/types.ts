@@ -1,0 +1,196 @@
+/**
+ * The faults that can be injected into a cluster. Scenarios, tests with random clusters, the command line and the
+ * console share these types in every runtime.
+ *
+ * A link fault affects the messages between its ends; `heal` reverts all link faults and restores the configured links.
+ * A node fault affects a process or its raw clock, and ends when the process ends. `shared/runtime/faults/overlap.ts` defines
+ * how faults combine.
+ */
+import type { ClockFault } from '../../algorithms/clocks/oscillator.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, later, none, seconds, type TrueTime } from '../../core/time.ts';
+import type { Delay } from './delay.ts';
+import type { FrameFilter, LinkRule } from './link-rules.ts';
+
+/** `N` identifies a node: by name in a scenario, by id on the links. The field `verb` is the command's name. */
+export type FaultAction<N> = LinkFault<N> | NodeFault<N>;
+
+export type LinkFault<N> =
+  | LastingLinkFault<N>
+  /** Breaks the connection: messages in flight are lost, and later messages are delivered. */
+  | { readonly verb: 'break'; readonly links: LinkEnds<N> }
+  | { readonly verb: 'heal' };
+
+/** A link fault that stays active until it ends or is healed. */
+export type LastingLinkFault<N> = Partition<N> | ShapingFault<N>;
+
+export interface Partition<N> extends Timed {
+  readonly verb: 'partition';
+  readonly sides: readonly (readonly N[])[];
+  /** Cuts only the messages from the first side to the second. */
+  readonly oneWay?: boolean;
+}
+
+export type ShapingFault<N> = Timed & { readonly links: LinkEnds<N> } & Pick<FrameFilter, 'message' | 'nth'> &
+  (
+    | { readonly verb: 'delay'; readonly delay: Delay }
+    | { readonly verb: 'lose' | 'duplicate' | 'reorder' | 'corrupt'; readonly probability: number }
+    | { readonly verb: 'burst'; readonly begins: number; readonly ends: number }
+    /** Holds back all messages, and delivers them together when the fault ends. */
+    | { readonly verb: 'hold'; readonly lasts: Duration }
+  );
+
+export type NodeFault<N> = { readonly node: N } & (
+  | (Timed & { readonly verb: 'kill' | 'wipe' | 'pause' })
+  | { readonly verb: 'restart' | 'resume' | 'stop' | 'crash' }
+  /** The node blocks its own event loop. */
+  | { readonly verb: 'stall'; readonly lasts: Duration }
+  /** The node runs `factor` times slower; 1 is normal speed. */
+  | (Timed & { readonly verb: 'slow'; readonly factor: number })
+  | (Timed & { readonly verb: 'clock'; readonly fault: ClockFault })
+  /**
+   * The node adds `by` to the clock readings that it sends to the nodes in `to` (default: all). Zero ends all its lies.
+   */
+  | (Timed & { readonly verb: 'lie'; readonly by: Duration; readonly to?: readonly N[] })
+);
+
+interface Timed {
+  /** The duration. Without it, the fault is active until it is reverted. */
+  readonly lasts?: Duration;
+}
+
+/** Selects links by their ends. An omitted end matches every node. */
+export interface LinkEnds<N> {
+  readonly from?: readonly N[];
+  readonly to?: readonly N[];
+  /** Also selects the reverse direction. */
+  readonly both?: boolean;
+}
+
+export const nodeCommandNames = [
+  'kill',
+  'wipe',
+  'restart',
+  'pause',
+  'resume',
+  'stop',
+  'crash',
+  'stall',
+  'slow',
+  'step',
+  'leap',
+  'flip',
+  'strobe',
+  'drift',
+  'wander',
+  'sine',
+  'freeze',
+  'thaw',
+  'steady',
+  'lie',
+] as const;
+export type NodeCommandName = (typeof nodeCommandNames)[number];
+
+export const linkCommandNames = [
+  'partition',
+  'delay',
+  'lose',
+  'burst',
+  'duplicate',
+  'reorder',
+  'corrupt',
+  'hold',
+  'break',
+  'heal',
+] as const satisfies readonly LinkFault<unknown>['verb'][];
+export type LinkCommandName = (typeof linkCommandNames)[number];
+export const isLinkCommandName = (commandName: string): commandName is LinkCommandName =>
+  (linkCommandNames as readonly string[]).includes(commandName);
+export const isLinkFault = <N>(fault: { readonly verb: string } | LinkFault<N>): fault is LinkFault<N> =>
+  isLinkCommandName(fault.verb);
+
+/** The maximum duration of a fault in a running cluster, so that a fault that the user has forgotten expires. */
+export const maxFaultDuration = seconds(600);
+
+/** A link fault as part of the configuration. It lasts for the whole run, so any duration is dropped. */
+export function withoutDuration<F extends LinkFault<string>>(fault: F): F {
+  const { lasts, ...rest }: Timed & { readonly verb: string } = fault;
+  return fault.verb === 'hold' ? fault : (rest as F);
+}
+
+/** The link rules for a fault injected at `now`. `heal` and `break` add no rules. */
+export function rulesOfFault(fault: LinkFault<NodeId>, now: TrueTime = 0 as TrueTime): readonly LinkRule[] {
+  switch (fault.verb) {
+    case 'heal':
+    case 'break':
+      return [];
+    case 'partition':
+      return partitionRules(fault);
+    default: {
+      const { message, nth } = fault;
+      const filter = { ...(message === undefined ? {} : { message }), ...(nth === undefined ? {} : { nth }) };
+      return directionsOf(fault.links).map((ends): LinkRule => ({ ...ends, ...filter, ...effectOf(fault, now) }));
+    }
+  }
+}
+
+function effectOf(fault: ShapingFault<NodeId>, now: TrueTime) {
+  switch (fault.verb) {
+    case 'delay':
+      return { does: 'delay', delay: fault.delay } as const;
+    case 'burst':
+      return { does: 'burst', begins: fault.begins, ends: fault.ends } as const;
+    case 'hold':
+      return { does: 'hold', until: later(now, fault.lasts) } as const;
+    default:
+      return { does: fault.verb, probability: fault.probability } as const;
+  }
+}
+
+const partitionRules = ({ sides, oneWay = false }: Partition<NodeId>): readonly LinkRule[] =>
+  sides.flatMap((from, i) =>
+    sides.flatMap((to, j): readonly LinkRule[] => (i === j || (oneWay && i !== 0) ? [] : [{ from, to, does: 'cut' }])),
+  );
+
+export function directionsOf({ from, to, both = false }: LinkEnds<NodeId>): readonly Pick<LinkRule, 'from' | 'to'>[] {
+  const direction = (a: LinkEnds<NodeId>['from'], b: LinkEnds<NodeId>['to']) => ({
+    ...(a && { from: a }),
+    ...(b && { to: b }),
+  });
+  return both ? [direction(from, to), direction(to, from)] : [direction(from, to)];
+}
+
+/** Converts the node identifiers in a fault, for example from names to ids. */
+export function mapFaultNodes<A, B>(fault: LinkFault<A>, name: (node: A) => B): LinkFault<B> {
+  switch (fault.verb) {
+    case 'heal':
+      return fault;
+    case 'partition':
+      return { ...fault, sides: fault.sides.map((side) => side.map(name)) };
+    default: {
+      const { from, to, ...both } = fault.links;
+      return { ...fault, links: { ...both, ...(from && { from: from.map(name) }), ...(to && { to: to.map(name) }) } };
+    }
+  }
+}
+
+/** The action that reverts a timed node fault when it expires. */
+export function undoActionOf<N>(fault: NodeFault<N>): NodeFault<N> | undefined {
+  if (!('lasts' in fault) || fault.lasts === undefined) return undefined;
+  const { node } = fault;
+  switch (fault.verb) {
+    case 'kill':
+    case 'wipe':
+      return { verb: 'restart', node };
+    case 'pause':
+      return { verb: 'resume', node };
+    case 'slow':
+      return { verb: 'slow', node, factor: 1 };
+    case 'lie':
+      return { verb: 'lie', node, by: none };
+    case 'clock':
+      return { verb: 'clock', node, fault: { fault: fault.fault.fault === 'freeze' ? 'thaw' : 'steady' } };
+    case 'stall':
+      return undefined;
+  }
+}

@@ -1,0 +1,122 @@
+/**
+ * A device: a client of the leader's clock, or of all members' clocks. It takes no part in elections, and asks the
+ * members for the leader.
+ */
+import { type Discovery, discovery } from '../../algorithms/failure-detector/discovery.ts';
+import { type Input, type Member, type Reading, unchanged } from '../../core/protocol.ts';
+import { clocksByDiscipline } from './clocks.ts';
+import { andThen, ignoreInput, type Message, type NodeStep, relayEvents } from './composition.ts';
+import { partOf, switchedPartOf } from './routing.ts';
+import { tagMessage } from './setup-tags.ts';
+import type { Clock, DeviceState, Node, NodeConfig } from './types.ts';
+
+type DeviceStep = NodeStep<DeviceState>;
+
+export interface Device {
+  start(member: Member, now: Reading): DeviceStep;
+  step(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep;
+}
+
+export function device(config: NodeConfig): Device {
+  const algorithm: Clock['rule'] = config.servers === 'all' ? 'marzullo' : 'cristian';
+  const clocks = clocksByDiscipline(config);
+  const { discipline } = config.cristian;
+
+  return {
+    start(member, now) {
+      const running = clocks(discipline).start(algorithm, member, now);
+      const { state, effects } = discovery.start(member, now);
+      return relayEvents(
+        {
+          state: { role: 'device', clockSince: 0, discipline, discovery: state, clock: running.state },
+          effects: [...running.effects, ...effects],
+        },
+        now,
+        handleEvent,
+      );
+    },
+
+    step(state, input, now) {
+      switch (input.kind) {
+        case 'message':
+          return receive(state, input, now);
+        case 'timer':
+          return route(state, input, input.timer, now);
+        case 'undelivered':
+          return route(state, input, input.message.kind, now);
+        default:
+          return unchanged(state);
+      }
+    },
+  };
+
+  /**
+   * Ignores replies whose setup number differs from the device's. That number identifies the latest switch of the clock
+   * algorithm (`shared/runtime/node/setup.ts`). The device takes the number from the leader's `node.switch` message even if the
+   * new number is lower, because numbering starts again at zero when all members restart. If that message was stale,
+   * the leader corrects the number on the next request.
+   */
+  function receive(state: DeviceState, input: Message, now: Reading): DeviceStep {
+    const { from, message } = input;
+    if (message.kind === 'node.switch') {
+      if (from !== state.discovery.term?.node) return unchanged(state);
+      const next = { ...state, clockSince: message.since.clock };
+      return message.discipline === state.discipline
+        ? unchanged(next)
+        : switchDiscipline(next, message.discipline, now);
+    }
+    const isCurrent = switchedPartOf(message.kind) === undefined || (message.setup ?? 0) === state.clockSince;
+    return isCurrent ? route(state, input, message.kind, now) : ignoreInput(state, input);
+  }
+
+  /**
+   * Switches the discipline: the method by which the clock follows the leader's time and rate. The clock continues
+   * without the old discipline's rate estimate, and has no error bound until the device has read the leader's clock
+   * again.
+   */
+  function switchDiscipline(state: DeviceState, to: DeviceState['discipline'], now: Reading): DeviceStep {
+    const { leader, term } = state.clock.state.sync;
+    const { state: started, effects } = clocks(to).switchAlgorithm(
+      state.clock,
+      algorithm,
+      state.clock.state.member,
+      now,
+    );
+    const switched: DeviceStep = { state: { ...state, discipline: to, clock: started }, effects };
+    return leader === undefined || term === undefined
+      ? switched
+      : andThen(switched, (next) => stepClock(next, { kind: 'leader', leader, term }, now));
+  }
+
+  /** Passes an input to the part that handles `name`, a message kind or a timer. A device answers no requests. */
+  function route(state: DeviceState, input: Input<Node>, name: string, now: Reading): DeviceStep {
+    if (name === 'node.leader' || name === 'node.discover') return stepDiscovery(state, input, now);
+    return partOf(name) === 'clock' && !isRequest(input) ? stepClock(state, input, now) : ignoreInput(state, input);
+  }
+
+  function stepDiscovery(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
+    const { state: next, effects } = discovery.step(state.discovery, input as Input<Discovery>, now);
+    return relayEvents({ state: { ...state, discovery: next }, effects }, now, handleEvent);
+  }
+
+  function stepClock(state: DeviceState, input: Input<Node>, now: Reading): DeviceStep {
+    const step = clocks(state.discipline).step(state.clock, input, now);
+    if (step === undefined) return ignoreInput(state, input);
+    const since = { election: 0, clock: state.clockSince, mutex: 0 };
+    const effects =
+      since.clock === 0
+        ? step.effects
+        : step.effects.map((e) => (e.kind === 'send' ? { ...e, message: tagMessage(e.message, since) } : e));
+    return { state: { ...state, clock: step.state }, effects };
+  }
+
+  function handleEvent(state: DeviceState, event: Node['event'], now: Reading): DeviceStep {
+    if (event.kind !== 'election.elected') return unchanged(state);
+    return andThen(unchanged(state), (next) =>
+      stepClock(next, { kind: 'leader', leader: event.leader, term: event.term }, now),
+    );
+  }
+}
+
+const isRequest = (input: Input<Node>): boolean =>
+  input.kind === 'message' && (input as Message).message.kind === 'cristian.request';

@@ -1,0 +1,174 @@
+/**
+ * Builds a node's configuration. A default timeout grows if the links or the other settings need a longer one. It never
+ * gets shorter, and a value that the user has set never changes. Scenarios and real nodes both use this file.
+ */
+import { type Config as BerkeleyConfig, defaults as berkeleyDefaults } from '../algorithms/clocks/berkeley/berkeley.ts';
+import { type Config as CristianConfig, defaults as cristianDefaults } from '../algorithms/clocks/cristian/cristian.ts';
+import { type Config as MarzulloConfig, defaults as marzulloDefaults } from '../algorithms/clocks/marzullo/marzullo.ts';
+import { detectorTimeout } from '../algorithms/failure-detector/heartbeat.ts';
+import { type ElectionConfig, type ElectionSettings, electionDefaults } from '../algorithms/elections/config.ts';
+import { type Delay, jitterOf, maxDelayOf, p90DelayOf, slowestOf } from './faults/delay.ts';
+import type { LinkFault } from './faults/types.ts';
+import { type MutexConfig, mutexDefaults } from '../algorithms/locks/config.ts';
+import { matchName } from '../core/text/names.ts';
+import type { ClockAlgorithmName, NodeConfig, Role } from './node/node.ts';
+import { type Duration, longest, microseconds, sum } from '../core/time.ts';
+
+/** A cluster's overrides of the default clock settings. */
+export interface Tuning {
+  readonly cristian?: Partial<CristianConfig>;
+  readonly berkeley?: Partial<BerkeleyConfig>;
+  readonly marzullo?: Partial<MarzulloConfig>;
+  /** The time servers that devices query. */
+  readonly servers?: 'leader' | 'all';
+}
+
+/** Scenarios use the same defaults as a real cluster, so that their results also apply to a real cluster. */
+export const nodeConfig = (
+  role: Role,
+  clock: ClockAlgorithmName,
+  { cristian, berkeley, marzullo, servers = 'leader' }: Tuning = {},
+  election?: ElectionConfig,
+): NodeConfig => ({
+  role,
+  ...(election === undefined ? {} : { election }),
+  clock,
+  servers,
+  cristian: { ...cristianDefaults, ...cristian },
+  berkeley: { ...berkeleyDefaults, ...berkeley },
+  ...(marzullo === undefined ? {} : { marzullo: { ...marzulloDefaults, ...marzullo } }),
+});
+
+/** The links of a cluster as configured: the default delay, and the exceptions to it. */
+export interface Network {
+  readonly delay?: Delay | undefined;
+  readonly links?: readonly LinkFault<unknown>[] | undefined;
+}
+
+/**
+ * The delays that timeouts must allow for. A delay that is limited to some messages or to some time is an injected
+ * fault, and does not affect timeouts.
+ */
+export const delaysOf = ({ delay, links = [] }: Network): readonly Delay[] => [
+  ...(delay === undefined ? [] : [delay]),
+  ...links.flatMap((link) =>
+    link.verb === 'delay' && (link.message ?? link.nth ?? link.lasts) === undefined ? [link.delay] : [],
+  ),
+];
+
+type Delays = Delay | readonly Delay[];
+
+/** The timeout for an answer, given the one-way delay: a round trip plus 25%. */
+const answerTimeoutFor = (delay: Duration): Duration => microseconds(2.5 * delay);
+const times = (factor: number, duration: Duration): Duration => microseconds(factor * duration);
+
+/** Lengthens the timeouts and periods of the clock algorithms to suit the usual delay of the slowest link. */
+export function tuneForDelays(delays: Delays, tuning: Tuning = {}): Tuning {
+  const usual = slowestOf(delays, p90DelayOf);
+  const wait = answerTimeoutFor(usual);
+  const { cristian, berkeley, marzullo } = tuning;
+  const { samples = cristianDefaults.samples } = cristian ?? {};
+  const periodFor = (defaults: { readonly period: Duration }, requests: number): Duration =>
+    longest(defaults.period, times(requests, wait));
+  if (wait <= cristianDefaults.acceptWithin) {
+    // Cristian's requests are sent one after another, so a period needs room for all their round trips.
+    const hasRoom = 2 * usual * samples <= cristianDefaults.period;
+    return hasRoom ? tuning : { ...tuning, cristian: { period: periodFor(cristianDefaults, samples), ...cristian } };
+  }
+  return {
+    ...tuning,
+    cristian: { answerWithin: wait, acceptWithin: wait, period: periodFor(cristianDefaults, samples), ...cristian },
+    berkeley: {
+      gather: wait,
+      period: periodFor(berkeleyDefaults, berkeley?.probes ?? berkeleyDefaults.probes),
+      ...berkeley,
+    },
+    marzullo: { gather: wait, period: periodFor(marzulloDefaults, 2), ...marzullo },
+  };
+}
+
+/** The election configuration. `defaults` are the values for fast links. */
+export function electionConfigOf(
+  { election = {}, ...network }: Network & { readonly election?: ElectionSettings },
+  defaults: ElectionConfig = electionDefaults,
+): ElectionConfig {
+  const delays = delaysOf(network);
+  const delay = slowestOf(delays, maxDelayOf);
+  const { every = heartbeatIntervalFor(delays, defaults), missed = defaults.detector.missed } = election.detector ?? {};
+  const { answerWithin = longest(defaults.answerWithin, answerTimeoutFor(delay)) } = election;
+  return {
+    ...defaults,
+    answerWithin,
+    coordinatorWithin: announcementTimeoutFor(election.answerWithin, delay, defaults),
+    lease: leaseFor(every, delay, defaults),
+    ...election,
+    detector: { every, missed },
+  };
+}
+
+/**
+ * The failure detector allows a heartbeat to be two and a half intervals late, and waits twelve intervals for the first
+ * one. It adapts to rare long delays, so only the usual ones count here.
+ */
+const heartbeatIntervalFor = (delays: Delays, { detector }: ElectionConfig): Duration =>
+  longest(detector.every, times(1 / 2, slowestOf(delays, jitterOf)), times(1 / 8, slowestOf(delays, p90DelayOf)));
+
+/**
+ * The winner's announcement can take the timeout for an answer plus a round trip. `answerWithin` is that timeout, if
+ * the user has set it.
+ */
+function announcementTimeoutFor(
+  answerWithin: Duration | undefined,
+  delay: Duration,
+  { coordinatorWithin }: ElectionConfig,
+): Duration {
+  if (answerWithin !== undefined && coordinatorWithin > answerWithin + 2 * delay) return coordinatorWithin;
+  return longest(coordinatorWithin, times(3, longest(answerWithin ?? delay, answerTimeoutFor(delay))));
+}
+
+/**
+ * A leader's lease must outlast a lost heartbeat. On slow links it also needs two round trips, because four messages
+ * travel before it is first renewed: the proposal, the votes, a heartbeat and its acknowledgements.
+ */
+function leaseFor(every: Duration, delay: Duration, defaults: ElectionConfig): Duration {
+  const lease = defaults.lease >= 3 * every ? defaults.lease : times(4, every);
+  const roundTrip = answerTimeoutFor(delay);
+  const isLongEnough = roundTrip <= defaults.answerWithin && lease > every + 2 * roundTrip + defaults.leaseMargin;
+  return isLongEnough ? lease : sum(lease, roundTrip, roundTrip);
+}
+
+/** The lock configuration. */
+export function mutexConfigOf(mutex: Partial<MutexConfig>, delays: Delays = []): MutexConfig {
+  const { lease, leaseMargin, grace, resend } = mutexDefaults;
+  const roundTrip = answerTimeoutFor(slowestOf(delays, p90DelayOf));
+  return {
+    ...mutexDefaults,
+    // A holder asks for a renewal after half of its lease.
+    lease: longest(lease, times(2, roundTrip)),
+    // A lease that arrived late must not be valid after the coordinator has taken back the lock.
+    leaseMargin: longest(leaseMargin, times(1.25, slowestOf(delays, maxDelayOf))),
+    // A holder must learn of the new coordinator, open a session with it, and report.
+    grace: longest(grace, times(2, roundTrip)),
+    resend: longest(resend, roundTrip),
+    ...mutex,
+  };
+}
+
+const electionStarts = {
+  auto: 'by-itself',
+  manual: 'when-told',
+  'by-itself': 'by-itself',
+  'when-told': 'when-told',
+} as const;
+
+/**
+ * Parses `auto` or `manual`, in any letter case. The old names `by-itself` and `when-told` are accepted too, because
+ * histories store them.
+ */
+export function parseElectionStart(text: string): ElectionConfig['begins'] | undefined {
+  const name = matchName(text, Object.keys(electionStarts) as (keyof typeof electionStarts)[]);
+  return name && electionStarts[name];
+}
+
+/** The shortest silence after which a member suspects its leader. */
+export const heartbeatTimeoutOf = ({ detector }: ElectionConfig): Duration => detectorTimeout(detector);

@@ -1,0 +1,89 @@
+/** The schemas of the events of clocks and clock synchronisation. */
+import { z } from 'zod';
+import { averages } from '../../algorithms/clocks/agreement.ts';
+import { anyNodeId, count, id, integer, nullable, rate } from '../../core/schema.ts';
+import { maxMembers } from '../../core/protocol.ts';
+import { eventSchema, text } from './event-schema.ts';
+
+/** The maximum number of exchanges (a request and its reply) that a node keeps between two `clock.fitted` events. */
+const maxExchanges = 256;
+const how = z.enum(['step', 'slew']);
+const ids = z.array(id).max(maxMembers);
+const status = z.enum(['unknown', 'synchronized', 'free-running', 'disrupted']);
+const reading = { of: id, offset: integer, error: integer, roundTrip: integer };
+
+export const clockEvents = {
+  'clock.status': eventSchema('clock.status', { status, why: text }),
+  'clock.fitted': eventSchema('clock.fitted', {
+    of: id,
+    at: integer,
+    ahead: integer,
+    rate,
+    margin: integer,
+    exchanges: count,
+    heard: z.array(z.strictObject({ at: integer, high: integer, low: integer })).max(maxExchanges),
+  }),
+  'cristian.sampled': eventSchema('cristian.sampled', { of: id, server: integer, roundTrip: integer }),
+  'cristian.read': eventSchema('cristian.read', {
+    of: id,
+    by: integer,
+    how,
+    error: integer,
+    roundTrip: integer,
+    samples: count,
+    attempts: count,
+  }),
+  'cristian.failed': eventSchema('cristian.failed', {
+    reason: z.enum(['timeout', 'contradiction', 'panic', 'server-not-synchronized']),
+    of: id,
+  }),
+  'cristian.ignored': eventSchema('cristian.ignored', {
+    reason: z.enum(['stale-term', 'not-leader', 'unasked', 'slow']),
+    from: anyNodeId,
+  }),
+  'cristian.compared': eventSchema('cristian.compared', {
+    single: integer,
+    singleError: integer,
+    minRtt: integer,
+    minRttError: integer,
+    intersection: integer,
+    intersectionError: integer,
+  }),
+  'cristian.disproved': eventSchema('cristian.disproved', { leastDelay: integer, roundTrip: integer }),
+  'berkeley.round-started': eventSchema('berkeley.round-started', { round: count, polled: count }),
+  'berkeley.sampled': eventSchema('berkeley.sampled', reading),
+  'berkeley.round-finished': eventSchema('berkeley.round-finished', {
+    round: count,
+    average: integer,
+    agreeing: count,
+    heard: count,
+    averaged: ids,
+    rule: z.enum(averages),
+  }),
+  'berkeley.round-refused': eventSchema('berkeley.round-refused', { round: count, reason: text }),
+  'berkeley.adjusted': eventSchema('berkeley.adjusted', { round: count, by: integer, how }),
+  'program.adjusted': eventSchema('program.adjusted', { by: integer, how: z.literal('step'), bound: nullable(count) }),
+  'berkeley.ignored': eventSchema('berkeley.ignored', {
+    reason: z.enum(['stale-term', 'stale-round', 'not-leader', 'unasked', 'panic']),
+    from: anyNodeId,
+  }),
+  'berkeley.excluded': eventSchema('berkeley.excluded', {
+    of: id,
+    offset: integer,
+    why: z.enum(['beyond-gamma', 'frozen']),
+  }),
+  'berkeley.readmitted': eventSchema('berkeley.readmitted', { of: id, offset: integer }),
+  'marzullo.sampled': eventSchema('marzullo.sampled', reading),
+  'marzullo.selected': eventSchema('marzullo.selected', {
+    by: integer,
+    how,
+    error: integer,
+    truechimers: ids,
+    falsetickers: ids,
+  }),
+  'marzullo.refused': eventSchema('marzullo.refused', { reason: text }),
+  'marzullo.ignored': eventSchema('marzullo.ignored', {
+    reason: z.enum(['unasked', 'stale-term', 'not-synchronized']),
+    from: anyNodeId,
+  }),
+};

@@ -1,0 +1,33 @@
+/** The wire schemas of the messages for leader discovery and for switching algorithms. */
+import { z } from 'zod';
+import { count, messageSchema, nullable, term } from '../../core/schema.ts';
+import { choices, isVariant, runnable, whichIsSafe } from '../node/switch-arguments.ts';
+import { highestToken } from './mutex.ts';
+
+const algorithms = z.enum(runnable.election);
+const modes = z.enum(choices.mode);
+const clockAlgorithms = z.enum(runnable.clock);
+const disciplines = z.enum(choices.discipline);
+const locks = z.enum(runnable.mutex);
+
+export const nodeMessages = {
+  'node.leader': messageSchema('node.leader', { term: nullable(term) }),
+  'node.switch': messageSchema('node.switch', {
+    number: count,
+    since: z.strictObject({ election: count, clock: count, mutex: count }),
+    term: nullable(term),
+    election: algorithms,
+    mode: modes,
+    clock: clockAlgorithms,
+    discipline: disciplines,
+    mutex: nullable(locks),
+    opens: z.boolean(),
+  })
+    .refine(({ election, mode }) => isVariant(election, mode), whichIsSafe)
+    .refine(
+      ({ number, since }) => Math.max(since.election, since.clock, since.mutex) <= number,
+      'a number in `since` is higher than the number of the switch',
+    ),
+  'node.outrun': messageSchema('node.outrun', { generation: count, highest: highestToken }),
+  'node.switched': messageSchema('node.switched', { number: count, term: nullable(term), open: z.boolean() }),
+};

@@ -1,0 +1,69 @@
+/** Messages as a Mermaid sequence diagram. */
+
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
+import { printable } from '../../core/text/printable.ts';
+import {
+  type Excerpt,
+  type ExportedNode,
+  type ExportFold,
+  type ExportResult,
+  exportWithFold,
+  inDisplayOrder,
+} from './excerpt.ts';
+
+/** Mermaid's default `maxTextSize`: it shows an error instead of a longer diagram. */
+export const maxMermaidLength = 50_000;
+/** The characters reserved for the note about omitted messages. */
+const noteLength = 200;
+const indent = '  ';
+
+export const exportMermaid = (excerpt: Excerpt): ExportResult => exportWithFold(foldMermaid, excerpt);
+
+export function foldMermaid(exported: readonly ExportedNode[], writeLine: (line: string) => void): ExportFold {
+  const nodes = inDisplayOrder(exported);
+  // A name can be a keyword such as `end`, or contain an arrow, so it appears only as a label.
+  const participants = nodes.map(
+    ({ id, name }) => `${indent}participant n${id} as ${escapeLabel(name.trim() === '' ? `node ${id}` : name)}`,
+  );
+  const heading = ['sequenceDiagram', ...participants];
+  for (const line of heading) writeLine(line);
+  let remaining = maxMermaidLength - noteLength - heading.join('\n').length;
+  let [shown, total] = [0, 0];
+  return {
+    observe(event) {
+      for (const arrow of arrowOf(event)) {
+        total += 1;
+        remaining -= `\n${indent}`.length + arrow.length;
+        if (remaining < 0) continue;
+        writeLine(`${indent}${arrow}`);
+        shown += 1;
+      }
+    },
+    finish() {
+      if (shown === total) return undefined;
+      const omission = `Only the first ${shown} of ${total} messages are shown`;
+      writeLine(`${indent}Note over n${nodes[0]?.id},n${nodes.at(-1)?.id}: ${omission}`);
+      return `${omission}, because Mermaid draws at most ${maxMermaidLength} characters. Choose a shorter span.`;
+    },
+  };
+}
+
+function arrowOf(event: HistoryEvent): readonly string[] {
+  switch (event.kind) {
+    case 'message.received':
+      return [`n${event.from}->>n${event.node}: ${labelOf(event.message)}`];
+    case 'message.dropped':
+      return [`n${event.node}-xn${event.to}: ${labelOf(event.message)} (${event.why})`];
+    case 'message.unanswered':
+      return [`n${event.node}-xn${event.to}: ${labelOf(event.message)} (unanswered)`];
+    default:
+      return [];
+  }
+}
+
+const labelOf = (message: { readonly kind: string }): string => displayNameOf(fullNameOf(message));
+
+/** Writes punctuation as Mermaid's entity codes, such as `#59;` for a semicolon. */
+const escapeLabel = (name: string): string =>
+  printable(name).replaceAll(/[^\p{L}\p{M}\p{N} ._-]/gu, (character) => `#${character.codePointAt(0)};`);

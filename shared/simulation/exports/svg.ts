@@ -1,0 +1,193 @@
+/**
+ * A space-time diagram as SVG, for slides and papers. True time runs to the right, and each node has a lane (a
+ * horizontal line).
+ */
+
+import { drawFigure, type LegendEntry, type Tick } from '../diagram/figure.ts';
+import type { Palette } from '../diagram/shapes.ts';
+import { type TimeAxis, timeAxisOf } from '../diagram/time-axis.ts';
+import type { ArrowStyle, Layout } from '../diagram/types.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { displayNameOf, fullNameOf } from '../../core/message-names.ts';
+import { familyOfMessage, messageFamilies } from '../../runtime/node/catalogue.ts';
+import { printable } from '../../core/text/printable.ts';
+import { addStarts } from '../replay/inferred-events.ts';
+import { formatDuration } from '../../core/time.ts';
+import { type ActivityKind, activitiesIn, activityKinds } from './activities.ts';
+import { type Excerpt, type ExportResult, inDisplayOrder, nodeEvents } from './excerpt.ts';
+
+/** The web UI passes the colours and the time axis that it shows. */
+export interface SvgStyle {
+  /** Default: the light theme. */
+  readonly colour?: Palette;
+  /** The colour of each node id, as an index into the palette: 3 selects the colour `hue-3`. */
+  readonly hues?: ReadonlyMap<number, number>;
+  /** Their `x` is from 0 to `plotWidth`. Default: seconds since the first event of the history. */
+  readonly ticks?: readonly Tick[];
+}
+
+/** Lengths are in pixels. */
+export const plotWidth = 1_200;
+const laneHeight = 44;
+const minTickDistance = 90;
+const maxLabelLength = 32;
+/** With more messages than this, the arrows overlap too much to be read. */
+const maxLegibleArrows = 2_500;
+
+/** Up to this many messages have space for their names. */
+const maxNamedArrows = 60;
+/** A narrower arrow cannot be told from its answer. */
+const minArrowWidth = 4;
+
+const activityTitles: Readonly<Record<ActivityKind, string>> = {
+  down: 'down',
+  paused: 'paused',
+  elects: 'in an election',
+  polls: 'Berkeley round',
+  waits: 'wants the lock',
+  leads: 'leader',
+  inside: 'holds the lock',
+  expired: 'lease expired',
+};
+
+interface Arrow {
+  readonly kind: string;
+  readonly outcome: string;
+  readonly from: number;
+  readonly to: number;
+  readonly sentUs: number;
+  readonly endUs: number;
+}
+
+export function exportSvg(excerpt: Excerpt, style: SvgStyle = {}): ExportResult {
+  const { fromUs, untilUs, keepsMessage = () => true } = excerpt;
+  const { colour, hues } = style;
+  const lanes = inDisplayOrder(excerpt.nodes).map(({ id, name, role }, i) => ({
+    id,
+    label: shorten(name),
+    hue: hues?.get(id) ?? (role === 'ledger' ? 0 : (i % 12) + 1),
+  }));
+  const ids = lanes.map(({ id }) => id);
+  const history = addStarts(nodeEvents(excerpt.events), excerpt.nodes);
+  const activities = activitiesIn(history, ids)
+    .filter((activity) => activity.untilUs > fromUs && activity.fromUs <= untilUs && ids.includes(activity.node))
+    .toSorted((a, b) => activityKinds.indexOf(a.kind) - activityKinds.indexOf(b.kind));
+  const arrows = history
+    .flatMap(arrowOf)
+    .filter(({ kind, sentUs, endUs }) => endUs >= fromUs && sentUs <= untilUs && keepsMessage(kind))
+    .filter(({ from, to }) => ids.includes(from) && ids.includes(to));
+  const hasNames = arrows.length <= maxNamedArrows;
+  const shortened = hasNames && style.ticks === undefined ? shortenedAxisOf(excerpt, arrows) : undefined;
+  const xOf = shortened?.xOf ?? ((atUs: number) => ((atUs - fromUs) / Math.max(1, untilUs - fromUs)) * plotWidth);
+  const ticks = style.ticks ?? (shortened === undefined ? secondTicks(excerpt) : ticksAfterGaps(excerpt, shortened));
+
+  const families = messageFamilies.filter((family) => arrows.some(({ kind }) => familyOfMessage(kind) === family));
+  // The clocks send messages all the time, which would hide those of an election or a lock.
+  const styleOf = (family: (typeof families)[number]): ArrowStyle => ({
+    outcome: 'received',
+    head: families.indexOf(family),
+    isFaint: family === 'clock' && families.length > 1,
+  });
+  const layout: Layout = {
+    lanes,
+    width: plotWidth,
+    marks: [],
+    arrows: arrows.map(({ kind, outcome, from, to, sentUs, endUs }) => ({
+      ...(outcome === 'received' ? styleOf(familyOfMessage(kind)) : { outcome: 'lost' }),
+      from,
+      to,
+      fromX: xOf(sentUs),
+      toX: xOf(endUs),
+      label: hasNames ? shorten(displayNameOf(kind).replace(/^.*\./, '').toUpperCase()) : '',
+      title: `${displayNameOf(kind)}, ${outcome}`,
+    })),
+    bars: activities.map(({ kind, node, ...span }) => ({
+      kind,
+      node,
+      fromX: Math.max(0, xOf(span.fromUs)),
+      // A very short state must still be visible.
+      toX: Math.min(plotWidth, Math.max(xOf(span.untilUs), xOf(span.fromUs) + 1)),
+      title: activityTitles[kind],
+    })),
+  };
+  const legend: LegendEntry[] = families.map((family) => ({ text: family, sample: styleOf(family) }));
+  if (arrows.some(({ outcome }) => outcome !== 'received'))
+    legend.push({ text: 'not delivered', sample: { outcome: 'lost' } });
+  for (const kind of new Set(activities.map(({ kind }) => kind)))
+    legend.push({
+      text: kind === 'paused' ? 'paused (drawn from its last event)' : activityTitles[kind],
+      sample: kind,
+    });
+  const gaps = shortened?.gaps.map((gap) => ({ fromX: xOf(gap.fromUs), toX: xOf(gap.untilUs) })) ?? [];
+  if (gaps.length > 0) legend.push({ text: 'shaded: time is shortened' });
+
+  const text = drawFigure(layout, {
+    colour,
+    height: laneHeight * lanes.length,
+    fontSize: 11,
+    legend,
+    ticks,
+    shortened: gaps,
+  });
+  if (arrows.length <= maxLegibleArrows) return { text };
+  return {
+    text,
+    warning: `The diagram has all ${arrows.length} messages, which is too many to read. Choose a shorter span.`,
+  };
+}
+
+function arrowOf(event: HistoryEvent): readonly Arrow[] {
+  const { node, trueUs: endUs } = event;
+  if (event.kind === 'message.received')
+    return [
+      {
+        kind: fullNameOf(event.message),
+        outcome: 'received',
+        from: event.from,
+        to: node,
+        sentUs: endUs - event.delayUs,
+        endUs,
+      },
+    ];
+  if (event.kind !== 'message.dropped' && event.kind !== 'message.unanswered') return [];
+  const outcome = event.kind === 'message.dropped' ? event.why : 'unanswered';
+  return [{ kind: fullNameOf(event.message), outcome, from: node, to: event.to, sentUs: endUs, endUs }];
+}
+
+/** Returns an axis that shortens the periods without messages, if every arrow would otherwise be a vertical line. */
+function shortenedAxisOf({ fromUs, untilUs }: Excerpt, arrows: readonly Arrow[]): TimeAxis | undefined {
+  const longestUs = Math.max(0, ...arrows.map(({ sentUs, endUs }) => endUs - sentUs));
+  if (longestUs === 0 || (longestUs / (untilUs - fromUs)) * plotWidth >= minArrowWidth) return undefined;
+  const spans = arrows.map(({ sentUs, endUs }) => ({
+    fromUs: Math.max(fromUs, sentUs),
+    untilUs: Math.min(untilUs, endUs),
+  }));
+  return timeAxisOf([...spans, { fromUs, untilUs: fromUs }, { fromUs: untilUs, untilUs }], plotWidth);
+}
+
+function ticksAfterGaps({ events, fromUs }: Excerpt, { xOf, gaps }: TimeAxis): readonly Tick[] {
+  const ticks: Tick[] = [];
+  for (const atUs of [fromUs, ...gaps.map(({ untilUs }) => untilUs)])
+    if (xOf(atUs) - (ticks.at(-1)?.x ?? -plotWidth) > minTickDistance * 0.6)
+      ticks.push({ x: xOf(atUs), text: formatDuration(atUs - (events[0]?.trueUs ?? fromUs), 's', 3) });
+  return ticks;
+}
+
+/** Ticks at multiples of 1, 2 or 5 times a power of ten. */
+function secondTicks({ events, fromUs, untilUs }: Excerpt): readonly Tick[] {
+  const originUs = events[0]?.trueUs ?? fromUs;
+  const usPerPixel = Math.max(1, untilUs - fromUs) / plotWidth;
+  let stepUs = 1;
+  for (let i = 0; stepUs < minTickDistance * usPerPixel; i++) stepUs *= i % 3 === 1 ? 2.5 : 2;
+  const ticks: Tick[] = [];
+  for (let us = Math.ceil((fromUs - originUs) / stepUs) * stepUs; originUs + us <= untilUs; us += stepUs)
+    ticks.push({ x: (originUs + us - fromUs) / usPerPixel, text: formatDuration(us, 's') });
+  return ticks;
+}
+
+function shorten(name: string): string {
+  const characters = [...printable(name)];
+  return characters.length > maxLabelLength
+    ? `${characters.slice(0, maxLabelLength - 1).join('')}…`
+    : characters.join('');
+}

@@ -1,0 +1,55 @@
+/** Formats Bully and ring elections in the lab sheet's wording. */
+import { manualElectionOf } from '../../../../checkers/run-checker.ts';
+import type { HistoryEvent } from '../../../../runtime/history.ts';
+import type { NodeId } from '../../../../core/protocol.ts';
+import { electionConfigOf } from '../../../../runtime/tuning.ts';
+import type { Run } from '../../scenario.ts';
+
+export function formatBullySheet({ history, scenario }: Run): readonly string[] {
+  const election = manualElectionOf(history, electionConfigOf(scenario), true);
+  if (election === undefined) return [];
+  const { crashed, initiators, members } = election;
+  const electionMessages = history.filter((e) => e.kind === 'message.sent' && e.message.kind === 'bully.election');
+  const hasAnswered = (by: NodeId, to: NodeId): boolean =>
+    history.some(
+      (e) => e.kind === 'message.received' && e.node === to && e.from === by && e.message.kind === 'bully.ok',
+    );
+  const lines = members.flatMap((from) =>
+    members
+      .filter((to) => electionMessages.some((e) => e.node === from && e.kind === 'message.sent' && e.to === to))
+      .map((to) => `Message from process ${to} to ${from} is ${hasAnswered(to, from) ? 'OK' : 'NIL'}`),
+  );
+  return [
+    ...(crashed.length === 0 ? [] : initiators).map((id) => `Process ${id} noticed the crash`),
+    ...crashed.map((id) => `Process ${id} is crashed`),
+    ...initiators.map((id) => `Process ${id} is initiating the election`),
+    ...lines,
+    ...lastWinner(history).map((id) => `Process ${id} is new coordinator`),
+  ];
+}
+
+export function formatRingSheet({ history, scenario }: Run): readonly string[] {
+  const election = manualElectionOf(history, electionConfigOf(scenario), true);
+  if (election === undefined) return [];
+  const { crashed, initiators } = election;
+  const lists = history.flatMap((e) =>
+    e.kind === 'message.sent' && e.message.kind === 'ring.election' ? [`[${e.message.list.join(', ')}]`] : [],
+  );
+  return [
+    ...(crashed.length === 0 ? [] : initiators).map((id) => `process ${id} noticed the crash`),
+    ...crashed.map((id) => `process ${id} is crashed`),
+    ...initiators.map((id) => `process ${id} is initiating the election`),
+    // The sheet has two spaces before the list.
+    ...[...new Set(lists)].map((list) => `Election message is  ${list}`),
+    ...lastWinner(history).map((id) => `Process ${id} is the new coordinator`),
+  ];
+}
+
+/** The last winner since the first election started, as a list of at most one node. */
+function lastWinner(history: readonly HistoryEvent[]): readonly NodeId[] {
+  const start = history.findIndex((e) => e.kind === 'election.started');
+  const won = history
+    .slice(Math.max(0, start))
+    .flatMap((e) => (e.kind === 'election.elected' && e.leader === e.node ? [e.node] : []));
+  return won.slice(-1);
+}

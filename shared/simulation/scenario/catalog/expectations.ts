@@ -1,0 +1,63 @@
+/** Expectations and helpers that the clock scenarios share. */
+import type { HistoryEvent } from '../../../runtime/history.ts';
+import { type ClockAt, errorAt, pendingAt } from '../../../runtime/oracle.ts';
+import { formatBound, formatOffset, milliseconds } from '../../../core/time.ts';
+import { type Expectation, finalClocks, type Run } from '../scenario.ts';
+
+/**
+ * Every clock ends within its error bound, and any two clocks differ by at most twice the largest bound. A correction
+ * that is still being slewed (applied gradually) counts as complete. This matters after a delayed reading: the
+ * remaining correction can exceed the bound that a later, better reading gives.
+ */
+export const endsSynchronised: Expectation = {
+  says: 'every clock ends within its error bound, and after slewing any two clocks differ by at most twice the largest bound',
+  instead: (run) => {
+    const clocks = finalClocks(run);
+    return run.scenario.nodes.map(({ id, name }) => `${name} ${describeClock(clocks.get(id))}`).join(', ');
+  },
+  met: (run) => {
+    const clocks = [...finalClocks(run).values()];
+    const end = run.history.at(-1)?.trueUs ?? run.from;
+    const errors = run.scenario.nodes
+      .flatMap(({ name }) => clockSegmentsOf(run, name).slice(-1))
+      .map((segment) => errorAt(segment, end) + pendingAt(segment, end));
+    const bounds = clocks.map((c) => c.boundUs);
+    if (clocks.length !== run.scenario.nodes.length || bounds.some((b) => b === null)) return false;
+    const within = clocks.every((c) => Math.abs((c.offsetUs ?? 0) - (c.trueOffsetUs ?? 0)) <= (c.boundUs ?? 0) + 3);
+    return within && Math.max(...errors) - Math.min(...errors) <= 2 * Math.max(...bounds.map((b) => b ?? 0));
+  },
+};
+
+function describeClock(clock: ClockAt | undefined): string {
+  if (clock === undefined) return 'is down';
+  return `has the error ${formatOffset(clock.errorUs)} and ${clock.boundUs === null ? 'no bound' : `the bound ${formatBound(clock.boundUs)}`}`;
+}
+
+/** Checks that the clocks differed at the start. Otherwise `endsSynchronised` would prove nothing. */
+export const startsUnsynchronised: Expectation = {
+  says: `the clocks begin more than ${formatBound(milliseconds(100)).slice(1)} apart`,
+  met: ({ history }) => {
+    const initialErrors = new Map(
+      history
+        .filter(isSegmentEvent)
+        .toReversed()
+        .map((e) => [e.node, e.errorUs]),
+    );
+    return Math.max(...initialErrors.values()) - Math.min(...initialErrors.values()) > milliseconds(100);
+  },
+};
+
+/** The number of events of a kind at the named node, or at all nodes. */
+export const countEvents = ({ history, scenario }: Run, kind: HistoryEvent['kind'], name?: string): number => {
+  const node = scenario.nodes.find((n) => n.name === name)?.id;
+  return history.filter((e) => e.kind === kind && (name === undefined || e.node === node)).length;
+};
+
+/** The segments of a node's clock, in order. */
+export function clockSegmentsOf({ history, scenario }: Run, name: string): readonly SegmentEvent[] {
+  const node = scenario.nodes.find((n) => n.name === name)?.id;
+  return history.filter(isSegmentEvent).filter((e) => e.node === node);
+}
+
+type SegmentEvent = Extract<HistoryEvent, { kind: 'clock.line' }>;
+const isSegmentEvent = (event: HistoryEvent): event is SegmentEvent => event.kind === 'clock.line';

@@ -1,0 +1,169 @@
+/**
+ * The expectations that a scenario file can state. They are built from plain data, which can be sent to a worker. Each
+ * is a fold, because a file can describe a run whose history does not fit into memory.
+ */
+import { Cluster } from '../../checkers/cluster.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import { fullNameOf } from '../../core/message-names.ts';
+import { partOf } from '../../runtime/node/routing.ts';
+import { errorAt, pendingAt } from '../../runtime/oracle.ts';
+import { formatTimes, pluralise } from '../../core/text/plural.ts';
+import type { NodeId } from '../../core/protocol.ts';
+import { type Duration, formatOffset, later, sum } from '../../core/time.ts';
+import { describeFinalLeaders, finalLeaders, leaderKinds } from './final-leaders.ts';
+import type { Expectation, ExpectationFold, Run, RunContext, ScenarioNode } from './scenario.ts';
+import { formatExact } from './text.ts';
+
+/** The `expect` field of a file, with its names resolved. */
+export interface Expected {
+  readonly leader?: ScenarioNode | null | undefined;
+  readonly leaders?: number | undefined;
+  readonly entries?: number | undefined;
+  readonly messages: readonly { readonly group: string; readonly range: readonly [min: number, max: number] }[];
+  readonly clocks: readonly {
+    readonly node: ScenarioNode | null;
+    readonly offset: Duration;
+    readonly within: Duration;
+  }[];
+}
+
+export const expectationsOf = ({ leader, leaders, entries, messages, clocks }: Expected): readonly Expectation[] => [
+  ...(leaders === undefined ? [] : [expectLeaderCount(leaders)]),
+  ...(leader === undefined ? [] : [expectLeader(leader)]),
+  ...(entries === undefined ? [] : [expectMinEntries(entries)]),
+  ...messages.map(({ group, range }) => expectMessages(group, range)),
+  ...clocks.map(({ node, offset, within }) => expectClock(node, offset, within)),
+];
+
+type Fold = Required<ExpectationFold>;
+
+/** Derives `met` and `instead` from the fold. */
+function defineExpectation(says: string, field: NonNullable<Expectation['field']>, fold: () => Fold): Expectation {
+  const foldHistory = ({ history }: Run): Fold => {
+    const started = fold();
+    for (const event of history) started.observe(event);
+    return started;
+  };
+  return {
+    says,
+    field,
+    fold,
+    met: (run) => foldHistory(run).met(run),
+    instead: (run) => foldHistory(run).instead(run),
+  };
+}
+
+/** The fold of a check that depends only on each node's last event of `kinds`. */
+function foldLastEvents(
+  kinds: readonly HistoryEvent['kind'][],
+  met: (run: Run) => boolean,
+  instead: (run: Run) => string,
+): Fold {
+  const last = new Map<NodeId, HistoryEvent>();
+  const withHistory = (run: RunContext): Run => ({ ...run, history: [...last.values()] });
+  return {
+    observe: (event) => kinds.includes(event.kind) && last.set(event.node, event),
+    met: (run) => met(withHistory(run)),
+    instead: (run) => instead(withHistory(run)),
+  };
+}
+
+/** `null` expects that no member follows a leader. */
+function expectLeader(leader: ScenarioNode | null): Expectation {
+  const says = leader === null ? 'there is no leader at the end' : `all members follow ${leader.name} at the end`;
+  const met = (run: Run): boolean => {
+    const leaders = [...finalLeaders(run).values()];
+    return leaders.length > 0 && leaders.every((id) => id === leader?.id);
+  };
+  return defineExpectation(says, { leader: leader === null ? 'nobody' : leader.name }, () =>
+    foldLastEvents(leaderKinds, met, describeFinalLeaders),
+  );
+}
+
+const expectLeaderCount = (leaders: number): Expectation =>
+  defineExpectation(`the maximum number of simultaneous leaders is ${leaders}`, { leaders }, () => {
+    const cluster = new Cluster();
+    let max = 0;
+    return {
+      observe: (event) => {
+        cluster.observe(event);
+        if (event.kind === 'election.elected') max = Math.max(max, cluster.leaders.length);
+      },
+      met: () => max === leaders,
+      instead: () => `it is ${max}`,
+    };
+  });
+
+const expectMinEntries = (entries: number): Expectation =>
+  defineExpectation(`the critical section is entered at least ${formatTimes(entries)}`, { entries }, () => {
+    let count = 0;
+    return {
+      observe: ({ kind }) => {
+        if (kind === 'mutex.entered') count += 1;
+      },
+      met: () => count >= entries,
+      instead: () => `it is entered ${formatTimes(count)}`,
+    };
+  });
+
+/**
+ * The names by which `expect.messages` can count a kind of message: the kind (`bully.ok`), its algorithm (`bully`) and
+ * its part of a node (`election`).
+ */
+export const groupsOf = (kind: string): readonly string[] => [kind, kind.slice(0, kind.indexOf('.')), partOf(kind)];
+
+function expectMessages(group: string, [min, max]: readonly [number, number]): Expectation {
+  const says = `${min === max ? '' : `${min} to `}${pluralise(max, `${group} message is`, `${group} messages are`)} delivered`;
+  return defineExpectation(says, { messages: { [group]: min === max ? min : `${min}:${max}` } }, () => {
+    const countByName = new Map<string, number>();
+    let total = 0;
+    return {
+      observe: (event) => {
+        if (event.kind !== 'message.received') return;
+        const name = fullNameOf(event.message);
+        if (name !== group && !groupsOf(event.message.kind).includes(group)) return;
+        countByName.set(name, (countByName.get(name) ?? 0) + 1);
+        total += 1;
+      },
+      met: () => total >= min && total <= max,
+      instead: () => {
+        const parts = [...countByName].map(([name, count]) => `${count} ${name}`);
+        return `${pluralise(total, 'is', 'are')} delivered${parts.length > 1 ? ` (${parts.join(', ')})` : ''}`;
+      },
+    };
+  });
+}
+
+const clockKinds: readonly HistoryEvent['kind'][] = ['clock.line', 'node.stopped'];
+
+/**
+ * How far a clock is ahead of true time at the end, or `undefined` if the node is down. A correction that is still
+ * being applied gradually counts as complete.
+ */
+function finalOffset({ history, from, scenario }: Run, { id }: ScenarioNode): Duration | undefined {
+  const last = history.findLast(({ kind, node }) => node === id && clockKinds.includes(kind));
+  if (last?.kind !== 'clock.line') return undefined;
+  const end = later(from, scenario.span);
+  return sum(errorAt(last, end), pendingAt(last, end));
+}
+
+/** `null` stands for every node that is running at the end. */
+function expectClock(node: ScenarioNode | null, offset: Duration, within: Duration): Expectation {
+  const differencesIn = (run: Run): readonly string[] => {
+    const clocks = (node === null ? run.scenario.nodes : [node]).map((each) => ({
+      name: each.name,
+      found: finalOffset(run, each),
+    }));
+    if (clocks.every(({ found }) => found === undefined)) return [`${node?.name ?? 'every node'} is down`];
+    return clocks.flatMap(({ name, found }) =>
+      found === undefined || Math.abs(found - offset) <= within + run.jitter
+        ? []
+        : [`${name} ends at ${formatOffset(found)}`],
+    );
+  };
+  const says = `${node === null ? 'every clock' : `the clock of ${node.name}`} ends at ${formatOffset(offset)} from true time, within ${formatExact(within)}`;
+  const met = (run: Run): boolean => differencesIn(run).length === 0;
+  const instead = (run: Run): string => differencesIn(run).join(', ');
+  const field = { clocks: { [node?.name ?? 'all']: formatExact(offset) }, within: formatExact(within) };
+  return defineExpectation(says, field, () => foldLastEvents(clockKinds, met, instead));
+}

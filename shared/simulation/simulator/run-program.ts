@@ -1,0 +1,142 @@
+/** Runs a scenario in the simulator, with a user's program in every member. */
+import { type HistoryEvent, isMessageEvent } from '../../runtime/history.ts';
+import { type Node, type NodeConfig, node } from '../../runtime/node/node.ts';
+import { type ProgramMember, programMember } from '../../runtime/program/member.ts';
+import { messageIdOf, withoutMessageId } from '../../runtime/program/message-ids.ts';
+import { type Launch, ProgramError } from '../../runtime/program/process.ts';
+import { type Exchange, programLimits } from '../../runtime/program/protocol.ts';
+import type { Protocol } from '../../core/protocol.ts';
+import type { Run, Scenario } from '../scenario/scenario.ts';
+import { none, type TrueTime } from '../../core/time.ts';
+import { createScenarioSimulator, labSheetEpoch } from './run-scenario.ts';
+import { EndlessRunError } from './work-limit.ts';
+
+export interface ProgramStep extends Exchange {
+  readonly at: TrueTime;
+}
+
+/** What happened to a message that did not arrive. `down`: its receiver was down. */
+export type Loss = 'lost' | 'down';
+
+export interface ProgramRun {
+  /** If the program failed, the history ends there. */
+  readonly run: Run;
+  readonly steps: readonly ProgramStep[];
+  /** By the id of the message. The links of a lock send such a message again. */
+  readonly losses: ReadonlyMap<number, Loss>;
+  readonly error: ProgramError | undefined;
+  /** The end of the scenario, or the moment of the error. */
+  readonly endedAt: TrueTime;
+}
+
+export interface ProgramRunOptions {
+  readonly answerMs?: number | undefined;
+  /** Whether events get vector clocks. Default: true. */
+  readonly vectors?: boolean | undefined;
+}
+
+/**
+ * The step limit of a long run is this many steps per simulated second. Only endless messages or a timer with a very
+ * short delay reach it.
+ */
+const stepsPerSecond = 500;
+
+const endlessHint = 'look for messages that never stop, or a timer with a very short delay';
+
+const isAboutMessage = (event: HistoryEvent): event is Extract<HistoryEvent, { readonly kind: `message.${string}` }> =>
+  isMessageEvent(event.kind);
+
+/** When this function returns or throws, every program that it started has ended. */
+export function runProgram(
+  scenario: Scenario,
+  launch: Launch,
+  { answerMs, vectors = true }: ProgramRunOptions = {},
+): ProgramRun {
+  const history: HistoryEvent[] = [];
+  const steps: ProgramStep[] = [];
+  const run = { scenario, history, from: 0 as TrueTime, epoch: labSheetEpoch, jitter: none };
+  const losses = new Map<number, Loss>();
+  let now = (): TrueTime => 0 as TrueTime;
+  let messageCount = 0;
+  const { protocolOf, end } = createProgramMembers(launch, {
+    answerMs,
+    now: () => now(),
+    onStep: (step) => steps.push(step),
+    nextMessageId: () => ++messageCount,
+  });
+  const resultOf = (error: ProgramError | undefined): ProgramRun => ({ run, steps, losses, error, endedAt: now() });
+
+  function observe(event: HistoryEvent): void {
+    if (!isAboutMessage(event)) return void history.push(event);
+    const id = messageIdOf(event.message);
+    if (id === undefined) return void history.push(event);
+    if (event.kind === 'message.dropped') losses.set(id, 'lost');
+    if (event.kind === 'message.unanswered') losses.set(id, 'down');
+    history.push({ ...event, message: withoutMessageId(event.message) });
+  }
+
+  try {
+    const sim = createScenarioSimulator(scenario, {
+      seed: scenario.seed,
+      protocolOf,
+      vectors,
+      observe,
+    });
+    now = () => sim.now();
+    sim.run(scenario.span);
+    return resultOf(undefined);
+  } catch (error) {
+    if (error instanceof ProgramError) return resultOf(error);
+    if (!(error instanceof EndlessRunError)) throw error;
+    return resultOf(new ProgramError(`the program keeps the run from ending; ${endlessHint}`));
+  } finally {
+    end();
+  }
+}
+
+interface MemberOptions extends Pick<ProgramRunOptions, 'answerMs'> {
+  readonly now: () => TrueTime;
+  readonly onStep: (step: ProgramStep) => void;
+  readonly nextMessageId?: () => number;
+}
+
+export interface ProgramMembers {
+  /**
+   * For `createScenarioSimulator`. A step of a member throws a `ProgramError` if its program fails or takes too many
+   * steps.
+   */
+  readonly protocolOf: (config: NodeConfig) => Protocol<Node>;
+  /** Ends every program. */
+  readonly end: () => void;
+}
+
+export function createProgramMembers(
+  launch: Launch,
+  { answerMs, now, onStep, nextMessageId }: MemberOptions,
+): ProgramMembers {
+  const members: ProgramMember[] = [];
+  let stepCount = 0;
+
+  function observe(exchange: Exchange): void {
+    const at = now();
+    const limit = Math.max(programLimits.stepsPerRun, Math.floor((stepsPerSecond * at) / 1e6));
+    onStep({ ...exchange, at });
+    stepCount += 1;
+    if (stepCount <= limit) return;
+    const { node: id, input } = exchange;
+    const reason = `the program took more than ${limit} steps in one run; ${endlessHint}`;
+    throw new ProgramError(reason, '', { node: id, step: input.step, input: input.type });
+  }
+
+  return {
+    protocolOf(config) {
+      if (config.role !== 'member') return node(config);
+      const member = programMember(config, launch, { answerMs, observe, nextMessageId });
+      members.push(member);
+      return member;
+    },
+    end() {
+      for (const member of members) member.end();
+    },
+  };
+}

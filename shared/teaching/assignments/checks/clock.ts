@@ -1,0 +1,216 @@
+/** Checks the clocks of a run against true time. */
+import type { EventOf } from '../../../runtime/history.ts';
+import { errorAt } from '../../../runtime/oracle.ts';
+import type { Wording } from '../../../runtime/program/wording.ts';
+import type { Run } from '../../../simulation/scenario/scenario.ts';
+import { milliseconds, seconds, type TrueTime } from '../../../core/time.ts';
+import { formatLength, nameOf } from '../text.ts';
+import type { Check, Observed, Violation } from './check.ts';
+import { describeTime, type QuietPeriod, quietPeriodsOf } from './periods.ts';
+import { explainRunningTimer } from './timers.ts';
+
+/** The time that clocks have to converge, after the start and after each fault. */
+export const convergenceTime = seconds(15);
+const precision = milliseconds(10);
+/** Covers rounding, and the drift during a round trip. */
+const boundTolerance = milliseconds(0.1);
+
+interface Clock {
+  readonly node: number;
+  /** The clock minus true time. */
+  readonly error: number;
+}
+
+interface Sample {
+  readonly at: number;
+  readonly period: QuietPeriod;
+  /** The running nodes. */
+  readonly clocks: readonly Clock[];
+}
+
+/**
+ * Samples the clocks at times when they must have converged. It is enough to sample at both ends of each clock segment.
+ */
+function* sampleClocks(run: Run): Generator<Sample> {
+  const segments = run.history.filter((event) => event.kind === 'clock.line');
+  const current = new Map<number, EventOf<'clock.line'>>();
+  let next = 0;
+  for (const period of quietPeriodsOf(run)) {
+    const [first, last] = [period.from + convergenceTime, period.until - 1];
+    if (first > last) continue;
+    const breakpoints = segments.flatMap(({ trueUs }) =>
+      trueUs > first && trueUs <= last ? [trueUs - 1, trueUs] : [],
+    );
+    for (const at of [...new Set([first, ...breakpoints, last])].toSorted((a, b) => a - b)) {
+      for (let segment = segments[next]; segment !== undefined && segment.trueUs <= at; segment = segments[++next])
+        current.set(segment.node, segment);
+      const running = [...current.values()].filter(({ node }) => period.running.has(node));
+      yield {
+        at,
+        period,
+        clocks: running.map((segment) => ({ node: segment.node, error: errorAt(segment, at as TrueTime) })),
+      };
+    }
+  }
+}
+
+export const checkPrecision: Check = (observed) => {
+  for (const sample of sampleClocks(observed.run)) {
+    const sorted = sample.clocks.toSorted((a, b) => a.error - b.error);
+    const [behind, ahead] = [sorted[0], sorted.at(-1)];
+    if (behind === undefined || ahead === undefined || ahead.error - behind.error <= precision) continue;
+    const gap = ahead.error - behind.error;
+    const nodes = [ahead.node, behind.node];
+    return {
+      invariant: 'clock.precision',
+      message: (quote) =>
+        `${describeTime(sample.at, sample.period, convergenceTime, quote)}, the clock of ${nameOf(ahead.node)} is ${quote(formatLength(gap), 'too far')} ahead of the clock of ${nameOf(behind.node)}, but the limit is ${formatLength(precision)}.`,
+      hint: explainGap(observed, sample, nodes, gap),
+      at: sample.at,
+      since: sample.period.from,
+      nodes,
+    };
+  }
+  return undefined;
+};
+
+function explainGap({ run, steps }: Observed, { at, period }: Sample, nodes: readonly number[], gap: number): Wording {
+  const adjustments = steps.filter((step) => step.at <= at && step.actions.some(({ type }) => type === 'adjust'));
+  const recent = adjustments.filter(
+    (step) => step.at >= Math.max(period.from, at - convergenceTime) && nodes.includes(step.node),
+  );
+  const timer = explainRunningTimer(
+    { run, steps },
+    { at, since: period.from, nodes: [...period.running.keys()] },
+    'the next synchronisation',
+  );
+  if (recent.length === 0 && timer !== undefined) return timer;
+  if (adjustments.length === 0)
+    return 'No node has adjusted its clock. Send a message to read another clock, and call adjust with the difference.';
+  if (recent.length === 0)
+    return `Neither node has adjusted its clock in the last ${formatLength(convergenceTime)}. Repeat the synchronisation with a timer, also if a reply does not come or the leader changes.`;
+  const { delay } = run.scenario;
+  if (delay.distribution === 'uniform' && gap >= delay.least / 2 && gap <= 2 * delay.most)
+    return 'The difference is about the delay of a message. A clock reading is half a round trip old when it arrives.';
+  return 'Compare the amount of each adjustment with the clock readings in the messages. A positive amount moves the clock forwards.';
+}
+
+interface Target {
+  /** The range of acceptable errors, given the errors of all uncorrected clocks in id order. */
+  readonly range: (raw: readonly number[]) => readonly [number, number];
+  readonly tolerance: number;
+  readonly text: string;
+  readonly hint: string;
+}
+
+const meanOf = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0) / values.length;
+
+/** For an even number of values, the two in the middle. */
+function mediansOf(values: readonly number[]): readonly [number, number] {
+  const sorted = values.toSorted((a, b) => a - b);
+  return [sorted[Math.floor((sorted.length - 1) / 2)] ?? 0, sorted[Math.floor(sorted.length / 2)] ?? 0];
+}
+
+const meanTarget = {
+  range: (raw) => [meanOf(raw), meanOf(raw)],
+  tolerance: milliseconds(30),
+  text: 'the mean of the uncorrected clocks',
+  hint: 'Average all clocks, also the leader’s own. Then move each clock, also the leader’s own, by the average minus its reading.',
+} as const satisfies Target;
+
+/**
+ * The times on which the clocks may agree. Reading errors move an average a little in every round, and these errors add
+ * up. So all but `leader` have a tolerance that is wider than `precision`.
+ */
+const targets = {
+  leader: {
+    range: (raw) => [raw.at(-1) ?? 0, raw.at(-1) ?? 0],
+    tolerance: precision,
+    text: 'the leader’s uncorrected clock',
+    hint: 'In Cristian’s algorithm the leader sends the value of its clock, and never adjusts that clock.',
+  },
+  mean: meanTarget,
+  /** The Berkeley algorithm may also take the median, or a mean without the outer clocks. */
+  average: {
+    ...meanTarget,
+    range(raw) {
+      const ends = [meanOf(raw), meanOf(mediansOf(raw))];
+      return [Math.min(...ends), Math.max(...ends)];
+    },
+    text: 'the average of the uncorrected clocks',
+  },
+  median: {
+    range: mediansOf,
+    tolerance: seconds(1),
+    text: 'the median of the uncorrected clocks',
+    hint: 'A clock that is far from most others is faulty. Leave it out of the average, but correct it too.',
+  },
+  range: {
+    range: (raw) => [Math.min(...raw), Math.max(...raw)],
+    tolerance: seconds(1),
+    text: 'every uncorrected clock',
+    hint: 'The common time must come from the nodes’ clocks. The value `now` only counts the time since a node started.',
+  },
+} as const satisfies Readonly<Record<string, Target>>;
+
+export type ClockTarget = keyof typeof targets;
+
+export const checkValidity =
+  (target: ClockTarget, invariant: Violation['invariant'] = 'clock.validity'): Check =>
+  ({ run }) => {
+    const { range, tolerance, text, hint }: Target = targets[target];
+    for (const sample of sampleClocks(run)) {
+      const [low, high] = range(run.scenario.nodes.map(({ offset, drift }) => offset + (drift * sample.at) / 1e6));
+      const wrong = sample.clocks.find(({ error }) => error < low - tolerance || error > high + tolerance);
+      if (wrong === undefined) continue;
+      const [distance, side] = wrong.error < low ? [low - wrong.error, 'behind'] : [wrong.error - high, 'ahead of'];
+      const message: Wording = (quote) =>
+        `The clocks agree on a wrong time: ${nameOf(wrong.node)} is ${quote(formatLength(distance), 'too far')} ${side} ${text}, but the limit is ${formatLength(tolerance)}.`;
+      return {
+        invariant,
+        message,
+        hint,
+        at: sample.at,
+        since: 0,
+        nodes: sample.clocks.map(({ node }) => node),
+      };
+    }
+    return undefined;
+  };
+
+/**
+ * An error bound is checked only at the moment when the program reports it, because the program cannot know how the
+ * leader's clock moves later.
+ */
+export const checkBound: Check = ({ run, steps }) => {
+  const segments = Map.groupBy(
+    run.history.filter((event) => event.kind === 'clock.line'),
+    ({ node }): number => node,
+  );
+  const errorOf = (node: number, at: TrueTime): number | undefined => {
+    const segment = segments.get(node)?.findLast(({ trueUs }) => trueUs <= at);
+    return segment && errorAt(segment, at);
+  };
+  const periods = quietPeriodsOf(run);
+  const leaders = new Map<number, number | null>();
+  for (const { at, node, input, actions } of steps) {
+    if (input.type === 'init' || input.type === 'leader') leaders.set(node, input.type === 'leader' ? input.id : null);
+    const bound = actions.findLast((action) => action.type === 'adjust')?.bound;
+    const leader = leaders.get(node);
+    if (typeof bound !== 'number' || typeof leader !== 'number') continue;
+    // A reply may arrive after the leader has crashed.
+    if (!periods.some(({ from, until, running }) => from <= at && at < until && running.has(leader))) continue;
+    const distance = Math.abs((errorOf(node, at) ?? 0) - (errorOf(leader, at) ?? 0));
+    if (distance <= bound + boundTolerance) continue;
+    return {
+      invariant: 'clock.bound',
+      message: (quote) =>
+        `${nameOf(node)} claims that its clock is within ${quote(formatLength(bound), 'a bound')} of the leader’s clock, but it is ${quote(formatLength(distance), 'further')} away.`,
+      hint: 'The leader read its clock at some moment of the round trip. Add half of the round trip to the reading; the error is then at most that half.',
+      at,
+      since: at - seconds(2),
+      nodes: [node, leader],
+    };
+  }
+  return undefined;
+};

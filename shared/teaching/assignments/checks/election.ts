@@ -1,0 +1,332 @@
+/**
+ * Checks the leaders that a program names. Each quiet period (one in which no fault starts or ends, and the links work)
+ * is checked separately, so that a later election cannot hide a failed election.
+ */
+import { maxDelayOf } from '../../../runtime/faults/delay.ts';
+import type { Wording } from '../../../runtime/program/wording.ts';
+import type { Scenario } from '../../../simulation/scenario/scenario.ts';
+import { milliseconds, seconds } from '../../../core/time.ts';
+import { formatLength, nameOf } from '../text.ts';
+import type { TimedExchange } from '../types.ts';
+import { type CausalStep, causalStepsOf, senderOf, traceBack } from './causality.ts';
+import type { Check, Observed, Send, Violation } from './check.ts';
+import { describeTime, type QuietPeriod, quietPeriodsOf, runningAt } from './periods.ts';
+import { areNeighbours, describeRingOrder, ringOf } from './ring.ts';
+import { explainRunningTimer } from './timers.ts';
+import { outranks, strongestOf, wordFor } from './winner.ts';
+
+/** The time that an election may take, including the detection of a crash. */
+export const electionTime = seconds(10);
+
+/** The elections that a check reads: the one after the start, or those after faults. */
+export type Elections = 'first' | 'later';
+
+interface Choice {
+  readonly at: number;
+  readonly node: number;
+  readonly leader: number | null;
+}
+
+/** Each change of a node's leader. A node that has just started has no leader. */
+export function choicesOf(steps: readonly TimedExchange[]): readonly Choice[] {
+  const current = new Map<number, number | null>();
+  return steps.flatMap(({ at, node, input, actions }) => {
+    const named = actions.findLast((action) => action.type === 'leader');
+    if (input.type !== 'init' && (named === undefined || named.id === current.get(node))) return [];
+    current.set(node, named?.id ?? null);
+    return [{ at, node, leader: named?.id ?? null }];
+  });
+}
+
+/** If the last period of a run begins within the time for a commanded election, returns the time of that command. */
+export function findInterruptedElect(
+  { timeline, span }: Pick<Scenario, 'timeline' | 'span'>,
+  { from, until }: QuietPeriod,
+): number | undefined {
+  const at = Math.max(...timeline.flatMap((entry) => (entry.verb === 'elect' ? [entry.at] : [])));
+  return until > span && at <= from && from < at + electionTime ? at : undefined;
+}
+
+/**
+ * Whether a commanded election must end in this period, although a fault has interrupted it. If the election chose a
+ * node that has crashed since, no node can notice that.
+ */
+function continuesElection({ run, steps }: Observed, period: QuietPeriod): boolean {
+  const commanded = findInterruptedElect(run.scenario, period);
+  if (commanded === undefined) return false;
+  const [candidates, choices] = [runningAt(run, commanded), choicesOf(steps)];
+  return [...period.running.keys()].every((id) => {
+    const leader = choices.findLast(({ node }) => node === id)?.leader ?? id;
+    return period.running.has(leader) || !candidates.has(leader);
+  });
+}
+
+/**
+ * The periods that are long enough for an election. Without a failure detector, nodes cannot react to a crash until a
+ * node is asked to start an election.
+ */
+export function electionPeriodsOf(observed: Observed): readonly QuietPeriod[] {
+  const hasDetector = observed.run.scenario.election?.begins !== 'when-told';
+  return quietPeriodsOf(observed.run).filter(
+    (period) =>
+      period.from + electionTime < period.until &&
+      (hasDetector || period.isStartOrElect || continuesElection(observed, period)),
+  );
+}
+
+/** The node that must win in the period. If any node may win, it is the one that leads when the time is up. */
+function winnerOf(observed: Observed, { from, running }: QuietPeriod): number {
+  const claims = observed.winner === 'any' ? choicesOf(observed.steps) : [];
+  const last = claims.findLast(({ at, node, leader }) => at <= from + electionTime && node === leader);
+  return last?.node ?? strongestOf(observed, [...running.keys()]);
+}
+
+const rankInvariantOf = ({ winner }: Observed): Violation['invariant'] =>
+  winner === 'lowest' ? 'election.lowest' : 'election.highest';
+
+type Finding = Pick<Violation, 'invariant' | 'nodes'> & { readonly text: string; readonly hint: string };
+
+function findDisagreement(period: QuietPeriod, leaderOf: (node: number) => number | null): Finding | undefined {
+  const invariant = 'election.agreement';
+  const nodes = [...period.running.keys()];
+  const undecided = nodes.find((node) => leaderOf(node) === null);
+  if (undecided !== undefined) {
+    const hint = nodes.every((node) => leaderOf(node) === null)
+      ? 'No node follows a leader. Start an election when a node starts, and call follow on every node with the id of the winner.'
+      : 'Every node must call follow with the id of the winner, also the winner itself and a node that has restarted.';
+    return { invariant, text: `${nameOf(undecided)} has no leader`, hint, nodes };
+  }
+  const follows = (node: number): string =>
+    `follows ${leaderOf(node) === node ? 'itself' : nameOf(leaderOf(node) ?? 0)}`;
+  const orphan = nodes.find((node) => !period.running.has(leaderOf(node) ?? 0));
+  if (orphan !== undefined) {
+    const hint =
+      'An election must start, and it must end even if a node that it needs is down. Look for a node that waits for a message that never comes.';
+    return { invariant, text: `${nameOf(orphan)} still ${follows(orphan)}, which is down`, hint, nodes };
+  }
+  const last = Math.max(...nodes);
+  const other = nodes.find((node) => leaderOf(node) !== leaderOf(last));
+  if (other === undefined) return undefined;
+  const hint =
+    'Every running node must learn the result of an election. A node that starts must ask the others who leads.';
+  return { invariant, text: `${nameOf(other)} ${follows(other)}, but ${nameOf(last)} ${follows(last)}`, hint, nodes };
+}
+
+function findWrongWinner(
+  observed: Observed,
+  period: QuietPeriod,
+  leaderOf: (node: number) => number | null,
+): Finding | undefined {
+  const strongest = winnerOf(observed, period);
+  const leader = leaderOf(strongest);
+  if (leader === strongest) return undefined;
+  return {
+    invariant: rankInvariantOf(observed),
+    text: wordFor(
+      observed,
+      `all nodes follow ${nameOf(leader ?? 0)}, but ${nameOf(strongest)} is the highest running node`,
+    ),
+    hint: wordFor(observed, 'The running node with the highest id must win, also if it has just restarted.'),
+    nodes: [...period.running.keys()],
+  };
+}
+
+/** If any node may win, the algorithm may need votes. So only periods in which a majority is running are checked. */
+export const checkAgreement: Check = (observed) => {
+  const { winner } = observed;
+  const choices = choicesOf(observed.steps);
+  for (const period of electionPeriodsOf(observed)) {
+    if (period.running.size <= (winner === 'any' ? observed.run.scenario.nodes.length / 2 : 0)) continue;
+    const first = period.from + electionTime;
+    for (const at of [
+      first,
+      ...choices.map((choice) => choice.at).filter((time) => time > first && time < period.until),
+    ]) {
+      const leaderOf = (node: number): number | null =>
+        choices.findLast((choice) => choice.node === node && choice.at <= at)?.leader ?? null;
+      const found =
+        findDisagreement(period, leaderOf) ??
+        (winner === 'any' ? undefined : findWrongWinner(observed, period, leaderOf));
+      if (found === undefined) continue;
+      const { text, ...rest } = found;
+      const message: Wording = (quote) => `${describeTime(at, period, electionTime, quote)}, ${text}.`;
+      const violation = { ...rest, message, at, since: period.from };
+      return {
+        ...violation,
+        hint: (at === first ? explainRunningTimer(observed, violation, 'the election') : undefined) ?? violation.hint,
+      };
+    }
+  }
+  return undefined;
+};
+
+/** The tasks of the built-in assignments promise 30 ms, whatever delays a seed draws. */
+function longestRoundTripOf({ run: { scenario } }: Observed): number {
+  const delays = (scenario.links ?? []).flatMap((link) => (link.verb === 'delay' ? [link.delay] : []));
+  return 2 * Math.max(milliseconds(15), ...[scenario.delay, ...delays].map(maxDelayOf));
+}
+
+/**
+ * Checks that no node wins while a higher node is running. A node that has just restarted does not count, because the
+ * others may not know yet that it is back.
+ */
+export const checkNoEarlyWinner =
+  (which: Elections): Check =>
+  (observed) => {
+    const { run, steps } = observed;
+    const periods = quietPeriodsOf(run).filter(({ from }) => (from === 0) === (which === 'first'));
+    for (const { at, node, leader } of choicesOf(steps)) {
+      const period = periods.find(({ from, until }) => from <= at && at < until);
+      if (leader !== node || period === undefined) continue;
+      const [stronger] =
+        [...period.running].findLast(
+          ([id, started]) => outranks(observed, id, node) && (started === 0 || started + electionTime <= at),
+        ) ?? [];
+      if (stronger === undefined) continue;
+      return {
+        invariant: rankInvariantOf(observed),
+        message: wordFor(
+          observed,
+          `${nameOf(node)} made itself the leader while ${nameOf(stronger)}, which has a higher id, was running.`,
+        ),
+        hint: wordFor(
+          observed,
+          `A node may win only when it knows that no higher node is running. A message and its answer take up to ${formatLength(longestRoundTripOf(observed))} together.`,
+        ),
+        at,
+        since: period.from,
+        nodes: [node, stronger],
+      };
+    }
+    return undefined;
+  };
+
+interface Message extends Send {
+  readonly departure: CausalStep;
+  readonly arrival: CausalStep;
+}
+
+/** The messages that reached another node, in the order in which they were sent. */
+const messagesOf = (observed: Observed): readonly Message[] =>
+  causalStepsOf(observed)
+    .flatMap((arrival) => {
+      const { node: to, input, trigger: departure } = arrival;
+      if (input.type !== 'message' || input.peer === to || departure === undefined) return [];
+      return [{ at: departure.at, from: input.peer, to, type: input.message.type, departure, arrival }];
+    })
+    .toSorted((a, b) => a.departure.index - b.departure.index);
+
+const namesLeader = ({ actions }: CausalStep): boolean => actions.some(({ type }) => type === 'leader');
+const receiversOf = ({ node, actions }: CausalStep): readonly number[] =>
+  actions.flatMap((action) => (action.type === 'send' && action.to !== node ? [action.to] : []));
+
+/**
+ * Whether a step receives a ping or its answer. A program may detect crashes with its own pings, which are no part of
+ * an election. A ping is sent on a timer, and its receiver at most answers it.
+ */
+function isPing(arrival: CausalStep): boolean {
+  if (arrival.trigger === undefined || namesLeader(arrival)) return false;
+  const departure = traceBack(arrival.trigger, ({ input }) => input.type === 'undelivered');
+  const receivers = receiversOf(arrival);
+  if (senderOf(departure) === arrival.node) return receivers.length === 0 && isPing(departure);
+  return (
+    senderOf(departure) === undefined &&
+    departure.input.type === 'timer' &&
+    receivers.every((to) => to === senderOf(arrival))
+  );
+}
+
+function findEndlessElection(observed: Observed, period: QuietPeriod): Violation | undefined {
+  const leader = winnerOf(observed, period);
+  const isLate = ({ at }: { readonly at: number }): boolean => at >= period.from + electionTime && at < period.until;
+  // A repeated Bully election can look like pings, but it makes the leader win again.
+  const winsAgain = causalStepsOf(observed).some((step) => {
+    if (step.node !== leader || !isLate(step) || !namesLeader(step)) return false;
+    return isLate(traceBack(step, (each) => isLate(each) && senderOf(each) === undefined));
+  });
+  const late = messagesOf(observed).find(
+    (message) =>
+      isLate(message) &&
+      message.from !== leader &&
+      message.to !== leader &&
+      period.running.has(message.to) &&
+      (winsAgain || namesLeader(message.departure) || !isPing(message.arrival)),
+  );
+  return (
+    late && {
+      invariant: 'election.termination',
+      message: (quote) =>
+        `The election does not end: ${describeTime(late.at, period, electionTime, quote)}, ${nameOf(late.from)} still sends ${quote(JSON.stringify(late.type), 'a message')} to ${nameOf(late.to)}.`,
+      hint: 'Look for a message that no node stops, or a timer that stays set after the election.',
+      at: late.at,
+      since: period.from,
+      nodes: [...period.running.keys()],
+    }
+  );
+}
+
+/**
+ * Checks that the messages stop after an election. Pings are allowed, and so are all messages to and from the leader.
+ */
+export const checkTermination: Check = (observed) =>
+  electionPeriodsOf(observed)
+    .map((period) => findEndlessElection(observed, period))
+    .find((violation) => violation !== undefined);
+
+/**
+ * If already the first election does not end, the mistake is not about the stage's faults, and other stages report it.
+ */
+export const checkTerminationAfterFaults: Check = (observed) => {
+  const violation = checkTermination(observed);
+  return violation?.since === 0 ? undefined : violation;
+};
+
+/**
+ * Checks that messages go only to neighbours on the ring. Both directions are allowed: the ring may run either way, and
+ * a node may acknowledge a message. Any node may ping the leader.
+ */
+export const checkNeighbours: Check = (observed) => {
+  const messages = messagesOf(observed);
+  for (const period of electionPeriodsOf(observed)) {
+    const ring = ringOf(observed.run).filter((id) => period.running.has(id));
+    const winner = winnerOf(observed, period);
+    const sends = messages.filter(({ from, to, arrival }) => !(isPing(arrival) && [from, to].includes(winner)));
+    const isShortcut = (from: number, to: number): boolean => ring.includes(to) && !areNeighbours(ring, from, to);
+    const send = sends.find(({ at, from, to }) => at >= period.from && at < period.until && isShortcut(from, to));
+    if (send === undefined) continue;
+    return {
+      invariant: 'ring.neighbours',
+      message: (quote) =>
+        `${nameOf(send.from)} sent ${quote(JSON.stringify(send.type), 'a message')} to ${nameOf(send.to)}, which is not its neighbour on the ring.`,
+      hint: `Send each message to the next node ${describeRingOrder(observed.run)}. Skip a node only if it is down.`,
+      at: send.at,
+      since: period.from,
+      nodes: [send.from, send.to],
+    };
+  }
+  return undefined;
+};
+
+/**
+ * The limit admits the most expensive textbook variant: every id goes round the ring, then the result, and each message
+ * is acknowledged.
+ */
+export const checkRingCost: Check = (observed) => {
+  const { length } = observed.run.scenario.nodes;
+  const limit = 2 * length * (length + 1);
+  const sends = messagesOf(observed).filter(({ arrival }) => !isPing(arrival));
+  for (const period of electionPeriodsOf(observed).filter(({ from }) => from > 0)) {
+    const counted = sends.filter(({ at, to }) => at >= period.from && at < period.until && period.running.has(to));
+    const surplus = counted[limit];
+    if (surplus === undefined) continue;
+    return {
+      invariant: 'program.cost',
+      message: `One election took more than ${limit} messages, which is the limit for a ring of ${length} nodes.`,
+      hint: 'An election needs one round to find the winner and one to announce it. Look for a timer that starts it again too early.',
+      at: surplus.at,
+      since: period.from,
+      nodes: [...period.running.keys()],
+    };
+  }
+  return undefined;
+};

@@ -1,0 +1,125 @@
+/** Checks the entries into the critical section. */
+import { pluralise } from '../../../core/text/plural.ts';
+import type { Run } from '../../../simulation/scenario/scenario.ts';
+import { seconds } from '../../../core/time.ts';
+import { formatLength, nameOf } from '../text.ts';
+import { type Check, sendsOf } from './check.ts';
+import { endOf } from './periods.ts';
+import { explainRunningTimer } from './timers.ts';
+
+/** The longest wait for the critical section. */
+export const waitLimit = seconds(5);
+/** Extra time after a fault. The links retransmit a lost message within two seconds. */
+export const recoveryTime = seconds(3);
+
+interface Request {
+  readonly node: number;
+  readonly requested: number;
+  /** Infinite if the node never entered. */
+  entered: number;
+  /** When the node left the critical section or crashed. Infinite if it did neither. */
+  ended: number;
+}
+
+export function requestsOf({ history }: Run): readonly Request[] {
+  const requests: Request[] = [];
+  const open = new Map<number, Request>();
+  for (const { kind, node, trueUs } of history) {
+    const request = open.get(node);
+    if (kind === 'mutex.requested') {
+      const next = { node, requested: trueUs, entered: Number.POSITIVE_INFINITY, ended: Number.POSITIVE_INFINITY };
+      requests.push(next);
+      open.set(node, next);
+    } else if (request !== undefined && kind === 'mutex.entered') request.entered = trueUs;
+    else if (request !== undefined && (kind === 'mutex.exited' || kind === 'node.stopped')) {
+      request.ended = trueUs;
+      open.delete(node);
+    }
+  }
+  return requests;
+}
+
+const entriesOf = (run: Run): readonly Request[] =>
+  requestsOf(run)
+    .filter(({ entered }) => Number.isFinite(entered))
+    .toSorted((a, b) => a.entered - b.entered);
+
+export const checkExclusion: Check = ({ run, steps }) => {
+  const entries = entriesOf(run);
+  for (const [i, second] of entries.entries()) {
+    const first = entries[i - 1];
+    if (first === undefined || first.ended <= second.entered) continue;
+    const cause = steps.findLast(({ at, node }) => at === second.entered && node === second.node)?.input.type;
+    return {
+      invariant: 'mutex.exclusion',
+      message: `${nameOf(second.node)} entered the critical section while ${nameOf(first.node)} was still inside.`,
+      hint:
+        cause === 'timer' || cause === 'suspect'
+          ? 'A node that does not answer may only be slow, and may be inside. Neither a time-out nor a suspicion gives permission.'
+          : `Find the step that allowed ${nameOf(second.node)} to enter. The node that sent this permission should have waited.`,
+      at: second.entered,
+      since: Math.min(first.requested, second.requested),
+      nodes: [first.node, second.node],
+    };
+  }
+  return undefined;
+};
+
+export const checkProgress: Check = ({ run, steps }) => {
+  const { timeline, span, nodes } = run.scenario;
+  const faults = timeline.filter(({ verb }) => verb !== 'enter');
+  const deadlineOf = (requested: number): number =>
+    faults.reduce(
+      (due, fault) => (fault.at <= due ? Math.max(due, endOf(fault) + recoveryTime + waitLimit) : due),
+      requested + waitLimit,
+    );
+  const requests = requestsOf(run);
+  for (const { node, requested, entered, ended } of requests) {
+    const at = deadlineOf(requested);
+    if (at > span || Math.min(entered, ended) <= at) continue;
+    const entries = requests.filter((other) => other.entered <= at);
+    const isStarved = entries.some((other) => other.entered > at - seconds(1));
+    const others = pluralise(entries.filter((other) => other.entered > requested).length, 'time');
+    const timer = explainRunningTimer(
+      { run, steps },
+      { at, since: requested, nodes: nodes.map(({ id }) => id) },
+      'the request',
+    );
+    return {
+      invariant: 'mutex.progress',
+      message: (quote) =>
+        `${nameOf(node)} wanted to enter the critical section, but it was still waiting ${quote(formatLength(at - requested), `${formatLength(waitLimit)} or more`)} later.`,
+      hint: isStarved
+        ? (quote) => `Other nodes entered${quote(` ${others}`, '')} meanwhile. Every request must get its turn.`
+        : (timer ??
+          (entries.length === 0
+            ? 'No node has entered. After want, ask the other nodes for permission, and call enter when you have it.'
+            : `Find the message that ${nameOf(node)} is waiting for, and the node that should have sent it.`)),
+      at,
+      since: requested,
+      nodes: nodes.map(({ id }) => id),
+    };
+  }
+  return undefined;
+};
+
+export const checkEntryCost: Check = ({ run, steps }) => {
+  const { nodes } = run.scenario;
+  const perRequest = 2 * (nodes.length - 1);
+  const requests = requestsOf(run);
+  for (const [sent, { at, from, to }] of sendsOf(steps).entries()) {
+    const earlier = requests.filter(({ requested }) => requested <= at);
+    const limit = perRequest * earlier.length;
+    if (sent < limit) continue;
+    return {
+      invariant: 'program.cost',
+      message: (quote) =>
+        `The nodes sent ${quote(`more than ${limit} messages for ${pluralise(earlier.length, 'request')}`, 'too many messages')}, but ${nodes.length} nodes need only ${perRequest} for each request.`,
+      hint: 'Each other node gets one request and sends one reply. Look for a reply that is sent twice, or a message that nobody needs.',
+      at,
+      since: earlier.at(-1)?.requested ?? 0,
+      nodes: [from, to],
+    };
+  }
+  return undefined;
+};

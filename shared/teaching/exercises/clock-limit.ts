@@ -1,0 +1,123 @@
+/**
+ * The limit of the Berkeley exercise. As in Gusella and Zatti's paper, the master averages the largest set of clocks
+ * that are within the limit of each other. Some courses measure the limit from the master's clock instead, so the
+ * student is told when that gives another answer.
+ */
+
+import { largestSubset } from '../../algorithms/clocks/agreement.ts';
+import { formatAll } from '../../core/text/plural.ts';
+import { type Duration, magnitude, mean, microseconds, seconds } from '../../core/time.ts';
+import type { Clock } from './clock-input.ts';
+import { formatLength, formatMean } from './format.ts';
+import { InputError, parseLength } from './input.ts';
+
+type Reading = Pick<Clock, 'name' | 'offset'>;
+
+/** The longest time that a real node accepts in the environment variable TUNING. */
+const maxRealLimit = seconds(3_600);
+
+const offsetsOf = (clocks: readonly Reading[]): readonly Duration[] => clocks.map(({ offset }) => offset);
+const namesOf = (clocks: readonly Reading[]): string => formatAll(clocks.map(({ name }) => name));
+const spreadOf = (clocks: readonly Reading[]): Duration =>
+  microseconds(Math.max(...offsetsOf(clocks)) - Math.min(...offsetsOf(clocks)));
+
+/** The clocks that the master averages. */
+export function agreeingClocks(clocks: readonly Reading[], limit: Duration): readonly Reading[] {
+  const offsets = largestSubset(offsetsOf(clocks), limit);
+  return clocks.filter(({ offset }) => offsets.includes(offset));
+}
+
+const clocksNearMaster = (clocks: readonly Reading[], limit: Duration): readonly Reading[] =>
+  clocks.filter(({ offset }) => magnitude(offset) <= limit);
+
+/** Another set that is as large as the one that the master would choose, if there is one. */
+function rivalOf(clocks: readonly Reading[], limit: Duration): readonly Reading[] | undefined {
+  const chosen = agreeingClocks(clocks, limit);
+  const top = Math.max(...offsetsOf(chosen));
+  const lower = agreeingClocks(
+    clocks.filter(({ offset }) => offset < top),
+    limit,
+  );
+  return lower.length === chosen.length ? lower : undefined;
+}
+
+export interface Limit {
+  /** The largest difference between two averaged clocks. */
+  readonly between: Duration;
+  /** Present if the given limit is measured from the master's clock. `between` then keeps the same clocks. */
+  readonly fromMaster?: Duration;
+}
+
+/**
+ * If no set of clocks is the largest, the limit is measured from the master's clock. If that gives no answer either,
+ * the limit is refused.
+ */
+export function parseLimit(text: string, clocks: readonly Reading[], isRealTime: boolean): Limit {
+  if (/^\s*(?:±|\+\/?-)/.test(text))
+    throw new InputError(
+      'limit',
+      'the limit is the difference between two clocks, so it has no sign: write it as in 3s',
+    );
+  const limit = parseLength('limit', text, 'the largest difference between two correct clocks, such as 1h or 500ms');
+  if (isRealTime && limit > maxRealLimit)
+    throw new InputError('limit', 'real nodes accept a limit of at most 1 h: use a smaller one, or --on simulator');
+  const [chosen, rival] = [agreeingClocks(clocks, limit), rivalOf(clocks, limit)];
+  if (rival === undefined) return { between: limit };
+  const near = clocksNearMaster(clocks, limit);
+  const between = spreadOf(near);
+  const keepsNear =
+    rivalOf(clocks, between) === undefined && namesOf(agreeingClocks(clocks, between)) === namesOf(near);
+  if (near.length > 1 && keepsNear && !(isRealTime && between > maxRealLimit)) return { between, fromMaster: limit };
+  const within = `within ${formatLength(limit)} of each other`;
+  const cause =
+    chosen.length === 1
+      ? `no two clocks are ${within}`
+      : `${namesOf(rival)} are ${within}, but so are ${namesOf(chosen)}, so no set is the largest`;
+  throw new InputError('limit', `${cause}. ${suggestLimit(clocks, limit)}`);
+}
+
+/** As a value of the flag, in the largest unit that needs no decimals. */
+function formatLimit(us: number): string {
+  const units = Object.entries({ h: 3_600e6, min: 60e6, s: 1e6 });
+  const [unit, length] = units.find(([, each]) => us % each === 0) ?? ['ms', 1e3];
+  return `${us / length}${unit}`;
+}
+
+function suggestLimit(clocks: readonly Reading[], limit: Duration): string {
+  const isDecisive = (candidate: Duration): boolean => rivalOf(clocks, candidate) === undefined;
+  const differences = clocks.flatMap((a) => clocks.map((b) => spreadOf([a, b]))).filter((each) => each > limit);
+  const next = differences.toSorted((a, b) => a - b).find(isDecisive) ?? spreadOf(clocks);
+  return `The next limit that gives one answer is --limit ${formatLimit(next)}`;
+}
+
+/** The sentences that go before and after the average. `reading` formats an offset from the master as a time. */
+export function explainLimit(
+  clocks: readonly Reading[],
+  { between: limit, fromMaster }: Limit,
+  reading: (offset: number) => string,
+): { readonly before: readonly string[]; readonly after: readonly string[] } {
+  const [kept, near] = [agreeingClocks(clocks, limit), clocksNearMaster(clocks, limit)];
+  const leftOut = clocks.filter((clock) => !kept.includes(clock));
+  const apart = `at most ${formatLength(spreadOf(kept))} apart, and the limit is ${formatLength(limit)}`;
+  const before =
+    leftOut.length === 0
+      ? [
+          fromMaster === undefined
+            ? `The clocks are ${apart}, so none is left out.`
+            : `All clocks are within ${formatLength(fromMaster)} of the master's clock, so none is left out.`,
+        ]
+      : [
+          fromMaster === undefined
+            ? `The largest set of clocks that agree is ${namesOf(kept)}: they are ${apart}.`
+            : `${namesOf(kept)} are within ${formatLength(fromMaster)} of the master's clock.`,
+          `${namesOf(leftOut)} ${leftOut.length === 1 ? 'is' : 'are'} left out of the average, but still adjusted.`,
+        ];
+  if (fromMaster !== undefined || near.length === 1 || namesOf(near) === namesOf(kept)) return { before, after: [] };
+  const other = mean(offsetsOf(near));
+  const after = [
+    '',
+    `If your course measures the limit from the master's clock, it averages ${namesOf(near)} instead:`,
+    `${formatMean(offsetsOf(near), other)}, so every clock would end at ${reading(other)}.`,
+  ];
+  return { before, after };
+}

@@ -1,0 +1,158 @@
+/**
+ * Cristian's algorithm: each client asks a time server once, and sets its clock to the server's time plus half the
+ * round trip. Here the simulated network chooses the times; `cristian-question.ts` takes them from the student.
+ */
+import { uniformDelay } from '../../runtime/faults/delay.ts';
+import type { EventOf } from '../../runtime/history.ts';
+import { type NodeId, nodeId } from '../../core/protocol.ts';
+import { formatCristianSheet } from '../../simulation/scenario/catalog/lab-sheet.ts';
+import type { Run, ScenarioNode } from '../../simulation/scenario/scenario.ts';
+import { formatExact } from '../../simulation/scenario/text.ts';
+import { formatTable } from '../../core/text/table.ts';
+import { type Duration, half, magnitude, milliseconds, none, ppm, seconds } from '../../core/time.ts';
+import { baseScenario, eventsOf, messageEventsOf, never } from './cluster.ts';
+import { prepareQuestion } from './cristian-question.ts';
+import { questionFlags } from './exchange-input.ts';
+import { describeOffset, formatClock, formatLength, formatSigned } from './format.ts';
+import { InputError, maxNodes, maxRealOffset, parseNamedValues, parseOffset, splitTimes } from './input.ts';
+import type { Answer, Exercise } from './types.ts';
+
+const title = "Cristian's algorithm";
+const server: ScenarioNode = { id: nodeId(1), name: 'server', role: 'member', offset: none, drift: ppm(0) };
+/**
+ * The offsets of clients that have none in the input. They are so large that a client corrects its clock at once, not
+ * gradually.
+ */
+const defaultOffsetsMs = [480, -310, 750, -620, 260];
+
+interface Client {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly offset: Duration;
+}
+
+function parseClients(text: string, isRealTime: boolean): readonly Client[] {
+  return parseNamedValues('clients', splitTimes('clients', text, 'clients', 1, maxNodes - 1)).map(
+    ({ name, value }, i) => {
+      if (name === 'SERVER')
+        throw new InputError('clients', 'SERVER is the name of the time server: choose another name');
+      const offset =
+        value === undefined
+          ? milliseconds(defaultOffsetsMs[i % defaultOffsetsMs.length] ?? 0)
+          : parseOffset('clients', value, 'an offset such as +2s or -310ms');
+      if (isRealTime && magnitude(offset) > maxRealOffset)
+        throw new InputError(
+          'clients',
+          `${name} is ${formatLength(offset)} off, but a real node may be at most 1 h off: use --on simulator`,
+        );
+      return { id: nodeId(101 + i), name, offset };
+    },
+  );
+}
+
+const describeStart = (offset: Duration): string =>
+  `starts ${describeOffset(offset, "the server's clock")} (offset ${formatSigned(offset)})`;
+
+export const cristian: Exercise = {
+  title,
+  flags: ['clients', ...questionFlags],
+  example: { t0: '5:08:15.100', t1: '5:08:15.900', 'server-time': '5:09:25.300' },
+  difference: 'The client adds half the round trip, because it assumes that request and reply take equally long.',
+  assignment: 'cristian',
+  prepare(input, isRealTime) {
+    if (questionFlags.some((flag) => input[flag] !== undefined)) return prepareQuestion(input, title, isRealTime);
+    const { clients: text = 'MOBILE,LAPTOP' } = input;
+    const clients = parseClients(text, isRealTime);
+    const timeout = seconds(2);
+    return {
+      input: { clients: clients.map(({ name, offset }) => `${name}=${formatExact(offset)}`).join() },
+      given: [
+        ...clients.map(({ name, offset }) => [name, describeStart(offset)] as const),
+        ['Network', 'a message takes 5 to 25 ms'],
+      ],
+      scenario: {
+        ...baseScenario('cristian', title),
+        nodes: [
+          server,
+          ...clients.map(
+            ({ id, name, offset }) =>
+              ({ id, name: name.toLowerCase(), role: 'device', offset, drift: ppm(0) }) as const,
+          ),
+        ],
+        clock: 'cristian',
+        // Without drift, the estimate is exactly the textbook's.
+        tuning: {
+          cristian: {
+            discipline: 'offset',
+            rho: ppm(0),
+            samples: 1,
+            period: never,
+            answerWithin: timeout,
+            acceptWithin: timeout,
+          },
+        },
+        delay: uniformDelay(milliseconds(5), milliseconds(25)),
+        span: seconds(isRealTime ? 6 : 1),
+      },
+      answer: (run) => answerOf(clients, run),
+    };
+  },
+};
+
+interface Exchange extends Client {
+  readonly sample: EventOf<'cristian.sampled'>;
+  readonly read: EventOf<'cristian.read'>;
+}
+
+function answerOf(clients: readonly Client[], run: Run): Answer | undefined {
+  const { history, epoch } = run;
+  const exchanges = clients.flatMap((client): readonly Exchange[] => {
+    const own = history.filter(({ node }) => node === client.id);
+    const [[sample], [read]] = [eventsOf(own, 'cristian.sampled'), eventsOf(own, 'cristian.read')];
+    return sample === undefined || read === undefined ? [] : [{ ...client, sample, read }];
+  });
+  if (exchanges.length < clients.length) return undefined;
+  return {
+    lines: formatCristianSheet(run).slice(0, -1),
+    working: exchanges.flatMap((exchange, i) => [...(i === 0 ? [] : ['']), ...workingOf(exchange, epoch)]),
+    result: {
+      clients: exchanges.map(({ name, offset, sample, read }) => ({
+        name,
+        offsetUs: offset,
+        roundTripUs: sample.roundTrip,
+        adjustmentUs: read.by,
+      })),
+    },
+    diagram: {
+      lanes: [{ id: server.id, name: 'SERVER' }, ...clients],
+      events: messageEventsOf(history, ['cristian.request', 'cristian.reply']),
+      labelOf: (message) =>
+        message.kind === 'cristian.reply' ? `Ts = ${formatClock(epoch + message.clock, 6)}` : undefined,
+      marks: exchanges.flatMap(({ id, sample, read }) => [
+        { node: id, text: 'T0', fromUs: sample.trueUs - sample.roundTrip },
+        { node: id, text: `T1: adjusts by ${formatSigned(read.by)}`, fromUs: sample.trueUs },
+      ]),
+    },
+  };
+}
+
+function workingOf(
+  { name, offset, sample: { server: serverUs, roundTrip, clockUs }, read }: Exchange,
+  epoch: number,
+): readonly string[] {
+  const time = (us: number): string => formatClock(epoch + us, 6);
+  const rows = [
+    ['request sent', `T0 = ${time(clockUs - roundTrip)} on the client's clock`],
+    ['server time', `Ts = ${time(serverUs)}`],
+    ['reply received', `T1 = ${time(clockUs)} on the client's clock`],
+    ['round trip', `T1 - T0 = ${formatLength(roundTrip)}`],
+    ['new time', `Ts + ${formatLength(roundTrip)} / 2 = ${time(serverUs + half(roundTrip))}`],
+    ['adjustment', `new time - T1 = ${formatSigned(read.by)}`],
+    [
+      'remaining error',
+      `${formatSigned(offset + read.by)}; it is at most half the round trip, ${formatLength(half(roundTrip))}`,
+    ],
+    ['error before', `T1 - new time = ${formatSigned(-read.by)}; this is the "Synchronization error" above`],
+  ];
+  return [`${name} ${describeStart(offset)}.`, ...formatTable(rows, { leftColumns: 2 }).map((row) => `  ${row}`)];
+}

@@ -1,0 +1,108 @@
+/**
+ * The space-time diagram of a report. It has the width of a printed page, and each kind of message has its own
+ * arrowhead, so that it can be read in black and white. Lengths are in pixels.
+ */
+import { namesWidthOf } from '../../simulation/diagram/draw.ts';
+import { drawFigure, type LegendEntry, type Tick } from '../../simulation/diagram/figure.ts';
+import { layOutInOrder } from '../../simulation/diagram/in-order.ts';
+import { textWidth } from '../../simulation/diagram/labels.ts';
+import { type Span, timeAxisOf } from '../../simulation/diagram/time-axis.ts';
+import type { Layout, StepDiagram } from '../../simulation/diagram/types.ts';
+import { messageName } from './format.ts';
+import type { Diagram } from './types.ts';
+
+const [pageWidth, fontSize] = [696, 12];
+
+const heightOf = ({ length }: readonly unknown[]): number =>
+  46 + (length - 1) * Math.max(17, Math.min(56, 310 / length));
+
+/** Draws the steps in their order, without a time axis. The figure is wider than the page if its labels need that. */
+export function drawSteps(diagram: StepDiagram): string {
+  const layout = layOutInOrder(diagram, pageWidth - namesWidthOf(diagram.lanes, fontSize), fontSize);
+  return drawFigure(layout, { height: heightOf(diagram.lanes), fontSize, legend: [] });
+}
+
+/** The arrow of a message to a crashed node ends when the sender learns that the message cannot be delivered. */
+const arrowsOf = ({ events }: Diagram) =>
+  events.flatMap((event, i) => {
+    if (event.kind !== 'message.received' && event.kind !== 'message.unanswered') return [];
+    const { node, message, trueUs: untilUs } = event;
+    if (event.kind === 'message.received')
+      return [{ message, from: event.from, to: node, fromUs: untilUs - event.delayUs, untilUs, isLost: false }];
+    const { to } = event;
+    const sent = events.findLast(
+      (e, j) => j < i && e.kind === 'message.sent' && e.node === node && e.to === to && e.message.kind === message.kind,
+    );
+    return [{ message, from: node, to, fromUs: sent?.trueUs ?? untilUs, untilUs, isLost: true }];
+  });
+
+export function drawDiagram(diagram: Diagram): string {
+  const { marks, labelOf } = diagram;
+  const lanes = diagram.lanes.map(({ id, name, note, isDown }) => ({
+    id,
+    label: isDown ? `${name} (crashed)` : note === undefined ? name : `${name} (${note})`,
+    hue: (diagram.lanes.filter((lane) => lane.id < id).length % 12) + 1,
+  }));
+  const width = pageWidth - namesWidthOf(lanes, fontSize);
+  const arrows = arrowsOf(diagram);
+  const instants = marks.flatMap(({ fromUs, untilUs = fromUs }) => [fromUs, untilUs]);
+  const spans = [...arrows, ...instants.map((us) => ({ fromUs: us, untilUs: us }))];
+  const axis = timeAxisOf(spans, width - 42);
+  const xOf = (atUs: number): number => 14 + axis.xOf(atUs);
+  const extentOf = ({ fromUs, untilUs }: Span) => ({ fromX: xOf(fromUs), toX: xOf(untilUs) });
+  const delivered = arrows.flatMap(({ message, isLost }) => (isLost ? [] : [message.kind]));
+  const kinds = [...new Set(delivered)];
+  const layout: Layout = {
+    lanes,
+    width,
+    isDense: true,
+    arrows: arrows.map(({ message, from, to, isLost, ...span }) => ({
+      from,
+      to,
+      ...extentOf(span),
+      outcome: isLost ? 'lost' : 'received',
+      head: kinds.indexOf(message.kind),
+      label: isLost ? '' : (labelOf?.(message, from) ?? messageName(message.kind)),
+    })),
+    marks: marks.flatMap(({ node, text, fromUs, untilUs }) =>
+      untilUs === undefined ? [{ node, text, kind: 'step' as const, x: xOf(fromUs) }] : [],
+    ),
+    bars: [
+      ...diagram.lanes.flatMap(({ id, isDown }) =>
+        isDown ? [{ node: id, kind: 'down' as const, fromX: 0, toX: width }] : [],
+      ),
+      ...marks.flatMap(({ node, text, fromUs, untilUs }) => {
+        const fromX = xOf(fromUs);
+        if (untilUs === undefined) return [];
+        return [{ node, text, kind: 'inside' as const, fromX, toX: Math.max(fromX + 2, xOf(untilUs)) }];
+      }),
+    ],
+  };
+  const legend: LegendEntry[] = kinds.map((kind, head) => ({
+    text: `${messageName(kind)} (${delivered.filter((other) => other === kind).length})`,
+    sample: { outcome: 'received', head },
+  }));
+  const lost = arrows.length - delivered.length;
+  if (lost > 0) legend.push({ text: `not delivered (${lost})`, sample: { outcome: 'lost' } });
+  if (axis.gaps.length > 0) legend.push({ text: 'shaded: time is shortened' });
+  return drawFigure(layout, {
+    height: heightOf(lanes),
+    fontSize,
+    legend,
+    ticks: ticksOf(spans, xOf),
+    shortened: axis.gaps.map(extentOf),
+  });
+}
+
+/** Ticks are at the times of events, in milliseconds since the first. A run of under 10 ms needs decimals. */
+function ticksOf(spans: readonly Span[], xOf: (atUs: number) => number): readonly Tick[] {
+  const times = spans.flatMap(({ fromUs, untilUs }) => [fromUs, untilUs]).toSorted((a, b) => a - b);
+  const unitUs = (times.at(-1) ?? 0) - (times[0] ?? 0) < 10_000 ? 1 : 1_000;
+  const ticks: Tick[] = [];
+  for (const atUs of times) {
+    const [last, x] = [ticks.at(-1), xOf(atUs)];
+    const text = last === undefined ? '0 ms' : `${(Math.round((atUs - (times[0] ?? 0)) / unitUs) * unitUs) / 1_000}`;
+    if (last === undefined || x - last.x > textWidth(last.text + text, fontSize) / 2 + 4) ticks.push({ x, text });
+  }
+  return ticks;
+}

@@ -1,0 +1,74 @@
+/**
+ * Formats numbers as a student would write them in a calculation. Times are in microseconds, and nothing is rounded.
+ */
+import { pluralise } from '../../core/text/plural.ts';
+import { formatDuration } from '../../core/time.ts';
+
+export const dayUs = 86_400e6;
+
+/** The number of characters that fit on a line of a report. */
+export const pageColumns = 96;
+export const fitsPage = (lines: readonly string[]): boolean => lines.every(({ length }) => length <= pageColumns);
+
+/** `25 min`, `1 h 5 min 3.25 s`, `350 ms` or `0`, without a sign. */
+export function formatLength(us: number): string {
+  const total = Math.abs(us);
+  const [hours, minutes, rest] = [Math.floor(total / 3_600e6), Math.floor(total / 60e6) % 60, total % 60e6];
+  const parts = [
+    hours > 0 && `${hours} h`,
+    minutes > 0 && `${minutes} min`,
+    rest > 0 && (rest < 1e6 ? formatDuration(rest, 'ms') : formatDuration(rest, 's')),
+  ];
+  return parts.filter(Boolean).join(' ') || '0';
+}
+
+/** `+25 min`, `-350 ms` or `0`. */
+export const formatSigned = (us: number): string => `${us === 0 ? '' : us < 0 ? '-' : '+'}${formatLength(us)}`;
+
+/** Says in words where a clock with this offset is: `2 s ahead of the server's clock`. */
+export const describeOffset = (us: number, reference: string): string =>
+  us === 0 ? `equal to ${reference}` : `${formatLength(us)} ${us > 0 ? 'ahead of' : 'behind'} ${reference}`;
+
+/** An operand: in brackets if it is negative or has several units. */
+export function formatOperand(us: number): string {
+  const text = `${us < 0 ? '-' : ''}${formatLength(us)}`;
+  return us < 0 || text.split(' ').length > 2 ? `(${text})` : text;
+}
+
+/** `(0 + 25 min + (-10 min)) / 3 = 15 min / 3 = +5 min`. */
+export function formatMean(terms: readonly number[], mean: number): string {
+  const total = terms.reduce((a, b) => a + b, 0);
+  return `(${terms.map(formatOperand).join(' + ')}) / ${terms.length} = ${formatOperand(total)} / ${terms.length} = ${formatSigned(mean)}`;
+}
+
+const pad = (n: number, width = 2): string => String(n).padStart(width, '0');
+
+/**
+ * `3:05`, `3:05:20` or `3:05:20.25`. `us` counts from any midnight. With `decimals`, the seconds are always shown, with
+ * that many decimals.
+ */
+export function formatClock(us: number, decimals?: number): string {
+  const at = sinceMidnight(us);
+  const text = `${Math.floor(at / 3_600e6)}:${pad(Math.floor(at / 60e6) % 60)}:${pad(Math.floor(at / 1e6) % 60)}.${pad(at % 1e6, 6)}`;
+  if (decimals === undefined) return text.replace(/(?::00)?\.0+$|0+$/, '');
+  return text.slice(0, text.length - 6 + decimals).replace(/\.$/, '');
+}
+
+const sinceMidnight = (us: number): number => ((us % dayUs) + dayUs) % dayUs;
+
+/** Like `formatClock`, on the 12-hour clock: `3:05 PM`. */
+export const formatTwelveHourClock = (us: number, decimals?: number): string =>
+  `${formatClock(us, decimals).replace(/^\d+/, (hour) => `${Number(hour) % 12 || 12}`)} ${sinceMidnight(us) < dayUs / 2 ? 'AM' : 'PM'}`;
+
+/** `4 + 3 + 2 = 9`, or the total alone if there is nothing to add. */
+export function formatSum(terms: readonly number[]): string {
+  const total = terms.reduce((a, b) => a + b, 0);
+  return terms.length > 1 ? `${terms.join(' + ')} = ${total}` : `${total}`;
+}
+
+/** `10 + 10 + 8 = 28 messages`. */
+export const formatTotal = (terms: readonly number[]): string =>
+  formatSum(terms).replace(/\d+$/, (total) => pluralise(Number(total), 'message'));
+
+/** The textbook name of a kind of message: `bully.ok` is `OK`. */
+export const messageName = (kind: string): string => kind.slice(kind.indexOf('.') + 1).toUpperCase();

@@ -1,0 +1,316 @@
+/**
+ * Lamport clocks and vector clocks for the events and messages of a question: the timestamp of each event, the total
+ * order, and which events happened before which.
+ */
+import type { StepDiagram } from '../../simulation/diagram/types.ts';
+import { receive as receiveLamport } from '../../algorithms/logical-clocks/lamport.ts';
+import { happenedBefore, receive, tick, type VectorTime } from '../../algorithms/logical-clocks/vector.ts';
+import { formatAll } from '../../core/text/plural.ts';
+import { nodeId } from '../../core/protocol.ts';
+import { formatTable } from '../../core/text/table.ts';
+import { InputError } from './input.ts';
+import {
+  type LogicalEvent,
+  parseClockValues,
+  parseComparisons,
+  parseEvents,
+  parseMessages,
+  type Senders,
+} from './logical-input.ts';
+import type { Calculation, Input } from './types.ts';
+
+/** `starts` and `rates` have one value for each process, and apply only to its Lamport clock. */
+interface Question {
+  readonly processes: readonly string[];
+  readonly events: readonly LogicalEvent[];
+  readonly senders: Senders;
+  readonly starts: readonly number[];
+  readonly rates: readonly number[];
+}
+
+interface Stamped {
+  readonly name: string;
+  readonly processIndex: number;
+  readonly previous: Stamped | undefined;
+  /** The event that sent the message which this event receives. */
+  readonly sender: Stamped | undefined;
+  readonly lamport: number;
+  /** The arithmetic that gives `lamport`. */
+  readonly lamportRule: string;
+  readonly vector: VectorTime;
+  /** `vector`, in the order of the processes. */
+  readonly entries: readonly number[];
+  /** The position in the diagram. */
+  readonly step: number;
+}
+
+/** Returns a function that gives an event its timestamps. It throws an `InputError` if the event depends on itself. */
+function createStamper({ processes, senders, starts, rates }: Question): (event: LogicalEvent) => Stamped {
+  const stamped = new Map<LogicalEvent, Stamped>();
+  /** `later` are the events that wait for this one, in the order in which they happen. */
+  function stamp(event: LogicalEvent, later: readonly LogicalEvent[]): Stamped {
+    const known = stamped.get(event);
+    if (known !== undefined) return known;
+    if (later.includes(event)) {
+      const cycle = [event, ...later.slice(0, later.indexOf(event) + 1)];
+      throw new InputError(
+        'messages',
+        `${formatChain(cycle)} is a cycle, so ${event.name} would happen before itself: check the direction of each message, and the order of the events`,
+      );
+    }
+    const { name, processIndex, ticks } = event;
+    const [previous, sender] = [event.previous, senders.get(event)].map(
+      (each) => each && stamp(each, [event, ...later]),
+    );
+    const [before, rate] = [previous?.lamport ?? starts[processIndex] ?? 0, rates[processIndex] ?? 1];
+    const own = before + ticks * rate;
+    const sum = `${before} + ${ticks === 1 ? '' : `${ticks} x `}${rate}`;
+    const [ownVector, id] = [previous?.vector ?? {}, nodeId(processIndex)];
+    const vector = sender === undefined ? tick(ownVector, id) : receive(ownVector, sender.vector, id);
+    const maximum =
+      own === before + 1 ? `max(${before}, ${sender?.lamport}) + 1` : `max(${sum}, ${sender?.lamport} + 1)`;
+    const result = {
+      name,
+      processIndex,
+      previous,
+      sender,
+      // A receipt adds 1 to the maximum, and `own` already has the tick of this event.
+      lamport: sender === undefined ? own : receiveLamport(own - 1, sender.lamport),
+      lamportRule: sender === undefined ? sum : maximum,
+      vector,
+      entries: processes.map((_, i) => vector[nodeId(i)] ?? 0),
+      step: Math.max((previous?.step ?? 0) + ticks, (sender?.step ?? 0) + 1),
+    };
+    stamped.set(event, result);
+    return result;
+  }
+  return (event) => stamp(event, []);
+}
+
+const namesOf = (events: readonly { readonly name: string }[]): readonly string[] => events.map(({ name }) => name);
+const formatChain = (events: readonly { readonly name: string }[]): string => namesOf(events).join(' -> ');
+const formatVector = (entries: readonly number[]): string => `(${entries.join()})`;
+const isBefore = (a: Stamped, b: Stamped): boolean => happenedBefore(a.vector, b.vector);
+
+const defaults = { events: 'P1: a b c; P2: d e f; P3: g h', messages: 'b>e,f>h' };
+
+export const logical: Calculation = {
+  title: 'Lamport clocks and vector clocks',
+  flags: ['events', 'messages', 'start', 'rates', 'compare'],
+  example: { events: 'P1: a b c; P2: d e f', messages: 'b>e,f>c', compare: 'a,d' },
+  difference:
+    'Here every event advances both clocks, also the receipt of a message. In some textbooks a receipt only takes the maximum.',
+  assignment: 'lamport-clock',
+  solve(typed) {
+    const input = typed.events === undefined ? { ...defaults, ...typed } : { ...typed, events: typed.events };
+    const { processes, events, remarks: onRanges } = parseEvents(input.events, input.rates !== undefined);
+    const senders = parseMessages(input.messages ?? 'none', events);
+    const starts = parseClockValues('start', input.start, processes, 0);
+    const rates = parseClockValues('rates', input.rates, processes, 1);
+    const question = { processes, events, senders, starts, rates };
+    const stamp = createStamper(question);
+    const all = events.map(stamp);
+    const order = all.toSorted((a, b) => a.lamport - b.lamport || a.processIndex - b.processIndex);
+    const comparisons = parseComparisons(input.compare, events).map(([a, b]) =>
+      b === undefined ? compareWithAll(stamp(a), all) : comparePair(stamp(a), stamp(b), processes),
+    );
+    const remarks = [
+      ...onRanges,
+      ...(events.some(({ ticks }) => ticks > 1) ? [dotNote] : []),
+      ...remarkOnMessages(question, input.messages),
+    ];
+    const hasFastReceiver = [...senders.keys()].some(({ processIndex }) => rates[processIndex] !== 1);
+    return {
+      ...describeInput(question, input),
+      lines: [
+        ...processes.map((name, i) => {
+          const own = all.filter(({ processIndex }) => processIndex === i);
+          const stamps = own.map((event) => `${event.name} = ${event.lamport} ${formatVector(event.entries)}`);
+          return `${name}: ${stamps.join(', ') || 'no events'}`;
+        }),
+        `Total order: ${namesOf(order).join(', ')}`,
+        ...comparisons.map(({ answer }) => answer),
+      ],
+      working: [
+        ...(remarks.length > 0 ? [...remarks, ''] : []),
+        ...formatRules(all, processes),
+        '',
+        `The total order sorts by Lamport timestamp. If two are equal, the order of the processes decides: ${processes.join(', ')}.`,
+        ...comparisons.flatMap(({ reasons }) => ['', ...reasons]),
+        ...(hasFastReceiver ? ['', rateNote] : []),
+      ],
+      result: {
+        processes,
+        events: all.map(({ name, processIndex, lamport, entries }) => ({
+          name,
+          process: processes[processIndex],
+          lamport,
+          vector: entries,
+        })),
+        order: namesOf(order),
+        comparisons: comparisons.map(({ result }) => result),
+      },
+      diagram: diagramOf(all, processes),
+    };
+  },
+};
+
+const dotNote =
+  'Each dot is read as a tick without an event. If you mean events, name them, or write a range such as e1 to e4.';
+const rateNote =
+  'Here a receipt gives max(own value + rate, received value + 1). Some courses use max(own value, received value) + rate.';
+
+/** Names such as `s1` and `r1` suggest a message. It is not assumed, because they may be the events of processes S and R. */
+function remarkOnMessages({ events, senders }: Question, typed: string | undefined): readonly string[] {
+  if (typed !== undefined && senders.size === 0) return [];
+  const used = new Set([...senders].flat());
+  const local = events.filter((event) => !used.has(event));
+  const areNamedAsPair = (from: LogicalEvent, to: LogicalEvent): boolean =>
+    from.processIndex !== to.processIndex &&
+    /^(?:s|snd|send)(.*)>(?:r|rcv|recv?|receive)\1$/i.test(`${from.name}>${to.name}`);
+  const pairs = local.flatMap((from) =>
+    local.filter((to) => areNamedAsPair(from, to)).map((to) => `${from.name}>${to.name}`),
+  );
+  return [
+    ...(typed === undefined ? ['No messages were given with --messages, so every event is local.'] : []),
+    ...(pairs.length > 0
+      ? [
+          `Some local events are named like sends and receipts. If that is what they are, add --messages "${pairs.join()}".`,
+        ]
+      : []),
+  ];
+}
+
+function describeInput({ processes, events, senders, starts, rates }: Question, typed: Input) {
+  const lists = processes.map((_, i) =>
+    events
+      .filter(({ processIndex }) => processIndex === i)
+      .map(({ name, ticks }) => `${'. '.repeat(ticks - 1)}${name}`)
+      .join(' '),
+  );
+  const messages = [...senders].map(([to, from]) => `${from.name}>${to.name}`).join() || 'none';
+  const listValues = (values: readonly number[]): string =>
+    processes.map((name, i) => `${name} = ${values[i]}`).join(', ');
+  const given: (readonly [string, string])[] = processes.map((name, i) => [name, lists[i] || 'no events']);
+  given.push(['Messages', messages.replaceAll(',', ', ').replaceAll('>', ' to ')]);
+  if (typed.start !== undefined) given.push(['Lamport clocks start at', listValues(starts)]);
+  if (typed.rates !== undefined) given.push(['A tick adds', listValues(rates)]);
+  const input = {
+    events: processes.map((name, i) => `${name}: ${lists[i]}`.trim()).join('; '),
+    messages,
+    ...(typed.start !== undefined && { start: starts.join() }),
+    ...(typed.rates !== undefined && { rates: rates.join() }),
+    ...(typed.compare !== undefined && { compare: typed.compare.trim() }),
+  };
+  return { given, input };
+}
+
+function formatRules(all: readonly Stamped[], processes: readonly string[]): readonly string[] {
+  const rows = all.map((event) => {
+    const { name, processIndex, previous, sender, lamport, lamportRule, entries } = event;
+    const receivers = namesOf(all.filter((other) => other.sender === event));
+    const kinds = [
+      sender && `receives from ${sender.name}`,
+      receivers.length > 0 && `sends to ${receivers.join(', ')}`,
+    ];
+    const own = formatVector(previous?.entries ?? processes.map(() => 0));
+    const start = sender === undefined ? own : `max(${own}, ${formatVector(sender.entries)})`;
+    const one = formatVector(processes.map((_, i) => Number(i === processIndex)));
+    return [
+      `${name} on ${processes[processIndex]}`,
+      kinds.filter(Boolean).join(', ') || 'local',
+      `${lamportRule} = ${lamport}`,
+      `${start} + ${one} = ${formatVector(entries)}`,
+    ];
+  });
+  return formatTable([['Event', 'Kind', 'Lamport timestamp L', 'Vector timestamp V'], ...rows], { leftColumns: 4 });
+}
+
+interface Comparison {
+  readonly answer: string;
+  readonly reasons: readonly string[];
+  readonly result: Readonly<Record<string, unknown>>;
+}
+
+/** The events that lead from `first` to `last`, which happened after it. */
+function findChain(first: Stamped, last: Stamped): readonly Stamped[] {
+  const cause = [last.previous, last.sender].find((each) => each && (each === first || isBefore(first, each)));
+  return cause === undefined ? [last] : [...findChain(first, cause), last];
+}
+
+function comparePair(a: Stamped, b: Stamped, processes: readonly string[]): Comparison {
+  const events = namesOf([a, b]);
+  const vectorOf = ({ name, entries }: Stamped): string => `V(${name}) = ${formatVector(entries)}`;
+  if (isBefore(a, b) || isBefore(b, a)) {
+    const [first, last] = isBefore(a, b) ? [a, b] : [b, a];
+    const chain = findChain(first, last);
+    return {
+      answer: `${first.name} happened before ${last.name}.`,
+      reasons: [
+        `${vectorOf(first)} < ${vectorOf(last)}: no entry is larger, and at least one is smaller.`,
+        `This chain of events leads from ${first.name} to ${last.name}: ${formatChain(chain)}.`,
+      ],
+      result: { events, relation: first === a ? 'before' : 'after', chain: namesOf(chain) },
+    };
+  }
+  const describeEntry = ({ name, processIndex, entries }: Stamped, other: Stamped): string =>
+    `${name} has the larger entry for ${processes[processIndex]} (${entries[processIndex]} > ${other.entries[processIndex]})`;
+  const sign = a.lamport === b.lamport ? '=' : a.lamport < b.lamport ? '<' : '>';
+  return {
+    answer: `${a.name} and ${b.name} are concurrent.`,
+    reasons: [
+      `${vectorOf(a)} and ${vectorOf(b)}: ${describeEntry(a, b)}, but ${describeEntry(b, a)}.`,
+      'So neither vector is smaller, and no chain of events leads from one to the other.',
+      ...(sign === '='
+        ? []
+        : [
+            `L(${a.name}) = ${a.lamport} ${sign} L(${b.name}) = ${b.lamport}, but a smaller Lamport timestamp does not prove that an event happened before.`,
+          ]),
+    ],
+    result: { events, relation: 'concurrent', chain: null },
+  };
+}
+
+function compareWithAll(event: Stamped, all: readonly Stamped[]): Comparison {
+  const { name, entries } = event;
+  const before = namesOf(all.filter((other) => isBefore(other, event)));
+  const after = namesOf(all.filter((other) => isBefore(event, other)));
+  const concurrent = namesOf(all).filter((other) => ![name, ...before, ...after].includes(other));
+  const list = (names: readonly string[]): string => formatAll(names) || 'no event';
+  return {
+    answer: `${name} is concurrent with ${list(concurrent)}.`,
+    reasons: [
+      `Before ${name}, with a smaller vector than ${formatVector(entries)}: ${list(before)}.`,
+      `After ${name}, with a larger vector: ${list(after)}.`,
+      `Concurrent with ${name}, with a vector that is neither smaller nor larger: ${list(concurrent)}.`,
+    ],
+    result: { events: [name], before, after, concurrent },
+  };
+}
+
+const diagramOf = (all: readonly Stamped[], processes: readonly string[]): StepDiagram => ({
+  lanes: processes.map((label, id) => ({ id, label, hue: id + 1 })),
+  arrows: all.flatMap(({ sender, processIndex, step }) =>
+    sender === undefined
+      ? []
+      : [
+          {
+            from: sender.processIndex,
+            to: processIndex,
+            sentUs: sender.step,
+            endUs: step,
+            label: '',
+            outcome: 'received' as const,
+          },
+        ],
+  ),
+  marks: all.map(({ name, processIndex, step, lamport, entries }) => ({
+    node: processIndex,
+    atUs: step,
+    // With one label for each event, a timestamp cannot seem to belong to the next event.
+    text: '',
+    effect: `${name}: ${lamport} ${formatVector(entries)}`,
+    kind: 'step',
+  })),
+  bars: [],
+});

@@ -1,0 +1,122 @@
+/** Judges what a student's program did with an exercise's input. Every figure comes from the program's own steps. */
+import { pluralise } from '../../../core/text/plural.ts';
+import type { ProgramStep } from '../../../simulation/simulator/run-program.ts';
+import { formatTable } from '../../../core/text/table.ts';
+import { formatClock, formatLength, formatSigned } from '../format.ts';
+import type { ClockGoal, ProgramTask } from './task.ts';
+
+export interface Outcome {
+  readonly isCorrect: boolean;
+  /** The result in words, for a fixed-width font. The last line says whether it is correct. */
+  readonly lines: readonly string[];
+  /** The figures of `lines`, for programs. Times are in microseconds. */
+  readonly result: Readonly<Record<string, unknown>>;
+  /** When the program had its result, or `undefined` if it has none. */
+  readonly reachedAt: number | undefined;
+}
+
+/** `steps` are all steps of a run that the program completed. */
+export function judgeSteps(task: ProgramTask, steps: readonly ProgramStep[]): Outcome {
+  if (task.clocks !== undefined) return judgeClocks(task, task.clocks, steps);
+  return task.workload === 'election' ? judgeElection(task, steps) : judgeLock(steps);
+}
+
+const describeProcesses = (ids: readonly number[], one: string, several: string): string =>
+  ids.length === 1 ? `Process ${ids[0]} ${one}` : `Processes ${ids.join(', ')} ${several}`;
+
+function judgeElection({ lanes, from }: ProgramTask, steps: readonly ProgramStep[]): Outcome {
+  const running = lanes.filter(({ isDown }) => isDown !== true).map(({ id }) => id);
+  const choices = steps.flatMap(({ at, node, actions }) =>
+    actions.flatMap((action) => (action.type === 'leader' ? [{ at, node, leader: action.id }] : [])),
+  );
+  const groups = Map.groupBy(running, (id) => choices.findLast(({ node }) => node === id)?.leader ?? null);
+  const highest = Math.max(...running);
+  const reachedAt = choices.findLast(({ at }) => at >= from)?.at;
+  // The choices of the first election still stand if no process has crashed, even if the program ignores `elect`.
+  const hasElected = reachedAt !== undefined || steps.some(({ at, input }) => at >= from && input.type === 'message');
+  const isAgreed = groups.size === 1 && groups.has(highest);
+  const verdict = !hasElected
+    ? 'Wrong: the program held no election.'
+    : isAgreed
+      ? `Correct: process ${highest} is the highest running process.`
+      : `Wrong: every running process must follow process ${highest}, which is the highest.`;
+  return {
+    isCorrect: hasElected && isAgreed,
+    lines: [
+      ...[...groups].map(
+        ([leader, ids]) =>
+          `${describeProcesses(ids, 'follows', 'follow')} ${leader === null ? 'nobody' : `process ${leader}`}.`,
+      ),
+      verdict,
+    ],
+    result: { winner: groups.size === 1 ? [...groups.keys()][0] : null },
+    reachedAt,
+  };
+}
+
+function judgeLock(steps: readonly ProgramStep[]): Outcome {
+  const order: number[] = [];
+  const inside = new Set<number>();
+  let overlap: readonly number[] | undefined;
+  for (const { node, input, actions } of steps) {
+    if (input.type === 'release') inside.delete(node);
+    if (!actions.some(({ type }) => type === 'enter')) continue;
+    order.push(node);
+    inside.add(node);
+    if (inside.size > 1) overlap ??= [...inside];
+  }
+  const waiting = steps.flatMap(({ node, input }) => (input.type === 'want' && !order.includes(node) ? [node] : []));
+  const mistakes = [
+    ...(overlap === undefined ? [] : [`processes ${overlap.join(' and ')} are in the critical section together`]),
+    ...(waiting.length === 0 ? [] : [describeProcesses(waiting, 'never enters', 'never enter').toLowerCase()]),
+  ];
+  return {
+    isCorrect: mistakes.length === 0,
+    lines: [
+      `Order of entry: ${order.join(', ') || 'no process enters'}`,
+      mistakes.length === 0
+        ? 'Correct: every process that asks enters, and only one is inside at a time.'
+        : `Wrong: ${mistakes.join(', and ')}.`,
+    ],
+    result: { order },
+    reachedAt: waiting.length > 0 ? undefined : steps.findLast(({ input }) => input.type === 'release')?.at,
+  };
+}
+
+/** The tolerance of the assignment `berkeley`. It is also above the error of any estimate in `cristian`. */
+const toleranceUs = 30_000;
+
+function judgeClocks({ lanes, scenario }: ProgramTask, goal: ClockGoal, steps: readonly ProgramStep[]): Outcome {
+  const reading = (us: number): string => (goal.isTimeOfDay ? formatClock(us) : formatSigned(us));
+  const clocks = lanes.map(({ id, name }) => {
+    const adjustments = steps.flatMap(({ at, node, actions }) =>
+      actions.flatMap((action) => (node === id && action.type === 'adjust' ? [{ at, by: action.by }] : [])),
+    );
+    const startUs = scenario.nodes.find((node) => node.id === id)?.offset ?? 0;
+    const adjustmentUs = adjustments.reduce((total, { by }) => total + by, 0);
+    return { name, adjustments, startUs, adjustmentUs, errorUs: startUs + adjustmentUs - goal.targetUs };
+  });
+  const rows = clocks.map(({ name, startUs, adjustments, adjustmentUs }) => [
+    name,
+    reading(startUs),
+    adjustments.length === 0
+      ? 'none'
+      : `${formatSigned(adjustmentUs)} in ${pluralise(adjustments.length, 'adjustment')}`,
+    reading(startUs + adjustmentUs),
+  ]);
+  const wrong = clocks.filter(({ errorUs }) => Math.abs(errorUs) > toleranceUs).map(({ name }) => name);
+  const aim = `within ${formatLength(toleranceUs)} of ${goal.target}, ${reading(goal.targetUs)}`;
+  const firstTimes = clocks.flatMap(({ adjustments }) => adjustments[0]?.at ?? []);
+  return {
+    isCorrect: wrong.length === 0,
+    lines: [
+      ...formatTable([['Clock', 'Starts at', 'Change', 'Start + change'], ...rows], { leftColumns: 4 }),
+      `The table has all adjustments of the first ${formatLength(scenario.span)}.`,
+      wrong.length === 0
+        ? `Correct: every clock is ${aim}.`
+        : `Wrong: ${wrong.join(', ')} ${wrong.length === 1 ? 'is' : 'are'} not ${aim}.`,
+    ],
+    result: { clocks: clocks.map(({ name, adjustmentUs, errorUs }) => ({ name, adjustmentUs, errorUs })) },
+    reachedAt: firstTimes.length === 0 ? undefined : Math.max(...firstTimes),
+  };
+}

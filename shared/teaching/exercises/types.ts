@@ -1,0 +1,101 @@
+/**
+ * An exercise turns the student's numbers into a scenario, and the run of that scenario into an answer. A calculation is
+ * an exercise that needs no run, because its input already has every time and message.
+ */
+import type { StepDiagram } from '../../simulation/diagram/types.ts';
+import type { HistoryEvent } from '../../runtime/history.ts';
+import type { Node } from '../../runtime/node/node.ts';
+import type { NodeId, Protocol } from '../../core/protocol.ts';
+import type { Run, Scenario } from '../../simulation/scenario/scenario.ts';
+
+export type Flag =
+  | ('clients' | 't0' | 't1' | 'round-trip' | 'server-time' | 'min-delay')
+  | ('clocks' | 'limit')
+  | 'times'
+  | ('events' | 'messages' | 'start' | 'rates' | 'compare')
+  | ('nodes' | 'down' | 'initiator' | 'order' | 'algorithm' | 'requests');
+/** The values of the flags as the student typed them. An absent flag has the lab sheet's value. */
+export type Input = Readonly<Partial<Record<Flag, string>>>;
+
+export interface ExerciseDescription {
+  readonly title: string;
+  /** The flags that the exercise accepts. */
+  readonly flags: readonly Flag[];
+  /** An input with other numbers than the lab sheet's. */
+  readonly example: Input;
+  /** A remark on the point in which descriptions of the algorithm differ most. It must be true for every input. */
+  readonly difference: string;
+  /** The assignment of `lockstep new` in which a student writes the algorithm, if there is one. */
+  readonly assignment?: string;
+}
+
+export interface Calculation extends ExerciseDescription {
+  /** Throws an `InputError` for an invalid input. */
+  solve(input: Input): Solution;
+}
+
+/** The input of an exercise and its answer. */
+export interface Solution extends Pick<Task, 'input' | 'given'>, Omit<Answer, 'diagram'> {
+  readonly diagram: Diagram | StepDiagram;
+}
+
+export interface Exercise extends ExerciseDescription {
+  /**
+   * `isRealTime` is true for real nodes, which need more time than simulated ones and accept fewer inputs. Throws an
+   * `InputError` for an invalid input.
+   */
+  prepare(input: Input, isRealTime: boolean): Task;
+}
+
+export interface Task {
+  /** The input with every default filled in. */
+  readonly input: Input;
+  /** The input in words: pairs of a label and a value. */
+  readonly given: readonly (readonly [string, string])[];
+  readonly scenario: Scenario;
+  /** Gives each node of the simulator an input that a scenario cannot state. */
+  readonly adaptProtocol?: (protocol: Protocol<Node>) => Protocol<Node>;
+  /** Set if a student's own program cannot be given this input. */
+  readonly programError?: string;
+  /** Returns `undefined` if the run ended before the algorithm did. */
+  answer(run: Run): Answer | undefined;
+}
+
+/** Every value comes from the history of the run. */
+export interface Answer {
+  /** The output in the lab sheet's wording. */
+  readonly lines: readonly string[];
+  /** The worked arithmetic, for a fixed-width font. */
+  readonly working: readonly string[];
+  /** The figures of `working`, for programs. Times are in microseconds. */
+  readonly result: Readonly<Record<string, unknown>>;
+  readonly diagram: Diagram;
+}
+
+/** What a space-time diagram shows. */
+export interface Diagram {
+  readonly lanes: readonly Lane[];
+  /** The events whose messages are drawn. */
+  readonly events: readonly HistoryEvent[];
+  /** The text on a message's arrow. Default: the name of its kind. */
+  readonly labelOf?: (message: Message, from: NodeId) => string | undefined;
+  readonly marks: readonly Mark[];
+}
+
+export type Message = Extract<HistoryEvent, { kind: 'message.sent' }>['message'];
+
+export interface Lane {
+  readonly id: NodeId;
+  readonly name: string;
+  /** A word for the node's role in the exercise, such as `initiator`. */
+  readonly note?: string | undefined;
+  readonly isDown?: boolean;
+}
+
+/** A labelled instant or interval on a lane (a node's horizontal line), in true time. */
+export interface Mark {
+  readonly node: NodeId;
+  readonly text: string;
+  readonly fromUs: number;
+  readonly untilUs?: number;
+}
