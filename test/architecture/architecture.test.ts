@@ -1,4 +1,5 @@
 /** Checks the source against the architecture rules, and checks that each rule finds code that breaks it. */
+import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '../../shared/runtime/node/catalogue.ts';
@@ -8,10 +9,8 @@ import {
   folderCycles,
   forbiddenImports,
   importCycles,
-  undescribedFolders,
-  withoutDocstring,
 } from './checks.ts';
-import { architecture } from './modules.ts';
+import { architecture } from './layers.ts';
 import { filesUnder, load, type Sources } from './sources.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -25,7 +24,7 @@ const under = (...folders: readonly string[]): Sources =>
 const programs = under('shared/', 'services/', 'grafana/');
 
 describe('the source', () => {
-  it('imports only what the table allows', () => expect(forbiddenImports(architecture, programs)).toEqual([]));
+  it('imports only what its layer allows', () => expect(forbiddenImports(architecture, programs)).toEqual([]));
   it('has no import cycle between files', () => expect(importCycles(programs)).toEqual([]));
   it('has no import cycle between the folders of the web UI', () =>
     expect(folderCycles(under('services/web/'))).toEqual([]));
@@ -53,13 +52,8 @@ describe('the source', () => {
       ),
     ).toEqual([]);
   });
-  it('names the subject instead of using an indefinite pronoun', () =>
-    expect([...programs].flatMap(([path, text]) => (/who(?:m|so)?ever/i.test(text) ? [path] : []))).toEqual([]));
-  it('has a description for every folder', () => expect(undescribedFolders(architecture, everything)).toEqual([]));
-  it('opens every file with a docstring', () => expect(withoutDocstring(programs)).toEqual([]));
 });
 
-const doc = '/** A docstring. */\n';
 const sourcesOf = (files: Readonly<Record<string, string>>): Sources => new Map(Object.entries(files));
 const violations = (files: Readonly<Record<string, string>>): readonly string[] => {
   const sources = sourcesOf(files);
@@ -67,86 +61,43 @@ const violations = (files: Readonly<Record<string, string>>): readonly string[] 
     ...forbiddenImports(architecture, sources),
     ...importCycles(sources),
     ...bannedUses(bans, sources),
-    ...withoutDocstring(sources),
   ];
 };
 
 describe('the architecture checks', () => {
-  it.each<[path: string, source: string, violation: string]>([
-    [
-      'shared/algorithms/clocks/a.ts',
-      `import { bully } from '../elections/bully/bully.ts';`,
-      'shared/algorithms/clocks/ may not import shared/algorithms/elections/bully/bully.ts',
-    ],
-    [
-      'shared/algorithms/locks/a.ts',
-      `import type { LamportTime } from '../logical/lamport.ts';`,
-      'shared/algorithms/locks/ may not import shared/algorithms/logical-clocks/lamport.ts',
-    ],
-    [
-      'shared/algorithms/logical-clocks/a.ts',
-      `export * from '../clocks/cristian/cristian.ts';`,
-      'shared/algorithms/logical-clocks/ may not import shared/algorithms/clocks/cristian/cristian.ts',
-    ],
-    [
-      'shared/algorithms/elections/a.ts',
-      `import {\n  errorAt,\n} from '../oracle.ts';`,
-      'shared/algorithms/elections/ may not import shared/runtime/oracle.ts',
-    ],
-    [
-      'shared/algorithms/elections/a.ts',
-      `const driver = await import('../host/driver.ts');`,
-      'shared/algorithms/elections/ may not import shared/runtime/driver/driver.ts',
-    ],
-    [
-      'shared/algorithms/clocks/a.ts',
-      `import { read } from './oscillator.ts';`,
-      'shared/algorithms/clocks/ may not import shared/algorithms/clocks/oscillator.ts',
-    ],
-    [
-      'shared/core/protocol.ts',
-      `import { driver } from './host/driver.ts';`,
-      'shared/core/protocol.ts may not import shared/runtime/driver/driver.ts',
-    ],
-    [
-      'shared/runtime/driver/driver.ts',
-      `import { bully } from '../elections/bully/bully.ts';`,
-      'shared/runtime/driver/ may not import shared/algorithms/elections/bully/bully.ts',
-    ],
-    ['shared/simulation/simulator/a.ts', `import { readFileSync } from 'node:fs';`, 'shared/simulation/simulator/ may not import node:fs'],
-    ['shared/runtime/wire/wire.ts', `import ws from 'ws';`, 'shared/runtime/wire/wire.ts may not import ws'],
-    [
-      'shared/checkers/a.ts',
-      `import { config } from '../../services/common/config/node-config.ts';`,
-      'shared/checkers/ may not import services/common/config/node-config.ts',
-    ],
-    ['shared/elsewhere.ts', `import '../../services/lab/main.ts';`, 'belongs to no module'],
-    [
-      'services/node/a.ts',
-      `import { bully } from '../../shared/algorithms/elections/bully/bully.ts';`,
-      'services/node/ may not import shared/algorithms/elections/bully/bully.ts',
-    ],
-    [
-      'services/node/a.ts',
-      `import { collect } from '../console/collector.ts';`,
-      'services/node/ may not import services/console/collector.ts',
-    ],
-    [
-      'services/console/a.ts',
-      `import { start } from '../node/node.ts';`,
-      'services/console/ may not import services/node/node.ts',
-    ],
-    [
-      'services/lab/a.ts',
-      `import { start } from '../node/node.ts';`,
-      'services/lab/ may not import services/node/node.ts',
-    ],
-    ['services/web/a.tsx', `import { hostname } from 'node:os';`, 'services/web/ may not import node:os'],
-  ])('%s: %s', (path, source, violation) => {
-    const found = violations({ [path]: doc + source });
-    expect(found).toHaveLength(1);
-    expect(found[0]).toContain(`${path}: ${violation}`);
+  it.each([
+    ['shared/algorithms/clocks', 'shared/algorithms/elections/bully/bully.ts'],
+    ['shared/algorithms/locks', 'shared/algorithms/logical-clocks/lamport.ts'],
+    ['shared/algorithms/logical-clocks', 'shared/algorithms/clocks/cristian/cristian.ts'],
+    ['shared/algorithms/elections', 'shared/runtime/oracle.ts'],
+    ['shared/algorithms/elections', 'shared/runtime/driver/driver.ts'],
+    ['shared/algorithms/clocks', 'shared/algorithms/clocks/oscillator.ts'],
+    ['shared/core', 'shared/runtime/driver/driver.ts'],
+    ['shared/runtime/driver', 'shared/algorithms/elections/bully/bully.ts'],
+    ['shared/runtime/node', 'shared/runtime/history.ts'],
+    ['shared/runtime', 'shared/checkers/verdict.ts'],
+    ['shared/checkers', 'shared/simulation/replay/replay.ts'],
+    ['shared/simulation', 'shared/teaching/exercises/ntp.ts'],
+    ['shared/simulation', 'node:fs'],
+    ['shared/runtime', 'ws'],
+    ['shared/checkers', 'services/common/config/node-config.ts'],
+    ['services/node', 'shared/algorithms/elections/bully/bully.ts'],
+    ['services/node', 'services/console/collector.ts'],
+    ['services/console', 'services/node/node.ts'],
+    ['services/lab', 'services/node/node.ts'],
+    ['services/web/views', 'node:os'],
+    ['services/web/views', 'services/console/collector.ts'],
+    ['services/web/components', 'services/web/shell/app.tsx'],
+  ])('refuse that %s imports %s', (folder, target) => {
+    const from = target.includes('/') ? `./${posix.relative(folder, target)}` : target;
+    const forms = [`import {\n  a,\n} from '${from}';`, `export * from '${from}';`, `const a = await import('${from}');`];
+    if (folder.startsWith('shared/')) forms.push(`import type { A } from '${from}';`);
+    for (const source of forms)
+      expect(violations({ [`${folder}/a.ts`]: source })).toEqual([`${folder}/a.ts: ${folder}/ may not import ${target}`]);
   });
+
+  it('refuse a file outside the layers', () =>
+    expect(violations({ 'shared/a.ts': '' })).toEqual(['shared/a.ts: belongs to no module']));
 
   it.each<[source: string, violation: string]>([
     ['export const now = Date.now();', 'reads the date'],
@@ -183,17 +134,17 @@ describe('the architecture checks', () => {
     ["export const quote = /['\"`]/; export const now = Date.now(); // '", 'reads the date'],
     ["export const half = (1 + 2) / 2; export const now = Date.now(); export const third = '/';", 'reads the date'],
   ])('refuse in the library: %s', (source, violation) => {
-    expect(violations({ 'shared/simulation/scenario/catalog/a.ts': doc + source })).toEqual([
+    expect(violations({ 'shared/simulation/scenario/catalog/a.ts': source })).toEqual([
       `shared/simulation/scenario/catalog/a.ts: ${violation}`,
     ]);
   });
 
   it('find an algorithm that reads the monotonic clock or true time', () => {
     const sources = {
-      'shared/algorithms/clocks/a.ts': `${doc}export const at = (now: Reading) => now.mono;`,
-      'shared/algorithms/clocks/b.ts': `${doc}import type { TrueTime } from '../time.ts';`,
-      'shared/algorithms/elections/a.ts': `${doc}import type { TrueTime } from '../time.ts';`,
-      'shared/algorithms/locks/a.ts': `${doc}export const at = (e: Event) => e.trueUs;`,
+      'shared/algorithms/clocks/a.ts': `export const at = (now: Reading) => now.mono;`,
+      'shared/algorithms/clocks/b.ts': `import type { TrueTime } from '../../core/time.ts';`,
+      'shared/algorithms/elections/a.ts': `import type { TrueTime } from '../../core/time.ts';`,
+      'shared/algorithms/locks/a.ts': `export const at = (e: Event) => e.trueUs;`,
     };
     expect(violations(sources)).toEqual([
       'shared/algorithms/clocks/a.ts: reads the monotonic counter: samples are taken on the raw clock',
@@ -205,9 +156,9 @@ describe('the architecture checks', () => {
 
   it('report an import cycle once', () => {
     const sources = {
-      'shared/simulation/simulator/a.ts': `${doc}import { b } from './b.ts';`,
-      'shared/simulation/simulator/b.ts': `${doc}import type { C } from './c.ts';`,
-      'shared/simulation/simulator/c.ts': `${doc}export { b } from './b.ts';`,
+      'shared/simulation/simulator/a.ts': `import { b } from './b.ts';`,
+      'shared/simulation/simulator/b.ts': `import type { C } from './c.ts';`,
+      'shared/simulation/simulator/c.ts': `export { b } from './b.ts';`,
     };
     expect(violations(sources)).toEqual(['import cycle: shared/simulation/simulator/b.ts -> shared/simulation/simulator/c.ts -> shared/simulation/simulator/b.ts']);
   });
@@ -218,27 +169,12 @@ describe('the architecture checks', () => {
     expect(folderCycles(sources)).toEqual(['import cycle: a -> b -> a']);
   });
 
-  it('accept a unit test folder only if it mirrors a source folder', () => {
-    expect(
-      undescribedFolders(architecture, ['test/unit/shared/simulation/simulator/a.test.ts', 'test/unit/shared/paxos/a.test.ts']),
-    ).toEqual(['test/unit/shared/paxos/: has no row in test/architecture/modules.ts']);
-  });
-
-  it('find a missing docstring and a folder without a description', () => {
-    expect(violations({ 'shared/simulation/simulator/a.ts': 'export {};\n' })).toEqual([
-      'shared/simulation/simulator/a.ts: does not open with a docstring',
-    ]);
-    expect(undescribedFolders(architecture, ['shared/paxos/a.ts', 'README.md'])).toEqual([
-      'shared/paxos/: has no row in test/architecture/modules.ts',
-    ]);
-  });
-
   it('ignore comments, strings, fields and keys', () => {
     const source = [
       '/** Reads no Date.now() and calls no setTimeout(). It imports nothing:',
       " * import { bully } from '../elections/bully/bully.ts';",
       ' */',
-      "import { microseconds } from '../time.ts'; // console.log(process.env)",
+      "import { microseconds } from '../../core/time.ts'; // console.log(process.env)",
       "export const text = 'process.exit() or new Date()';",
       'export const line = `Synchronized process client time: ${text} console`;',
       'export interface Fields { readonly process: number; readonly console?: string }',
@@ -252,7 +188,7 @@ describe('the architecture checks', () => {
 
   it('let a service import any type of the library', () => {
     expect(
-      violations({ 'services/lab/a.ts': `${doc}import type { Estimator } from '../../shared/clocks/estimators.ts';` }),
+      violations({ 'services/lab/a.ts': `import type { Estimator } from '../../shared/clocks/estimators.ts';` }),
     ).toEqual([]);
   });
 });

@@ -1,6 +1,6 @@
 /** Code that would make the library or an algorithm impure or non-deterministic. */
 import type { Ban } from './checks.ts';
-import { algorithms, clockModels } from './modules.ts';
+import { algorithms, clockModels } from './layers.ts';
 
 const isShared = (path: string): boolean => path.startsWith('shared/');
 const isAlgorithm = (path: string): boolean =>

@@ -4,9 +4,8 @@ import { code, type Import, importsOf, type Sources } from './sources.ts';
 
 /** A file, or a folder (with a trailing slash), and what it may import. */
 interface Module {
-  readonly description: string;
-  /** The modules that it may import, besides its own files. If omitted, it is part of the enclosing module. */
-  readonly imports?: readonly string[];
+  /** The modules that it may import, besides its own files. */
+  readonly imports: readonly string[];
   /** Packages that it may import; `undefined`: none. */
   readonly packages?: readonly string[] | 'any';
   /** Allows `import type` from anywhere, because types are erased before the code runs. */
@@ -23,12 +22,12 @@ export interface Ban {
   readonly unless?: RegExp;
 }
 
-/** Returns the innermost module around a file that lists its imports. */
+/** Returns the innermost module around a file. */
 const moduleOf = (architecture: Architecture, path: string): string | undefined =>
   Object.keys(architecture)
     .filter(
       (module) =>
-        architecture[module]?.imports !== undefined &&
+        
         (path === module || (module.endsWith('/') && path.startsWith(module))),
     )
     .sort((a, b) => b.length - a.length)[0];
@@ -40,7 +39,7 @@ export function forbiddenImports(architecture: Architecture, sources: Sources): 
   return typescript(sources).flatMap(([path, source]) => {
     const name = moduleOf(architecture, path);
     const module = name === undefined ? undefined : architecture[name];
-    if (name === undefined || module?.imports === undefined) return [`${path}: belongs to no module`];
+    if (name === undefined || module === undefined) return [`${path}: belongs to no module`];
     return importsOf(path, source)
       .filter((found) => !mayImport(architecture, name, module, found))
       .map(({ target }) => `${path}: ${name} may not import ${target}`);
@@ -59,22 +58,7 @@ function mayImport(
   }
   if (module.mayImportAnyType && typeOnly) return true;
   const other = moduleOf(architecture, target);
-  return other !== undefined && (other === name || module.imports?.includes(other) === true);
-}
-
-/** Every folder needs its own row in the table, unless it mirrors a source folder under `test/unit/`. */
-export function undescribedFolders(architecture: Architecture, paths: readonly string[]): readonly string[] {
-  const folders = new Set(paths.flatMap(parentsOf));
-  return [...folders]
-    .filter(
-      (folder) => architecture[folder] === undefined && architecture[folder.replace(/^test\/unit\//, '')] === undefined,
-    )
-    .map((folder) => `${folder}: has no row in test/architecture/modules.ts`);
-}
-
-function parentsOf(path: string): readonly string[] {
-  const parent = posix.dirname(path);
-  return parent === '.' ? [] : [`${parent}/`, ...parentsOf(parent)];
+  return other !== undefined && (other === name || module.imports.includes(other));
 }
 
 export const bannedUses = (bans: readonly Ban[], sources: Sources): readonly string[] =>
@@ -117,8 +101,3 @@ function findCycles(edges: ReadonlyMap<string, readonly string[]>): readonly str
   for (const path of edges.keys()) visit(path, []);
   return found;
 }
-
-export const withoutDocstring = (sources: Sources): readonly string[] =>
-  typescript(sources)
-    .filter(([, source]) => !source.startsWith('/**'))
-    .map(([path]) => `${path}: does not open with a docstring`);

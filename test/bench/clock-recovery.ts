@@ -4,6 +4,7 @@
  *
  *     npm run bench:clocks -- [CHECKOUT]
  */
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { HistoryEvent } from '../../shared/runtime/history.ts';
@@ -14,7 +15,10 @@ import type * as Runner from '../../shared/simulation/simulator/run-scenario.ts'
 import { milliseconds } from '../../shared/core/time.ts';
 
 const checkout = process.argv[2] ?? resolve(import.meta.dirname, '../..');
-const load = <T>(path: string): Promise<T> => import(pathToFileURL(resolve(checkout, path)).href);
+/** Releases before 0.5.0 have other folders. */
+const olderPath = (path: string): string => path.replace('simulation/', '').replace('simulator/', 'sim/');
+const load = <T>(path: string): Promise<T> =>
+  import(pathToFileURL(resolve(checkout, existsSync(resolve(checkout, path)) ? path : olderPath(path))).href);
 const { readScenario } = await load<typeof Reader>('shared/simulation/scenario/file/reader.ts');
 const { createScenarioSimulator } = await load<typeof Runner>('shared/simulation/simulator/run-scenario.ts');
 

@@ -20,7 +20,7 @@ const run = (...args: readonly string[]): string =>
   execFileSync(process.execPath, args, { cwd: copy, encoding: 'utf8' });
 const lockstep = (...args: readonly string[]): string => run('services/lab/lockstep.cjs', ...args);
 const exported = (file: string, name: string) =>
-  JSON.parse(run('-p', `JSON.stringify(require('./shared/${file}.ts').${name})`));
+  JSON.parse(run('-p', `JSON.stringify(require('./shared/runtime/${file}.ts').${name})`));
 
 function change(file: string, edit: (text: string) => string): void {
   writeFileSync(join(copy, file), edit(readFileSync(join(copy, file), 'utf8')));
@@ -32,15 +32,15 @@ function change(file: string, edit: (text: string) => string): void {
  */
 function addTwin(family: string, name: string, like: string): void {
   const descriptor = like.replaceAll(/-(.)/g, (_, letter) => letter.toUpperCase());
-  const folder = `shared/${family}/${name}`;
-  cpSync(join(copy, 'shared', family, like), join(copy, folder), { recursive: true });
+  const folder = `shared/algorithms/${family}/${name}`;
+  cpSync(join(copy, 'shared/algorithms', family, like), join(copy, folder), { recursive: true });
   for (const file of readdirSync(join(copy, folder)))
     change(`${folder}/${file}`, (text) =>
       text
         .replaceAll(new RegExp(`(?<!rule: )'${like}`, 'g'), `'${name}`)
         .replace(/ {2}safe: .*\n|.*safe-bully.*\n/g, ''),
     );
-  change(`shared/${family}/index.ts`, (text) => {
+  change(`shared/algorithms/${family}/index.ts`, (text) => {
     expect(text).toContain('const builtIn = [');
     return text.replace(
       'const builtIn = [',
@@ -48,12 +48,12 @@ function addTwin(family: string, name: string, like: string): void {
     );
   });
   change(
-    `shared/${family}/messages.ts`,
+    `shared/algorithms/${family}/messages.ts`,
     (text) =>
       `import { messages as ${name} } from './${name}/messages.ts';\n${text.replace('} satisfies', `...${name}, $&`)}`,
   );
   change(
-    `shared/${family}/mutants.ts`,
+    `shared/algorithms/${family}/mutants.ts`,
     (text) => `import { mutants as ${name} } from './${name}/mutants.ts';\n${text.replace('>> = {', `$& ${name},`)}`,
   );
 }

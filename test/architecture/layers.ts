@@ -1,0 +1,53 @@
+/** The import rules. A file belongs to the innermost module around it. */
+import type { Architecture } from './checks.ts';
+
+const under = (folder: string, ...names: readonly string[]) => names.map((name) => `${folder}/${name}`);
+const modules = (names: readonly string[], rules: Architecture[string]): Architecture =>
+  Object.fromEntries(names.map((name) => [name, rules]));
+/** Each layer may import itself and those before it. */
+const stack = (layers: readonly (readonly string[])[], rules: Architecture[string]): Architecture =>
+  Object.assign({}, ...layers.map((layer, i) => modules(layer, { ...rules, imports: [...rules.imports, ...layers.slice(0, i + 1).flat()] })));
+
+const core = ['shared/core/'];
+export const algorithms = under('shared/algorithms', 'clocks/', 'elections/', 'locks/', 'logical-clocks/', 'failure-detector/', 'retransmission/', 'ledger/');
+/** The raw clock and the disciplined clock. No algorithm may import the raw one. */
+export const clockModels = under('shared/algorithms/clocks', 'oscillator.ts', 'disciplined.ts');
+const node = under('shared/runtime', 'node/', 'program/');
+const runtime = ['shared/runtime/', 'shared/runtime/driver/', ...node];
+const upper = [runtime, ['shared/checkers/'], ['shared/simulation/'], ['shared/teaching/']];
+
+const pure = (...imports: readonly string[]) => ({ imports: [...core, ...imports], packages: ['zod', 'yaml', 'pure-rand', 'tinyqueue'] });
+const family = (...others: readonly string[]) => pure(...under('shared/algorithms', ...others));
+
+/** A service runs algorithms only through a node. */
+const library = [...core, ...clockModels, ...upper.flat()];
+const service = (...imports: readonly string[]) => ({ imports: [...library, ...imports], packages: 'any', mayImportAnyType: true }) as const;
+/** The parts of the console that also run in a browser. */
+const monitor = under('services/console', 'monitor/', 'protocol/', 'control/process-control.ts');
+const server = ['services/console/', ...under('services/console/protocol', 'node-frames.ts', 'viewer-frames.ts')];
+const web = under('services/web', 'text/', 'styles/', 'data/', 'lessons/', 'components/', 'views/', 'shell/');
+
+export const architecture: Architecture = {
+  ...stack([core, [...algorithms, ...clockModels], ...upper], pure()),
+  // The families of algorithms do not know each other, and cannot reach the history or true time through a node.
+  ...modules([...algorithms, ...clockModels], family()),
+  'shared/algorithms/clocks/': family('clocks/disciplined.ts'),
+  'shared/algorithms/elections/': family('failure-detector/'),
+  'shared/algorithms/locks/': family('retransmission/', 'ledger/'),
+  ...modules(node, pure(...node, ...algorithms)),
+  'shared/runtime/driver/': pure(...runtime, ...clockModels, ...under('shared/algorithms', 'clocks/', 'logical-clocks/')),
+
+  ...modules(['services/common/', 'services/node/'], service('services/common/')),
+  'services/starter/': pure(...library),
+  ...modules(monitor, { ...service(...monitor), packages: [] }),
+  ...modules(server, service('services/common/', ...monitor, ...server)),
+  'services/lab/': service('services/common/', 'services/starter/', 'services/lab/mutants/', ...monitor, ...server),
+  'services/lab/mutants/': service(...algorithms),
+  ...stack(web.map((layer) => [layer]), {
+    imports: [...library, ...monitor, 'shared/algorithms/logical-clocks/', 'services/starter/'],
+    packages: ['preact', '@preact', '@codemirror', 'codemirror', '@lezer', 'fflate', 'pyodide'],
+    mayImportAnyType: true,
+  }),
+  ...modules(under('services/web', 'vite.config.ts', 'vite-plugins/'), service('services/web/vite-plugins/')),
+  'grafana/': service('services/web/styles/', ...algorithms),
+};
